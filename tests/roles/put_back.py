@@ -21,6 +21,7 @@ PROXY = {
       reload) tail -n 1 "$here/haproxy.cfg" >>"$here/done" ;;
     esac""",
     "journalctl": """echo 'an old ALERT'; echo 'Reloading HAProxy'
+      echo '[ALERT] (41) : [haproxy.main()] FD limit (20000) too low for maxconn=10000/maxsock=20043.'
       grep -q new "$here/haproxy.cfg" && echo '[ALERT] cannot bind socket' || echo 'Loading success.'""",
     "haproxy.cfg": "old",
 }
