@@ -1,4 +1,4 @@
-"""The primary cannot be ordered any more while all else is well: told, and nobody tries it."""
+"""The primary cannot be ordered any more while all else is well: told, no change is tried, and a crash is survived."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from failoverlib import scenarios
 from failoverlib.cluster import Cluster, wait_for
 from failoverlib.operations import OK, REFUSED, Ended, expect, expect_valid, pgmahout
 from failoverlib.trial import Trial
@@ -60,7 +61,7 @@ def no_sudo(trial: Trial) -> None:
 
 @contextmanager
 def _hurt(trial: Trial, text: str, hurt: tuple[str, ...], heal: tuple[str, ...]) -> Iterator[None]:
-    """Meanwhile clients notice nothing, and afterwards nobody is named any more."""
+    """Clients notice nothing until its server crashes, too. Afterwards nobody is named any more."""
     cluster, host = trial.cluster, trial.primary
     begun = time.monotonic()
     trial.fault(text, lambda: cluster.on(host, *hurt))
@@ -71,6 +72,8 @@ def _hurt(trial: Trial, text: str, hurt: tuple[str, ...], heal: tuple[str, ...])
                   default=0.0)
         trial.note(f"longest gap meanwhile: {gap:.2f} s")
         expect(trial, gap < GAP_SECONDS, f"clients waited for {gap:.1f} s")
+        scenarios.kill_postmaster(trial)
+        trial.wait_for_writes()
     finally:
         trial.repair(host, "mended", lambda: cluster.on(host, *heal))
         cluster.lab("pin")
