@@ -16,17 +16,14 @@ constexpr std::array<std::string_view, 3> kIpv6{"pgmahout_pgpool_version", "pgma
                                                 "ansible_host"};
 constexpr std::array<std::string_view, 1> kVersion{"pgmahout_pgpool_version"};
 
-constexpr model::Version k46{4, 6, 0};
-constexpr model::Version k463{4, 6, 3};
 constexpr model::Version k47{4, 7, 0};
 constexpr model::Version k42{4, 2, 0};
 
-// 4.6.0 to 4.6.2 bind the heartbeat receiver to the loopback device (mended in 4.6.3); Debian 13
-// carries 4.6.1. "4.6" names the branch: which release it will be, the repository decides.
+// "4.6" names the branch: which release it will be, the repository decides.
 void heartbeat_works(const RuleContext& context) {
   const auto& cluster = context.cluster();
   const auto& version = cluster.pgpool.version;
-  if (version < k46 || version >= k463) return;
+  if (!model::hears_no_heartbeat(version)) return;
   const bool branch_only = !context.bound->policy.pgpool_release_given;
   const bool distribution = cluster.repository == model::Repository::distribution;
   if (branch_only && !distribution)
