@@ -1,10 +1,44 @@
 ---
+- name: The host that keeps the backups
+  hosts: all:!postgres
+  gather_facts: false
+  any_errors_fatal: true
+  become: true
+  tags: [backup]
+  vars:
+    __backup_rendered: "{{ hostvars[groups['postgres'] | first].cluster_facts_result.msg }}"
+  tasks:
+    - name: Keep the backups here
+      ansible.builtin.include_role:
+        name: backup_host
+      vars:
+        backup_host_wanted: "{{ __backup_rendered.backup_host }}"
+        backup_host_cluster: "{{ __backup_rendered.cluster }}"
+        backup_host_node_home: "{{ __backup_rendered.hosts[groups['postgres'] | first].layout.postgres_home }}"
+      when:
+        - __backup_rendered.backup_host is defined
+        - __backup_rendered.backup_host.host in [inventory_hostname, ansible_host | default('')]
+
 - name: Backups
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
   become: true
   tags: [backup]
+  vars:
+    __backup_keepers: >-
+      {{ groups['all'] | map('extract', hostvars) | selectattr('backup_host_trust', 'defined')
+      | map(attribute='backup_host_trust') | list if cluster_facts_result.msg.backup_host is defined else [{}] }}
+  pre_tasks:
+    - name: Check that the inventory has the host of the backups
+      ansible.builtin.assert:
+        that: __backup_keepers | length > 0 or ansible_limit is defined
+        fail_msg: >-
+          pgmahout_backup_target names {{ (cluster_facts_result.msg.backup_host | default({})).host | default('') }},
+          and no host outside of the group postgres has that name or ansible_host. Enter it in the inventory, in a
+          group of its own.
+        quiet: true
+      when: cluster_facts_result.msg.backup_host is defined
   roles:
     - role: backup
       vars:
@@ -15,4 +49,5 @@
         backup_files_known: "{{ cluster_state_files_known }}"
         backup_units: "{{ cluster_state_probe.units }}"
         backup_primary: "{{ cluster_state_primary }}"
+        backup_keeper: "{{ (__backup_keepers + [{}]) | first }}"
         backup_ready: "{{ not ansible_check_mode or 'pgbackrest' in cluster_state_probe.packages }}"

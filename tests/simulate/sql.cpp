@@ -173,9 +173,9 @@ constexpr std::array kStatements{
     Statement{"pg_drop_replication_slot", drop_slots},
     Statement{"pg_create_physical_replication_slot", make_slots},
     // No slot is short of WAL here.
-    Statement{"min(substr(name, 9)) FROM pg_ls_waldir()",
+    Statement{"redo_lsn FROM pg_ls_waldir()",
               [](Session&, const ports::Query&) -> model::Result<Rows> {
-                return one("000000010000000000000001");
+                return Rows{.rows = {{"000000010000000000000001", "0/1000000"}}};
               }},
     Statement{"name = 'primary_conninfo'",
               [](Session& session, const ports::Query&) -> model::Result<Rows> {

@@ -2,25 +2,43 @@
 #include <string_view>
 
 #include "act/backup/archiver.hpp"
+#include "act/backup/ledger.hpp"
 #include "act/backup/make.hpp"
 #include "act/backup/place.hpp"
+#include "act/backup/scratch.hpp"
 #include "act/backup/trial.hpp"
 #include "act/guard/look_all_the_time.hpp"
+#include "act/log.hpp"
 #include "act/tool.hpp"
 #include "observe/server.hpp"
+#include "pgbackrest_login.hpp"
 #include "programs.hpp"
 
 namespace pgmahout {
 
 namespace {
 
-constexpr ports::Duration kBetweenLooksForWal{1000};
+constexpr ports::Duration kBetweenLooksForWal{250};
+constexpr ports::Duration kBetweenLedgerRows{60000};
 constexpr ports::Duration kToPrepare{60000};
+
+struct LedgerKeeper {
+  const act::Context& context;
+
+  void look() const {
+    if (!context.server.postmaster()) return;
+    if (const auto done = act::write_ledger(context); !done)
+      context.log.warn("no row for the ledger: {}", to_string(done.error()));
+  }
+};
 
 model::Result<void> archive(const act::Context& context) {
   auto backups = act::backups_of(context);
   act::Archiver archiver(context, backups);
-  look_all_the_time(archiver, context.deadline, kBetweenLooksForWal);
+  LedgerKeeper keeper{context};
+  context.crew.run(
+      {[&] { act::look_all_the_time(archiver, context.deadline, kBetweenLooksForWal); },
+       [&] { act::look_all_the_time(keeper, context.deadline, kBetweenLedgerRows); }});
   return {};
 }
 
@@ -41,6 +59,9 @@ model::Result<void> prepare(const act::Context& context) {
 }
 
 model::Result<void> scheduled(const act::Context& context) {
+  // A trial that was killed has left a copy of all data.
+  if (const auto cleared = act::take_scratch(context); !cleared)
+    context.log.info("{}", cleared.error().what);
   auto backups = act::backups_of(context);
   auto made = act::make_due_backup(context, backups);
   if (made) act::make_due_trial(context, backups);
@@ -67,6 +88,11 @@ model::Result<void> run_backup_verb(const act::Context& context,
 }  // namespace
 
 int run_backup(int argc, char** argv) {
+  // The forced command of the key that the host of the backups has.
+  if (argc == 2 && std::string_view(argv[1]) == "answer") {
+    const auto log = act::make_log("backup");
+    return act::report(*log, answer_pgbackrest({}, *log).error());
+  }
   constexpr std::chrono::hours kYears{24 * 365 * 20};
   return act::run_tool(
       {.name = "backup", .arguments = 1, .deadline = kYears, .body = run_backup_verb}, argc, argv);

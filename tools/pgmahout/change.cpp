@@ -46,16 +46,18 @@ ExitCode end_well(const ChangeOptions& options, const Change& change,
 
 }  // namespace
 
-model::Result<void> ask(const std::string& question, const std::stop_token& stop) {
+model::Result<void> ask(const std::string& question, const std::stop_token& stop,
+                        const std::string& word) {
   ports::StandardTerminal terminal(stop);
   if (!terminal.is_terminal())
     return std::unexpected(model::Error{
         .kind = model::ErrorKind::usage,
         .what = "nobody is there to be asked: this is no terminal",
         .hint = "add --yes to go on without a question, or --dry-run to see what would be done"});
-  const auto answer = terminal.ask(question + " [y/N] ");
+  const auto answer = terminal.ask(question + (word.empty() ? " [y/N] " : " Type " + word + ": "));
   if (!answer) return std::unexpected(answer.error());
-  if (*answer == "y" || *answer == "Y" || *answer == "yes") return {};
+  if (word.empty() ? *answer == "y" || *answer == "Y" || *answer == "yes" : *answer == word)
+    return {};
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::refused, .what = "cancelled, nothing was done"});
 }
@@ -102,7 +104,7 @@ ExitCode carry_through(const ChangeOptions& options, const Change& change) {
   if (!allowed) return end_with(options, change, allowed.error());
   if (options.dry_run) return end_well(options, change, std::nullopt);
   if (!options.yes)
-    if (const auto wanted = ask(change.question, change.stop); !wanted)
+    if (const auto wanted = ask(change.question, change.stop, change.word); !wanted)
       return end_with(options, change, wanted.error());
   const auto result = change.make();
   if (!result) return end_with(options, change, result.error());

@@ -28,6 +28,7 @@ struct Change {
   std::string question;
   std::function<model::Result<model::ChangeResult>()> make;
   std::stop_token stop;  ///< ends a question that waits for its answer
+  std::string word;      ///< that has to be typed as the answer; empty: yes
 };
 
 /// Shows what is proposed; refuses when something that must hold does not; asks once on a terminal
@@ -47,8 +48,9 @@ void rehearse_at(Access& access, const model::Node& node, const std::stop_token&
 [[nodiscard]] model::Result<void> show_proposal(const ChangeOptions& options,
                                                 const model::Proposal& proposal);
 
-/// Asks a person on the terminal; an error unless the answer is yes.
-[[nodiscard]] model::Result<void> ask(const std::string& question, const std::stop_token& stop);
+/// Asks a person on the terminal; an error unless the answer is yes, or `word` where there is one.
+[[nodiscard]] model::Result<void> ask(const std::string& question, const std::stop_token& stop,
+                                      const std::string& word = "");
 
 /// A step of a change that goes on, for people who wait; not with --json.
 void tell_step(const ChangeOptions& options, const std::string& step);

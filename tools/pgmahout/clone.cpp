@@ -23,6 +23,7 @@ struct CloneOptions {
   std::string from;
   bool replace = false;
   bool start = true;
+  bool from_backups = false;
   std::string max_rate;
   int deadline_seconds = 0;
 };
@@ -46,6 +47,10 @@ model::Result<void> check(const CloneOptions& options, const model::Cluster& clu
   if (!options.max_rate.empty() && !act::clone::is_valid_rate(options.max_rate))
     return std::unexpected(
         usage("--max-rate takes kB/s, or a number with k or M, from 32 kB/s to 1 GB/s"));
+  if (options.from_backups && !cluster.backup.wanted())
+    return std::unexpected(usage("the cluster has no backups", "leave --from-backups out"));
+  if (options.from_backups && !options.max_rate.empty())
+    return std::unexpected(usage("--max-rate is about copies of the primary, not of the backups"));
   return {};
 }
 
@@ -55,6 +60,7 @@ nlohmann::json request_of(const CloneOptions& options, const std::string& primar
                          {"replace", options.replace},
                          {"start", options.start}};
   if (!options.max_rate.empty()) request["max_rate"] = options.max_rate;
+  if (options.from_backups) request["from_backups"] = true;
   return request;
 }
 
@@ -83,7 +89,8 @@ class Clone {
         options_.from);
     const auto forecasts = primary ? foresee(*primary) : std::vector<decide::CloneForecast>{};
     if (deadline_.stopped()) return model::ExitCode::interrupted;
-    const Change change{.proposal = decide::propose_clone(access_.cluster(), primary, forecasts),
+    const Change change{.proposal = decide::propose_clone(access_.cluster(), primary, forecasts,
+                                                          options_.from_backups),
                         .question = "Make them standbys of " + primary.value_or("") + "?",
                         .make = [&] { return make(*primary); },
                         .stop = stop_.token()};
@@ -156,6 +163,8 @@ void add_clone(CLI::App& app, Action& action) {
   command->footer("example: pgmahout clone postgres3 -i inventories/proxmox --replace");
   add_change_options(*command, options->change);
   command->add_option("--from", options->from, "The primary (default: ask the nodes)");
+  command->add_flag("--from-backups", options->from_backups,
+                    "Take the data from the last backup, and spare the primary");
   command->add_flag("--replace", options->replace,
                     "Throw away a data directory of this cluster that is no healthy standby");
   command->add_flag("--start,!--no-start", options->start,

@@ -29,6 +29,15 @@ ExitCode print(const std::string& text, ExitCode code) {
   return refuse({{.what = "cannot write to standard output", .hint = "is its disk full?"}});
 }
 
+ExitCode print_rendered(const model::Cluster& cluster,
+                        const std::vector<render::RenderedHost>& hosts) {
+  auto document = to_json(cluster, hosts);
+  const auto keeper = render::render_backup_host(cluster);
+  if (!keeper) return refuse({keeper.error()});
+  if (*keeper) document["backup_host"] = to_json(**keeper);
+  return print(document.dump(2) + "\n", ExitCode::ok);
+}
+
 ExitCode write(const RenderOptions& options, const std::vector<act::OutputFile>& files) {
   const auto written = act::write_output(options.out, files);
   if (!written) return refuse({written.error()});
@@ -78,7 +87,7 @@ ExitCode render_cluster(const RenderOptions& options) {
     if (const auto renewed = act::renew_certificates(loaded->cluster, *hosts, std::time(nullptr));
         !renewed)
       return refuse({renewed.error()});
-  if (options.json) return print(to_json(loaded->cluster, *hosts).dump(2) + "\n", ExitCode::ok);
+  if (options.json) return print_rendered(loaded->cluster, *hosts);
   const auto files = act::output_files(loaded->cluster, *hosts);
   if (!files) return refuse({files.error()});
   return options.diff ? compare(options, *files) : write(options, *files);

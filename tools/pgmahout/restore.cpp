@@ -2,6 +2,7 @@
 
 #include <memory>
 
+#include "agent/ask_history.hpp"
 #include "commands.hpp"
 #include "model/lsn.hpp"
 #include "model/moment.hpp"
@@ -21,7 +22,9 @@ model::Result<void> check_moment(const std::string& time) {
                                         "write day, time and zone: \"2026-12-21 14:05:00+01:00\""));
   const auto now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
   if (*moment <= now) return {};
-  return std::unexpected(wrong_target(time + " has not come yet"));
+  return std::unexpected(
+      wrong_target(time + " has not come yet",
+                   "it is " + model::moment_in_words(now) + " now; --latest is the last moment"));
 }
 
 bool names_moment(const RestoreOptions& options) {
@@ -72,10 +75,10 @@ model::ExitCode restore(const RestoreOptions& options) {
 }
 
 // Whoever was primary then knows it. The last of that name counts.
-std::string where_marked(const std::string& name, Access& access) {
+nlohmann::json mark_named(const std::string& name, Access& access) {
   constexpr ports::Duration kToAskForMarks{10000};
   std::string last;
-  std::string lsn;
+  auto found = nlohmann::json::object();
   const ports::Deadline deadline(access.clock(), kToAskForMarks);
   const auto answers =
       ports::at_once(access.crew(), access.cluster().nodes, [&](const model::Node& node) {
@@ -86,12 +89,44 @@ std::string where_marked(const std::string& name, Access& access) {
       const auto at = model::field<std::string>(mark, "at", "");
       if (model::field<std::string>(mark, "name", "") != name || at <= last) continue;
       last = at;
-      lsn = model::field<std::string>(mark, "lsn", "");
+      found = mark;
     }
-  return lsn;
+  return found;
+}
+
+// Empty: the newest.
+std::string timeline_at(const std::string& time, const RestoreOptions& options, Access& access) {
+  const auto moment = model::parse_moment(time);
+  const auto ways = moment ? ask_given_up(access) : std::vector<decide::GivenUp>{};
+  if (!moment || ways.empty()) return "";
+  const auto timeline = decide::timeline_of(
+      ways, options.lost.empty() ? identifier_in(access.look({})) : options.lost, *moment);
+  return timeline ? std::to_string(timeline->number) : "";
 }
 
 }  // namespace
+
+std::string identifier_in(const model::Reports& reports) {
+  for (const auto& report : reports.nodes)
+    if (report && report->server) return to_string(report->server->state.system_identifier);
+  return "";
+}
+
+std::vector<decide::GivenUp> ask_given_up(Access& access) {
+  constexpr ports::Duration kToAskHistory{15000};
+  std::vector<decide::GivenUp> ways;
+  for (const auto& [name, history] :
+       agent::ask_history(access.reach(), access.crew(), access.cluster(),
+                          ports::Deadline(access.clock(), kToAskHistory))) {
+    if (!history) continue;
+    for (const auto& failover : history->failovers)
+      if (failover.gave_up)
+        ways.push_back({.at = model::parse_moment(failover.place.at).value_or(0),
+                        .timeline = *failover.gave_up,
+                        .cluster = failover.gave_up_of});
+  }
+  return ways;
+}
 
 nlohmann::json target_of(const RestoreOptions& options, Access& access) {
   nlohmann::json target{{"by", "latest"}, {"target", ""}, {"marked", ""}};
@@ -103,7 +138,10 @@ nlohmann::json target_of(const RestoreOptions& options, Access& access) {
   go_to("time", options.time);
   go_to("name", options.name);
   go_to("lsn", options.lsn);
-  if (!options.name.empty()) target["marked"] = where_marked(options.name, access);
+  const auto mark =
+      options.name.empty() ? nlohmann::json::object() : mark_named(options.name, access);
+  target["marked"] = model::field<std::string>(mark, "lsn", "");
+  target["timeline"] = timeline_at(model::field(mark, "at", options.time), options, access);
   return target;
 }
 

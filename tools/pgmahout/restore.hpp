@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "change.hpp"
+#include "decide/backup/given_up.hpp"
 #include "model/json.hpp"
 #include "passing_line.hpp"
 
@@ -72,5 +73,11 @@ class RestoreSteps {
 
 /// Takes the whole cluster back, undoes that, or ends one that was begun.
 [[nodiscard]] model::ExitCode restore_whole(const RestoreOptions& options, Access& access);
+
+/// The identifier of the cluster's data, by any server that answers; empty: none does.
+[[nodiscard]] std::string identifier_in(const model::Reports& reports);
+
+/// The ways that the cluster has left by restores, by the nodes' journals.
+[[nodiscard]] std::vector<decide::GivenUp> ask_given_up(Access& access);
 
 }  // namespace pgmahout::cli

@@ -1,13 +1,17 @@
+#include <fmt/format.h>
+
 #include <algorithm>
 
-#include "agent/ask_history.hpp"
+#include "agent/restore_turn.hpp"
 #include "change.hpp"
 #include "commands.hpp"
 #include "decide/backup/lost.hpp"
 #include "decide/go_back_change.hpp"
 #include "decide/status/evidence.hpp"
+#include "decide/status/findings.hpp"
 #include "model/moment.hpp"
 #include "ports/signal_stop.hpp"
+#include "report/copy_progress.hpp"
 #include "restore.hpp"
 
 namespace pgmahout::cli {
@@ -17,9 +21,9 @@ namespace {
 // A copy of everything may be what it takes.
 constexpr std::chrono::hours kToBringBack{24};
 constexpr ports::Duration kToLead{600000};
-constexpr ports::Duration kToAskHistory{15000};
+constexpr ports::Duration kToTakeTurn{20000};
 constexpr ports::Duration kToAskForClusters{60000};
-constexpr ports::Duration kBetweenLooksForStandbys{2000};
+constexpr ports::Duration kBetweenLooksForStandbys{1000};
 
 std::vector<std::string> clusters_in(const nlohmann::json& answer) {
   std::vector<std::string> clusters;
@@ -36,11 +40,18 @@ std::string words_of(const RestoreOptions& options) {
   return model::moment_in_words(model::parse_moment(options.time).value_or(0));
 }
 
-// Any server that answers knows whose data the cluster has.
-std::string identifier_of(const decide::Evidence& evidence) {
-  for (const auto& node : evidence.seen.nodes)
-    if (node.server) return to_string(node.server->system_identifier);
-  return "";
+// Two people who see the same nodes ask the same one.
+std::jthread take_turn(const RestoreOptions& options, Access& access, const model::Reports& reports,
+                       const std::stop_token& stop, model::Proposal& proposal) {
+  if (options.change.dry_run || !proposal.allowed()) return {};
+  for (const auto& node : access.cluster().nodes) {
+    if (!reports.nodes.at(static_cast<std::size_t>(node.id))) continue;
+    auto turn = agent::take_restore_turn(access.reach(), node,
+                                         ports::Deadline(access.clock(), kToTakeTurn, stop));
+    proposal.preconditions.push_back(model::holds_if(turn, "nobody else restores the cluster"));
+    return turn ? *std::move(turn) : std::jthread();
+  }
+  return {};
 }
 
 model::Result<nlohmann::json> ask_for_restore(const RestoreOptions& options, Access& access,
@@ -71,21 +82,48 @@ class WholeRestore {
   [[nodiscard]] model::ExitCode run() {
     const auto reports = access_.look(stop_.token());
     const auto& cluster = access_.cluster();
-    if (const auto known = find_cluster(identifier_of(decide::gather(cluster, reports))); !known)
+    if (const auto known = find_cluster(identifier_in(reports)); !known)
       return refuse({known.error()});
-    if (options_.undo)
+    stage_ = decide::left_to_do(cluster, reports, moment_);
+    if (options_.undo && stage_ == Stage::prepare)
       if (const auto found = find_what_was_left(); !found) return refuse({found.error()});
-    const Change change{
-        .proposal = decide::propose_to_go_back(cluster, reports, moment_, options_.node),
-        .question = "Take " + cluster.name + " back to " + moment_ + "?",
-        .make = [&] { return make(); },
-        .stop = stop_.token()};
+    Change change{.proposal = decide::propose_to_go_back(cluster, reports, moment_, options_.node),
+                  .question = "Take " + cluster.name + " back to " + moment_ + "?",
+                  .make = [&] { return make(); },
+                  .stop = stop_.token(),
+                  .word = cluster.name};
     from_ = change.proposal.from;
     to_ = cluster.find(change.proposal.to);
+    const auto turn = take_turn(options_, access_, reports, stop_.token(), change.proposal);
+    if (change.proposal.allowed() && stage_ == Stage::prepare) add_plan(reports, change.proposal);
+    if (change.proposal.allowed() && stage_ == Stage::tidy_up)
+      moment_ = reports.nodes.at(static_cast<std::size_t>(to_->id))->going_back->moment;
     return carry_through(options_.change, change);
   }
 
  private:
+  using Stage = decide::GoingBackStage;
+
+  void add_plan(const model::Reports& reports, model::Proposal& proposal) {
+    request_ = target_of(options_, access_);
+    request_["operation"] = "restore-plan";
+    request_["cluster"] = cluster_;
+    request_["primary"] = options_.lost.empty() ? from_ : "";
+    request_["moment"] = moment_;
+    if (options_.undo) request_["timeline"] = timeline_;
+    const auto plan = order(request_, kToLead);
+    proposal.preconditions.push_back(model::holds_if(plan, "the backups reach that moment"));
+    if (!plan) return;
+    auto step = fmt::format("take the backup {} of {}, and the WAL of timeline {}",
+                            model::field<std::string>(*plan, "backup", ""),
+                            report::human_bytes(model::field<std::uint64_t>(*plan, "bytes", 0)),
+                            model::field(*plan, "timeline", 0));
+    if (const auto* trial = decide::newest_trial(decide::gather(access_.cluster(), reports));
+        trial != nullptr && trial->wrong.empty())
+      step += fmt::format("; the last trial restore took {} s", trial->seconds);
+    proposal.steps.insert(proposal.steps.begin(), step);
+  }
+
   [[nodiscard]] model::Result<void> find_cluster(const std::string& present) {
     cluster_ = options_.lost.empty() ? present : options_.lost;
     if (const auto may = may_be_given_up(present); !may) return may;
@@ -114,20 +152,12 @@ class WholeRestore {
 
   // The newest note of a node that took the lead by a restore.
   [[nodiscard]] model::Result<void> find_what_was_left() {
-    const auto histories =
-        agent::ask_history(access_.reach(), access_.crew(), access_.cluster(),
-                           ports::Deadline(access_.clock(), kToAskHistory, stop_.token()));
-    std::string newest;
-    for (const auto& [name, history] : histories) {
-      if (!history) continue;
-      for (const auto& failover : history->failovers) {
-        if (!failover.gave_up || failover.place.at <= newest) continue;
-        newest = failover.place.at;
-        timeline_ = std::to_string(failover.gave_up->number);
-        cluster_ = failover.gave_up_of;
-      }
+    if (const auto ways = ask_given_up(access_); !ways.empty()) {
+      const auto last = std::ranges::max(ways, {}, &decide::GivenUp::at);
+      timeline_ = std::to_string(last.timeline.number);
+      cluster_ = last.cluster;
+      return {};
     }
-    if (!newest.empty()) return {};
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "no node tells that the cluster went back",
                                         .hint = "see pgmahout history"});
@@ -139,21 +169,17 @@ class WholeRestore {
                            ports::Deadline(access_.clock(), time, stop_.token()));
   }
 
-  [[nodiscard]] model::Result<std::string> prepare() {
-    auto request = target_of(options_, access_);
-    request["operation"] = "restore-prepare";
-    request["cluster"] = cluster_;
-    request["primary"] = options_.lost.empty() ? from_ : "";
-    request["moment"] = moment_;
-    request["timeline"] = timeline_;
-    auto answer = order(request, kToBringBack);
-    if (answer) return model::field<std::string>(*answer, "last_commit", "");
+  [[nodiscard]] model::Result<void> prepare() {
+    request_["operation"] = "restore-prepare";
+    auto answer = order(request_, kToBringBack);
+    if (answer) return ask_once_more(model::field<std::string>(*answer, "last_commit", ""));
     if (answer.error().hint.empty())
       answer.error().hint = "run it again, or end it: pgmahout restore --cancel";
     return std::unexpected(answer.error());
   }
 
   [[nodiscard]] model::Result<void> ask_once_more(const std::string& last_commit) {
+    if (!last_commit.empty()) tell_step(options_.change, "the last commit is of " + last_commit);
     if (options_.change.yes) return {};
     const auto wanted = ask(
         "The data are ready" + (last_commit.empty() ? "" : ", up to the commit of " + last_commit) +
@@ -171,12 +197,18 @@ class WholeRestore {
 
   [[nodiscard]] model::Result<model::ChangeResult> make() {
     const auto begun = access_.clock().now();
-    const auto last_commit = prepare();
-    if (!last_commit) return std::unexpected(last_commit.error());
-    if (!last_commit->empty()) tell_step(options_.change, "the last commit is of " + *last_commit);
-    if (auto wanted = ask_once_more(*last_commit); !wanted) return std::unexpected(wanted.error());
-    const auto led = order({{"operation", "restore-lead"}, {"from", from_}}, kToLead);
+    if (stage_ == Stage::prepare)
+      if (auto done = prepare(); !done) return std::unexpected(done.error());
+    auto led =
+        order({{"operation", "restore-lead"}, {"from", from_}, {"moment", moment_}}, kToLead);
+    if (!led && led.error().hint.empty())
+      led.error().hint = "see pgmahout status; run it again, and it goes on";
     if (!led) return std::unexpected(led.error());
+    if (moment_ != words_of(options_))
+      return std::unexpected(model::Error{
+          .kind = model::ErrorKind::incomplete,
+          .what = "only the restore to " + moment_ + " was ended, which had been cut off",
+          .hint = "run this one again"});
     if (auto done = wait_for_standbys(); !done) return std::unexpected(done.error());
     return model::ChangeResult{
         .what = to_->name + " is primary, with the data of " + moment_,
@@ -214,6 +246,8 @@ class WholeRestore {
   std::string cluster_;   // whose data
   std::string timeline_;  // empty: the newest way
   std::string from_;
+  Stage stage_ = Stage::prepare;
+  nlohmann::json request_;  // as it was planned
   const model::Node* to_ = nullptr;
 };
 
@@ -223,17 +257,17 @@ model::ExitCode cancel(const RestoreOptions& options, Access& access) {
   const auto* node = decide::who_goes_back(access.cluster(), reports);
   const auto* primary = decide::gather(access.cluster(), reports).primary;
   const std::string follows = primary == nullptr ? "" : primary->name;
-  const Change change{
-      .proposal = decide::propose_to_stay(access.cluster(), reports),
-      .question =
-          "Copy the data of " + follows + " to " + (node == nullptr ? "" : node->name) + "?",
-      .make = [&]() -> model::Result<model::ChangeResult> {
-        if (auto done = give_up(options, access, *node, follows, stop.token()); !done)
-          return std::unexpected(done.error());
-        return model::ChangeResult{.what = node->name + " streams from " + follows,
-                                   .primary = follows};
-      },
-      .stop = stop.token()};
+  Change change{.proposal = decide::propose_to_stay(access.cluster(), reports),
+                .question = "Copy the data of " + follows + " to " +
+                            (node == nullptr ? "" : node->name) + "?",
+                .make = [&]() -> model::Result<model::ChangeResult> {
+                  if (auto done = give_up(options, access, *node, follows, stop.token()); !done)
+                    return std::unexpected(done.error());
+                  return model::ChangeResult{.what = node->name + " streams from " + follows,
+                                             .primary = follows};
+                },
+                .stop = stop.token()};
+  const auto turn = take_turn(options, access, reports, stop.token(), change.proposal);
   return carry_through(options.change, change);
 }
 

@@ -3,3 +3,4 @@ backup_files_known: {}
 backup_ready: true
 backup_primary: ""
 backup_os_user: postgres
+backup_keeper: {}

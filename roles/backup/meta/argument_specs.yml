@@ -43,3 +43,7 @@ argument_specs:
         type: str
         default: postgres
         description: Operating system user of PostgreSQL.
+      backup_keeper:
+        type: dict
+        default: {}
+        description: Keys and address of the host of the backups, as role backup_host tells them.

@@ -10,3 +10,16 @@
   when:
     - not backup_wanted
     - __backup_runs | bool or __backup_state.file | default('') == 'enabled'
+
+- name: Keep a host out that keeps the backups no more
+  ansible.builtin.lineinfile:
+    path: "{{ backup_layout.postgres_home }}/.ssh/authorized_keys"
+    search_string: "{{ __backup_answer }}"
+    state: absent
+  become: true
+  become_user: "{{ backup_os_user }}"
+  vars:
+    ansible_remote_tmp: /tmp # nothing is left in that user's home
+  when:
+    - __backup_state.load | default('') == 'loaded'
+    - backup_manifest | selectattr('destination', 'search', '/ssh_to_backups$') | list | length == 0

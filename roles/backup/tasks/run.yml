@@ -8,9 +8,19 @@
     rendered_files_manifest: "{{ backup_manifest }}"
     rendered_files_read: "{{ {'prepare_backups': __backup_state.loaded} if __backup_state.loaded is defined else {} }}"
 
+- name: Trust the host of the backups
+  ansible.builtin.include_tasks: trust.yml
+  when: backup_keeper | length > 0
+
+- name: See what has changed
+  ansible.builtin.meta: flush_handlers
+
 # Where the place does not take them the run ends here, and nothing relies on it.
 - name: Prove that backups get there
-  ansible.builtin.meta: flush_handlers
+  ansible.builtin.include_tasks: prove.yml
+  when:
+    - backup_has_news | default(false) or not __backup_runs | bool
+    - not ansible_check_mode
 
 # A minute later the timer has one node make the first backup.
 - name: Start backups, now and at every boot
@@ -18,6 +28,7 @@
     name: "{{ item }}"
     state: started
     enabled: true
-    daemon_reload: true
+    daemon_reload: "{{ not __backup_runs | bool }}"
   loop: ["{{ __backup_unit }}", "{{ __backup_timer }}"]
-  when: not __backup_runs | bool or __backup_state.file | default('') != 'enabled'
+  # In check mode the units may not be there yet.
+  when: not ansible_check_mode or __backup_state.load | default('') == 'loaded'

@@ -4,3 +4,13 @@ __backup_timer: "{{ backup_layout.backup_service }}.timer"
 __backup_state: "{{ backup_units[backup_layout.archive_service] | default({}) }}"
 __backup_runs: "{{ __backup_state.active | default('') in ['active', 'activating', 'reloading'] }}"
 __backup_prove: ["{{ backup_layout.libexec }}/backup", prepare]
+__backup_answer: command="{{ backup_layout.libexec }}/backup answer"
+__backup_complaints: >-
+  {%- set said = [] -%}
+  {%- for node in ansible_play_hosts -%}
+  {%- for name in ['backup_prepared', 'backup_reached'] if (hostvars[node][name] | default({})).rc | default(0) != 0 -%}
+  {%- set result = hostvars[node][name] -%}
+  {%- set _ = said.append((result.stderr | default(result.msg, true)).split(' error: ', 1) | last) -%}
+  {%- endfor -%}
+  {%- endfor -%}
+  {{- said -}}

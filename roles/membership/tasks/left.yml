@@ -4,7 +4,7 @@
     - name: Take them away
       ansible.builtin.lineinfile:
         path: "{{ membership_layout.postgres_home }}/.ssh/authorized_keys"
-        regexp: 'command="[^"]*{{ __membership_agent | regex_escape }}" '
+        regexp: 'command="[^"]*{{ membership_layout.libexec | regex_escape }}/(node|backup answer)" '
         state: absent
       become: true
       become_user: "{{ membership_os_user }}"

@@ -1,14 +1,16 @@
 #include "act/backup/archiver.hpp"
 
 #include <doctest/doctest.h>
+#include <utime.h>
 
 #include <fstream>
 #include <initializer_list>
 #include <set>
 
 #include "act/backup/note.hpp"
-#include "act/backup/place.hpp"
+#include "act/backup/old_wal.hpp"
 #include "fake_node.hpp"
+#include "ports/files.hpp"
 #include "temporary_directory.hpp"
 
 using namespace pgmahout;
@@ -57,9 +59,13 @@ struct FakeBackups : ports::Backups {
       const ports::Deadline& /*deadline*/) override {
     return std::vector<model::SystemIdentifier>{};
   }
-  model::Result<model::Timeline> newest_timeline(const model::SystemIdentifier& /*cluster*/,
-                                                 const ports::Deadline& /*deadline*/) override {
-    return model::Timeline{1};
+  model::Result<bool> fetch(const model::SystemIdentifier& /*cluster*/, const std::string& /*data*/,
+                            const std::string& name, const std::string& path,
+                            const ports::Deadline& /*deadline*/) override {
+    if (!refuses.empty()) return std::unexpected(answer().error());
+    if (std::ranges::find(came, name) == came.end()) return false;
+    std::ofstream(path) << "kept";
+    return true;
   }
   model::Result<std::optional<std::string>> history(const model::SystemIdentifier& /*cluster*/,
                                                     model::Timeline /*timeline*/,
@@ -158,4 +164,52 @@ TEST_CASE("WAL of a promotion that is undone is thrown away") {
   act::Archiver(context, at.backups).look();
   CHECK(at.left() == Names{});
   CHECK(at.backups.came.empty());
+}
+
+TEST_CASE("a node tells until when it has room for the WAL that waits") {
+  Archiving at;
+  at.node.cluster.postgresql.archive_size = "3MB";
+  at.archive_files({"000000010000000000000004"});
+  const auto file = at.waiting() / "000000010000000000000004";
+  fs::resize_file(file, 1U << 20U);
+  const auto now = std::chrono::system_clock::to_time_t(at.node.clock.wall_time());
+  const utimbuf an_hour_ago{.actime = now - 3600, .modtime = now - 3600};
+  REQUIRE(utime(file.c_str(), &an_hour_ago) == 0);
+  const auto queue = act::measure_queue(at.node.context());
+  CHECK(queue.room_ends == now + 7200);
+  CHECK(!queue.dropped);
+  at.archive_files({act::kDroppedWal});
+  CHECK(act::measure_queue(at.node.context()).dropped);
+}
+
+TEST_CASE("old WAL comes back along one way, whole or not at all") {
+  Archiving at;
+  const auto wal = at.archive.path() / "data/pg_wal";
+  fs::create_directories(wal);
+  at.backups.came = {"000000010000000000000004", "000000010000000000000005",
+                     "000000020000000000000005"};
+  std::ofstream(wal / "000000010000000000000004") << "half";
+  const auto context = at.node.context();
+  constexpr auto kFile = model::kUsualSegmentBytes;
+  act::OldWal old(context, at.backups, wal.parent_path(), {7}, kFile, 3 * kFile);
+  const model::TimelineHistory way{.timeline = {2}, .ancestors = {{{1}, {(5 * kFile) + 9}}}};
+  const auto first = [&] { return ports::read_file(wal / "000000010000000000000004").value(); };
+  SUBCASE("in the place of what was there") {
+    REQUIRE(old.fetch(way, 4, 6).has_value());
+    CHECK(act::archived_in(wal) ==
+          std::vector<std::string>{"000000010000000000000004", "000000020000000000000005"});
+    CHECK(first() == "kept");
+  }
+  SUBCASE("beside a node's own") {
+    REQUIRE(old.fetch_absent(way, 4, 6).has_value());
+    CHECK(first() == "half");
+  }
+  SUBCASE("not from a place that is away, nor through a hole, nor more than is worth it") {
+    CHECK(old.fetch(way, 1, 6).error().what.contains("more than a copy"));
+    CHECK(old.fetch(way, 3, 4).error().what == "the backups lack 000000010000000000000003");
+    at.backups.refuses = "dark";
+    CHECK(old.fetch(way, 4, 5).error().what == "dark");
+    CHECK(first() == "half");
+    CHECK(act::archived_in(wal).size() == 1);
+  }
 }

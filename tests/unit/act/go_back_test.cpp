@@ -45,6 +45,7 @@ struct Ready {
 
   Ready() {
     node.self = 2;
+    node.server.runs = false;
     node.layout.state = "/nonexistent/state";
     node.server.control.system_identifier = {7000000000000000001U};
     node.server.control.checkpoint.timeline = {2};
@@ -52,7 +53,7 @@ struct Ready {
     node.store.records["fence.json"] = R"({"reason":"its data go back","held":true})";
   }
 
-  model::Result<void> lead() {
+  model::Result<void> lead(const std::string& moment = "yesterday") {
     const auto fake = node.context();
     const act::Context context{.cluster = fake.cluster,
                                .self = fake.self,
@@ -67,7 +68,7 @@ struct Ready {
                                .crew = fake.crew,
                                .deadline = fake.deadline,
                                .log = fake.log};
-    return act::go_back::lead(context, &node.cluster.nodes[1], [](const std::string&) {});
+    return act::go_back::lead(context, &node.cluster.nodes[1], moment, [](const std::string&) {});
   }
 };
 
@@ -140,4 +141,21 @@ TEST_CASE("nobody leads with data that are not ready, or after another was promo
   late.node.server.control.checkpoint.timeline = {1};  // as the primary's by now
   CHECK(late.lead().error().what.contains("another node was promoted"));
   CHECK(late.agents.orders.empty());
+}
+
+TEST_CASE("nobody leads with data that another person has prepared meanwhile") {
+  Ready ready;
+  CHECK(ready.lead("this morning").error().kind == model::ErrorKind::refused);
+  CHECK(ready.agents.orders.empty());
+}
+
+TEST_CASE("a node that was cut off behind its promotion stops nobody, and keeps the way back") {
+  Ready ready;
+  ready.node.server.runs = true;
+  ready.node.store.records["going_back.json"] =
+      R"({"moment":"yesterday","ready":true,"left":4,"of":"77"})";
+  REQUIRE(ready.lead().has_value());
+  CHECK(ready.agents.orders == Orders{"pause n1", "pause n0", "resume n1", "resume n0"});
+  CHECK(ready.node.store.records["journal.jsonl"].contains(R"("gave_up":4,"gave_up_of":"77")"));
+  CHECK(!ready.node.store.records.contains("going_back.json"));
 }

@@ -3,6 +3,7 @@
 #include "decide/backup/choice.hpp"
 #include "decide/backup/due.hpp"
 #include "decide/backup/fate.hpp"
+#include "decide/backup/given_up.hpp"
 #include "decide/backup/holes.hpp"
 #include "decide/backup/lost.hpp"
 #include "decide/backup/place.hpp"
@@ -132,7 +133,10 @@ TEST_CASE("who wants no full backups gets none, and no differences to nothing") 
 TEST_CASE("missing WAL makes a hole, up to the next backup behind it") {
   const auto way = observed::history(2, {{1, 5 * kSegment + 9}});
   const auto backup = [](std::int64_t ended, std::uint64_t segment, std::uint32_t timeline) {
-    return model::KeptBackup{.ended = ended, .end = {{timeline}, {segment * kSegment + 1}}};
+    return model::KeptBackup{.began = ended - 1,
+                             .ended = ended,
+                             .begin = {segment * kSegment},
+                             .end = {{timeline}, {segment * kSegment + 1}}};
   };
   const model::KeptBackups there{backup(20, 2, 1), backup(90, 9, 2)};
   std::vector<model::KeptWal> wal{
@@ -140,15 +144,25 @@ TEST_CASE("missing WAL makes a hole, up to the next backup behind it") {
       {"000000010000000000000004", 40}, {"000000010000000000000005", 49},  // left there: not whole
       {"000000020000000000000005", 50}, {"000000020000000000000006", 60},
       {"000000020000000000000009", 90}, {"00000002000000000000000A", 100}};
-  const auto holes = [&] { return decide::holes_in(there, wal, way, kSegment); };
-  CHECK(holes() == model::BackupHoles{{60, 90}});
+  using Times = std::vector<std::pair<std::int64_t, std::int64_t>>;
+  const auto holes = [&] {
+    Times times;
+    for (const auto& hole : decide::holes_in(there, wal, way, kSegment))
+      times.emplace_back(hole.from, hole.to);
+    return times;
+  };
+  CHECK(holes() == Times{{60, 90}});
   wal.push_back({"000000020000000000000007", 70});
   wal.push_back({"000000020000000000000008", 80});
   CHECK(holes().empty());
   std::erase_if(wal, [](const auto& file) { return file.name == "000000020000000000000005"; });
-  CHECK(holes() == model::BackupHoles{{40, 90}});
+  CHECK(holes() == Times{{40, 90}});
   wal.push_back({"00000002000000000000000C", 120});
-  CHECK(holes() == model::BackupHoles{{40, 90}, {100, 0}});
+  CHECK(holes() == Times{{40, 90}, {100, 0}});
+  wal.erase(wal.begin());  // the first backup's own
+  CHECK(holes() == Times{{19, 90}, {100, 0}});
+  wal.clear();
+  CHECK(holes() == Times{{19, 0}});
 }
 
 TEST_CASE("the lost cluster is the last that was made before this one") {
@@ -168,4 +182,54 @@ TEST_CASE(
   CHECK(!decide::is_due(saturdays, minute("2026-12-19 03:10Z"), minute("2026-12-21 12:00Z")));
   CHECK(decide::is_due(saturdays, minute("2026-12-19 02:10Z"), minute("2026-12-21 12:00Z")));
   CHECK(!decide::is_due(model::parse_schedule("never").value(), std::nullopt, 0));
+}
+
+TEST_CASE("no restore and no trial goes into a hole") {
+  using By = model::RestoreTarget::By;
+  model::BackupSurvey survey{
+      .backups = {{.label = "first", .ended = at("2026-12-20 01:00Z"), .end = {{1}, {0x100}}},
+                  {.label = "second", .ended = at("2026-12-21 01:00Z"), .end = {{2}, {0x900}}}},
+      .way = observed::history(2, {{1, 0x700}}),
+      .holes = {{at("2026-12-20 12:00Z"), at("2026-12-21 01:00Z"), {0x500}, {0x900}}}};
+  const auto source = [&](By by, const char* text = "") {
+    return decide::choose_source(survey, {by, text});
+  };
+  CHECK(source(By::time, "2026-12-20 13:00Z").error().hint ==
+        "the last moment before it is --to-lsn 0/500, the first behind it --to-time '2026-12-21 "
+        "01:00:01Z'");
+  CHECK(source(By::lsn, "0/500").value().target.by == By::latest);
+  CHECK(source(By::lsn, "0/500").value().timeline == model::Timeline{1});
+  CHECK(!source(By::lsn, "0/501").has_value());
+  CHECK(!source(By::time, "2026-12-20 11:00Z").value().has_all_since);
+  CHECK(source(By::time, "2026-12-21 01:00:01Z").value().has_all_since);
+  const auto now = at("2026-12-22 01:00Z");
+  for (std::uint64_t chance = 0; chance < 1'000'000; chance += 9973) {
+    const auto moment = decide::moment_to_try(survey, now, chance);
+    CHECK((moment <= now && source(By::time, model::moment_in_words(moment).c_str()).has_value()));
+  }
+  survey.holes.push_back({.from = at("2026-12-21 12:00Z"), .begin = {0xA00}});
+  CHECK(!source(By::latest).has_value());
+}
+
+TEST_CASE("a cluster that went back over a failover has left the backups between behind") {
+  // PostgreSQL keeps timeline 2 in the history, though 3 begins before it.
+  const auto way = observed::history(3, {{1, 800}, {2, 500}});
+  const model::KeptBackups there{{.end = {{1}, {400}}}, {.end = {{1}, {700}}}};
+  CHECK(decide::on_the_way(there, way) == model::KeptBackups{there.front()});
+}
+
+TEST_CASE("a moment lies on the way that the cluster went then") {
+  const std::vector<decide::GivenUp> ways{{300, {5}, "7"}, {100, {1}, "8"}, {200, {2}, "7"}};
+  CHECK(decide::timeline_of(ways, "7", 50) == model::Timeline{2});
+  CHECK(decide::timeline_of(ways, "7", 250) == model::Timeline{5});
+  CHECK(decide::timeline_of(ways, "7", 350) == std::nullopt);
+}
+
+TEST_CASE("something is overdue when it was missed twice") {
+  const auto overdue = [](const char* schedule, std::int64_t hours) {
+    return decide::is_overdue(model::parse_schedule(schedule).value().days, 0, hours * 3600);
+  };
+  CHECK((!overdue("daily 01:00", 48) && overdue("daily 01:00", 49)));
+  CHECK((!overdue("Mon..Fri 01:00", 144) && overdue("Mon..Fri 01:00", 145)));
+  CHECK(!overdue("never", 100000));
 }

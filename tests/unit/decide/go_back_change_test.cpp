@@ -81,3 +81,25 @@ TEST_CASE("who has begun can be copied anew instead") {
   told.stop(0);
   CHECK(!decide::propose_to_stay(told.cluster, told.reports).allowed());
 }
+
+TEST_CASE("a restore that was cut off goes on at its step") {
+  using Stage = decide::GoingBackStage;
+  BackedUp told;
+  const auto stage = [&](const char* moment) {
+    return decide::left_to_do(told.cluster, told.reports, moment);
+  };
+  const model::GoingBack data{.moment = "yesterday", .ready = true};
+  SUBCASE("behind the promotion, where its node must not be thrown away") {
+    told.node(0).going_back = data;
+    CHECK(stage("today") == Stage::tidy_up);
+    CHECK(!decide::propose_to_stay(told.cluster, told.reports).allowed());
+  }
+  SUBCASE("before it") {
+    told.stop(2);
+    told.node(2).going_back = data;
+    CHECK(stage("yesterday") == Stage::prepare);
+    told.stop(0);
+    CHECK(stage("yesterday") == Stage::lead);
+    CHECK(stage("today") == Stage::prepare);
+  }
+}

@@ -68,6 +68,7 @@ TEST_CASE("the backups are read from what pgBackRest prints") {
                                         .kind = model::BackupKind::full,
                                         .began = 1797856898,
                                         .ended = 1797856906,
+                                        .begin = {0x4000060},
                                         .end = {{1}, {0x4000138}},
                                         .bytes = 22992573,
                                         .stored_bytes = 3081984}});
@@ -77,7 +78,7 @@ TEST_CASE("the backups are read from what pgBackRest prints") {
 TEST_CASE("what it cannot read is told in one line") {
   const auto wrong = local::parse_backup_info(info_with(99, "[CryptoError] x\\n\xFF\xFE garbage"));
   REQUIRE(!wrong.has_value());
-  CHECK(wrong.error().what == "the backups cannot be read: [CryptoError] x");
+  CHECK(wrong.error().what == "the backups cannot be read: pgBackRest: [CryptoError] x");
   CHECK(!local::parse_backup_info(info_with(1, "missing stanza path")).has_value());
   CHECK(!local::parse_backup_info("no JSON").has_value());
   CHECK(!local::parse_backup_info(R"([{"status":{"code":0}}])").has_value());
@@ -155,7 +156,7 @@ TEST_CASE("data that are brought back write neither over the tablespaces nor to 
   CHECK(backed.shell.line ==
         "pgbackrest '--config=/etc/options' '--stanza=77' '--pg1-path=/aside' '--set=B7' "
         "'--target-timeline=2' '--archive-mode=off' '--log-level-console=detail' "
-        "'--tablespace-map-all=/aside/restored_tablespaces' '--type=time' '--target=2026-12-21 "
+        "'--tablespace-map-all=/aside-tablespaces' '--type=time' '--target=2026-12-21 "
         "12:00:00+00' "
         "'--target-action=promote' restore");
 }
@@ -168,7 +169,14 @@ TEST_CASE("its error is told without its hints and its stamps") {
                              "       repo1: [HostConnectError] refused\n"};
   const auto done = backed.backups.push(backed.cluster, "/wal", backed.deadline);
   REQUIRE(!done.has_value());
-  CHECK(done.error().what == "pgBackRest: [103]: unable to find a valid repository:");
+  CHECK(done.error().what == "pgBackRest: repo1: [HostConnectError] refused");
+  const std::string request =
+      "ERROR: [039]: HTTP request failed with 403 (Forbidden):\n       *** Path/Query ***:\n       "
+      "KEY\n";
+  CHECK(local::explain_failure(request).what ==
+        "pgBackRest: [039]: HTTP request failed with 403 (Forbidden):");
+  CHECK(local::explain_failure(request + "<Code>SignatureDoesNotMatch</Code>").hint ==
+        "correct pgmahout_backup_secret");
 }
 
 TEST_CASE("the archive's files and the clusters are read from what it lists") {
@@ -176,17 +184,13 @@ TEST_CASE("the archive's files and the clusters are read from what it lists") {
       R"({".":{"type":"path"},"15-1/00000003.history":{"type":"file","size":112,"time":17},)"
       R"("15-1/0000000300000000/00000003000000000000000E-494606aa.zst":{"type":"file","time":99},)"
       R"("15-1/0000000300000000/000000030000000000000010.00000028.backup":{"time":5},)"
+      R"("0000000300000000/00000003000000000000000F-494606aa.zst.pgbackrest.tmp":{"time":99},)"
       R"("15-1/0000000600000000/000000060000000000000015.partial-f33ad5d3.zst":{"time":5}})");
   REQUIRE(files.size() == 1);
   CHECK(files.front().name == "00000003000000000000000E");
   CHECK(files.front().came == 99);
   CHECK(local::clusters_in(R"([{"name":"77","backup":[{}]},{"name":"78","backup":[]}])") ==
         std::vector<model::SystemIdentifier>{{77}});
-  CHECK(
-      local::newest_timeline_in(
-          R"([{"archive":[{"max":"000000090000000000000001"},{"max":"0000000A0000000000000001"}]}])") ==
-      model::Timeline{10});
-  CHECK(local::newest_timeline_in("[]") == model::Timeline{1});
 }
 
 TEST_CASE("any bytes of a dump come through JSON") {
@@ -196,4 +200,11 @@ TEST_CASE("any bytes of a dump come through JSON") {
   const auto json = nlohmann::json(agent::bytes_to_text(all)).dump();
   CHECK(nlohmann::json::parse(json).get<std::string>() == agent::bytes_to_text(all));
   CHECK(agent::text_to_bytes("\u20AC\xC3") == "");
+}
+
+TEST_CASE("a list of WAL that was cut is not taken for one without holes") {
+  Backed backed;
+  backed.shell.answer = {.output = kInfo, .truncated = true};
+  CHECK(!backed.backups.wal(backed.cluster, backed.deadline).has_value());
+  CHECK(backed.shell.line.ends_with("repo-ls archive/77/15-1"));
 }

@@ -8,6 +8,7 @@
 #include "agent/today.hpp"
 #include "decide/verify/heartbeat.hpp"
 #include "model/json.hpp"
+#include "observe/backup_json.hpp"
 #include "observe/inspect_request.hpp"
 #include "observe/inspection_json.hpp"
 
@@ -116,6 +117,19 @@ model::Result<model::WriteProbe> write_through_vip(const Questions& questions,
   return model::WriteProbe{.transaction = *transaction, .seen = from_all(questions.cluster, ask)};
 }
 
+// Any node that answered can tell.
+model::Result<model::BackupHoles> ask_holes(const Questions& questions,
+                                            const model::Inspection& inspection) {
+  for (const Node& node : questions.cluster.nodes) {
+    const auto& state = inspection.nodes.at(node.name);
+    if (!state || !state->postgresql) continue;
+    const auto answer = call(questions, node, {{"operation", "backups"}}, questions.deadline);
+    if (!answer) return std::unexpected(answer.error());
+    return observe::holes_from_json(*answer);
+  }
+  return std::unexpected(model::not_asked());
+}
+
 }  // namespace
 
 nlohmann::json inspect_question(const model::Cluster& cluster, const Node& node,
@@ -170,6 +184,7 @@ model::Inspection ask_nodes(const Questions& questions, const model::Expectation
       };
   model::Inspection inspection{.day = today(), .nodes = from_all(questions.cluster, ask)};
   inspection.write = write_through_vip(questions, inspection);
+  if (questions.cluster.backup.wanted()) inspection.holes = ask_holes(questions, inspection);
   return inspection;
 }
 

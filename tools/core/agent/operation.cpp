@@ -12,8 +12,8 @@ namespace {
 constexpr std::array<std::string_view, 1> kAttachFields{"node"};
 constexpr std::array<std::string_view, 2> kBackupFields{"kind", "primary"};
 constexpr std::array<std::string_view, 1> kMarkFields{"name"};
-constexpr std::array<std::string_view, 5> kCloneFields{"primary", "replace", "start", "max_rate",
-                                                       "dry_run"};
+constexpr std::array<std::string_view, 6> kCloneFields{"primary",  "replace", "start",
+                                                       "max_rate", "dry_run", "from_backups"};
 constexpr std::array<std::string_view, 1> kEvidenceFields{"files"};
 constexpr std::array<std::string_view, 1> kFactsFields{"address"};
 constexpr std::array<std::string_view, 3> kFailoverFields{"lost", "to", "allow_data_loss"};
@@ -25,13 +25,13 @@ constexpr std::array<std::string_view, 1> kPauseFields{"reason"};
 constexpr std::array<std::string_view, 1> kProbeWriteFields{"password"};
 constexpr std::array<std::string_view, 1> kProbeReadFields{"transaction"};
 constexpr std::array<std::string_view, 3> kRejoinFields{"primary", "dry_run", "by_hand"};
-constexpr std::array<std::string_view, 6> kRestoreFields{"marked", "directory", "by",
-                                                         "target", "primary",   "lost"};
+constexpr std::array<std::string_view, 7> kRestoreFields{"timeline", "marked",  "directory", "by",
+                                                         "target",   "primary", "lost"};
 constexpr std::array<std::string_view, 7> kPrepareFields{"marked", "cluster", "primary", "by",
                                                          "target", "moment",  "timeline"};
-constexpr std::array<std::string_view, 7> kDumpFields{"database", "tables",  "by",  "target",
-                                                      "marked",   "primary", "lost"};
-constexpr std::array<std::string_view, 1> kLeadFields{"from"};
+constexpr std::array<std::string_view, 8> kDumpFields{"timeline", "database", "tables",  "by",
+                                                      "target",   "marked",   "primary", "lost"};
+constexpr std::array<std::string_view, 2> kLeadFields{"from", "moment"};
 constexpr std::array<std::string_view, 1> kRestartFields{"primary"};
 constexpr std::array<std::string_view, 2> kSwitchoverFields{"from", "to"};
 constexpr std::array<std::string_view, 1> kVipFields{"from"};
@@ -60,7 +60,7 @@ constexpr std::chrono::seconds kWaysTime{7};
 
 // A stolen key of one node must not serve to read files and try passwords on the others: what only
 // `verify` and `drill` ask is the controller's.
-constexpr std::array<Operation, 44> kOperations{{
+constexpr std::array<Operation, 46> kOperations{{
     {"attach", Asker::node, kAttachFields, kAttachTime, attach},
     {"backup", Asker::node, kBackupFields, kBackupTime, backup},
     {"backups", Asker::node, {}, kBackupsTime, backups},
@@ -92,8 +92,10 @@ constexpr std::array<Operation, 44> kOperations{{
     {"restore-dump", Asker::controller, kDumpFields, kBackupTime, restore_dump},
     {"restore-give-up", Asker::controller, kRestartFields, kBackupTime, restore_give_up},
     {"restore-lead", Asker::controller, kLeadFields, kLeadTime, restore_lead},
+    {"restore-plan", Asker::controller, kPrepareFields, kLeadTime, restore_plan},
     {"restore-prepare", Asker::controller, kPrepareFields, kBackupTime, restore_prepare},
     {"restore-try", Asker::node, kRestartFields, kBackupTime, restore_try},
+    {"restore-turn", Asker::controller, {}, kBackupTime, restore_turn},
     {"resume", Asker::node, {}, kProbeTime, resume},
     {"start", Asker::node, {}, kServiceTime, start},
     {"status", Asker::node, {}, kObserveTime, status},

@@ -6,27 +6,20 @@ namespace pgmahout::decide {
 
 namespace {
 
-model::Precondition holds_unless(const model::Error* error, std::string what) {
-  if (error == nullptr) return {.what = std::move(what), .holds = true};
-  return {.what = std::move(what), .evidence = error->what, .next = error->hint};
-}
-
-const model::Error* error_of(const auto& result) { return result ? nullptr : &result.error(); }
-
 bool does_nothing(const CloneForecast& forecast) {
   return forecast.decision && forecast.decision->action == CloneAction::nothing;
 }
 
-std::string step_of(const CloneForecast& forecast, const std::string& primary) {
+std::string step_of(const CloneForecast& forecast, const std::string& source) {
   switch (forecast.decision->action) {
     case CloneAction::nothing:
       break;
     case CloneAction::start:
       return "start PostgreSQL, a standby that is whole: " + forecast.node;
     case CloneAction::copy:
-      return "copy the data of " + primary + ", in the place of what is there: " + forecast.node;
+      return "copy the data of " + source + ", in the place of what is there: " + forecast.node;
     case CloneAction::stop_and_copy:
-      return "stop PostgreSQL, copy the data of " + primary +
+      return "stop PostgreSQL, copy the data of " + source +
              ", in the place of what is there: " + forecast.node;
   }
   return "leave it alone, " + forecast.decision->reason + ": " + forecast.node;
@@ -36,15 +29,16 @@ std::string step_of(const CloneForecast& forecast, const std::string& primary) {
 
 model::Proposal propose_clone(const model::Cluster& cluster,
                               const model::Result<std::string>& primary,
-                              const std::vector<CloneForecast>& forecasts) {
+                              const std::vector<CloneForecast>& forecasts, bool from_backups) {
   model::Proposal proposal{.command = "clone", .cluster = cluster.name};
-  proposal.preconditions = {holds_unless(error_of(primary), "it is known who is primary")};
+  proposal.preconditions = {model::holds_if(primary, "it is known who is primary")};
   if (!primary) return proposal;
   for (const auto& forecast : forecasts)
-    proposal.preconditions.push_back(holds_unless(
-        error_of(forecast.decision), forecast.node + " can be made a standby of " + *primary));
+    proposal.preconditions.push_back(model::holds_if(
+        forecast.decision, forecast.node + " can be made a standby of " + *primary));
   if (!proposal.allowed()) return proposal;
-  for (const auto& forecast : forecasts) proposal.steps.push_back(step_of(forecast, *primary));
+  for (const auto& forecast : forecasts)
+    proposal.steps.push_back(step_of(forecast, from_backups ? "the last backup" : *primary));
   if (std::ranges::all_of(forecasts, does_nothing))
     for (const auto& forecast : forecasts)
       proposal.nothing_to_do += (proposal.nothing_to_do.empty() ? "" : "; ") + forecast.node +

@@ -18,6 +18,7 @@ struct CloneForecast {
 /// Nodes are to become standbys of that primary, or of whoever is not known.
 [[nodiscard]] model::Proposal propose_clone(const model::Cluster& cluster,
                                             const model::Result<std::string>& primary,
-                                            const std::vector<CloneForecast>& forecasts);
+                                            const std::vector<CloneForecast>& forecasts,
+                                            bool from_backups = false);
 
 }  // namespace pgmahout::decide

@@ -78,10 +78,23 @@ std::vector<std::string> steps_of(const Evidence& evidence, const model::Node& n
 const model::Node* who_goes_back(const model::Cluster& cluster, const model::Reports& reports) {
   for (const model::Node& node : cluster.nodes) {
     const auto& report = reports.nodes.at(static_cast<std::size_t>(node.id));
-    // A server that answers has left its record behind, and is part of the cluster.
-    if (report && report->going_back && !report->server) return &node;
+    // A server that streams has left its record behind, and is part of the cluster.
+    if (report && report->going_back && !(report->server && report->server->state.receiving))
+      return &node;
   }
   return nullptr;
+}
+
+GoingBackStage left_to_do(const model::Cluster& cluster, const model::Reports& reports,
+                          const std::string& moment) {
+  const auto* node = who_goes_back(cluster, reports);
+  if (node == nullptr) return GoingBackStage::prepare;
+  const Evidence evidence = gather(cluster, reports);
+  const auto& data = *evidence.report(*node)->going_back;
+  if (data.ready && evidence.primary == node) return GoingBackStage::tidy_up;
+  // Beside a primary the data are made anew: "the last moment" is a later one by now.
+  const bool goes_on = data.ready && data.moment == moment && evidence.primary == nullptr;
+  return goes_on ? GoingBackStage::lead : GoingBackStage::prepare;
 }
 
 model::Proposal propose_to_go_back(const model::Cluster& cluster, const model::Reports& reports,
@@ -94,7 +107,12 @@ model::Proposal propose_to_go_back(const model::Cluster& cluster, const model::R
                            .to = node == nullptr ? named : node->name};
   proposal.preconditions = {has_backups(evidence), node_answers(evidence, proposal.to, node),
                             enough_answer(evidence), nobody_else_goes_back(evidence, node)};
-  if (node != nullptr) proposal.steps = steps_of(evidence, *node, moment);
+  if (left_to_do(cluster, reports, moment) == GoingBackStage::tidy_up)
+    proposal.steps = {"end the restore that was cut off: " + proposal.to +
+                      " leads with the data of " +
+                      evidence.report(*who_goes_back(cluster, reports))->going_back->moment};
+  else if (node != nullptr)
+    proposal.steps = steps_of(evidence, *node, moment);
   return proposal;
 }
 
@@ -107,7 +125,13 @@ model::Proposal propose_to_stay(const model::Cluster& cluster, const model::Repo
     return proposal;
   }
   proposal.to = node->name;
-  proposal.preconditions = {one_primary(evidence)};
+  proposal.preconditions = {{.what = "another node is primary", .holds = true}};
+  if (evidence.primary == nullptr || evidence.primary == node)
+    proposal.preconditions = {
+        {.what = "another node is primary",
+         .evidence = evidence.primary == nullptr ? "no node is" : node->name + " leads already",
+         .next =
+             "run the restore again; pgmahout restore --undo then goes to where the cluster was"}};
   if (evidence.primary != nullptr)
     proposal.steps = {"throw the data of " + node->name + " away, which are of " +
                       reports.nodes.at(static_cast<std::size_t>(node->id))->going_back->moment +

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 #include "model/change.hpp"
@@ -15,6 +16,17 @@ namespace pgmahout::decide {
                                                  const model::Reports& reports,
                                                  const std::string& moment,
                                                  const std::string& named);
+
+/// The steps of such a restore, in their order.
+enum class GoingBackStage : std::uint8_t {
+  prepare,  ///< one node gets the data
+  lead,     ///< the others are stopped, and it is promoted
+  tidy_up,  ///< the journal gets its line, and failover is resumed
+};
+
+/// The step at which a restore to that moment begins, after one that was cut off.
+[[nodiscard]] GoingBackStage left_to_do(const model::Cluster& cluster,
+                                        const model::Reports& reports, const std::string& moment);
 
 /// That node is to be a standby of the primary again.
 [[nodiscard]] model::Proposal propose_to_stay(const model::Cluster& cluster,

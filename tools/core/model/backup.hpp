@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/wal_file.hpp"
 #include "model/wal_position.hpp"
 
 namespace pgmahout::model {
@@ -32,10 +33,12 @@ struct KeptBackup {
   BackupKind kind = BackupKind::full;
   std::int64_t began = 0;  ///< seconds since 1970
   std::int64_t ended = 0;
-  WalPosition end;                 ///< of the WAL that it needs: no restore with it ends before
+  Lsn begin;                       ///< of the WAL that it needs
+  WalPosition end;                 ///< of that WAL: no restore with it ends before
   std::uint64_t bytes = 0;         ///< of the data
   std::uint64_t stored_bytes = 0;  ///< that it takes itself, compressed
   bool damaged = false;            ///< some pages had wrong checksums
+  std::uint64_t segment_bytes = kUsualSegmentBytes;  ///< of a WAL file, by the name of its first
 
   bool operator==(const KeptBackup&) const = default;
 };
@@ -68,10 +71,21 @@ struct KeptWal {
 struct BackupHole {
   std::int64_t from = 0;
   std::int64_t to = 0;  ///< 0: it lasts still
+  Lsn begin;            ///< where the WAL before it ends
+  Lsn end;              ///< of the next backup behind it
 
+  [[nodiscard]] bool is_open() const { return to == 0; }
   bool operator==(const BackupHole&) const = default;
 };
 
 using BackupHoles = std::vector<BackupHole>;
+
+/// What the place of the backups holds of one cluster, along one way through its timelines.
+struct BackupSurvey {
+  KeptBackups backups;  ///< also those beside that way
+  TimelineHistory way;
+  Timeline newest;  ///< that any WAL there is of
+  BackupHoles holes;
+};
 
 }  // namespace pgmahout::model

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "model/error.hpp"
 #include "model/update.hpp"
 
 namespace pgmahout::model {
@@ -17,6 +18,13 @@ struct Precondition {
   std::string evidence;  ///< what was seen instead; empty when it holds
   std::string next;      ///< what to do about it; empty when it holds
 };
+
+/// A precondition that holds where a question was answered, and else tells the error.
+template <typename T>
+[[nodiscard]] Precondition holds_if(const Result<T>& answer, const std::string& what) {
+  if (answer) return {.what = what, .holds = true};
+  return {.what = what, .evidence = answer.error().what, .next = answer.error().hint};
+}
 
 /// A change that somebody wants, before it is made.
 struct Proposal {

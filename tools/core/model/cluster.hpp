@@ -219,8 +219,8 @@ struct Monitoring {
 
 /// Where backups and archived WAL go, outside of the nodes, and when backups are made.
 struct Backup {
-  std::string target;  ///< a directory that every node has mounted, or https://HOST/BUCKET/FOLDER
-  std::string region;  ///< of the object store
+  std::string target;       ///< a mounted directory, https://HOST/BUCKET or ssh://HOST/DIRECTORY
+  std::string region;       ///< of the object store
   std::string authorities;  ///< PEM of those that sign its certificate; empty: the system's own
   Secret key;               ///< who we are to the object store
   Secret secret;            ///< and how we prove it
@@ -233,6 +233,8 @@ struct Backup {
 
   /// Whether there are backups at all.
   [[nodiscard]] bool wanted() const { return !target.empty(); }
+  /// The days with a backup of either kind, as in a Schedule.
+  [[nodiscard]] unsigned days() const { return static_cast<unsigned>(full.days | difference.days); }
 };
 
 /// Everything that the inventory says, with every default filled in and every rule checked.

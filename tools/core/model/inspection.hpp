@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "model/backup.hpp"
 #include "model/cluster.hpp"
 #include "model/error.hpp"
 #include "model/way.hpp"
@@ -206,6 +207,7 @@ struct Inspection {
   std::int64_t day = 0;                                 ///< when that was, in days since 1970
   std::map<std::string, Result<NodeInspection>> nodes;  ///< by name
   Result<WriteProbe> write = std::unexpected(not_asked());
+  Result<BackupHoles> holes = std::unexpected(not_asked());  ///< in the WAL of the backups
 };
 
 }  // namespace pgmahout::model

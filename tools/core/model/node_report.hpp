@@ -64,6 +64,14 @@ struct BackupNote {
   std::string why;
   std::string wal_waits_since;  ///< WAL does not get there; empty: it does
   std::string why_it_waits;
+  std::int64_t waiting_bytes = 0;
+  std::string room_ends;  ///< when that WAL will have taken all its room; empty: nobody can tell
+  bool dropped = false;   ///< it has, and some is deleted
+  std::string surveyed;   ///< when this node last looked for missing WAL; empty: never
+  std::string since;      ///< the earliest moment that one could restore to then
+  std::string hole_from;  ///< of the last hole; empty: there was none
+  std::string hole_to;    ///< empty: it lasts still
+  std::string now;        ///< by the node's clock
 };
 
 /// The last time that a node brought data back for proof.

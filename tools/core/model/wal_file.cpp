@@ -1,8 +1,19 @@
 #include "model/wal_file.hpp"
 
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <charconv>
+#include <ranges>
 
 namespace pgmahout::model {
+
+namespace {
+
+// The middle of a name counts parts of this size.
+constexpr std::uint64_t kLogFile = std::uint64_t{1} << 32U;
+
+}  // namespace
 
 std::optional<std::uint64_t> parse_hex(std::string_view text) {
   std::uint64_t value = 0;
@@ -14,7 +25,6 @@ std::optional<std::uint64_t> parse_hex(std::string_view text) {
 
 std::optional<WalFile> parse_wal_name(std::string_view name, std::uint64_t segment_bytes) {
   constexpr std::size_t kPart = 8;
-  constexpr std::uint64_t kLogFile = std::uint64_t{1} << 32U;
   if (name.size() != 3 * kPart || segment_bytes == 0) return std::nullopt;
   const auto timeline = parse_hex(name.substr(0, kPart));
   const auto log = parse_hex(name.substr(kPart, kPart));
@@ -22,6 +32,37 @@ std::optional<WalFile> parse_wal_name(std::string_view name, std::uint64_t segme
   if (!timeline || !log || !segment) return std::nullopt;
   return WalFile{{static_cast<std::uint32_t>(*timeline)},
                  *log * (kLogFile / segment_bytes) + *segment};
+}
+
+std::string wal_name(const WalFile& file, std::uint64_t segment_bytes) {
+  const auto in_one = kLogFile / segment_bytes;
+  return fmt::format("{:08X}{:08X}{:08X}", file.timeline.number, file.number / in_one,
+                     file.number % in_one);
+}
+
+Timeline timeline_at(const TimelineHistory& way, Lsn position) {
+  Timeline timeline = way.timeline;
+  for (const auto& [from, at] : std::views::reverse(way.ancestors)) {
+    if (at <= position) break;
+    timeline = from;
+  }
+  return timeline;
+}
+
+WalFile file_on(const TimelineHistory& way, std::uint64_t number, std::uint64_t segment_bytes) {
+  return {timeline_at(way, {((number + 1) * segment_bytes) - 1}), number};
+}
+
+std::int64_t wal_kilobytes(const std::string& size) {
+  std::size_t end = 0;
+  // More terabytes than any disk has, which 64 bits can count.
+  auto kilobytes = std::min(std::stoll(size, &end), 1'000'000'000LL);
+  if (kilobytes < 0) return -1;
+  const auto unit = size.substr(end);
+  if (unit != "kB") kilobytes <<= 10U;
+  if (unit == "GB") kilobytes <<= 10U;
+  if (unit == "TB") kilobytes <<= 20U;
+  return kilobytes;
 }
 
 }  // namespace pgmahout::model

@@ -15,8 +15,11 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(SlotUse, name, active, wal_status, retained_b
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServerReport, state, version, replay_paused, replay_age_ms,
                                    synchronous_names, standbys, slots)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangeNote, at, from, to, loss)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BackupNote, kind, ended, failing_since, why, wal_waits_since,
-                                   why_it_waits)
+// An older agent tells less of it.
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(BackupNote, kind, ended, failing_since, why,
+                                                wal_waits_since, why_it_waits, waiting_bytes,
+                                                room_ends, dropped, surveyed, since, hole_from,
+                                                hole_to, now)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TrialNote, at, moment, seconds, wrong)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(GoingBack, moment, ready, left, of)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fence, reason, operation, since, isolated, released, held)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -27,6 +28,9 @@ struct RestoreOrder {
   /// The directory is that of this machine's own server, which is stopped: what is there and equal
   /// stays, all else is replaced, tablespaces included. Otherwise it is new or empty.
   bool in_place = false;
+  /// Set for the data of a standby, which has no target and never asks the backups: where each
+  /// tablespace goes, by its oid.
+  std::optional<std::map<std::string, std::string>> tablespaces_of_standby;
   std::string backup;        ///< the label of the one that they are made of
   model::Timeline timeline;  ///< that is followed up to the target
   model::RestoreTarget target;
@@ -47,6 +51,11 @@ class Backups {
   [[nodiscard]] virtual model::Result<void> push(const model::SystemIdentifier& cluster,
                                                  const std::string& file,
                                                  const Deadline& deadline) = 0;
+  /// Brings one WAL file back to that path, for the data in that directory. False: it is not there.
+  [[nodiscard]] virtual model::Result<bool> fetch(const model::SystemIdentifier& cluster,
+                                                  const std::string& data, const std::string& name,
+                                                  const std::string& path,
+                                                  const Deadline& deadline) = 0;
   [[nodiscard]] virtual model::Result<model::KeptBackups> list(
       const model::SystemIdentifier& cluster, const Deadline& deadline) = 0;
   /// Returns when the backup is whole and the WAL that it needs is there, too.
@@ -63,15 +72,12 @@ class Backups {
   /// Every cluster that has a backup there.
   [[nodiscard]] virtual model::Result<std::vector<model::SystemIdentifier>> clusters(
       const Deadline& deadline) = 0;
-  /// The highest timeline that WAL has come of; 1 when none has.
-  [[nodiscard]] virtual model::Result<model::Timeline> newest_timeline(
-      const model::SystemIdentifier& cluster, const Deadline& deadline) = 0;
   /// The content of that timeline's history file; nothing when there is none.
   [[nodiscard]] virtual model::Result<std::optional<std::string>> history(
       const model::SystemIdentifier& cluster, model::Timeline timeline,
       const Deadline& deadline) = 0;
-  /// Brings the files back. A server that is started with them replays up to the target and accepts
-  /// writes then; it archives nothing.
+  /// Brings the files back. Unless it is a standby, a server that is started with them replays up
+  /// to the target and accepts writes then; it archives nothing.
   [[nodiscard]] virtual model::Result<void> restore(const model::SystemIdentifier& cluster,
                                                     const RestoreOrder& order,
                                                     const Deadline& deadline) = 0;

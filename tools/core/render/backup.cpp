@@ -5,32 +5,40 @@
 #include "render/quote.hpp"
 #include "render/subject.hpp"
 #include "render/template.hpp"
-#include "settings/object_store.hpp"
+#include "settings/backup_target.hpp"
 
 namespace pgmahout::render {
 
 namespace {
 
 constexpr const char* kAuthorities = "/backup-ca.crt";
+constexpr const char* kLoginToHost = "/ssh_to_backups";
 
 // What is the same wherever the backups go.
-std::vector<Parameter> usual_options(const Subject& subject) {
-  const auto& backup = subject.cluster.backup;
+std::vector<Parameter> usual_options(const model::Backup& backup) {
   return {{"repo1-cipher-type", "aes-256-cbc"},
-          {"repo1-cipher-pass", backup.passphrase.reveal()},
           {"repo1-retention-full-type", "time"},
           {"repo1-retention-full", std::to_string(backup.keep_days)},
           {"process-max", std::to_string(backup.processes)},
           {"compress-type", "zst"},
+          // Most files of a database are small, and each would be a request of its own.
+          {"repo1-bundle", "y"},
           {"start-fast", "y"},
           // It waits twice as long for a place that does not answer.
           {"io-timeout", "15"},
           {"log-level-file", "off"},
-          {"lock-path", subject.layout.state + "/pgbackrest"}};
+          // Newer versions would print their errors among their answers.
+          {"log-level-stderr", "warn"}};
 }
 
 std::vector<Parameter> place_options(const Subject& subject) {
   const auto& backup = subject.cluster.backup;
+  if (const auto host = settings::parse_backup_host(backup.target))
+    return {{"repo1-host", host->host},
+            {"repo1-host-port", std::to_string(host->port)},
+            {"repo1-host-user", settings::BackupHost::kUser},
+            {"repo1-path", host->directory + "/" + subject.cluster.name},
+            {"cmd-ssh", subject.layout.etc + kLoginToHost}};
   const auto store = settings::parse_object_store(backup.target);
   if (!store) return {{"repo1-path", backup.target + "/" + subject.cluster.name}};
   std::vector<Parameter> options{
@@ -48,9 +56,9 @@ std::vector<Parameter> place_options(const Subject& subject) {
   return options;
 }
 
-Files options_file(const Subject& subject) {
-  auto options = place_options(subject);
-  std::ranges::move(usual_options(subject), std::back_inserter(options));
+model::Result<std::string> options_text(std::vector<Parameter> options,
+                                        const model::Backup& backup) {
+  std::ranges::move(usual_options(backup), std::back_inserter(options));
   TemplateData rows(TemplateData::type::list);
   for (const auto& option : options) {
     const auto value = quote_pgbackrest(option.value);
@@ -62,25 +70,75 @@ Files options_file(const Subject& subject) {
   }
   TemplateData data;
   data.set("options", rows);
+  return fill("pgbackrest.conf", data);
+}
+
+Files options_file(const Subject& subject) {
+  auto options = place_options(subject);
+  options.push_back({"repo1-cipher-pass", subject.cluster.backup.passphrase.reveal()});
+  options.push_back({"lock-path", subject.layout.state + "/pgbackrest"});
+  const auto text = options_text(std::move(options), subject.cluster.backup);
+  if (!text) return std::unexpected(text.error());
   return std::vector{RenderedFile{.stage = Stage::backup,
                                   .destination = model::backup_options(subject.layout),
                                   .group = "postgres",
                                   .mode = "0640",
-                                  .content = fill("pgbackrest.conf", data),
+                                  .content = *text,
                                   .secret = true,
                                   .on_change = OnChange::prepare_backups}};
 }
 
-Files way_to_primary(const Subject& subject) {
-  const auto key = quote_sh(subject.layout.postgres_home + "/.ssh/id_ed25519_pgmahout");
-  if (!key) return std::unexpected(key.error());
+// Each value is one word of the shell.
+model::Result<TemplateData> words_of(const std::vector<Parameter>& values) {
   TemplateData data;
-  data.set("key", *key);
-  return std::vector{RenderedFile{.stage = Stage::backup,
-                                  .destination = subject.layout.etc + "/ssh_to_primary",
-                                  .mode = "0755",
-                                  .content = fill("ssh_to_primary", data),
-                                  .validate = "sh -n %s"}};
+  for (const auto& each : values) {
+    const auto word = quote_sh(each.value);
+    if (!word) return std::unexpected(word.error());
+    data.set(each.name, *word);
+  }
+  return data;
+}
+
+RenderedFile script(const std::string& destination, const char* name, const TemplateData& data) {
+  return {.stage = Stage::backup,
+          .destination = destination,
+          .mode = "0755",
+          .content = fill(name, data),
+          .validate = "bash -n %s"};
+}
+
+Files login(const Subject& subject) {
+  const auto& layout = subject.layout;
+  const bool to_host = settings::parse_backup_host(subject.cluster.backup.target).has_value();
+  const auto words =
+      words_of({{"key", layout.postgres_home + "/.ssh/id_ed25519_pgmahout"},
+                {"known_hosts", to_host ? layout.etc + "/backup_host_keys"
+                                        : layout.postgres_home + "/.ssh/known_hosts"}});
+  if (!words) return std::unexpected(words.error());
+  return std::vector{
+      script(layout.etc + (to_host ? kLoginToHost : "/ssh_to_primary"), "backup_login", *words)};
+}
+
+model::Result<TemplateData> words_of_host(const Subject& subject, const std::string& etc) {
+  const auto& postgresql = subject.cluster.postgresql;
+  auto words = words_of({{"etc", etc},
+                         {"key", etc + "/id_ed25519"},
+                         {"known_hosts", etc + "/known_hosts"},
+                         {"data", postgresql.data_directory},
+                         {"port", std::to_string(postgresql.port)},
+                         {"socket", subject.layout.postgresql_socket},
+                         {"superuser", postgresql.superuser}});
+  if (!words) return words;
+  TemplateData nodes(TemplateData::type::list);
+  for (const auto& node : subject.cluster.nodes) {
+    auto row = words_of({{"name", node.name},
+                         {"address", node.address},
+                         {"ssh_port", std::to_string(node.ssh_port)}});
+    if (!row) return row;
+    nodes.push_back(*row);
+  }
+  words->set("nodes", nodes);
+  return words;
 }
 
 Files units(const Subject& subject) {
@@ -112,7 +170,7 @@ Files units(const Subject& subject) {
 Files backup(const Subject& subject) {
   std::vector<RenderedFile> all;
   if (!subject.cluster.backup.wanted()) return all;
-  for (const auto& build : {options_file, way_to_primary, units}) {
+  for (const auto& build : {options_file, login, units}) {
     auto files = build(subject);
     if (!files) return files;
     std::ranges::move(*files, std::back_inserter(all));
@@ -122,6 +180,35 @@ Files backup(const Subject& subject) {
                    .destination = subject.layout.etc + kAuthorities,
                    .content = subject.cluster.backup.authorities});
   return all;
+}
+
+model::Result<std::optional<BackupHostFiles>> render_backup_host(const model::Cluster& cluster) {
+  const auto host = settings::parse_backup_host(cluster.backup.target);
+  if (!host) return std::nullopt;
+  const auto layout = model::layout_of(cluster, cluster.nodes.front());
+  const Subject subject{cluster, cluster.nodes.front(), layout};
+  const std::string etc = "/etc/pgmahout-backup/" + cluster.name;
+  const std::string directory = host->directory + "/" + cluster.name;
+  const auto options =
+      options_text({{"repo1-path", directory}, {"cmd-ssh", etc + "/ssh_to_node"}}, cluster.backup);
+  if (!options) return std::unexpected(options.error());
+  const auto words = words_of_host(subject, etc);
+  if (!words) return std::unexpected(words.error());
+  const auto keys = known_hosts(subject);
+  if (!keys) return std::unexpected(keys.error());
+  return BackupHostFiles{
+      .host = host->host,
+      .port = host->port,
+      .user = settings::BackupHost::kUser,
+      .directory = directory,
+      .etc = etc,
+      .files = {
+          {.stage = Stage::backup, .destination = etc + "/pgbackrest.conf", .content = *options},
+          {.stage = Stage::backup,
+           .destination = etc + "/known_hosts",
+           .content = keys->front().content},
+          script(etc + "/ssh_to_node", "backup_login", *words),
+          script(etc + "/serve", "backup_serve", *words)}};
 }
 
 }  // namespace pgmahout::render

@@ -106,6 +106,13 @@ json to_json(const RenderedFile& file) {
   return entry;
 }
 
+json to_json(const BackupHostFiles& host) {
+  json files = json::array();
+  for (const auto& file : host.files) files.push_back(to_json(file));
+  return {{"host", host.host},           {"port", host.port}, {"user", host.user},
+          {"directory", host.directory}, {"etc", host.etc},   {"files", std::move(files)}};
+}
+
 json manifest(const RenderedHost& host) {
   json files = json::array();
   for (const auto& file : host.files) files.push_back(without_content(file));

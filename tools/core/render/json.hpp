@@ -32,4 +32,7 @@ struct RenderedHost {
 /// What manifest.json of a host holds: its files without their contents.
 [[nodiscard]] nlohmann::json manifest(const RenderedHost& host);
 
+/// "backup_host" of --json.
+[[nodiscard]] nlohmann::json to_json(const BackupHostFiles& host);
+
 }  // namespace pgmahout::render

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -70,5 +71,19 @@ struct RenderedFile {
 [[nodiscard]] model::Result<std::vector<RenderedFile>> render_host(const model::Cluster& cluster,
                                                                    const model::Node& node,
                                                                    const model::Layout& layout);
+
+/// The host that keeps the backups, and its files.
+struct BackupHostFiles {
+  std::string host;  ///< as the nodes call it
+  std::uint16_t port = 0;
+  std::string user;
+  std::string directory;  ///< of this cluster's backups
+  std::string etc;        ///< of these files
+  std::vector<RenderedFile> files;
+};
+
+/// Nothing where the backups go to no such host.
+[[nodiscard]] model::Result<std::optional<BackupHostFiles>> render_backup_host(
+    const model::Cluster& cluster);
 
 }  // namespace pgmahout::render

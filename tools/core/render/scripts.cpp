@@ -1,35 +1,19 @@
-#include <algorithm>
 #include <string>
 
+#include "model/wal_file.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
 #include "render/template.hpp"
 
 namespace pgmahout::render {
 
-namespace {
-
-// As PostgreSQL reads sizes of WAL, where a number alone means megabytes; -1 stays -1.
-std::string in_kilobytes(const std::string& size) {
-  std::size_t end = 0;
-  // More terabytes than any disk has, which 64 bits can count.
-  auto kilobytes = std::min(std::stoll(size, &end), 1'000'000'000LL);
-  if (kilobytes < 0) return "-1";
-  const auto unit = size.substr(end);
-  if (unit != "kB") kilobytes <<= 10U;
-  if (unit == "GB") kilobytes <<= 10U;
-  if (unit == "TB") kilobytes <<= 20U;
-  return std::to_string(kilobytes);
-}
-
-}  // namespace
-
 Files wal_scripts(const Subject& subject) {
   const auto archive = quote_sh(subject.cluster.postgresql.archive_directory);
   if (!archive) return std::unexpected(archive.error());
   TemplateData data;
   data.set("archive", *archive);
-  data.set("kilobytes", in_kilobytes(subject.cluster.postgresql.archive_size));
+  data.set("kilobytes",
+           std::to_string(model::wal_kilobytes(subject.cluster.postgresql.archive_size)));
   std::vector<RenderedFile> files;
   for (const auto& [name, destination] : {std::pair("archive_wal", archive_script(subject.layout)),
                                           std::pair("restore_wal", restore_script(subject.layout))})

@@ -53,6 +53,8 @@ constexpr std::array kFamilies{
     MetricFamily{"archive_waiting_files", "finished WAL files that are not archived yet"},
     MetricFamily{"archive_failing", "whether PostgreSQL's last try to archive failed"},
     MetricFamily{"backup_timestamp_seconds", "when the last backup ended"},
+    MetricFamily{"backup_window_start_seconds", "the earliest moment that a restore gets to"},
+    MetricFamily{"backup_waiting_bytes", "WAL that waits because the backups do not take it"},
     MetricFamily{"trial_timestamp_seconds", "when a backup was last restored for proof"},
     MetricFamily{"certificate_days", "days until the certificate of its PostgreSQL ends"},
 };

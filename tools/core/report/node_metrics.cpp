@@ -147,9 +147,13 @@ void add_what_creeps(const NodeMetrics& told, Teller& teller) {
     teller.of_node("pool_size", told.pool_size);
   }
   if (report.certificate_days) teller.of_node("certificate_days", *report.certificate_days);
-  if (report.backup)
+  if (report.backup) {
     if (const auto ended = model::parse_moment(report.backup->ended))
       teller.of_node("backup_timestamp_seconds", *ended);
+    if (const auto since = model::parse_moment(report.backup->since))
+      teller.of_node("backup_window_start_seconds", *since);
+    teller.of_node("backup_waiting_bytes", report.backup->waiting_bytes);
+  }
   if (report.trial)
     if (const auto at = model::parse_moment(report.trial->at))
       teller.of_node("trial_timestamp_seconds", *at);

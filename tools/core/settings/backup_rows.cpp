@@ -1,7 +1,7 @@
 #include <array>
 
+#include "settings/backup_target.hpp"
 #include "settings/derived.hpp"
-#include "settings/object_store.hpp"
 #include "settings/table.hpp"
 
 namespace pgmahout::settings {
@@ -21,7 +21,8 @@ constexpr std::array kBackupRows{
                          [](Target& t, std::string v) { t.cluster->backup.target = std::move(v); }},
         .default_text = "",
         .doc = "Where backups go: a bucket in an object store that speaks S3, like "
-               "https://s3.example.com/bucket, or a directory that every node has mounted. "
+               "https://s3.example.com/bucket; a directory that every node has mounted; "
+"or one on another host of the inventory, like ssh://10.0.0.190/srv/backups. "
                "Empty: there are no backups, for only you know a place that survives the "
                "nodes."},
     Setting{.key = "pgmahout_backup_key",

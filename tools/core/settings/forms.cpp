@@ -3,7 +3,7 @@
 
 #include "model/schedule.hpp"
 #include "settings/address.hpp"
-#include "settings/object_store.hpp"
+#include "settings/backup_target.hpp"
 #include "settings/scalars.hpp"
 #include "settings/types.hpp"
 
@@ -107,7 +107,7 @@ bool are_networks(const std::string& text) {
 }
 
 bool is_backup_target(const std::string& text) {
-  return text.empty() || is_path(text) || parse_object_store(text).has_value();
+  return text.empty() || is_path(text) || parse_object_store(text) || parse_backup_host(text);
 }
 
 bool is_schedule(const std::string& text) { return model::parse_schedule(text).has_value(); }
@@ -138,9 +138,10 @@ const TextForm kPgpoolVersion{"version", "a Pgpool-II version from 4.1 to 4.7, l
                               is_pgpool_version};
 const TextForm kWalSize{"size", "a size like 10GB, or -1 for no limit", is_wal_size};
 const TextForm kSize{"size", "a size like 10MB", is_size};
-const TextForm kBackupTarget{
-    "path or address", "an absolute path, or an address like https://s3.example.com/bucket/folder",
-    is_backup_target};
+const TextForm kBackupTarget{"path or address",
+                             "an absolute path, or an address like "
+                             "https://s3.example.com/bucket/folder or ssh://10.0.0.190/srv/backups",
+                             is_backup_target};
 const TextForm kSchedule{"days and time",
                          "days and a time like \"Mon..Sat 01:00\" or \"daily 23:30\", or never",
                          is_schedule};

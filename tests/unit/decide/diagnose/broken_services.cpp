@@ -2,6 +2,16 @@
 
 using namespace pgmahout;
 
+namespace {
+
+// Of a cluster that is backed up and tried each week.
+model::BackupNote& backup_note(Diagnosed& told) {
+  told.cluster.backup = {.target = "/mnt/backups", .full = {.days = 1}, .trial = {.days = 1}};
+  return told.node(2).backup.emplace(model::BackupNote{.now = "2026-12-21T01:00:00Z"});
+}
+
+}  // namespace
+
 std::vector<Broken> broken_services() {
   return {
       {"watchdog.two_leaders", "",
@@ -19,6 +29,19 @@ std::vector<Broken> broken_services() {
        [](Diagnosed& told) {
          told.node(2).watchdog = std::unexpected(model::Error{.what = "connection refused"});
        }},
+      {"backup.wal_waits", "n2",
+       [](Diagnosed& told) { backup_note(told).wal_waits_since = "today"; }},
+      {"backup.missing", "n2", [](Diagnosed& told) { backup_note(told).failing_since = "today"; }},
+      {"backup.late", "",
+       [](Diagnosed& told) { backup_note(told).ended = "2026-12-01T01:00:00Z"; }},
+      {"backup.hole", "", [](Diagnosed& told) { backup_note(told).hole_from = "today"; }},
+      {"backup.not_proven", "",
+       [](Diagnosed& told) {
+         backup_note(told);
+         told.node(1).trial = model::TrialNote{.at = "2026-12-01T01:00:00Z"};
+       }},
+      {"backup.going_back", "n0",
+       [](Diagnosed& told) { told.node(0).going_back = model::GoingBack{.moment = "yesterday"}; }},
       {"pgpool.full", "n2", [](Diagnosed& told) { told.node(2).pool_free = 0; }},
       {"pgpool.calls_down", "n1", [](Diagnosed& told) { told.node(0).beliefs->at(1).up = false; }},
       {"pgpool.wrong_primary", "n1",

@@ -7,6 +7,8 @@ namespace {
 // On 2026-12-21, with a backup of yesterday.
 void back_up(World& world) {
   world.cluster.backup.target = "/mnt/backups";
+  world.cluster.backup.full = world.cluster.backup.trial = {.days = 1};
+  world.inspection.holes = model::BackupHoles{};
   world.inspection.day = 20808;
   world.node(2).backups.made = "2026-12-20T01:00:09.000Z";
   for (int id = 0; id < 3; ++id)
@@ -136,6 +138,12 @@ std::vector<Break> kernel_breaks() {
          w.node(2).backups.made = "2026-12-01T01:00:09.000Z";
        },
        {"backup.made warn"}},
+      {"backups that lack WAL",
+       [](World& w) {
+         back_up(w);
+         w.inspection.holes->push_back({.from = 5});
+       },
+       {"backup.window warn"}},
       {"backups that could not be restored",
        [](World& w) {
          back_up(w);

@@ -4,7 +4,8 @@
 #include <filesystem>
 
 #include "act/backup/note.hpp"
-#include "act/backup/place.hpp"
+#include "act/backup/queue.hpp"
+#include "act/backup/source.hpp"
 #include "act/journal.hpp"
 #include "act/look_around.hpp"
 #include "decide/backup/fate.hpp"
@@ -57,7 +58,6 @@ std::optional<Archiver::Server> Archiver::ask_server() const {
 void Archiver::look() {
   const std::string directory = waiting_directory(context_);
   if (const auto done = ports::make_directories(directory); !done) return failed(done.error());
-  tell_dropped();
   const auto& clock = context_.deadline.clock();
   if (archived_in(directory).empty() || clock.now() < again_) return;
   const auto server = ask_server();
@@ -67,6 +67,7 @@ void Archiver::look() {
   for (const auto& file : archived_in(directory))
     if (context_.deadline.over() || !bring(file, *server)) return;
   works();
+  tell_dropped();
 }
 
 // Only the primary can make what must be there first, and a standby finds it there.
@@ -133,7 +134,8 @@ bool Archiver::bring(const std::string& file, const Server& server) {
   if (fate == decide::WalFate::push) {
     const auto done =
         backups_.push(server.state.system_identifier, path, context_.deadline.within(kToBring));
-    if (!done) {
+    // archive_wal may have dropped it meanwhile.
+    if (!done && fs::exists(path)) {
       failed(done.error());
       return false;
     }
@@ -147,28 +149,26 @@ void Archiver::failed(const model::Error& error) {
   const auto& clock = context_.deadline.clock();
   again_ = clock.now() + kAfterFailure;
   if (failing_since_.empty()) failing_since_ = timestamp(clock);
+  note_waiting_wal(context_, failing_since_, error.what, measure_queue(context_));
   if (error.what == failure_) return;
   failure_ = error.what;
   context_.log.error("WAL does not get to the backups, and waits here: {}", to_string(error));
-  note_waiting_wal(context_, failing_since_, failure_);
 }
 
 void Archiver::works() {
   if (!failure_.empty()) context_.log.info("WAL gets to the backups again");
   failure_.clear();
   failing_since_.clear();
-  note_waiting_wal(context_, "", "");
+  note_waiting_wal(context_, "", "", {});
 }
 
-// Written by archive_wal where its disk had no more room.
+// The hole shows only when WAL behind it has come.
 void Archiver::tell_dropped() {
   const fs::path file = fs::path(waiting_directory(context_)) / kDroppedWal;
   std::error_code failure;
   if (!fs::exists(file, failure)) return;
-  context_.log.error(
-      "the backups lack WAL that this node had no room to keep: nobody can restore to a moment "
-      "between the last backup and the next one. Make one now: pgmahout backup");
-  fs::remove(file, failure);
+  context_.log.error("the backups lack WAL that this node had no room to keep: a backup is due");
+  if (survey_own(context_, backups_)) fs::remove(file, failure);
 }
 
 }  // namespace pgmahout::act

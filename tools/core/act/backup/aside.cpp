@@ -67,24 +67,23 @@ model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
     came = done && order.target.by == model::RestoreTarget::By::time;
     if (!done) order.on_step("it does not get there, so older WAL must do: " + done.error().what);
   }
-  const auto source = find_source(context, backups, cluster, order.target);
+  const auto source = find_source(context, backups, cluster, order.target, order.timeline);
   if (!source) return std::unexpected(source.error());
   if (auto done = check_room(context, order.directory, source->backup); !done)
     return std::unexpected(done.error());
+  PrivateServer server(context, order.directory);
   order.on_step("copying the data back");
   if (auto done = backups.restore(cluster,
-                                  {.directory = order.directory,
+                                  {.directory = server.data(),
                                    .backup = source->backup.label,
                                    .timeline = source->timeline,
-                                   .target = order.target,
+                                   .target = source->target,
                                    .on_progress = order.on_progress},
                                   context.deadline);
       !done)
     return std::unexpected(done.error());
   order.on_step("replaying what was written after the backup");
-  const auto last_commit = PrivateServer(context, order.directory, order.directory).replay([&] {
-    return came && has_all_since(context, backups, cluster, *source);
-  });
+  const auto last_commit = server.replay(came && source->has_all_since);
   if (!last_commit) return std::unexpected(last_commit.error());
   return Aside{order.directory, *last_commit};
 }
@@ -92,7 +91,7 @@ model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
 void clear(const Context& context, const std::string& directory) {
   ports::SystemClock clock;
   const ports::Deadline to_stop(clock, kToStop);  // also when ours is over
-  PrivateServer server(context, directory, directory);
+  PrivateServer server(context, directory);
   if (const auto done = server.stop(ports::StopMode::immediate, to_stop); !done)
     context.log.warn("{}", to_string(done.error()));
   if (const auto done = ports::remove_tree(directory); !done)

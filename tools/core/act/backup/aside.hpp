@@ -13,6 +13,7 @@ namespace pgmahout::act {
 struct AsideOrder {
   const model::Node* primary = nullptr;         ///< null: nobody is it, and what is there must do
   std::optional<model::SystemIdentifier> lost;  ///< of a cluster that is no more; none: this one's
+  std::optional<model::Timeline> timeline;      ///< to go along; none: the newest way
   std::string directory;
   model::RestoreTarget target;
   std::function<void(const std::string& step)> on_step = [](const std::string&) {};

@@ -4,16 +4,16 @@
 
 #include "act/backup/note.hpp"
 #include "act/backup/place.hpp"
+#include "act/backup/source.hpp"
 #include "act/look_around.hpp"
 #include "decide/backup/choice.hpp"
 #include "decide/backup/due.hpp"
+#include "decide/backup/holes.hpp"
 #include "decide/backup/place.hpp"
 
 namespace pgmahout::act {
 
 namespace {
-
-constexpr ports::Duration kToSeeBackups{60000};
 
 std::int64_t now(const Context& context) {
   return std::chrono::system_clock::to_time_t(context.deadline.clock().wall_time());
@@ -36,10 +36,10 @@ model::Result<model::KeptBackup> make_backup(const Context& context, ports::Back
   if (primary.name != context.self.name) order.primary = &primary;
   if (const auto done = backups.make(*cluster, order, context.deadline); !done)
     return std::unexpected(done.error());
-  const auto kept = backups.list(*cluster, context.deadline.within(kToSeeBackups));
+  const auto kept = survey_own(context, backups);
   if (!kept) return std::unexpected(kept.error());
-  note_last_backup(context, *kept);
-  if (!kept->empty()) return kept->back();
+  note_last_backup(context, kept->backups);
+  if (!kept->backups.empty()) return kept->backups.back();
   return std::unexpected(model::Error{.kind = model::ErrorKind::internal,
                                       .what = "the backup was made, and is not among the backups",
                                       .node = context.self.name});
@@ -50,14 +50,13 @@ namespace {
 // After the cluster went back to an earlier moment, only those from before it count.
 model::Result<void> make_due_backup(const Context& context, ports::Backups& backups,
                                     const model::Node& primary, const model::TimelineHistory& way) {
-  const auto cluster = data_identifier(context);
-  if (!cluster) return std::unexpected(cluster.error());
-  const auto there = backups.list(*cluster, context.deadline.within(kToSeeBackups));
+  const auto there = survey_own(context, backups);
   if (!there) return std::unexpected(there.error());
-  const auto kind = decide::due_backup(context.cluster.backup, decide::on_the_way(*there, way),
-                                       minutes_on_the_wall(now(context)), minutes_on_the_wall);
+  auto kind = decide::due_backup(context.cluster.backup, decide::on_the_way(there->backups, way),
+                                 minutes_on_the_wall(now(context)), minutes_on_the_wall);
+  if (!kind && decide::has_open_hole(there->holes)) kind = model::BackupKind::difference;
   if (!kind) {
-    note_last_backup(context, *there);
+    note_last_backup(context, there->backups);
     return {};
   }
   const auto made = make_backup(context, backups, primary, {.kind = *kind});

@@ -2,6 +2,7 @@
 
 #include "act/journal.hpp"
 #include "model/json.hpp"
+#include "model/moment.hpp"
 
 namespace pgmahout::act {
 
@@ -9,6 +10,7 @@ namespace {
 
 // Several programs write them, each its own.
 constexpr const char* kWaitingRecord = "waiting_wal.json";
+constexpr const char* kWindowRecord = "backup_window.json";
 
 nlohmann::json read_record(const Context& context, const char* name) {
   const auto text = context.store.read(name);
@@ -31,12 +33,21 @@ std::string text_in(const nlohmann::json& record, const char* name) {
 model::BackupNote noted_backups(const Context& context) {
   const auto backup = read_record(context, model::kBackupRecord);
   const auto waiting = read_record(context, kWaitingRecord);
+  const auto window = read_record(context, kWindowRecord);
   return {.kind = text_in(backup, "kind"),
           .ended = text_in(backup, "ended"),
           .failing_since = text_in(backup, "failing_since"),
           .why = text_in(backup, "why"),
           .wal_waits_since = text_in(waiting, "since"),
-          .why_it_waits = text_in(waiting, "why")};
+          .why_it_waits = text_in(waiting, "why"),
+          .waiting_bytes = model::field<std::int64_t>(waiting, "bytes", 0),
+          .room_ends = text_in(waiting, "room_ends"),
+          .dropped = model::field(waiting, "dropped", false),
+          .surveyed = text_in(window, "at"),
+          .since = text_in(window, "since"),
+          .hole_from = text_in(window, "hole_from"),
+          .hole_to = text_in(window, "hole_to"),
+          .now = timestamp(context.deadline.clock())};
 }
 
 void note_last_backup(const Context& context, const model::KeptBackups& there) {
@@ -81,8 +92,26 @@ void note_trial(const Context& context, const model::TrialNote& trial) {
                 {"wrong", trial.wrong}});
 }
 
-void note_waiting_wal(const Context& context, const std::string& since, const std::string& why) {
-  write_record(context, kWaitingRecord, {{"since", since}, {"why", why}});
+void note_window(const Context& context, const model::BackupSurvey& survey) {
+  nlohmann::json record{{"at", timestamp(context.deadline.clock())}};
+  if (!survey.backups.empty())
+    record["since"] = model::moment_in_words(survey.backups.front().ended);
+  if (!survey.holes.empty()) {
+    const auto& hole = survey.holes.back();
+    record["hole_from"] = model::moment_in_words(hole.from);
+    record["hole_to"] = hole.is_open() ? "" : model::moment_in_words(hole.to);
+  }
+  write_record(context, kWindowRecord, record);
+}
+
+void note_waiting_wal(const Context& context, const std::string& since, const std::string& why,
+                      const WalQueue& queue) {
+  write_record(context, kWaitingRecord,
+               {{"since", since},
+                {"why", why},
+                {"bytes", queue.bytes},
+                {"room_ends", queue.room_ends ? model::moment_in_words(*queue.room_ends) : ""},
+                {"dropped", queue.dropped}});
 }
 
 }  // namespace pgmahout::act

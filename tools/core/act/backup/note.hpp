@@ -3,6 +3,7 @@
 #include <optional>
 #include <string>
 
+#include "act/backup/queue.hpp"
 #include "act/context.hpp"
 #include "model/backup.hpp"
 #include "model/node_report.hpp"
@@ -26,7 +27,11 @@ void note_no_backup_here(const Context& context);
 
 void note_trial(const Context& context, const model::TrialNote& trial);
 
+/// Notes since when one can restore, and the last hole.
+void note_window(const Context& context, const model::BackupSurvey& survey);
+
 /// Notes since when and why WAL does not get to the backups; both empty: it does.
-void note_waiting_wal(const Context& context, const std::string& since, const std::string& why);
+void note_waiting_wal(const Context& context, const std::string& since, const std::string& why,
+                      const WalQueue& queue);
 
 }  // namespace pgmahout::act

@@ -1,8 +1,23 @@
 #include "act/backup/place.hpp"
 
-#include <algorithm>
+#include "settings/backup_target.hpp"
 
 namespace pgmahout::act {
+
+namespace {
+
+std::vector<std::string> login_to_host(const Context& context) {
+  const auto host = settings::parse_backup_host(context.cluster.backup.target);
+  if (!host) return {};
+  return {context.layout.etc + "/ssh_to_backups",
+          "-p",
+          std::to_string(host->port),
+          "-l",
+          settings::BackupHost::kUser,
+          host->host};
+}
+
+}  // namespace
 
 ports::local::PgBackRest backups_of(const Context& context) {
   return {context.shell,
@@ -13,27 +28,14 @@ ports::local::PgBackRest backups_of(const Context& context) {
            .data_directory = context.cluster.postgresql.data_directory,
            .socket = context.layout.postgresql_socket,
            .port = context.cluster.postgresql.port,
-           .superuser = context.cluster.postgresql.superuser}};
+           .superuser = context.cluster.postgresql.superuser,
+           .login_to_host = login_to_host(context)}};
 }
 
 model::Result<model::SystemIdentifier> data_identifier(const Context& context) {
   const auto control = context.server.control_data(context.deadline);
   if (!control) return std::unexpected(control.error());
   return control->system_identifier;
-}
-
-std::string waiting_directory(const Context& context) {
-  return context.cluster.postgresql.archive_directory + "/waiting";
-}
-
-std::vector<std::string> archived_in(const std::filesystem::path& directory) {
-  std::vector<std::string> names;
-  std::error_code failure;
-  for (const auto& entry : std::filesystem::directory_iterator(directory, failure))
-    if (const auto name = entry.path().filename().string(); name != kDroppedWal)
-      names.push_back(name);
-  std::ranges::sort(names);
-  return names;
 }
 
 }  // namespace pgmahout::act

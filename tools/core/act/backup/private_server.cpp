@@ -7,23 +7,30 @@
 
 #include "act/clone/standby_files.hpp"
 #include "ports/files.hpp"
+#include "ports/local/pgbackrest.hpp"
 #include "render/quote.hpp"
+#include "render/template.hpp"
 
 namespace pgmahout::act {
 
 namespace {
 
 constexpr ports::Duration kToAnswer{60000};
-constexpr ports::Duration kBetweenLooks{500};
+constexpr ports::Duration kBetweenLooks{200};
 constexpr const char* kLog = "/log";
 constexpr const char* kPidFile = "/postmaster.pid";
+constexpr const char* kJudge = "pgmahout_judge_wal";
+constexpr const char* kJudgeSays = "the restore ends: ";
 
-// "... LOG:  last completed transaction was at log time 2026-12-21 12:00:00.123+00"
-std::string last_commit_in(const std::string& log) {
-  constexpr std::string_view kMark = "last completed transaction was at log time ";
-  const auto at = log.rfind(kMark);
+// The rest of the last line with that mark; empty: there is none.
+std::string behind(std::string_view mark, const std::string& log) {
+  const auto at = log.rfind(mark);
   if (at == std::string::npos) return "";
-  return log.substr(at + kMark.size(), log.find('\n', at) - at - kMark.size());
+  return log.substr(at + mark.size(), log.find('\n', at) - at - mark.size());
+}
+
+std::string last_commit_in(const std::string& log) {
+  return behind("last completed transaction was at log time ", log);
 }
 
 }  // namespace
@@ -31,16 +38,19 @@ std::string last_commit_in(const std::string& log) {
 // The node's own configuration without the parameters that make a server part of the cluster. The
 // data hold a file of ALTER SYSTEM, which PostgreSQL reads last.
 model::Result<void> PrivateServer::write_configuration() const {
-  const std::array<std::pair<const char*, std::string>, 8> own{
+  const std::array<std::pair<const char*, std::string>, 10> own{
       {{"data_directory", data_},
        {"hba_file", home_ + "/pg_hba.conf"},
        {"external_pid_file", ""},
        {"listen_addresses", ""},
        {"unix_socket_directories", home_},
+       {"unix_socket_permissions", "0700"},
        {"shared_buffers", "128MB"},
        // Nobody asks it before it has replayed all, and then it takes data of a time when the
        // primary had more max_connections, too.
        {"hot_standby", "off"},
+       // What it says is read from its own log.
+       {"logging_collector", "off"},
        {"cluster_name", "restored"}}};
   std::string text;
   const auto included =
@@ -58,8 +68,27 @@ model::Result<void> PrivateServer::write_configuration() const {
       "synchronous_standby_names = ''\nprimary_conninfo = ''\nprimary_slot_name = ''\n";
   return ports::replace_files({{home_ + "/postgresql.conf", text},
                                {data_ + "/postgresql.auto.conf", alone},
-                               // Nobody but postgres and root gets into the directory.
+                               // Nobody but postgres and root may use the socket.
                                {home_ + "/pg_hba.conf", "local all all trust\n"}});
+}
+
+model::Result<void> PrivateServer::write_judge() const {
+  constexpr std::string_view kEndOfFetch = R"(archive-get %f "%p")";
+  const std::string conf = data_ + "/postgresql.auto.conf";
+  auto text = ports::read_file(conf).value_or("");
+  const auto at = text.rfind(kEndOfFetch);
+  if (at == std::string::npos)
+    return std::unexpected(model::Error{.what = "pgBackRest's restore_command is not in " + conf,
+                                        .node = context_.self.name});
+  text.insert(at + kEndOfFetch.size(), fmt::format("; sh ./{} $? %f %p", kJudge));
+  const auto word = [](const std::string& value) { return ports::quote(std::array{value}); };
+  render::TemplateData data;
+  data.set("aside", data_ != context_.cluster.postgresql.data_directory);
+  data.set("mark", word(kJudgeSays));
+  data.set("new_tablespace", word(kNewTablespace));
+  data.set("pg_waldump", word(context_.layout.postgresql_bin + "/pg_waldump"));
+  return ports::replace_files(
+      {{conf, text}, {data_ + "/" + kJudge, render::fill("judge_wal", data)}});
 }
 
 model::Result<void> PrivateServer::order(std::vector<std::string> words,
@@ -77,17 +106,32 @@ model::Result<void> PrivateServer::order(std::vector<std::string> words,
   return {};
 }
 
+// After a reboot the number in the file may be any other process's.
+bool PrivateServer::runs() const {
+  const std::string text = ports::read_file(data_ + kPidFile).value_or("");
+  std::error_code failure;
+  return std::filesystem::equivalent("/proc/" + text.substr(0, text.find('\n')) + "/cwd", data_,
+                                     failure);
+}
+
 std::string PrivateServer::log() const { return ports::read_file(home_ + kLog).value_or(""); }
 
 // A server whose target lies behind the end of the WAL starts, replays all of it, and ends.
 model::Error PrivateServer::why_it_ended() const {
   const std::string text = log();
-  const auto fatal = text.rfind("FATAL:  ");
+  const std::string judged = behind(kJudgeSays, text);
+  if (judged == kNewTablespace)
+    return {.kind = model::ErrorKind::refused,
+            .what = judged,
+            .node = context_.self.name,
+            .hint = "name a moment before that, or behind the next backup"};
+  if (!judged.empty())
+    return {.what = judged + ": " + ports::local::explain_failure(text).what,
+            .node = context_.self.name};
+  const std::string fatal = behind("FATAL:  ", text);
   const std::string last = last_commit_in(text);
   return {.what = "the server with the restored data ended: " +
-                  (fatal == std::string::npos
-                       ? "its log does not say why"
-                       : text.substr(fatal + 8, text.find('\n', fatal) - fatal - 8)),
+                  (fatal.empty() ? "its log does not say why" : fatal),
           .node = context_.self.name,
           .hint = last.empty() ? "" : "the last transaction in the backups is of " + last};
 }
@@ -104,7 +148,7 @@ model::Result<void> PrivateServer::start_and_replay() {
     const auto rows = ports::query(context_.sql, server, {.text = "SELECT pg_is_in_recovery()"},
                                    context_.deadline.within(kToAnswer));
     is_there = rows && rows->rows.front().front() == "f";
-    return is_there || (!rows && !std::filesystem::exists(data_ + kPidFile));
+    return is_there || (!rows && !runs());
   };
   (void)ports::wait_until(settled, context_.deadline, kBetweenLooks);
   if (is_there) return {};
@@ -121,20 +165,32 @@ model::Result<void> PrivateServer::forget_target() const {
   return ports::write_file(conf, clone::without_parameters(*text, names_target));
 }
 
-model::Result<std::string> PrivateServer::replay(const std::function<bool()>& has_all) {
+// More WAL may come to the backups between the two starts.
+model::Result<void> PrivateServer::replay_to_the_end() {
+  const std::string before = last_commit_in(log());
+  if (auto done = forget_target(); !done) return done;
+  if (auto done = start_and_replay(); !done) return done;
+  const std::string after = last_commit_in(log());
+  if (after.empty() || after == before) return {};
+  return std::unexpected(model::Error{.what = "later commits came to the backups just then",
+                                      .node = context_.self.name,
+                                      .hint = "run it again"});
+}
+
+model::Result<std::string> PrivateServer::replay(bool has_all) {
   if (auto done = ports::make_directories(home_); !done) return std::unexpected(done.error());
   if (auto done = write_configuration(); !done) return std::unexpected(done.error());
+  if (auto done = write_judge(); !done) return std::unexpected(done.error());
   auto done = start_and_replay();
-  if (!done && log().contains("recovery ended before configured recovery target") && has_all()) {
-    if (auto forgotten = forget_target(); !forgotten) return std::unexpected(forgotten.error());
-    done = start_and_replay();
-  }
+  if (!done && log().contains("recovery ended before configured recovery target") && has_all)
+    done = replay_to_the_end();
+  if (done) done = ports::remove_tree(data_ + "/" + kJudge);
   if (!done) return std::unexpected(done.error());
   return last_commit_in(log());
 }
 
 model::Result<void> PrivateServer::stop(ports::StopMode mode, const ports::Deadline& deadline) {
-  if (!std::filesystem::exists(data_ + kPidFile)) return {};
+  if (!runs()) return {};
   const bool in_order = mode == ports::StopMode::orderly;
   return order({in_order ? "--mode=fast" : "--mode=immediate", "stop"}, deadline);
 }

@@ -10,10 +10,14 @@ namespace {
 
 constexpr ports::Duration kToThrowAway{120000};
 
+std::string scratch_directory(const Context& context) {
+  return context.cluster.postgresql.data_directory + ".pgmahout-restored";
+}
+
 // Also when the time for the rest is over.
 model::Result<void> throw_away(const Context& context, const std::string& directory) {
   ports::SystemClock clock;
-  PrivateServer server(context, directory, directory);
+  PrivateServer server(context, directory);
   if (auto done = server.stop(ports::StopMode::immediate, ports::Deadline(clock, kToThrowAway));
       !done)
     return done;
@@ -22,13 +26,18 @@ model::Result<void> throw_away(const Context& context, const std::string& direct
 
 }  // namespace
 
+model::Result<ports::FileDescriptor> take_scratch(const Context& context) {
+  auto alone = ports::lock_file(scratch_directory(context) + ".lock", "restore beside the data");
+  if (!alone) return alone;
+  if (auto done = throw_away(context, scratch_directory(context)); !done)
+    return std::unexpected(done.error());
+  return alone;
+}
+
 model::Result<void> with_earlier_data(
     const Context& context, ports::Backups& backups, AsideOrder order,
     const std::function<model::Result<void>(const Aside& aside)>& use) {
-  order.directory = context.cluster.postgresql.data_directory + ".pgmahout-restored";
-  const auto alone = ports::lock_file(order.directory + ".lock", "restore beside the data");
-  if (!alone) return std::unexpected(alone.error());
-  if (auto done = throw_away(context, order.directory); !done) return done;
+  order.directory = scratch_directory(context);
   const auto aside = restore_aside(context, backups, order);
   if (!aside) return std::unexpected(aside.error());
   const auto used = use(*aside);

@@ -1,13 +1,17 @@
 #include "act/backup/source.hpp"
 
-#include "decide/backup/choice.hpp"
+#include <algorithm>
+
+#include "act/backup/note.hpp"
+#include "act/backup/place.hpp"
 #include "decide/backup/holes.hpp"
 
 namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToFindWay{60000};
+constexpr ports::Duration kToListBackups{45000};
+constexpr ports::Duration kToSurvey{300000};
 
 model::Result<model::TimelineHistory> way_to(const Context& context, ports::Backups& backups,
                                              const model::SystemIdentifier& cluster,
@@ -21,42 +25,54 @@ model::Result<model::TimelineHistory> way_to(const Context& context, ports::Back
                                       .node = context.self.name});
 }
 
+// The node may have no data, or those of another cluster.
+std::uint64_t segment_bytes_of(const Context& context, const model::SystemIdentifier& cluster,
+                               const model::KeptBackups& there) {
+  const auto control = context.server.control_data(context.deadline);
+  if (control && control->system_identifier == cluster) return control->wal_segment_bytes;
+  for (const auto& backup : there)
+    if (backup.segment_bytes != model::kUsualSegmentBytes) return backup.segment_bytes;
+  return model::kUsualSegmentBytes;
+}
+
 }  // namespace
 
-model::Result<RestoreSource> find_source(const Context& context, ports::Backups& backups,
-                                         const model::SystemIdentifier& cluster,
-                                         const model::RestoreTarget& target,
-                                         std::optional<model::Timeline> timeline) {
-  const auto deadline = context.deadline.within(kToFindWay);
-  const auto there = backups.list(cluster, deadline);
+model::Result<model::BackupSurvey> survey(const Context& context, ports::Backups& backups,
+                                          const model::SystemIdentifier& cluster,
+                                          std::optional<model::Timeline> timeline) {
+  const auto deadline = context.deadline.within(kToSurvey);
+  const auto there = backups.list(cluster, deadline.within(kToListBackups));
   if (!there) return std::unexpected(there.error());
-  const auto newest = backups.newest_timeline(cluster, deadline);
-  if (!newest) return std::unexpected(newest.error());
-  const auto way = way_to(context, backups, cluster, timeline.value_or(*newest), deadline);
-  if (!way) return std::unexpected(way.error());
-  const auto backup = decide::choose_backup(*there, *way, target);
-  if (!backup) return std::unexpected(backup.error());
-  return RestoreSource{.backup = *backup, .timeline = way->timeline, .newest = *newest};
-}
-
-bool has_all_since(const Context& context, ports::Backups& backups,
-                   const model::SystemIdentifier& cluster, const RestoreSource& source) {
-  const auto holes = find_holes(context, backups, cluster, {source.backup});
-  return holes && holes->empty();
-}
-
-model::Result<model::BackupHoles> find_holes(const Context& context, ports::Backups& backups,
-                                             const model::SystemIdentifier& cluster,
-                                             const model::KeptBackups& there) {
-  const auto control = context.server.control_data(context.deadline);
-  if (!control) return std::unexpected(control.error());
-  const auto newest = backups.newest_timeline(cluster, context.deadline);
-  if (!newest) return std::unexpected(newest.error());
-  const auto way = way_to(context, backups, cluster, *newest, context.deadline);
-  if (!way) return std::unexpected(way.error());
-  const auto wal = backups.wal(cluster, context.deadline);
+  const auto wal = backups.wal(cluster, deadline);
   if (!wal) return std::unexpected(wal.error());
-  return decide::holes_in(there, *wal, *way, control->wal_segment_bytes);
+  const auto segment_bytes = segment_bytes_of(context, cluster, *there);
+  model::Timeline newest{1};
+  for (const auto& each : *wal)
+    if (const auto file = model::parse_wal_name(each.name, segment_bytes))
+      newest = std::max(newest, file->timeline);
+  const auto way = way_to(context, backups, cluster, timeline.value_or(newest), deadline);
+  if (!way) return std::unexpected(way.error());
+  return model::BackupSurvey{.backups = *there,
+                             .way = *way,
+                             .newest = newest,
+                             .holes = decide::holes_in(*there, *wal, *way, segment_bytes)};
+}
+
+model::Result<model::BackupSurvey> survey_own(const Context& context, ports::Backups& backups) {
+  const auto cluster = data_identifier(context);
+  if (!cluster) return std::unexpected(cluster.error());
+  auto found = survey(context, backups, *cluster);
+  if (found) note_window(context, *found);
+  return found;
+}
+
+model::Result<decide::RestoreSource> find_source(const Context& context, ports::Backups& backups,
+                                                 const model::SystemIdentifier& cluster,
+                                                 const model::RestoreTarget& target,
+                                                 std::optional<model::Timeline> timeline) {
+  const auto found = survey(context, backups, cluster, timeline);
+  if (!found) return std::unexpected(found.error());
+  return decide::choose_source(*found, target);
 }
 
 }  // namespace pgmahout::act

@@ -3,32 +3,23 @@
 #include <optional>
 
 #include "act/context.hpp"
+#include "decide/backup/choice.hpp"
 #include "ports/backups.hpp"
 
 namespace pgmahout::act {
 
-/// Where a restore begins, and the way that it goes.
-struct RestoreSource {
-  model::KeptBackup backup;
-  model::Timeline timeline;
-  model::Timeline newest;  ///< that the backups know of
-};
-
-/// Finds them for that moment. Without a timeline the newest way is gone that the backups know of.
-/// Kind refused: one cannot go back so far.
-[[nodiscard]] model::Result<RestoreSource> find_source(
+/// What the backups hold of that cluster. Without a timeline along the newest way that they know.
+[[nodiscard]] model::Result<model::BackupSurvey> survey(
     const Context& context, ports::Backups& backups, const model::SystemIdentifier& cluster,
-    const model::RestoreTarget& target, std::optional<model::Timeline> timeline = {});
+    std::optional<model::Timeline> timeline = {});
 
-/// Whether the backups have all WAL since that restore's backup.
-[[nodiscard]] bool has_all_since(const Context& context, ports::Backups& backups,
-                                 const model::SystemIdentifier& cluster,
-                                 const RestoreSource& source);
+/// The same of this node's cluster; the result is noted for the status.
+[[nodiscard]] model::Result<model::BackupSurvey> survey_own(const Context& context,
+                                                            ports::Backups& backups);
 
-/// The times since the first backup that one cannot go back to.
-[[nodiscard]] model::Result<model::BackupHoles> find_holes(const Context& context,
-                                                           ports::Backups& backups,
-                                                           const model::SystemIdentifier& cluster,
-                                                           const model::KeptBackups& there);
+/// Where a restore to that moment begins. Kind refused: the backups do not reach it.
+[[nodiscard]] model::Result<decide::RestoreSource> find_source(
+    const Context& context, ports::Backups& backups, const model::SystemIdentifier& cluster,
+    const model::RestoreTarget& target, std::optional<model::Timeline> timeline);
 
 }  // namespace pgmahout::act

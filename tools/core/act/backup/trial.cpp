@@ -3,11 +3,12 @@
 #include <algorithm>
 #include <random>
 
+#include "act/backup/ledger.hpp"
 #include "act/backup/make.hpp"
 #include "act/backup/note.hpp"
-#include "act/backup/place.hpp"
 #include "act/backup/private_server.hpp"
 #include "act/backup/scratch.hpp"
+#include "act/backup/source.hpp"
 #include "act/journal.hpp"
 #include "act/look_around.hpp"
 #include "decide/backup/due.hpp"
@@ -26,18 +27,6 @@ constexpr int kFirstWithAmcheck = 14;
 
 std::int64_t seconds_now(const Context& context) {
   return std::chrono::system_clock::to_time_t(context.deadline.clock().wall_time());
-}
-
-// Any moment must do, so each time it is another one.
-model::Result<std::int64_t> some_moment(const Context& context, ports::Backups& backups) {
-  const auto cluster = data_identifier(context);
-  if (!cluster) return std::unexpected(cluster.error());
-  const auto there = backups.list(*cluster, context.deadline);
-  if (!there) return std::unexpected(there.error());
-  const std::int64_t now = seconds_now(context);
-  const std::int64_t first = there->empty() ? now : there->front().ended + 1;
-  std::minstd_rand numbers(static_cast<std::uint32_t>(now));
-  return std::uniform_int_distribution<std::int64_t>(first, std::max(first, now))(numbers);
 }
 
 model::Result<void> run_here(const Context& context, std::vector<std::string> argv) {
@@ -70,14 +59,34 @@ model::Result<void> check_all(const Context& context, const Aside& aside) {
                       "--username=" + postgresql.superuser, "--no-password"});
         !done)
       return done;
-  PrivateServer server(context, aside.directory, aside.directory);
+  PrivateServer server(context, aside.directory);
   if (auto done = server.stop(ports::StopMode::orderly, context.deadline.within(kToStopTried));
       !done)
     return done;
   const auto control = context.server.control_data(context.deadline);
   if (!control) return std::unexpected(control.error());
   if (!control->checksums) return {};
-  return run_here(context, {programs + "/pg_checksums", "--check", "--pgdata=" + aside.directory});
+  return run_here(context, {programs + "/pg_checksums", "--check", "--pgdata=" + server.data()});
+}
+
+model::Result<void> try_some_moment(const Context& context, ports::Backups& backups,
+                                    AsideOrder& order) {
+  const auto there = survey_own(context, backups);
+  if (!there) return std::unexpected(there.error());
+  const auto try_moment = [&](std::int64_t moment) {
+    order.target = {model::RestoreTarget::By::time, model::moment_in_words(moment)};
+    return with_earlier_data(context, backups, order, [&](const Aside& aside) {
+      order.on_step("checking every table, index and page");
+      const auto agrees = check_ledger(context, superuser_of(context, aside), moment);
+      return agrees ? check_all(context, aside) : agrees;
+    });
+  };
+  auto done =
+      try_moment(decide::moment_to_try(*there, seconds_now(context), std::random_device()()));
+  // That says nothing of the backups.
+  if (!done && done.error().what == kNewTablespace)
+    return try_moment(decide::on_the_way(there->backups, there->way).back().ended + 1);
+  return done;
 }
 
 // Another node may have made the last one.
@@ -103,22 +112,17 @@ bool trial_is_due(const Context& context) {
 
 }  // namespace
 
-model::TrialNote try_restore(const Context& context, ports::Backups& backups,
-                             const model::Node& primary,
-                             const std::function<void(const std::string&)>& on_step) {
+model::Result<model::TrialNote> try_restore(
+    const Context& context, ports::Backups& backups, const model::Node& primary,
+    const std::function<void(const std::string&)>& on_step) {
+  const auto alone = take_scratch(context);
+  if (!alone) return std::unexpected(alone.error());
   const auto begun = context.deadline.clock().now();
-  const auto moment = some_moment(context, backups);
-  model::TrialNote trial{.moment = moment ? model::moment_in_words(*moment) : ""};
-  const auto done =
-      !moment ? std::unexpected(moment.error())
-              : with_earlier_data(context, backups,
-                                  {.primary = &primary,
-                                   .target = {model::RestoreTarget::By::time, trial.moment},
-                                   .on_step = on_step},
-                                  [&](const Aside& aside) {
-                                    on_step("checking every table, index and page");
-                                    return check_all(context, aside);
-                                  });
+  AsideOrder order{.primary = &primary, .on_step = on_step};
+  const auto done = try_some_moment(context, backups, order);
+  model::TrialNote trial{.moment = order.target.text};
+  // Ctrl-C and a shutdown say nothing of the backups.
+  if (!done && context.deadline.stopped()) return std::unexpected(done.error());
   if (!done) trial.wrong = done.error().what;
   trial.seconds = static_cast<int>(
       std::chrono::duration_cast<std::chrono::seconds>(context.deadline.clock().now() - begun)
@@ -133,10 +137,12 @@ void make_due_trial(const Context& context, ports::Backups& backups) {
   if (!pair || pair->maker != context.self.name || !trial_is_due(context)) return;
   const auto trial = try_restore(context, backups, *context.cluster.find(pair->primary),
                                  [&](const std::string& step) { context.log.info("{}", step); });
-  if (trial.wrong.empty())
-    context.log.info("the backups hold the data of {}, whole", trial.moment);
+  if (!trial)
+    context.log.warn("no trial now: {}", to_string(trial.error()));
+  else if (trial->wrong.empty())
+    context.log.info("the backups hold the data of {}, whole", trial->moment);
   else
-    context.log.error("the data of {} could not be brought back: {}", trial.moment, trial.wrong);
+    context.log.error("the data of {} could not be brought back: {}", trial->moment, trial->wrong);
 }
 
 }  // namespace pgmahout::act

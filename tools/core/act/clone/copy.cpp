@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "act/clone/from_backups.hpp"
 #include "act/clone/space.hpp"
 #include "act/clone/standby_files.hpp"
 #include "act/conninfo.hpp"
@@ -62,9 +63,9 @@ model::Result<void> claim_slot(const Context& context, const Request& request,
 }
 
 model::Result<std::uint64_t> fill_and_swap(const Context& context, const BaseBackup& backup,
-                                           const Workplace& workplace,
-                                           const OnProgress& on_progress) {
-  auto copied = run_base_backup(context, backup, on_progress);
+                                           const Workplace& workplace, const Request& request) {
+  const auto fill = request.from_backups ? copy_from_backups : run_base_backup;
+  auto copied = fill(context, backup, request.on_progress);
   if (!copied) return copied;
   const StandbyState state{.primary_conninfo = primary_conninfo(context, backup.primary),
                            .primary_slot_name = context.self.slot_name};
@@ -108,7 +109,7 @@ model::Result<std::uint64_t> claim_and_copy(const Context& context, const Reques
                           .directory = workplace.copy(),
                           .max_rate = request.max_rate,
                           .tablespaces = std::move(*map)};
-  return fill_and_swap(context, backup, workplace, request.on_progress);
+  return fill_and_swap(context, backup, workplace, request);
 }
 
 }  // namespace

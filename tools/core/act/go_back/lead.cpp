@@ -48,14 +48,32 @@ class Lead {
       put_back();
       return done;
     }
-    // These are the cluster's data now: a later restore must not take them for prepared ones.
-    const auto forgotten = forget_prepared(context_);
-    certify();
+    const auto ended = end();
+    return done ? ended : done;
+  }
+
+  /// After a run that was cut off behind the promotion.
+  [[nodiscard]] model::Result<void> tidy_up() {
+    leads_ = true;
+    if (auto done = settle(within(context_, kToStart)); !done) return done;
+    if (auto done = pause_all(); !done) return done;
+    return end();
+  }
+
+  /// The answer to a pause tells whose the one is that stands.
+  void end_own_pauses() {
+    if (const auto done = pause_all(); !done) context_.log.warn("{}", to_string(done.error()));
     resume_all();
-    return done ? forgotten : done;
   }
 
  private:
+  // The record goes last: by it the next command knows that something is left to do.
+  [[nodiscard]] model::Result<void> end() const {
+    certify();
+    resume_all();
+    return forget_prepared(context_);
+  }
+
   [[nodiscard]] model::Result<nlohmann::json> order(const model::Node& node,
                                                     const nlohmann::json& request,
                                                     ports::Duration time) const {
@@ -95,8 +113,8 @@ class Lead {
 
   // A dark standby cannot become primary without most of the other nodes.
   [[nodiscard]] bool may_be_left_out(const model::Node& node, const model::Error& error) const {
-    return error.kind == model::ErrorKind::no_answer && from_ != nullptr && &node != from_ &&
-           2 * (left_out_.size() + 1) < context_.cluster.nodes.size();
+    return error.kind == model::ErrorKind::no_answer && (from_ != nullptr || leads_) &&
+           &node != from_ && 2 * (left_out_.size() + 1) < context_.cluster.nodes.size();
   }
 
   [[nodiscard]] static bool is_ours(const std::string& reason) {
@@ -129,9 +147,9 @@ class Lead {
     if (!brought) return std::unexpected(brought.error());
     const auto seen = order(node, {{"operation", "observe"}}, kToTell);
     if (!seen) return std::unexpected(seen.error());
-    left_ = {.left = timeline.number,
-             .of = model::field<std::string>(*seen, "system_identifier", "")};
-    return {};
+    left_.left = timeline.number;
+    left_.of = model::field<std::string>(*seen, "system_identifier", "");
+    return note_prepared(context_, left_);
   }
 
   [[nodiscard]] model::Result<void> start_here() {
@@ -147,6 +165,7 @@ class Lead {
     if (!server) return std::unexpected(server.error());
     if (auto done = make_peer_slots(bounded, context_.self); !done) return done;
     if (auto done = set_synchronous_names(bounded, **server, context_.self); !done) return done;
+    on_step_("promoting it");
     if (auto done = promote(bounded, **server, context_.self, [] {}); !done) return done;
     leads_ = true;
     return settle(bounded);
@@ -251,20 +270,37 @@ model::Result<void> check_nobody_was_promoted(const Context& context, const mode
                    .hint = "run the restore again: it is quick now"});
 }
 
+bool leads_already(const Context& context) {
+  if (!context.server.postmaster()) return false;
+  const auto server =
+      observe::ask_server(context.sql, local_superuser(context), context.deadline.within(kToTell));
+  return server && !server->in_recovery;
+}
+
 }  // namespace
 
 // It goes on when the command that asked has ended: half of it would leave the cluster down.
-model::Result<void> lead(const Context& asked, const model::Node* from, const OnStep& on_step) {
+model::Result<void> lead(const Context& asked, const model::Node* from, const std::string& moment,
+                         const OnStep& on_step) {
   Context context = asked;
   context.deadline = ports::Deadline(asked.deadline.clock(), kWhole);
   const auto data = prepared(context);
+  if (!data || !data->ready || (!moment.empty() && data->moment != moment))
+    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                        .what = "the data of that moment are not ready here",
+                                        .node = context.self.name,
+                                        .hint = "run the restore again"});
+  Lead change(context, from == &context.self ? nullptr : from, *data, on_step);
+  if (leads_already(context)) return change.tidy_up();
   if (auto done = check_nobody_was_promoted(context, from); !done) return done;
-  if (data && data->ready)
-    return Lead(context, from == &context.self ? nullptr : from, *data, on_step).go();
-  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
-                                      .what = "the data of an earlier moment are not ready here",
-                                      .node = context.self.name,
-                                      .hint = "run the restore again"});
+  return change.go();
+}
+
+void end_pauses(const Context& context, const model::Node& primary) {
+  const auto standing = read_pause(context);
+  if (!standing || !*standing) return;
+  const OnStep silent = [](const std::string&) {};
+  Lead(context, &primary, {.moment = "where it was"}, silent).end_own_pauses();
 }
 
 }  // namespace pgmahout::act::go_back

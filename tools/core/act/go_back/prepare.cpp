@@ -8,6 +8,7 @@
 #include "act/fence.hpp"
 #include "act/guard/primary_record.hpp"
 #include "act/journal.hpp"
+#include "decide/backup/holes.hpp"
 #include "model/json.hpp"
 #include "ports/files.hpp"
 
@@ -15,25 +16,20 @@ namespace pgmahout::act::go_back {
 
 namespace {
 
+using decide::RestoreSource;
+
 // In the node's store.
 constexpr const char* kRecord = "going_back.json";
 constexpr ports::Duration kToKeepDown{60000};
 
 std::string home(const Context& context) { return context.layout.state + "/going_back"; }
 
-// While it stands, nothing starts the server here, and what is in the data directory is of nobody's
-// use but ours.
-model::Result<void> note(const Context& context, const model::GoingBack& state) {
-  const nlohmann::json record{
-      {"moment", state.moment}, {"ready", state.ready}, {"left", state.left}, {"of", state.of}};
-  return context.store.write(kRecord, model::to_line(record));
-}
-
+// The newest way of the backups is given up, also where no primary ends in order and tells it.
 // Where nobody else is primary, this node may have been it: then its own way is given up.
-model::GoingBack what_is_left(const Context& context, const Order& order) {
-  auto state = prepared(context).value_or(model::GoingBack{});
-  state.moment = order.moment;
-  state.ready = false;
+model::GoingBack what_is_left(const Context& context, const Order& order,
+                              const RestoreSource& source) {
+  model::GoingBack state{
+      .moment = order.moment, .left = source.newest.number, .of = to_string(order.cluster)};
   const auto control = context.server.control_data(context.deadline);
   const bool led = order.primary != nullptr && order.primary->name == context.self.name;
   if (!led || !control) return state;
@@ -84,7 +80,7 @@ std::vector<std::string> names_of_taken_timelines(const std::string& data,
 }
 
 model::Result<std::string> replay(const Context& context, const RestoreSource& source,
-                                  const std::function<bool()>& has_all) {
+                                  bool has_all) {
   const std::string& data = context.cluster.postgresql.data_directory;
   const auto taken = names_of_taken_timelines(data, source);
   for (const auto& file : taken)
@@ -114,7 +110,7 @@ model::Result<std::string> replace_data(const Context& context, ports::Backups& 
                                    .in_place = true,
                                    .backup = source.backup.label,
                                    .timeline = source.timeline,
-                                   .target = order.target,
+                                   .target = source.target,
                                    .on_progress = order.on_progress},
                                   context.deadline);
       !done)
@@ -122,11 +118,25 @@ model::Result<std::string> replace_data(const Context& context, ports::Backups& 
   order.on_step("replaying what was written after the backup");
   // The last WAL came before this began.
   const bool came = order.primary != nullptr && order.target.by == model::RestoreTarget::By::time;
-  return replay(context, source,
-                [&] { return came && has_all_since(context, backups, order.cluster, source); });
+  return replay(context, source, came && source.has_all_since);
 }
 
 }  // namespace
+
+model::Result<RestoreSource> plan(const Context& context, ports::Backups& backups,
+                                  const Order& order) {
+  const auto present = survey(context, backups, order.cluster);
+  if (!present) return std::unexpected(present.error());
+  auto source = order.timeline
+                    ? find_source(context, backups, order.cluster, order.target, order.timeline)
+                    : decide::choose_source(*present, order.target);
+  if (!source || order.primary == nullptr || !decide::has_open_hole(present->holes)) return source;
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::refused,
+                   .what = "the backups lack WAL, so this restore could not be undone",
+                   .node = context.self.name,
+                   .hint = "make a backup first: pgmahout backup"});
+}
 
 model::Result<std::string> prepare(const Context& context, ports::Backups& backups,
                                    const Order& order) {
@@ -134,21 +144,21 @@ model::Result<std::string> prepare(const Context& context, ports::Backups& backu
   const auto alone = workplace.lock();
   if (!alone) return std::unexpected(alone.error());
   if (auto done = catch_up(context, backups, order); !done) return std::unexpected(done.error());
-  const auto source = find_source(context, backups, order.cluster, order.target, order.timeline);
+  const auto source = plan(context, backups, order);
   if (!source) return std::unexpected(source.error());
   order.on_step("stopping this node");
   if (auto done = keep_down(context, order); !done) return std::unexpected(done.error());
   if (order.primary != nullptr && order.primary->name == context.self.name)
     if (auto done = bring_last_wal(context, backups); !done) return std::unexpected(done.error());
-  auto state = what_is_left(context, order);
-  if (auto done = note(context, state); !done) return std::unexpected(done.error());
+  auto state = what_is_left(context, order, *source);
+  if (auto done = note_prepared(context, state); !done) return std::unexpected(done.error());
   auto last_commit = replace_data(context, backups, *source, order);
   if (!last_commit) return last_commit;
   if (auto done = make_standby(context); !done) return std::unexpected(done.error());
   // The record of its own time as primary does not fit these data.
   if (auto done = forget_primary(context); !done) return std::unexpected(done.error());
   state.ready = true;
-  if (auto done = note(context, state); !done) return std::unexpected(done.error());
+  if (auto done = note_prepared(context, state); !done) return std::unexpected(done.error());
   return last_commit;
 }
 
@@ -167,6 +177,14 @@ model::Result<void> give_up(const Context& context, const model::Node& primary) 
   if (!copied) return std::unexpected(copied.error());
   // Not before: a copy that was cut off is taken up by the same order.
   return forget_prepared(context);
+}
+
+// While it stands, nothing starts the server here, and what is in the data directory is of nobody's
+// use but ours.
+model::Result<void> note_prepared(const Context& context, const model::GoingBack& state) {
+  const nlohmann::json record{
+      {"moment", state.moment}, {"ready", state.ready}, {"left", state.left}, {"of", state.of}};
+  return context.store.write(kRecord, model::to_line(record));
 }
 
 std::optional<model::GoingBack> prepared(const Context& context) {

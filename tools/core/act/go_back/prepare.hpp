@@ -5,6 +5,7 @@
 #include <string>
 
 #include "act/context.hpp"
+#include "decide/backup/choice.hpp"
 #include "model/node_report.hpp"
 #include "ports/backups.hpp"
 
@@ -23,6 +24,12 @@ struct Order {
   std::function<void(int percent)> on_progress = [](int) {};
 };
 
+/// Where prepare() would begin; nothing is changed. Kind refused: the backups do not reach that
+/// moment, or could not bring the primary's present data back afterwards.
+[[nodiscard]] model::Result<decide::RestoreSource> plan(const Context& context,
+                                                        ports::Backups& backups,
+                                                        const Order& order);
+
 /// Stops this node, keeps it down, and replaces its data by those of that moment; they are tried by
 /// a server of their own. Returns the time of the last commit in them, as that server says it.
 /// After a failure it is ordered again, or ended by give_up().
@@ -34,6 +41,10 @@ struct Order {
 
 /// The data that prepare() has brought here, or is bringing; nothing: they are the cluster's.
 [[nodiscard]] std::optional<model::GoingBack> prepared(const Context& context);
+
+/// Writes what prepared() reads.
+[[nodiscard]] model::Result<void> note_prepared(const Context& context,
+                                                const model::GoingBack& state);
 
 /// Nothing is prepared here any more.
 [[nodiscard]] model::Result<void> forget_prepared(const Context& context);

@@ -138,14 +138,13 @@ model::Result<bool> Run::step(const Sight& sight) {
 bool Run::learns_from(const model::Error& error, const Sight& sight) {
   if (error.kind != model::ErrorKind::failed && error.kind != model::ErrorKind::incomplete)
     return false;
-  const auto& [facts, diverged, before] = sight;
-  bool& learned = outcome_.action == RejoinAction::rewind ? rewind_failed_ : wal_is_gone_;
-  if (learned) return false;
-  if (outcome_.action == RejoinAction::rewind)
-    learned = policy_for(context_, request_) == model::Rejoin::clone;
-  else if (outcome_.action == RejoinAction::repoint || outcome_.action == RejoinAction::start)
-    learned =
-        wal_is_gone(context_, request_.primary, facts.end.lsn, facts.control->wal_segment_bytes);
+  const bool rewound = outcome_.action == RejoinAction::rewind;
+  const bool followed =
+      outcome_.action == RejoinAction::repoint || outcome_.action == RejoinAction::start;
+  bool& learned = rewound ? rewind_failed_ : wal_is_gone_;
+  if (learned || (!rewound && !followed)) return false;
+  wal_is_gone_ = wal_is_gone(context_, request_.primary, sight.facts);
+  if (rewound) rewind_failed_ = policy_for(context_, request_) == model::Rejoin::clone;
   return learned;
 }
 
@@ -154,9 +153,9 @@ model::Result<void> Run::perform(const Sight& sight) {
     case RejoinAction::nothing:
       return release();
     case RejoinAction::repoint:
-      return repoint_it();
+      return repoint_it(sight);
     case RejoinAction::start:
-      return start_it();
+      return start_it(sight);
     case RejoinAction::rewind:
       return rewind_it(sight);
     case RejoinAction::clone:
@@ -205,16 +204,18 @@ model::Result<void> Run::undo_branch(const Sight& sight) const {
   return undo_archived(context_, sight.facts.history, sight.facts.primary.history);
 }
 
-model::Result<void> Run::repoint_it() {
+model::Result<void> Run::repoint_it(const Sight& sight) {
   prepare_primary();
   if (auto done = repoint(context_, context_.self, request_.primary); !done) return done;
   if (auto done = release(); !done) return done;
+  fetch_wal_to_follow(context_, request_.primary, sight.facts);
   return wait_until_streaming(context_, context_.self, request_.primary);
 }
 
-model::Result<void> Run::start_it() {
+model::Result<void> Run::start_it(const Sight& sight) {
   prepare_primary();
   if (auto done = write_files(); !done) return done;
+  fetch_wal_to_follow(context_, request_.primary, sight.facts);
   return release_and_start();
 }
 
@@ -227,7 +228,7 @@ model::Result<void> Run::rewind_it(const Sight& sight) {
   prepare_primary();
   if (auto done = rewind(steady_, request_.primary, sight, outcome_.lost); !done) return done;
   if (auto done = remove_newer_wal(steady_, sight.facts.primary.timeline); !done) return done;
-  return start_it();
+  return start_it(sight);
 }
 
 model::Result<void> Run::copy_it() {

@@ -1,6 +1,7 @@
 #include "act/rejoin/rewind.hpp"
 
 #include "act/conninfo.hpp"
+#include "act/rejoin/missing.hpp"
 
 namespace pgmahout::act::rejoin {
 
@@ -59,10 +60,15 @@ std::vector<std::string> rewind_argv(const Context& context, const model::Node& 
 }
 
 // Everything but the writing: what fails here has changed nothing. False: nothing is to be done.
-model::Result<bool> rehearse(const Context& context, const model::Node& primary) {
+model::Result<bool> rehearse(const Context& context, const model::Node& primary,
+                             const Sight& sight) {
   auto argv = rewind_argv(context, primary);
   argv.emplace_back("--dry-run");
-  const auto done = run_here(context, std::move(argv));
+  auto done = run_here(context, argv);
+  // Nobody knows how far back it will read: twice as far each time.
+  for (std::uint64_t older = 1;
+       !done && fetch_wal_to_rewind(context, primary, sight, done.error().what, older); older *= 2)
+    done = run_here(context, argv);
   if (!done) return std::unexpected(done.error());
   return (done->errors + done->output).find("no rewind required") == std::string::npos;
 }
@@ -109,7 +115,7 @@ model::Result<void> rewind(const Context& context, const model::Node& primary, c
   if (auto done = await_checkpoint(context, primary); !done) return done;
   if (!sight.facts.control->consistent)
     if (auto done = recover(context); !done) return done;
-  const auto needed = rehearse(context, primary);
+  const auto needed = rehearse(context, primary, sight);
   if (!needed) return std::unexpected(needed.error());
   if (*needed) return rewind_for_good(context, primary, lost);
   if (sight.diverged.bytes > 0) return std::unexpected(nothing_to_rewind(sight));

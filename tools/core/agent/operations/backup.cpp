@@ -56,14 +56,10 @@ model::Result<nlohmann::json> backup(const Request& request, const Session& sess
 model::Result<nlohmann::json> backups(const Request& /*request*/, const Session& session) {
   const auto& context = session.context;
   if (auto done = expect_backups(context); !done) return std::unexpected(done.error());
-  const auto cluster = act::data_identifier(context);
-  if (!cluster) return std::unexpected(cluster.error());
   auto place = act::backups_of(context);
-  const auto there = place.list(*cluster, context.deadline);
-  if (!there) return std::unexpected(there.error());
-  const auto holes = act::find_holes(context, place, *cluster, *there);
-  if (!holes) return std::unexpected(holes.error());
-  return observe::backups_to_json(*there, *holes);
+  const auto found = act::survey_own(context, place);
+  if (!found) return std::unexpected(found.error());
+  return observe::backups_to_json(found->backups, found->holes);
 }
 
 model::Result<nlohmann::json> clusters(const Request& /*request*/, const Session& session) {

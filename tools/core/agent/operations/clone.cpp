@@ -15,6 +15,8 @@ model::Result<act::clone::Request> read(const Request& request, const act::Conte
   const auto replace = request.boolean("replace", false);
   const auto start = request.boolean("start", false);
   const auto rate = request.text("max_rate");
+  const auto from_backups = request.boolean("from_backups", false);
+  if (!from_backups) return std::unexpected(from_backups.error());
   if (!name) return std::unexpected(name.error());
   if (!replace) return std::unexpected(replace.error());
   if (!start) return std::unexpected(start.error());
@@ -26,8 +28,11 @@ model::Result<act::clone::Request> read(const Request& request, const act::Conte
   if (!rate->empty() && !act::clone::is_valid_rate(*rate))
     return invalid_wish(
         "max_rate must be a number of kB/s, or one with k or M, from 32 kB/s to 1 GB/s");
-  return act::clone::Request{
-      .primary = *primary, .replace = *replace, .start = *start, .max_rate = *rate};
+  return act::clone::Request{.primary = *primary,
+                             .replace = *replace,
+                             .start = *start,
+                             .max_rate = *rate,
+                             .from_backups = *from_backups};
 }
 
 model::Result<nlohmann::json> foresee(const act::clone::Request& wish, const Session& session) {

@@ -26,9 +26,13 @@ model::Result<nlohmann::json> fence(const Request& request, const Session& sessi
   if (!operation) return std::unexpected(operation.error());
   const auto gives_way = request.boolean("gives_way", false);
   if (!gives_way) return std::unexpected(gives_way.error());
-  const auto outcome =
-      act::fence(session.context,
-                 {.reason = *reason, .operation = *operation, .gives_way = *gives_way}, *mode);
+  // Only a stop in order archives the last WAL, which an undo needs: it goes on when the asker
+  // dies.
+  act::Context context = session.context;
+  if (*gives_way)
+    context.deadline = ports::Deadline(context.deadline.clock(), context.deadline.remaining());
+  const auto outcome = act::fence(
+      context, {.reason = *reason, .operation = *operation, .gives_way = *gives_way}, *mode);
   if (!outcome) return std::unexpected(outcome.error());
   nlohmann::json answer{{"was_running", outcome->was_running}, {"was_fenced", outcome->was_fenced}};
   if (outcome->end) {

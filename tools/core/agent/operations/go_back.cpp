@@ -1,28 +1,22 @@
 #include "act/backup/last_wal.hpp"
 #include "act/backup/place.hpp"
+#include "act/clone/clone.hpp"
 #include "act/go_back/lead.hpp"
 #include "act/go_back/prepare.hpp"
 #include "agent/operations/nodes.hpp"
 #include "agent/operations/operations.hpp"
 #include "agent/operations/restore_target.hpp"
+#include "ports/process.hpp"
 
 namespace pgmahout::agent {
 
 namespace {
 
-model::Result<std::optional<model::Timeline>> timeline_in(const Request& request) {
-  const auto text = request.text("timeline");
-  if (!text) return std::unexpected(text.error());
-  if (text->empty()) return std::nullopt;
-  const auto timeline = model::parse_timeline(*text);
-  if (!timeline) return std::unexpected(timeline.error());
-  return *timeline;
-}
-
 model::Result<act::go_back::Order> order_in(const Request& request, const Session& session) {
   const auto text = request.text("cluster");
   if (!text) return std::unexpected(text.error());
-  const auto cluster = model::parse_system_identifier(*text);
+  const auto cluster =
+      text->empty() ? act::data_identifier(session.context) : model::parse_system_identifier(*text);
   if (!cluster) return std::unexpected(cluster.error());
   const auto target = target_in(request);
   if (!target) return std::unexpected(target.error());
@@ -49,6 +43,34 @@ model::Result<act::go_back::Order> order_in(const Request& request, const Sessio
 
 }  // namespace
 
+// A word each second: so this host notices when the controller has gone dark.
+model::Result<nlohmann::json> restore_turn(const Request& /*request*/, const Session& session) {
+  constexpr ports::Duration kSecond{1000};
+  const auto& context = session.context;
+  model::Result<ports::FileDescriptor> lock;
+  const auto take = [&] {
+    lock = ports::lock_file(context.layout.state + "/restore.lock", "restore");
+    return lock.has_value();
+  };
+  // The agent of a command that has just ended lives a moment longer.
+  if (!ports::wait_until(take, context.deadline.within(2 * kSecond), kSecond / 10))
+    return std::unexpected(lock.error());
+  for (; !context.deadline.over(); context.deadline.sleep(kSecond))
+    session.progress({{"held", true}});
+  return nlohmann::json::object();
+}
+
+model::Result<nlohmann::json> restore_plan(const Request& request, const Session& session) {
+  const auto order = order_in(request, session);
+  if (!order) return std::unexpected(order.error());
+  auto place = act::backups_of(session.context);
+  const auto source = act::go_back::plan(session.context, place, *order);
+  if (!source) return std::unexpected(source.error());
+  return nlohmann::json{{"backup", source->backup.label},
+                        {"bytes", source->backup.bytes},
+                        {"timeline", source->timeline.number}};
+}
+
 model::Result<nlohmann::json> restore_prepare(const Request& request, const Session& session) {
   const auto order = order_in(request, session);
   if (!order) return std::unexpected(order.error());
@@ -61,9 +83,14 @@ model::Result<nlohmann::json> restore_prepare(const Request& request, const Sess
 model::Result<nlohmann::json> restore_lead(const Request& request, const Session& session) {
   const auto from = node_named(request, "from", session.context);
   if (!from) return std::unexpected(from.error());
-  const auto done = act::go_back::lead(session.context, *from, [&](const std::string& step) {
-    session.progress({{"step", step}});
-  });
+  const auto moment = request.text("moment");
+  if (!moment) return std::unexpected(moment.error());
+  const auto alone = act::clone::workplace_of(session.context).lock();
+  if (!alone) return std::unexpected(alone.error());
+  const auto done =
+      act::go_back::lead(session.context, *from, *moment, [&](const std::string& step) {
+        session.progress({{"step", step}});
+      });
   if (!done) return std::unexpected(done.error());
   return nlohmann::json::object();
 }
@@ -71,6 +98,7 @@ model::Result<nlohmann::json> restore_lead(const Request& request, const Session
 model::Result<nlohmann::json> restore_give_up(const Request& request, const Session& session) {
   const auto primary = primary_named(request, session.context);
   if (!primary) return std::unexpected(primary.error());
+  act::go_back::end_pauses(session.context, **primary);
   if (auto done = act::go_back::give_up(session.context, **primary); !done)
     return std::unexpected(done.error());
   return nlohmann::json::object();

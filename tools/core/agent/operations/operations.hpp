@@ -29,7 +29,16 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> restore_prepare(const Request& request,
                                                             const Session& session);
 
-/// {"from":NAME or ""} -> {}: this node leads with the data that were prepared; {"step"} is told
+/// The same request -> {"backup","bytes","timeline"} that it would begin with
+[[nodiscard]] model::Result<nlohmann::json> restore_plan(const Request& request,
+                                                         const Session& session);
+
+/// {} -> {"held"} is told until the asker has gone; meanwhile a second asker is refused
+[[nodiscard]] model::Result<nlohmann::json> restore_turn(const Request& request,
+                                                         const Session& session);
+
+/// {"from":NAME or "","moment"} -> {}: this node leads with the data that were prepared; {"step"}
+/// is told
 [[nodiscard]] model::Result<nlohmann::json> restore_lead(const Request& request,
                                                          const Session& session);
 

@@ -29,8 +29,9 @@ model::Result<nlohmann::json> restore_try(const Request& request, const Session&
                                       [&](const std::string& step) {
                                         session.progress({{"step", step}});
                                       });
+  if (!trial) return std::unexpected(trial.error());
   return nlohmann::json{
-      {"moment", trial.moment}, {"seconds", trial.seconds}, {"wrong", trial.wrong}};
+      {"moment", trial->moment}, {"seconds", trial->seconds}, {"wrong", trial->wrong}};
 }
 
 }  // namespace pgmahout::agent

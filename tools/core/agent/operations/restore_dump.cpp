@@ -35,6 +35,8 @@ model::Result<nlohmann::json> restore_dump(const Request& request, const Session
   if (!tables) return std::unexpected(tables.error());
   auto order = aside_order_in(request, session);
   if (!order) return std::unexpected(order.error());
+  const auto alone = act::take_scratch(session.context);
+  if (!alone) return std::unexpected(alone.error());
   auto place = act::backups_of(context);
   std::string last_commit;
   const auto done = act::with_earlier_data(context, place, *order, [&](const act::Aside& aside) {

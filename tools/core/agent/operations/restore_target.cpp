@@ -26,6 +26,15 @@ model::Result<RestoreTarget> target_in(const Request& request) {
                                       .what = "one goes back to latest, time, name or lsn"});
 }
 
+model::Result<std::optional<model::Timeline>> timeline_in(const Request& request) {
+  const auto text = request.text("timeline");
+  if (!text) return std::unexpected(text.error());
+  if (text->empty()) return std::nullopt;
+  const auto timeline = model::parse_timeline(*text);
+  if (!timeline) return std::unexpected(timeline.error());
+  return *timeline;
+}
+
 namespace {
 
 model::Result<std::optional<model::SystemIdentifier>> lost_cluster(const Request& request) {
@@ -46,8 +55,11 @@ model::Result<act::AsideOrder> aside_order_in(const Request& request, const Sess
   if (!primary) return std::unexpected(primary.error());
   const auto lost = lost_cluster(request);
   if (!lost) return std::unexpected(lost.error());
+  const auto timeline = timeline_in(request);
+  if (!timeline) return std::unexpected(timeline.error());
   return act::AsideOrder{.primary = *primary,
                          .lost = *lost,
+                         .timeline = *timeline,
                          .target = *target,
                          .on_step =
                              [&](const std::string& step) {

@@ -13,4 +13,7 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<act::AsideOrder> aside_order_in(const Request& request,
                                                             const Session& session);
 
+/// The "timeline" of a request; nothing where it is empty.
+[[nodiscard]] model::Result<std::optional<model::Timeline>> timeline_in(const Request& request);
+
 }  // namespace pgmahout::agent

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "decide/backup/holes.hpp"
 #include "decide/refuse.hpp"
 #include "model/moment.hpp"
 
@@ -10,16 +11,37 @@ namespace pgmahout::decide {
 
 namespace {
 
+std::optional<model::Lsn> position_of(const model::RestoreTarget& target) {
+  if (target.by != model::RestoreTarget::By::lsn) return target.marked;
+  const auto position = model::parse_lsn(target.text);
+  return position ? std::optional(*position) : std::nullopt;
+}
+
+bool lies_in(const model::BackupHole& hole, const model::RestoreTarget& target) {
+  using By = model::RestoreTarget::By;
+  if (target.by == By::latest) return hole.is_open();
+  if (target.by == By::time) {
+    const auto moment = model::parse_moment(target.text).value_or(0);
+    return hole.from < moment && (hole.is_open() || moment <= hole.to);
+  }
+  const auto position = position_of(target);
+  return position && hole.begin < *position && (hole.is_open() || *position < hole.end);
+}
+
+std::string nearest_to(const model::BackupHole& hole) {
+  const std::string before = "the last moment before it is --to-lsn " + to_string(hole.begin);
+  if (hole.is_open()) return before + "; pgmahout backup ends the hole";
+  return before + ", the first behind it --to-time '" + model::moment_in_words(hole.to + 1) + "'";
+}
+
 bool is_before(const model::KeptBackup& backup, const model::RestoreTarget& target) {
   using By = model::RestoreTarget::By;
   if (target.by == By::time) {
     const auto moment = model::parse_moment(target.text);
     return moment && backup.ended < *moment;
   }
-  if (target.by == By::latest) return true;
-  if (target.by == By::name) return !target.marked || backup.end.lsn <= *target.marked;
-  const auto position = model::parse_lsn(target.text);
-  return position && backup.end.lsn <= *position;
+  const auto position = position_of(target);
+  return position ? backup.end.lsn <= *position : target.by != By::lsn;
 }
 
 }  // namespace
@@ -27,7 +49,7 @@ bool is_before(const model::KeptBackup& backup, const model::RestoreTarget& targ
 model::KeptBackups on_the_way(const model::KeptBackups& there, const model::TimelineHistory& way) {
   model::KeptBackups found;
   std::ranges::copy_if(there, std::back_inserter(found), [&](const model::KeptBackup& each) {
-    return lineage_of(each.end, way) == model::Lineage::ancestor;
+    return model::timeline_at(way, {each.end.lsn.bytes - 1}) == each.end.timeline;
   });
   return found;
 }
@@ -45,6 +67,38 @@ model::Result<model::KeptBackup> choose_backup(const model::KeptBackups& there,
   return refuse(target.text + " is before the oldest backup",
                 "one can go back to any moment since " + model::moment_in_words(first.ended) +
                     ", which is " + to_string(first.end.lsn) + " in the WAL");
+}
+
+model::Result<RestoreSource> choose_source(const model::BackupSurvey& survey,
+                                           const model::RestoreTarget& target) {
+  const auto backup = choose_backup(survey.backups, survey.way, target);
+  if (!backup) return std::unexpected(backup.error());
+  RestoreSource source{.backup = *backup,
+                       .timeline = survey.way.timeline,
+                       .newest = survey.newest,
+                       .target = target};
+  for (const auto& hole : survey.holes) {
+    if (lies_in(hole, target)) return refuse(hole_in_words(hole), nearest_to(hole));
+    if (hole.begin >= backup->end.lsn) source.has_all_since = false;
+    // PostgreSQL knows a target by the record behind it, and that one is missing.
+    if (position_of(target) == hole.begin) {
+      source.target = {};
+      source.timeline = model::timeline_at(survey.way, {hole.begin.bytes - 1});
+    }
+  }
+  return source;
+}
+
+std::int64_t moment_to_try(const model::BackupSurvey& survey, std::int64_t now,
+                           std::uint64_t chance) {
+  constexpr std::uint64_t kEvery = 4;
+  const auto usable = on_the_way(survey.backups, survey.way);
+  if (usable.empty() || has_open_hole(survey.holes)) return now;
+  // When a hole begins is known only roughly.
+  const auto first = 1 + (survey.holes.empty() ? usable.front().ended : survey.holes.back().to);
+  if (first >= now || chance % kEvery == 0) return std::max(first, now);
+  return first +
+         static_cast<std::int64_t>(chance / kEvery % static_cast<std::uint64_t>(now - first));
 }
 
 }  // namespace pgmahout::decide

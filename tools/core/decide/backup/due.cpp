@@ -38,4 +38,16 @@ bool is_due(const model::Schedule& schedule, std::optional<std::int64_t> last, s
   return moment && *last < *moment;
 }
 
+bool is_overdue(unsigned days, std::int64_t last, std::int64_t now) {
+  constexpr unsigned kDaysOfWeek = 7;
+  constexpr std::int64_t kDay = std::int64_t{24} * 60 * 60;
+  std::int64_t longest = 0;
+  std::int64_t pause = 0;
+  for (unsigned day = 0; day < 2 * kDaysOfWeek; ++day) {
+    longest = std::max(longest, ++pause);
+    if ((days >> (day % kDaysOfWeek) & 1U) != 0) pause = 0;
+  }
+  return days != 0 && now - last > 2 * longest * kDay;
+}
+
 }  // namespace pgmahout::decide

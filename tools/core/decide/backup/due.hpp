@@ -21,4 +21,8 @@ namespace pgmahout::decide {
 [[nodiscard]] bool is_due(const model::Schedule& schedule, std::optional<std::int64_t> last,
                           std::int64_t now);
 
+/// Whether twice the longest pause between those days of a Schedule has passed since `last`. Times
+/// are seconds since 1970.
+[[nodiscard]] bool is_overdue(unsigned days, std::int64_t last, std::int64_t now);
+
 }  // namespace pgmahout::decide

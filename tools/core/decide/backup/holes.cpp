@@ -1,29 +1,26 @@
 #include "decide/backup/holes.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 
 #include "decide/backup/choice.hpp"
+#include "model/moment.hpp"
 #include "model/wal_file.hpp"
 
 namespace pgmahout::decide {
 
 namespace {
 
-// When the file of each number came. One that a timeline was left in is whole on the next only.
+// When the file of each number came.
 std::map<std::uint64_t, std::int64_t> on_way(const std::vector<model::KeptWal>& wal,
                                              const model::TimelineHistory& way,
                                              std::uint64_t segment_bytes) {
   std::map<std::uint64_t, std::int64_t> came;
   for (const auto& each : wal) {
     const auto file = model::parse_wal_name(each.name, segment_bytes);
-    if (!file) continue;
-    const auto left =
-        std::ranges::find(way.ancestors, file->timeline, &model::TimelineSwitch::from);
-    const bool is_on_way = left == way.ancestors.end()
-                               ? file->timeline == way.timeline
-                               : file->number < left->at.bytes / segment_bytes;
-    if (is_on_way) came[file->number] = each.came;
+    if (file && *file == model::file_on(way, file->number, segment_bytes))
+      came[file->number] = each.came;
   }
   return came;
 }
@@ -35,21 +32,41 @@ model::BackupHoles holes_in(const model::KeptBackups& there, const std::vector<m
   model::BackupHoles holes;
   const auto usable = on_the_way(there, way);
   if (usable.empty() || segment_bytes == 0) return holes;
-  std::uint64_t last = usable.front().end.lsn.bytes / segment_bytes;
-  std::int64_t until = usable.front().ended;
+  std::uint64_t wanted = usable.front().begin.bytes / segment_bytes;
+  std::int64_t until = usable.front().began;
   const auto came = on_way(wal, way, segment_bytes);
-  for (auto file = came.upper_bound(last); file != came.end(); ++file) {
-    const auto number = file->first;
-    if (number > last + 1) {
-      const auto next = std::ranges::find_if(usable, [&](const model::KeptBackup& backup) {
-        return backup.end.lsn.bytes / segment_bytes >= number;
-      });
-      holes.push_back({until, next == usable.end() ? 0 : next->ended});
-    }
-    last = number;
+  const auto add_hole = [&](std::uint64_t behind) {
+    const model::Lsn begin{wanted * segment_bytes};
+    const auto next = std::ranges::find_if(usable, [&](const model::KeptBackup& backup) {
+      return backup.begin.bytes / segment_bytes >= behind;
+    });
+    if (holes.empty() || (!holes.back().is_open() && holes.back().end <= begin))
+      holes.push_back({.from = until, .begin = begin});
+    holes.back().to = next == usable.end() ? 0 : next->ended;
+    holes.back().end = next == usable.end() ? model::Lsn{} : next->end.lsn;
+  };
+  for (auto file = came.lower_bound(wanted); file != came.end(); ++file) {
+    if (file->first > wanted) add_hole(file->first);
+    wanted = file->first + 1;
     until = file->second;
   }
+  if (wanted * segment_bytes < usable.back().end.lsn.bytes)
+    add_hole(std::numeric_limits<std::uint64_t>::max());
   return holes;
+}
+
+bool has_open_hole(const model::BackupHoles& holes) {
+  return std::ranges::any_of(holes, &model::BackupHole::is_open);
+}
+
+std::string hole_in_words(const std::string& from, const std::string& to) {
+  return "the backups lack WAL: no restore gets to a moment " +
+         (to.empty() ? "after " + from : "between " + from + " and " + to);
+}
+
+std::string hole_in_words(const model::BackupHole& hole) {
+  return hole_in_words(model::moment_in_words(hole.from),
+                       hole.is_open() ? "" : model::moment_in_words(hole.to));
 }
 
 }  // namespace pgmahout::decide

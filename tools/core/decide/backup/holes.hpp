@@ -15,4 +15,11 @@ namespace pgmahout::decide {
                                           const model::TimelineHistory& way,
                                           std::uint64_t segment_bytes);
 
+/// Whether the present is out of reach until the next backup.
+[[nodiscard]] bool has_open_hole(const model::BackupHoles& holes);
+
+/// A hole as a sentence. `to` is empty where it lasts still.
+[[nodiscard]] std::string hole_in_words(const std::string& from, const std::string& to);
+[[nodiscard]] std::string hole_in_words(const model::BackupHole& hole);
+
 }  // namespace pgmahout::decide

@@ -21,8 +21,9 @@ model::Result<std::string> made_before(const std::vector<std::string>& clusters,
     if (!last || last->value < cluster->value) last = *cluster;
   }
   if (last) return to_string(*last);
-  return refuse("there are no backups of a cluster from before this one",
-                "is pgmahout_backup_target the same as then?");
+  return refuse(
+      "there are no backups of a cluster from before this one",
+      "are pgmahout_backup_target, the cluster's name and the passphrase the same as then?");
 }
 
 }  // namespace pgmahout::decide

@@ -34,4 +34,8 @@ void find_in_encryption(const Evidence& evidence, Findings& findings);
 [[nodiscard]] const model::TrialNote* newest_trial(const Evidence& evidence);
 void find_in_backups(const Evidence& evidence, Findings& findings);
 
+/// The node's note on the backups in which that time is latest; null: no node has one.
+[[nodiscard]] const model::BackupNote* newest_note(const Evidence& evidence,
+                                                   std::string model::BackupNote::*time);
+
 }  // namespace pgmahout::decide

@@ -35,10 +35,7 @@ std::optional<model::ChangeNote> last_change(const Evidence& evidence) {
 
 // Each node has seen another one last.
 std::string last_backup(const Evidence& evidence) {
-  const model::BackupNote* last = nullptr;
-  for (const auto& report : evidence.reports.nodes)
-    if (report && report->backup && (last == nullptr || last->ended < report->backup->ended))
-      last = &*report->backup;
+  const auto* last = newest_note(evidence, &model::BackupNote::ended);
   if (last == nullptr) return "";
   return last->ended.empty() ? "none yet" : last->kind + " of " + last->ended;
 }

@@ -1,15 +1,13 @@
 #include <algorithm>
 
+#include "decide/backup/due.hpp"
+#include "decide/backup/holes.hpp"
 #include "decide/verify/rules.hpp"
 #include "model/moment.hpp"
 
 namespace pgmahout::decide {
 
 namespace {
-
-// Who backs up or tries once a week, and misses it once, is told.
-constexpr std::int64_t kLongestDaysBetweenBackups = 8;
-constexpr std::int64_t kLongestDaysBetweenTrials = 15;
 
 // What the nodes have noted of one thing: the last of them knows best.
 const model::BackupState* last_of(const Situation& situation,
@@ -23,20 +21,17 @@ const model::BackupState* last_of(const Situation& situation,
   return last;
 }
 
-std::int64_t days_since(const Situation& situation, const std::string& time) {
-  constexpr std::int64_t kSecondsOfDay = std::int64_t{24} * 60 * 60;
-  return situation.inspection.day - model::parse_moment(time).value_or(0) / kSecondsOfDay;
-}
-
 Outcome told(const std::string& words) {
   Outcome outcome;
   outcome.note(words);
   return outcome;
 }
 
-Outcome judge_age(const Situation& situation, const std::string& time, std::int64_t longest) {
+Outcome judge_age(const Situation& situation, const std::string& time, unsigned days) {
+  constexpr std::int64_t kSecondsOfDay = std::int64_t{24} * 60 * 60;
   Outcome outcome;
-  if (days_since(situation, time) > longest)
+  if (is_overdue(days, model::parse_moment(time).value_or(0),
+                 situation.inspection.day * kSecondsOfDay))
     outcome.add(model::Verdict::warn, "the last is of " + time);
   else
     outcome.note(time);
@@ -50,7 +45,7 @@ Outcome judge_last_backup(const Situation& situation) {
   if (!situation.cluster.backup.wanted()) return told("pgmahout_backup_target is not set");
   const auto* last = last_of(situation, &model::BackupState::made);
   if (last == nullptr) return told("none yet");
-  return judge_age(situation, last->made, kLongestDaysBetweenBackups);
+  return judge_age(situation, last->made, situation.cluster.backup.days());
 }
 
 Outcome judge_last_trial(const Situation& situation) {
@@ -58,9 +53,20 @@ Outcome judge_last_trial(const Situation& situation) {
   const auto* last = last_of(situation, &model::BackupState::tried);
   if (last == nullptr) return told("none yet");
   if (last->trial_wrong.empty())
-    return judge_age(situation, last->tried, kLongestDaysBetweenTrials);
+    return judge_age(situation, last->tried, situation.cluster.backup.trial.days);
   Outcome outcome;
   outcome.add(model::Verdict::warn, "on " + last->tried + ": " + last->trial_wrong);
+  return outcome;
+}
+
+// A warning: the cluster serves without its backups, and site.yml cannot mend them.
+Outcome judge_backup_window(const Situation& situation) {
+  if (!situation.cluster.backup.wanted()) return told("pgmahout_backup_target is not set");
+  Outcome outcome;
+  const auto& holes = situation.inspection.holes;
+  if (!holes) outcome.add(model::Verdict::warn, holes.error().what);
+  for (const auto& hole : holes.value_or(model::BackupHoles{}))
+    outcome.add(model::Verdict::warn, hole_in_words(hole));
   return outcome;
 }
 

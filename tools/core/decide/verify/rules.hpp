@@ -76,6 +76,7 @@ Outcome judge_write(const Situation& situation);
 // backups.cpp
 Outcome judge_last_backup(const Situation& situation);
 Outcome judge_last_trial(const Situation& situation);
+Outcome judge_backup_window(const Situation& situation);
 
 // ports.cpp
 Outcome judge_write_port(const Situation& situation);

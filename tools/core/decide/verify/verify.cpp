@@ -23,7 +23,7 @@ constexpr std::string_view kKernel =
 constexpr std::string_view kPorts =
     "look at the journals of pgmahout-proxy and pgmahout-guard on that node; run site.yml";
 
-constexpr std::array<Rule, 53> kRules{{
+constexpr std::array<Rule, 54> kRules{{
     {"node.answers", "every node answers over SSH",
      "check that the host is up and that the SSH key and host key are right", judge_answers},
     {"node.services", "the services run now and after a reboot",
@@ -133,6 +133,8 @@ constexpr std::array<Rule, 53> kRules{{
      judge_last_backup},
     {"backup.proven", "the backups were restored for proof, not long ago", "pgmahout backup prove",
      judge_last_trial},
+    {"backup.window", "the backups can be read, and have all WAL since the oldest",
+     "pgmahout backup list; pgmahout backup ends a hole", judge_backup_window},
 }};
 
 }  // namespace

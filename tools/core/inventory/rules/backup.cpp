@@ -1,7 +1,7 @@
 #include <array>
 
 #include "inventory/rules/rules.hpp"
-#include "settings/object_store.hpp"
+#include "settings/backup_target.hpp"
 
 namespace pgmahout::inventory::rules {
 
@@ -43,6 +43,11 @@ void backups_lie_apart(const RuleContext& context) {
     if ((cluster.backup.target + "/").starts_with(directory + "/"))
       context.refuse(cluster.backup.target + " lies in " + directory,
                      "name a directory of another machine that every node has mounted");
+  const auto host = settings::parse_backup_host(cluster.backup.target);
+  for (const auto& node : cluster.nodes)
+    if (host && (host->host == node.name || host->host == node.address))
+      context.refuse("the backups would be lost with the node " + node.name,
+                     "name a host of the inventory outside of the group postgres");
 }
 
 constexpr std::array<Rule, 3> kBackupRules{{

@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <csignal>
 #include <iterator>
+#include <sstream>
 
 #include "model/moment.hpp"
 #include "ports/files.hpp"
@@ -16,6 +18,10 @@ namespace pgmahout::ports::local {
 namespace {
 
 constexpr Duration kToTidyUp{10000};
+// How it ends when a file that it was asked for is not there.
+constexpr int kNotThere = 1;
+// Of some two million WAL files.
+constexpr std::size_t kLongestList = std::size_t{256} << 20U;
 
 // It knows neither "Z" nor a time without seconds.
 std::string in_its_words(const model::RestoreTarget& target) {
@@ -40,13 +46,27 @@ void append(std::vector<std::string>& argv, std::vector<std::string> more) {
   std::ranges::move(more, std::back_inserter(argv));
 }
 
-// "... ERROR: [103]: unable to find a valid repository" and what follows as its hints.
-std::string reason_in(const std::string& errors) {
-  constexpr std::string_view kMark = "ERROR: ";
-  const auto mark = errors.find(kMark);
-  if (mark == std::string::npos) return errors.substr(0, errors.find('\n'));
-  const auto begin = mark + kMark.size();
-  return errors.substr(begin, errors.find('\n', begin) - begin);
+std::vector<std::string> restore_options(const RestoreOrder& order) {
+  if (order.tablespaces_of_standby) {
+    std::vector<std::string> options{"--type=standby", "--log-level-console=detail"};
+    for (const auto& [oid, location] : *order.tablespaces_of_standby)
+      options.push_back(fmt::format("--tablespace-map={}={}", oid, location));
+    return options;
+  }
+  std::vector<std::string> options{"--target-timeline=" + std::to_string(order.timeline.number),
+                                   "--archive-mode=off", "--log-level-console=detail"};
+  // Each tablespace comes back to where the node's own server has it, or beside the new data:
+  // pgBackRest takes no place within them.
+  if (order.in_place)
+    options.emplace_back("--delta");
+  else
+    options.push_back("--tablespace-map-all=" + order.directory + "-tablespaces");
+  append(options, target_options(order.target));
+  return options;
+}
+
+std::string kind_of(const BackupOrder& order) {
+  return std::string(model::kBackupKinds.at(static_cast<std::size_t>(order.kind)));
 }
 
 }  // namespace
@@ -83,9 +103,13 @@ model::Result<ShellResult> PgBackRest::judge(model::Result<ShellResult> result,
   if (!result && result.error().kind == model::ErrorKind::no_answer)
     result.error().what = "the place of the backups does not answer";
   if (!result || result->exit_status == 0) return result;
-  return std::unexpected(model::Error{.what = "pgBackRest: " + reason_in(result->errors),
-                                      .node = place_.node,
-                                      .command = quote(command.argv)});
+  auto error = explain_failure(result->errors);
+  if (const int signal = result->exit_status - 128; signal == SIGSEGV || signal == SIGABRT)
+    error = {.what = "pgBackRest has crashed, as 2.45 does when the passphrase does not fit",
+             .hint = "were the backups made with another pgmahout_backup_passphrase?"};
+  error.node = place_.node;
+  error.command = quote(command.argv);
+  return std::unexpected(error);
 }
 
 model::Result<void> PgBackRest::prepare(const model::SystemIdentifier& cluster,
@@ -111,6 +135,17 @@ model::Result<void> PgBackRest::push(const model::SystemIdentifier& cluster,
   return {};
 }
 
+model::Result<bool> PgBackRest::fetch(const model::SystemIdentifier& cluster,
+                                      const std::string& data, const std::string& name,
+                                      const std::string& path, const Deadline& deadline) {
+  Command order{.argv = command(cluster)};
+  append(order.argv, {"--pg1-path=" + data, "archive-get", name, path});
+  const auto asked = shell_.run({.node = place_.node}, order, deadline);
+  if (asked && asked->exit_status == kNotThere) return false;
+  if (const auto done = judge(asked, order); !done) return std::unexpected(done.error());
+  return true;
+}
+
 model::Result<std::string> PgBackRest::info(const model::SystemIdentifier& cluster,
                                             const Deadline& deadline) const {
   Command order{.argv = command(cluster)};
@@ -131,10 +166,19 @@ model::Result<model::KeptBackups> PgBackRest::list(const model::SystemIdentifier
 
 model::Result<std::vector<model::KeptWal>> PgBackRest::wal(const model::SystemIdentifier& cluster,
                                                            const Deadline& deadline) {
-  const Command order{.argv = {"pgbackrest", "--config=" + place_.options, "--output=json",
-                               "--recurse", "repo-ls", "archive/" + to_string(cluster)}};
+  const auto text = info(cluster, deadline);
+  if (!text) return std::unexpected(text.error());
+  const std::string part = newest_part_in(*text);
+  if (part.empty()) return std::vector<model::KeptWal>{};
+  const Command order{
+      .argv = {"pgbackrest", "--config=" + place_.options, "--output=json", "--recurse", "repo-ls",
+               "archive/" + to_string(cluster) + "/" + part},
+      .output_limit = kLongestList};
   const auto told = run(order, deadline);
   if (!told) return std::unexpected(told.error());
+  if (told->truncated)
+    return std::unexpected(model::Error{.what = "the backups hold too many WAL files to list them",
+                                        .node = place_.node});
   return parse_archive(told->output);
 }
 
@@ -146,25 +190,39 @@ model::Result<std::vector<model::SystemIdentifier>> PgBackRest::clusters(const D
   return clusters_in(told->output);
 }
 
-model::Result<model::Timeline> PgBackRest::newest_timeline(const model::SystemIdentifier& cluster,
-                                                           const Deadline& deadline) {
-  const auto text = info(cluster, deadline);
-  if (!text) return std::unexpected(text.error());
-  return newest_timeline_in(*text);
+Command PgBackRest::backup_here(const model::SystemIdentifier& cluster,
+                                const BackupOrder& order) const {
+  Command backup{.argv = command(cluster), .to_end = kToTidyUp};
+  append(backup.argv, own_server());
+  if (order.primary != nullptr) append(backup.argv, primary_of(*order.primary));
+  append(backup.argv, {"--type=" + kind_of(order), "--log-level-console=detail", "backup"});
+  return backup;
+}
+
+// Before 2.55 only that host can make a backup. It gets the passphrase for as long as that takes.
+model::Result<Command> PgBackRest::backup_by_host(const model::SystemIdentifier& cluster,
+                                                  const BackupOrder& order) const {
+  constexpr std::string_view kOption = "repo1-cipher-pass=";
+  const auto options = read_file(place_.options);
+  if (!options) return std::unexpected(options.error());
+  Command backup{.argv = place_.login_to_host};
+  std::istringstream lines(*options);
+  for (std::string line; std::getline(lines, line);)
+    if (line.starts_with(kOption)) backup.input = line.substr(kOption.size()) + "\n";
+  append(backup.argv, {"back-up", to_string(cluster), kind_of(order), place_.node});
+  if (order.primary != nullptr) backup.argv.push_back(order.primary->name);
+  return backup;
 }
 
 model::Result<void> PgBackRest::make(const model::SystemIdentifier& cluster,
                                      const BackupOrder& order, const Deadline& deadline) {
-  Command backup{.argv = command(cluster), .to_end = kToTidyUp};
-  append(backup.argv, own_server());
-  if (order.primary != nullptr) append(backup.argv, primary_of(*order.primary));
-  append(backup.argv,
-         {"--type=" + std::string(model::kBackupKinds.at(static_cast<std::size_t>(order.kind))),
-          "--log-level-console=detail", "backup"});
-  backup.on_output_line = [&](std::string_view line) {
+  auto backup =
+      place_.login_to_host.empty() ? backup_here(cluster, order) : backup_by_host(cluster, order);
+  if (!backup) return std::unexpected(backup.error());
+  backup->on_output_line = [&](std::string_view line) {
     if (const auto percent = percent_in(line)) order.on_progress(*percent);
   };
-  const auto done = run(backup, deadline);
+  const auto done = run(*backup, deadline);
   if (!done) return std::unexpected(done.error());
   return {};
 }
@@ -179,20 +237,18 @@ model::Result<void> PgBackRest::catch_up(const model::SystemIdentifier& cluster,
   return {};
 }
 
-// Read as a plain file: "archive-get" wants a data directory that is whole. It ends with 1 when the
-// file is not there.
+// Read as a plain file: "archive-get" wants a data directory that is whole.
 model::Result<std::optional<std::string>> PgBackRest::history(
     const model::SystemIdentifier& cluster, model::Timeline timeline, const Deadline& deadline) {
-  constexpr int kNotThere = 1;
   const auto text = info(cluster, deadline);
   if (!text) return std::unexpected(text.error());
-  const Command fetch{.argv = {"pgbackrest", "--config=" + place_.options, "--ignore-missing",
+  const Command order{.argv = {"pgbackrest", "--config=" + place_.options, "--ignore-missing",
                                "repo-get",
                                "archive/" + to_string(cluster) + "/" + newest_part_in(*text) + "/" +
                                    history_file_name(timeline)}};
-  const auto asked = shell_.run({.node = place_.node}, fetch, deadline);
+  const auto asked = shell_.run({.node = place_.node}, order, deadline);
   if (asked && asked->exit_status == kNotThere) return std::nullopt;
-  auto content = judge(asked, fetch);
+  auto content = judge(asked, order);
   if (!content) return std::unexpected(content.error());
   return std::move(content->output);
 }
@@ -200,15 +256,8 @@ model::Result<std::optional<std::string>> PgBackRest::history(
 model::Result<void> PgBackRest::restore(const model::SystemIdentifier& cluster,
                                         const RestoreOrder& order, const Deadline& deadline) {
   Command copy{.argv = command(cluster), .to_end = kToTidyUp};
-  append(copy.argv, {"--pg1-path=" + order.directory, "--set=" + order.backup,
-                     "--target-timeline=" + std::to_string(order.timeline.number),
-                     "--archive-mode=off", "--log-level-console=detail"});
-  // Each tablespace comes back to where the node's own server has it.
-  if (order.in_place)
-    copy.argv.emplace_back("--delta");
-  else
-    copy.argv.push_back("--tablespace-map-all=" + order.directory + "/restored_tablespaces");
-  append(copy.argv, target_options(order.target));
+  append(copy.argv, {"--pg1-path=" + order.directory, "--set=" + order.backup});
+  append(copy.argv, restore_options(order));
   copy.argv.emplace_back("restore");
   copy.on_output_line = [&](std::string_view line) {
     if (const auto percent = percent_in(line)) order.on_progress(*percent);

@@ -21,6 +21,8 @@ struct BackupPlace {
   std::string socket;  ///< directory of the Unix-domain socket
   std::uint16_t port = 5432;
   std::string superuser;
+  /// Logs in to the host that keeps the backups, which makes them, too; empty: there is none.
+  std::vector<std::string> login_to_host;
 };
 
 /// What pgBackRest on another node wants to know of this one's server.
@@ -41,6 +43,10 @@ class PgBackRest : public Backups {
   [[nodiscard]] model::Result<void> push(const model::SystemIdentifier& cluster,
                                          const std::string& file,
                                          const Deadline& deadline) override;
+  [[nodiscard]] model::Result<bool> fetch(const model::SystemIdentifier& cluster,
+                                          const std::string& data, const std::string& name,
+                                          const std::string& path,
+                                          const Deadline& deadline) override;
   [[nodiscard]] model::Result<model::KeptBackups> list(const model::SystemIdentifier& cluster,
                                                        const Deadline& deadline) override;
   [[nodiscard]] model::Result<void> make(const model::SystemIdentifier& cluster,
@@ -53,8 +59,6 @@ class PgBackRest : public Backups {
       const model::SystemIdentifier& cluster, const Deadline& deadline) override;
   [[nodiscard]] model::Result<std::vector<model::SystemIdentifier>> clusters(
       const Deadline& deadline) override;
-  [[nodiscard]] model::Result<model::Timeline> newest_timeline(
-      const model::SystemIdentifier& cluster, const Deadline& deadline) override;
   [[nodiscard]] model::Result<std::optional<std::string>> history(
       const model::SystemIdentifier& cluster, model::Timeline timeline,
       const Deadline& deadline) override;
@@ -70,6 +74,10 @@ class PgBackRest : public Backups {
   [[nodiscard]] model::Result<std::string> info(const model::SystemIdentifier& cluster,
                                                 const Deadline& deadline) const;
   [[nodiscard]] std::vector<std::string> command(const model::SystemIdentifier& cluster) const;
+  [[nodiscard]] Command backup_here(const model::SystemIdentifier& cluster,
+                                    const BackupOrder& order) const;
+  [[nodiscard]] model::Result<Command> backup_by_host(const model::SystemIdentifier& cluster,
+                                                      const BackupOrder& order) const;
   [[nodiscard]] std::vector<std::string> own_server() const;
   [[nodiscard]] std::vector<std::string> primary_of(const model::Node& primary) const;
   [[nodiscard]] model::Result<ShellResult> run(const Command& command,
@@ -84,9 +92,6 @@ class PgBackRest : public Backups {
 /// Reads what "pgbackrest info --output=json" prints. Kind refused: nothing was ever prepared for
 /// the cluster. What it cannot read there is an error with its own words.
 [[nodiscard]] model::Result<model::KeptBackups> parse_backup_info(const std::string& text);
-
-/// The highest timeline in the same text; 1 where it names none.
-[[nodiscard]] model::Timeline newest_timeline_in(const std::string& text);
 
 /// The WAL files in what "pgbackrest repo-ls --output=json" prints of an archive.
 [[nodiscard]] std::vector<model::KeptWal> parse_archive(const std::string& text);
@@ -104,5 +109,8 @@ class PgBackRest : public Backups {
 /// The share in a line like "... backup file base/1/1255 (608KB, 12.34%) checksum ..."; nothing in
 /// any other.
 [[nodiscard]] std::optional<int> percent_in(std::string_view line);
+
+/// The cause in what pgBackRest says of a failure, in one line, and the way out where it is known.
+[[nodiscard]] model::Error explain_failure(const std::string& text);
 
 }  // namespace pgmahout::ports::local

@@ -15,24 +15,39 @@ constexpr int kOk = 0;
 constexpr int kNothing = 1;
 constexpr int kNoBackup = 2;
 
+// pgBackRest does not tell it, but only one size gives a position that file.
+std::uint64_t segment_bytes_of(const std::string& file, model::Lsn position) {
+  const auto fits = [&](std::uint64_t bytes) {
+    const auto named = model::parse_wal_name(file, bytes);
+    return named && named->number == position.bytes / bytes;
+  };
+  if (!fits(model::kUsualSegmentBytes))
+    for (std::uint64_t bytes = 1U << 20U; bytes <= 1U << 30U; bytes *= 2)
+      if (fits(bytes)) return bytes;
+  return model::kUsualSegmentBytes;
+}
+
 model::KeptBackup kept(const json& row) {
   const std::string type = row.at("type");
   const auto kind = std::ranges::find(model::kBackupKinds, type);
   if (kind == model::kBackupKinds.end()) throw std::out_of_range("a backup of type " + type);
   const auto& info = row.at("info");
   const auto& stored = info.at("repository");
+  const auto begin = model::parse_lsn(row.at("lsn").at("start").get<std::string>());
   const auto end = model::parse_lsn(row.at("lsn").at("stop").get<std::string>());
   const auto timeline =
       model::parse_hex(row.at("archive").at("stop").get<std::string>().substr(0, 8));
-  if (!end || !timeline) throw std::out_of_range("where a backup ends");
+  if (!begin || !end || !timeline) throw std::out_of_range("where a backup lies in the WAL");
   return {.label = row.at("label"),
           .kind = static_cast<model::BackupKind>(kind - model::kBackupKinds.begin()),
           .began = model::number<std::int64_t>(row.at("timestamp"), "start"),
           .ended = model::number<std::int64_t>(row.at("timestamp"), "stop"),
+          .begin = *begin,
           .end = {{static_cast<std::uint32_t>(*timeline)}, *end},
           .bytes = model::number<std::uint64_t>(info, "size"),
           .stored_bytes = model::number<std::uint64_t>(stored, "delta"),
-          .damaged = model::field(row, "error", false)};
+          .damaged = model::field(row, "error", false),
+          .segment_bytes = segment_bytes_of(row.at("archive").at("start"), *begin)};
 }
 
 model::Error nothing_there() {
@@ -43,10 +58,10 @@ model::Error nothing_there() {
               "to be mounted on every node"};
 }
 
-// The first line: behind it stands what it has read, which the wrong passphrase makes of anything.
 model::Error cannot_read(const std::string& why) {
-  return {.what = "the backups cannot be read: " + why.substr(0, why.find('\n')),
-          .hint = "were they made with another pgmahout_backup_passphrase?"};
+  auto error = explain_failure(why);
+  error.what = "the backups cannot be read: " + error.what;
+  return error;
 }
 
 // So that the rest can be read whatever stands in a message. All else there is ASCII.
@@ -86,7 +101,7 @@ model::Result<model::KeptBackups> parse_backup_info(const std::string& text) {
 }
 
 // "15-1/0000000100000000/000000010000000000000004-<checksum>.zst": the name is what comes before
-// the checksum. All else that lies there has another form.
+// the checksum. All else that lies there has another form, but for what a full disk has cut short.
 std::vector<model::KeptWal> parse_archive(const std::string& text) {
   constexpr std::size_t kName = 24;
   std::vector<model::KeptWal> files;
@@ -94,7 +109,7 @@ std::vector<model::KeptWal> parse_archive(const std::string& text) {
   if (!document.is_object()) return files;
   for (const auto& [path, file] : document.items()) {
     const auto name = path.substr(path.rfind('/') + 1);
-    if (name.size() <= kName || name[kName] != '-') continue;
+    if (name.size() <= kName || name[kName] != '-' || name.ends_with(".tmp")) continue;
     files.push_back({name.substr(0, kName), model::field<std::int64_t>(file, "time", 0)});
   }
   return files;
@@ -112,27 +127,12 @@ std::vector<model::SystemIdentifier> clusters_in(const std::string& text) {
   return clusters;
 }
 
-namespace {
-
 // A later major version of PostgreSQL has a part of its own, behind those of before.
-json newest_part(const std::string& text) {
-  const auto document = model::parse_json(in_ascii(text));
-  if (!document.is_array() || document.empty()) return json::object();
-  const auto parts = document.at(0).value("archive", json::array());
-  return parts.empty() ? json::object() : parts.back();
-}
-
-}  // namespace
-
-model::Timeline newest_timeline_in(const std::string& text) {
-  constexpr std::size_t kTimelineDigits = 8;
-  const auto last = model::field<std::string>(newest_part(text), "max", "");
-  const auto number = model::parse_hex(last.substr(0, kTimelineDigits));
-  return {number ? static_cast<std::uint32_t>(*number) : 1};
-}
-
 std::string newest_part_in(const std::string& text) {
-  return model::field<std::string>(newest_part(text), "id", "");
+  const auto document = model::parse_json(in_ascii(text));
+  if (!document.is_array() || document.empty()) return "";
+  const auto parts = document.at(0).value("archive", json::array());
+  return parts.empty() ? "" : model::field<std::string>(parts.back(), "id", "");
 }
 
 }  // namespace pgmahout::ports::local

@@ -26,4 +26,19 @@ struct ObjectStore {
 /// Whether the host is Amazon's, which wants the bucket in the host's name and not in the path.
 [[nodiscard]] bool is_amazons(const ObjectStore& store);
 
+/// A directory on a host that keeps backups, reached by SSH.
+struct BackupHost {
+  /// Its user there, whom site.yml makes.
+  static constexpr const char* kUser = "pgmahout-backup";
+
+  std::string host;
+  std::uint16_t port = 22;
+  std::string directory;
+
+  bool operator==(const BackupHost&) const = default;
+};
+
+/// Reads ssh://HOST[:PORT]/DIRECTORY; nothing for any other text.
+[[nodiscard]] std::optional<BackupHost> parse_backup_host(std::string_view address);
+
 }  // namespace pgmahout::settings

@@ -1,4 +1,4 @@
-#include "settings/object_store.hpp"
+#include "settings/backup_target.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -14,6 +14,10 @@ bool is_of(std::string_view text, std::string_view marks) {
     return (letter >= 'a' && letter <= 'z') || (letter >= 'A' && letter <= 'Z') ||
            (letter >= '0' && letter <= '9') || marks.contains(letter);
   });
+}
+
+bool is_folder(std::string_view text) {
+  return is_of(text, "/.-_") && !text.contains("//") && !text.contains("/..");
 }
 
 std::optional<std::uint16_t> parse_port(std::string_view text) {
@@ -44,9 +48,30 @@ std::optional<ObjectStore> parse_object_store(std::string_view address) {
                     .bucket = std::string(path.substr(0, end_of_bucket)),
                     .folder = std::string(path.substr(end_of_bucket))};
   const bool is_whole = port && is_of(store.host, ".-") && is_of(store.bucket, ".-_") &&
-                        (store.folder.empty() || is_of(store.folder, "/.-_"));
-  if (!is_whole || store.folder.contains("//") || store.folder.contains("/..")) return std::nullopt;
+                        (store.folder.empty() || is_folder(store.folder));
+  if (!is_whole) return std::nullopt;
   return store;
+}
+
+std::optional<BackupHost> parse_backup_host(std::string_view address) {
+  constexpr std::string_view kScheme = "ssh://";
+  if (!address.starts_with(kScheme)) return std::nullopt;
+  address.remove_prefix(kScheme.size());
+  while (address.ends_with('/')) address.remove_suffix(1);
+  const auto slash = std::min(address.find('/'), address.size());
+  std::string_view host = address.substr(0, slash);
+  const std::string_view directory = address.substr(slash);
+  std::optional port = BackupHost{}.port;
+  if (const auto colon = host.rfind(':'); colon != std::string_view::npos && !host.ends_with(']')) {
+    port = parse_port(host.substr(colon + 1));
+    host = host.substr(0, colon);
+  }
+  const bool is_ipv6 = host.starts_with('[') && host.ends_with(']');
+  if (is_ipv6) host = host.substr(1, host.size() - 2);
+  if (!port || !is_of(host, is_ipv6 ? ":" : ".-_") || host.starts_with('-') ||
+      !is_folder(directory))
+    return std::nullopt;
+  return BackupHost{.host = std::string(host), .port = *port, .directory = std::string(directory)};
 }
 
 // s3.eu-central-1.amazonaws.com

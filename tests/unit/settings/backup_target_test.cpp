@@ -1,4 +1,4 @@
-#include "settings/object_store.hpp"
+#include "settings/backup_target.hpp"
 
 #include <doctest/doctest.h>
 
@@ -24,4 +24,14 @@ TEST_CASE("the region is in the names of Amazon's hosts") {
   CHECK(region_of({.host = "s3.eu-central-1.amazonaws.com"}) == "eu-central-1");
   CHECK(region_of({.host = "s3.amazonaws.com"}) == "us-east-1");
   CHECK(region_of({.host = "s3.eu-central-1.example.com"}) == "us-east-1");
+}
+
+TEST_CASE("the host of the backups is read from its address") {
+  CHECK(parse_backup_host("ssh://keeper/srv/b/") == BackupHost{"keeper", 22, "/srv/b"});
+  CHECK(parse_backup_host("ssh://[fd00::9]/b") == BackupHost{"fd00::9", 22, "/b"});
+  CHECK(parse_backup_host("ssh://[fd00::9]:2222/b") == BackupHost{"fd00::9", 2222, "/b"});
+  for (const char* address :
+       {"ssh://keeper", "ssh://keeper/", "ssh://me@keeper/b", "ssh://-oX/b", "ssh://keeper:/b",
+        "ssh://keeper/../b", "ssh:///b", "ssh://keeper/a b"})
+    CHECK_MESSAGE(!parse_backup_host(address).has_value(), address);
 }

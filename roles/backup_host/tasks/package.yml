@@ -1,0 +1,32 @@
+---
+- name: Look for pgBackRest
+  ansible.builtin.command:
+    argv: [sh, -c, command -v pgbackrest]
+  register: __backup_host_program
+  changed_when: false
+  failed_when: __backup_host_program.rc | default(1) not in [0, 1, 127]
+  check_mode: false
+
+- name: Install it
+  ansible.builtin.package:
+    name: pgbackrest
+    update_cache: true
+  when: __backup_host_program.rc != 0
+
+- name: Ask it for its version, here and on a node
+  ansible.builtin.command:
+    argv: [pgbackrest, version]
+  delegate_to: "{{ item }}"
+  loop: ["{{ inventory_hostname }}", "{{ __backup_host_nodes | first }}"]
+  register: __backup_host_versions
+  changed_when: false
+
+- name: Check that the two can talk
+  ansible.builtin.assert:
+    that: __backup_host_versions.results[0].stdout == __backup_host_versions.results[1].stdout
+    fail_msg: >-
+      {{ inventory_hostname }} has {{ __backup_host_versions.results[0].stdout }}, the nodes have
+      {{ __backup_host_versions.results[1].stdout }}, and it talks to its own version only. Install it there from the
+      source that the nodes have (pgmahout_repository), then run again.
+    quiet: true
+  when: not ansible_check_mode
