@@ -38,10 +38,10 @@ def _make(cluster: Cluster) -> None:
     take(cluster)
 
 
-def play_site(cluster: Cluster) -> str:
+def play_site(cluster: Cluster, *options: str) -> str:
     """Runs site.yml and returns what it said; Failed when it does not end well."""
     begun = time.monotonic()
-    done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, "site.yml"),
+    done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, "site.yml", *options),
                seconds=1800)
     print(done.stdout, f"      site.yml: {time.monotonic() - begun:.0f} s", sep="\n", flush=True)
     if done.returncode != 0:

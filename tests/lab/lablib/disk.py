@@ -28,6 +28,31 @@ _CHUNKS = (1 << 30, 64 << 20, 1 << 20, 64 << 10, 4096)
 def prepare(lab: Lab) -> None:
     """Make the directory of all hosts, which only root may enter: it holds their secrets."""
     share(lab.root / "hosts")
+    image = shared(lab).with_suffix(".img")
+    if not shared(lab).exists():
+        _format(image)
+        shared(lab).mkdir()
+    if not is_mounted(shared(lab)):
+        run(["mount", "-o", "loop,noatime", image, shared(lab)])
+
+
+def shared(lab: Lab) -> Path:
+    """A disk that all hosts have mounted, as they would a file server's."""
+    return lab.root / "hosts" / "_shared"
+
+
+def thaw_shared(lab: Lab) -> None:
+    """A process that waits for a frozen file system cannot be killed."""
+    if is_mounted(shared(lab)):
+        run(["fsfreeze", "--unfreeze", shared(lab)], check=False)
+
+
+def _format(image: Path) -> None:
+    with image.open("wb") as handle:
+        handle.truncate(DISK_BYTES)
+    # No reserved blocks: full means full for every user, root too.
+    run(["mkfs.ext4", "-q", "-m", "0", "-E", "lazy_itable_init=1,lazy_journal_init=1,nodiscard",
+         image])
 
 
 def root(lab: Lab, host: Host) -> Path:
@@ -45,12 +70,7 @@ def make(lab: Lab, host: Host, images: Images) -> None:
     release(lab.dir(host))
     shutil.rmtree(lab.dir(host), ignore_errors=True)
     lab.dir(host).mkdir()
-    image = lab.dir(host) / "disk.img"
-    with image.open("wb") as handle:
-        handle.truncate(DISK_BYTES)
-    # No reserved blocks: full means full for every user, root too.
-    run(["mkfs.ext4", "-q", "-m", "0", "-E", "lazy_itable_init=1,lazy_journal_init=1,nodiscard",
-         image])
+    _format(lab.dir(host) / "disk.img")
     mount(lab, host, images)
     _personalise(lab, host)
     (lab.dir(host) / "prepared").touch()
@@ -145,7 +165,12 @@ def host_keys(lab: Lab, host: Host) -> list[str]:
 
 def fill(lab: Lab, host: Host) -> None:
     """Take every free block of a host's disk; files outside the host's own view hold them."""
-    with (lab.dir(host) / "disk" / _FILLER).open("ab") as handle:
+    fill_with(lab.dir(host) / "disk" / _FILLER)
+
+
+def fill_with(file: Path) -> None:
+    """Give that file every free block of its disk."""
+    with file.open("ab") as handle:
         for size in _CHUNKS:
             while _grow(handle.fileno(), size):
                 pass

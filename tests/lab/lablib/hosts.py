@@ -74,6 +74,7 @@ def _spawn(lab: Lab, host: Host, images: Images) -> None:
             f"--machine={lab.machine_prefix}{host.index}",
             f"--network-namespace-path={lab.netns(host)}", "--register=no", "--keep-unit",
             f"--bind-ro={images.packages}:/srv/packages", "--resolv-conf=off", "--timezone=off",
+            f"--bind={disk.shared(lab)}:/srv/shared",
             "--link-journal=no", "--capability=CAP_NET_ADMIN", "--console=read-only", "--boot"]
     # A pure cgroup v2 tree inside, whatever the machine has; net.* sysctls can be set inside.
     env = {"PATH": _PATH, "UNIFIED_CGROUP_HIERARCHY": "1",

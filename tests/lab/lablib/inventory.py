@@ -56,7 +56,8 @@ def read_plan(inventory: Path) -> Plan:
         raise LabError(f"no inventory at {inventory}: give one with -i")
     listing = _listing(inventory)
     names = _members(listing, "postgres") or _members(listing, "all")
-    names += [name for name in _members(listing, "monitoring") if name not in names]
+    for group in ("monitoring", "backup"):
+        names += [name for name in _members(listing, group) if name not in names]
     if not names:
         raise LabError(f"{inventory}: no host in the group postgres, nor any other host")
     variables = {name: listing["_meta"]["hostvars"].get(name, {}) for name in names}

@@ -1,0 +1,1 @@
+"""What tests/lab/test_backup and tests/bench/restore play."""

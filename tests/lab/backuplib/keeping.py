@@ -1,0 +1,192 @@
+"""Backups are made, proven and watched, whatever happens to the nodes and to their place."""
+
+import json
+import shlex
+from contextlib import nullcontext
+from pathlib import Path
+
+from backuplib.places import BackupHost, Fault, between, expect
+from backuplib.story import Story
+from failoverlib import site, transcripts, watch
+from failoverlib.cluster import HANGS, ROOT, run, wait_for
+from failoverlib.lab import play_site
+from failoverlib.operations import NOT_WELL, REFUSED, once_allowed, pgmahout
+from ledgerlib import receipts
+
+FAILED = 5
+
+
+def is_proven_by_itself(story: Story) -> None:
+    """One site.yml, and nothing else is typed."""
+    play_site(story.cluster)
+    watch.make_tables(story.cluster)
+    story.sql("create table story (chapter bigint)")
+    story.await_words("status", "were whole")
+    expect([each["kind"] for each in story.listed()["backups"]] == ["full"], "not one full backup")
+
+
+def page_is_true(story: Story) -> None:
+    def type_in(host: str, words: list[str]) -> str:
+        words = shlex.split(" ".join(words))
+        if host:
+            return run(*story.cluster.argv("exec", host, "--", *words)).stdout
+        return pgmahout(story.cluster, *words[1:], seconds=900).said
+
+    story.sql("create table orders as select generate_series(1, 3) as id")
+    wrong, played = transcripts.replay(ROOT / "docs/backup.md", type_in, lambda truth: wait_for(truth, HANGS, 2))
+    (ROOT / "build/test-logs/backup.md").write_text(played, encoding="utf-8")
+    dump = ROOT / "orders.sql"
+    rows = dump.read_text("utf-8") if dump.exists() else ""
+    dump.unlink(missing_ok=True)
+    expect(not wrong, "; ".join(wrong))
+    expect("\n1\n2\n3\n" in rows, f"the dump lacks the rows: {rows}")
+    story.await_health()
+    expect(story.sql("select count(*) from orders") == "3", "the table is not back")
+
+
+def mistakes_end_the_run(story: Story) -> None:
+    """With their cause, and the backups go on as before."""
+    cluster = story.cluster
+    wrong = {"passphrase does not fit": story.place.set_to(pgmahout_backup_passphrase="Not-the-one-of-before-1")}
+    for words, mistake in (wrong | story.place.mistakes()).items():
+        with mistake:
+            done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, "site.yml", "-t", "backup"))
+        expect(done.returncode != 0 and words in " ".join(done.stdout.split()), f"no {words!r}: {done.stdout[-3000:]}")
+        expect("Not-the-one" not in done.stdout and "S3RVER" not in done.stdout, "a secret was shown")
+        story.fill_wal(1)
+        story.await_wal()
+    play_site(cluster, "-t", "backup")
+
+
+def keys_get_no_shell(story: Story) -> None:
+    """Neither a node's on the host of the backups, nor that one's on a node."""
+    assert isinstance(story.place, BackupHost)
+    cluster, keeper = story.cluster, story.place
+    for host, login in (("postgres1", f"postgres /etc/pgmahout/ssh_to_backups -p 2222 pgmahout-backup@{keeper.ADDRESS}"),
+                        (keeper.NAME, "pgmahout-backup /etc/pgmahout-backup/*/ssh_to_node postgres@10.0.0.181")):
+        said = run(*cluster.argv("exec", host, "--", "sh", "-c", f"sudo -u {login} id")).stdout
+        expect("good for backups only" in said, f"from {host}: {said}")
+    passphrase = cluster.on("postgres1", "sed", "-n", "s/^repo1-cipher-pass=//p", "/etc/pgmahout/pgbackrest.conf")
+    found = cluster.try_on(keeper.NAME, "grep", "-rlsF", "-e", passphrase, "/etc", "/dev/shm", "/srv/backups")
+    expect(not found, f"the passphrase lies in {found}")
+    with keeper.outages()["refusing"]:
+        expect("Start backups" in play_site(cluster, "-t", "backup"), "the nodes were left out with it")
+
+
+def crash(story: Story) -> None:
+    lost = story.cluster.primary()
+    story.cluster.on(lost, "sh", "-c", f"kill -9 $(head -n 1 {story.home}/data/postmaster.pid)")
+
+
+def switch_over(story: Story) -> None:
+    ended = once_allowed(story.cluster, "switchover", "--yes")
+    expect(ended.code == 0, ended.said)
+
+
+def no_change_waits_for_the_place(story: Story) -> None:
+    """And it gets all WAL afterwards."""
+    for name, outage in ({"well": nullcontext()} | story.place.outages()).items():
+        with outage:
+            for change in (crash, switch_over):
+                story.fill_wal(1)
+                with story.client() as notes:
+                    change(story)
+                    story.await_writes(notes)
+                print(f"      {name}, {change.__name__}: gap {receipts.read(notes).longest().seconds:.2f} s", flush=True)
+                story.await_health()
+            story.tell()
+        story.await_wal()
+    expect(story.numbers_at("--latest") == story.told, "chapters are missing")
+
+
+def let_timers_fire(story: Story) -> None:
+    story.cluster.everywhere(lambda host: story.cluster.try_on(host, "systemctl", "start", "pgmahout-backup", seconds=900))
+
+
+def timers_rest(story: Story) -> Fault:
+    """A quarter of an hour may end at any time."""
+    def timers(verb: str):
+        return lambda: story.cluster.everywhere(
+            lambda host: story.cluster.on(host, "systemctl", verb, "pgmahout-backup.timer"))
+    return between(timers("stop"), timers("start"))
+
+
+def failover_in_a_backup(story: Story) -> None:
+    """That backup fails, the cluster does not notice, and the next one is whole."""
+    cluster = story.cluster
+    lost = cluster.primary()
+    maker = cluster.others(lost)[-1]
+    before = len(story.listed()["backups"])
+    # The backup waits until its standby has replayed its beginning.
+    cluster.sql(maker, "select pg_wal_replay_pause()")
+    with story.begun("backup", "--full") as backup:
+        asked = "select count(*) from pg_stat_activity where application_name like 'pgBackRest%' and query like '%replay%'"
+        expect(wait_for(lambda: cluster.sql(maker, asked) != "0", HANGS), "no backup began")
+        story.command("backup", code=REFUSED, says="another backup is at work")
+        cluster.lab("kill", lost)
+        cluster.sql(maker, "select pg_wal_replay_resume()")
+        story.tell()
+    expect(backup.returncode != 0, "the backup called itself whole")
+    story.command("backup", "--full")
+    cluster.lab("boot", lost)
+    story.await_health()
+    expect(len(story.listed()["backups"]) == before + 1, "not one backup more")
+    expect(story.numbers_at("--latest") == story.told, "chapters are missing")
+
+
+def damage_is_found(story: Story) -> None:
+    """A flipped byte by the trial, a missing file by list and verify."""
+    def flipped(files: list[Path]) -> Fault:
+        def flip() -> None:
+            for file in files:
+                content = bytearray(file.read_bytes())
+                content[len(content) // 2] ^= 1
+                file.write_bytes(content)
+        return between(flip, flip)
+
+    with flipped(story.place.files("bundle/1")):
+        story.command("backup", "prove", code=FAILED, says="could not be brought back")
+    story.command("diagnose", "--all", code=NOT_WELL, says="the backups are not proven")
+    story.command("backup", "prove")
+    story.fill_wal(3)
+    story.await_wal()
+    lost = story.place.files("archive/*/*/*/????????????????????????-*")[-2]
+    with flipped([lost]):
+        story.command("restore", "--aside", f"{story.home}/none", code=FAILED, says="cannot be read from the backups")
+    away = story.place.root / "away"
+    with timers_rest(story), between(lambda: lost.rename(away), lambda: away.rename(lost)):
+        story.command("verify", says="the backups lack WAL")
+        expect(story.listed()["holes"], f"nobody misses {lost.name}")
+    expect(not story.listed()["holes"], "there is a hole")
+
+
+def full_place_and_filling_disk(story: Story) -> None:
+    """The hour is told, then the hole; no restore goes into it, and a backup ends it."""
+    cluster = story.cluster
+    primary = cluster.primary()
+    early, chapters = story.tell()
+    story.fill_wal(1)
+    story.await_wal()
+    ballast = "fallocate -l $(($(df --output=avail /data1 | tail -n 1) - 1500000))KiB /data1/ballast"
+    with timers_rest(story):
+        with story.place.full():
+            story.fill_wal(1)
+            story.await_words("diagnose --all", "has room for it until about")
+            inside, _ = story.tell()
+            cluster.on(primary, "sh", "-c", f"cd {story.home}/archive; find . -maxdepth 1 -name '{'?' * 24}' -links 1 -delete")
+            with between(lambda: cluster.on(primary, "sh", "-c", ballast), lambda: cluster.on(primary, "rm", "/data1/ballast")):
+                story.fill_wal(20)
+                story.await_words("status", "deletes the oldest")
+        story.await_words("status", "no restore gets to a moment after")
+        story.command("restore", "--to-time", early, "--yes", code=REFUSED, says="could not be undone")
+        story.command("restore", "--latest", "--yes", code=REFUSED, says="lack WAL")
+        let_timers_fire(story)
+    expect(all(hole["to"] for hole in story.listed()["holes"]), "no backup has ended the hole")
+    said = story.command("restore", "--to-time", inside, "--dry-run", "--json", code=REFUSED, says="lack WAL").document()
+    nearest = json.dumps(said).split("--to-lsn ")[1].split(",")[0]
+    expect(story.numbers_at("--to-lsn", nearest) == chapters, "the nearest moment has other chapters")
+    story.command("backup", "prove")
+
+
+def second_run_changes_nothing(story: Story) -> None:
+    site.second_run_changes_nothing(story.cluster)

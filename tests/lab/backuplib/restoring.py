@@ -1,0 +1,129 @@
+"""Data come back: beside the cluster, as the whole cluster, and after all machines are lost."""
+
+import signal
+import time
+
+from backuplib.places import expect
+from backuplib.story import Story, in_words
+from failoverlib.operations import REFUSED, pgmahout
+from ledgerlib import audit, receipts
+
+USAGE = 2
+FAILED = 5
+
+
+def agrees_with_the_ledger(story: Story) -> None:
+    """Before, across and after two power losses: all rows acknowledged by then, and none sent later."""
+    cluster = story.cluster
+    moments = []
+    with story.client() as notes:
+        for _ in range(2):
+            story.await_writes(notes)
+            moments.append(int(time.time()))
+            lost = cluster.primary()
+            cluster.lab("kill", lost)
+            moments.append(int(time.time()) + 1)
+            story.await_writes(notes)
+            cluster.lab("boot", lost)
+            story.await_health()
+        moments.append(int(time.time()))
+        story.await_writes(notes)
+    to_wall = time.time() - time.monotonic()
+    acknowledged = receipts.read(notes).acknowledged
+    for moment in moments:
+        found = set(story.numbers_at("--to-time", in_words(moment), database="ledger",
+                                     statement=audit.STATEMENT.format(run=notes.name)))
+        due = {row for row, at in acknowledged.items() if at + to_wall <= moment}
+        # One row may have been on its way.
+        expect(due and due <= found and max(found) <= max(due) + 1,
+               f"at {in_words(moment)}: {sorted(due - found)} are missing, {sorted(found - due)} too many")
+
+
+def refuses_what_cannot_be(story: Story) -> None:
+    """With the reason, and nothing left behind."""
+    directory = f"{story.home}/none"
+    for target, code, reason in ((("--to-time", "2026-12-01 10:00"), USAGE, "write day, time and zone"),
+                                 (("--to-time", in_words(time.time() + 3600)), USAGE, "has not come yet"),
+                                 (("--to-time", "2020-01-01 10:00Z"), REFUSED, "any moment since"),
+                                 (("--to-name", "nobody-marked-this"), FAILED, "ended")):
+        story.command("restore", "--aside", directory, *target, code=code, says=reason)
+    story.command("restore", "--to-time", "2020-01-01 10:00Z", "--dry-run", code=REFUSED, says="any moment since")
+    left = story.cluster.everywhere(lambda host: story.cluster.try_on(host, "ls", "-d", directory))
+    expect(not any(left), f"left behind: {left}")
+
+
+def second_person_is_refused(story: Story) -> None:
+    """The first one types Ctrl-C then, and ends it."""
+    moment, _ = story.tell()
+    story.tell()
+    other = story.cluster.others(story.cluster.primary())[0]
+    with story.begun("restore", "--yes", "--to-time", moment, until="waiting for the last WAL") as first:
+        first.send_signal(signal.SIGSTOP)
+        try:
+            story.command("restore", "--yes", "--latest", "--on", other, code=REFUSED)
+            story.await_words("status", "that restore has not ended")
+            story.command("restore", "--yes", "--latest", code=REFUSED, says="another restore is at work")
+            story.command("restore", "--yes", "--cancel", code=REFUSED, says="another restore is at work")
+        finally:
+            first.send_signal(signal.SIGINT)
+            first.send_signal(signal.SIGCONT)
+    story.command("restore", "--cancel", "--yes")
+    story.expect_everywhere(story.told)
+
+
+def goes_on_wherever_it_is_killed(story: Story) -> None:
+    """The command and its agent die at one step after the other. In the end it can still be undone."""
+    cluster = story.cluster
+    moment, chapters = story.tell()
+    _, last = story.tell()
+    primary = cluster.primary()
+    other, node = cluster.others(primary)
+    for step in ("stopping this node", "copying the data back", "replaying what", f"stopping {primary}",
+                 f"stopping {other}", "starting with the data", "promoting"):
+        with story.begun("restore", "--yes", "--on", node, "--to-time", moment, until=step) as command:
+            expect(story.kill_agents(node), f"no agent was at work at {step!r}")
+            command.kill()
+        primaries = cluster.primaries()
+        print(f"      killed at {step!r}; primary: {primaries}", flush=True)
+        expect(len(primaries) <= 1, f"two primaries after {step!r}")
+    if "backup.going_back" in pgmahout(cluster, "status", "--json").said:
+        story.command("restore", "--yes", "--to-time", moment)
+    story.expect_everywhere(chapters)
+    expect("paused" not in pgmahout(cluster, "status").said, "failover is still paused")
+    story.tell()
+    story.command("restore", "--undo", "--yes")
+    story.expect_everywhere(last)
+
+
+def goes_too_far_and_forth_again(story: Story) -> None:
+    """With a dark standby first. The later moment lies on the way that was given up."""
+    (early, few), (later, more), _ = story.tell(), story.tell(), story.tell()
+    dark = story.cluster.others(story.cluster.primary())[0]
+    story.cluster.lab("kill", dark)
+    story.command("restore", "--yes", "--to-time", early)
+    story.cluster.lab("boot", dark)
+    story.expect_everywhere(few)
+    story.command("restore", "--yes", "--to-time", later)
+    story.expect_everywhere(more)
+
+
+def comes_back_after_all_is_lost(story: Story) -> None:
+    """New machines, the same inventory, one command. They die just before the next WAL would have been archived."""
+    cluster = story.cluster
+    with story.client() as notes:
+        story.fill_wal(1)
+        worst = time.monotonic() + 58
+        story.await_wal()
+        time.sleep(max(0.0, worst - time.monotonic()))
+        cluster.lab("kill", *cluster.names)
+    cluster.lab("renew", *cluster.names)
+    cluster.lab("pin")
+    story.place.introduce()
+    story.command("bootstrap", "--from-backups", "--yes", "--accept-new-host-keys")
+    story.expect_everywhere(story.told)
+    kept = {int(row) for row in cluster.psql(cluster.primary(), "ledger", audit.STATEMENT.format(run=notes.name)).split()}
+    acknowledged = receipts.read(notes).acknowledged
+    expect(kept and all(row in kept for row in acknowledged if row < max(kept)), "archived rows are missing")
+    lost = max(acknowledged.values()) - max(at for row, at in acknowledged.items() if row in kept)
+    print(f"      lost with all nodes: the last {lost:.1f} s", flush=True)
+    story.command("backup", "prove")

@@ -1,0 +1,153 @@
+"""A cluster with backups, whose data tell a story: each chapter has the moment at which it was the last."""
+
+import os
+import re
+import signal
+import subprocess
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+from backuplib.places import PLACES, Place, expect
+from failoverlib import health, watch
+from failoverlib.cluster import AS_POSTGRES, HANGS, LAB, Cluster, run, variant, wait_for
+from failoverlib.operations import PGMAHOUT, Ended, invalid, pgmahout
+from lablib import cgroups
+from lablib.lab import Lab
+from ledgerlib import receipts
+
+CHAPTERS = "select chapter from story order by 1"
+
+
+def in_words(moment: float) -> str:
+    return time.strftime("%Y-%m-%d %H:%M:%SZ", time.gmtime(moment))
+
+
+class Story:
+    def __init__(self, cluster: Cluster, place: Place) -> None:
+        self.cluster = cluster
+        self.place = place
+        self.home = "/data1/pgsql/15"
+        self.unit = health.UNIT
+        self.told: list[int] = []
+
+    def sql(self, statement: str) -> str:
+        return self.cluster.sql(self.cluster.primary(), statement)
+
+    def tell(self) -> tuple[str, list[int]]:
+        """One chapter more: a moment at which it was the last, and all chapters then."""
+        self.told = [*self.told, int(time.time())]
+        self.sql(f"insert into story values ({self.told[-1]})")
+        moment = int(time.time()) + 1
+        time.sleep(moment + 0.1 - time.time())
+        return in_words(moment), self.told
+
+    def command(self, *words: str, code: int = 0, says: str = "") -> Ended:
+        ended = pgmahout(self.cluster, *words, seconds=1800)
+        print(f"      {' '.join(words)} ({ended.seconds:.0f} s): {ended.said.strip().splitlines()[-1]}", flush=True)
+        expect(ended.code == code and says in ended.said, f"{' '.join(words)} ended with {ended.code}: {ended.said}")
+        return ended
+
+    @contextmanager
+    def begun(self, *words: str, until: str = "") -> Iterator[subprocess.Popen[str]]:
+        """A command that goes on, from the line on in which it has said that."""
+        with subprocess.Popen(self.cluster.argv("run", "--", PGMAHOUT, *words, "-i", self.cluster.inventory),
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as process:
+            assert process.stdout
+            said = ""
+            while until not in said:
+                line = process.stdout.readline()
+                expect(line, f"{' '.join(words)} never said {until!r}: {said}")
+                said += line
+            yield process
+            process.communicate()
+
+    def listed(self) -> dict:
+        ended = pgmahout(self.cluster, "backup", "list", "--json")
+        expect(ended.code == 0 and not invalid(ended, "backups.json"), f"backup list: {ended.said}")
+        return ended.document()
+
+    def await_words(self, command: str, words: str) -> None:
+        said = ""
+
+        def are_said() -> bool:
+            nonlocal said
+            said = " ".join(pgmahout(self.cluster, *command.split()).said.split())
+            return words in said
+
+        expect(wait_for(are_said, HANGS, 2), f"{command} does not say {words!r}: {said}")
+
+    def await_health(self) -> None:
+        wrong = health.wait_healthy(self.cluster, HANGS)
+        expect(not wrong, f"not well: {'; '.join(wrong)}")
+
+    def await_wal(self) -> None:
+        """Until all that is finished has come to the backups."""
+        waiting = ("find", f"{self.home}/data/pg_wal/archive_status", f"{self.home}/archive/waiting", "-type", "f",
+                   "-not", "-name", "*.done")
+        primary = self.cluster.primary()
+        expect(wait_for(lambda: not self.cluster.on(primary, *waiting) and not any(self.cluster.everywhere(
+            lambda host: self.cluster.try_on(host, "ls", waiting[2]))), HANGS, 1), "WAL still waits")
+
+    def fill_wal(self, files: int) -> None:
+        self.sql("select pg_logical_emit_message(false, '', ''); select pg_switch_wal();" * files)
+
+    def numbers_at(self, *target: str, statement: str = CHAPTERS, database: str = "postgres") -> list[int]:
+        """What somebody finds who looks at the data of that moment."""
+        directory = f"{self.home}/aside"
+        host = re.findall(r"^on (\S+) a server runs", self.command("restore", "--aside", directory, *target).said, re.M)[0]
+        found = self.cluster.on(host, *AS_POSTGRES, "psql", "-XAtq", "-h", directory, "-d", database, "-c", statement)
+        self.cluster.on(host, *AS_POSTGRES, "/usr/lib/postgresql/15/bin/pg_ctl", "-D", directory,
+                        "-m", "immediate", "stop")
+        self.cluster.on(host, "rm", "-r", directory)
+        return [int(line) for line in found.splitlines()]
+
+    def expect_everywhere(self, chapters: list[int]) -> None:
+        self.await_health()
+        seen: list[str] = []
+
+        def all_have_them() -> bool:
+            seen[:] = self.cluster.everywhere(lambda host: self.cluster.sql(host, CHAPTERS))
+            return all(each.split() == [str(chapter) for chapter in chapters] for each in seen)
+
+        expect(wait_for(all_have_them, HANGS, 2), f"not {chapters} everywhere: {seen}")
+        self.told = chapters
+
+    @contextmanager
+    def client(self) -> Iterator[Path]:
+        """Writes at port 5000 meanwhile; the name of its receipts is that of its run."""
+        notes = self.place.scratch / f"run{time.time_ns()}"
+        with watch.writer(self.cluster, notes, notes.name, self.cluster.vip, 5000):
+            yield notes
+
+    def await_writes(self, notes: Path) -> None:
+        now = time.monotonic()
+        expect(wait_for(lambda: receipts.read(notes).first_after(now + 1) is not None, HANGS), "nobody can write")
+
+    def kill_agents(self, host: str) -> int:
+        """How many there were. From outside: a way into the host takes longer than some steps."""
+        killed = 0
+        for number in cgroups.pids(cgroups.group(f"{Lab(self.cluster.name).prefix}/host:{host}")):
+            with suppress(OSError):
+                if Path(f"/proc/{number}/cmdline").read_bytes().startswith(b"/usr/libexec/pgmahout/node"):
+                    os.kill(number, signal.SIGKILL)
+                    killed += 1
+        return killed
+
+
+@contextmanager
+def bare_hosts(name: str, kind: str, keep: bool = False) -> Iterator[Story]:
+    """A lab, and a place for its backups."""
+    with variant(name, 'pgmahout_monitoring: "off"\n') as cluster:
+        place = PLACES[kind](cluster)
+        place.configure()
+        try:
+            run(LAB, "down", "--name", name)
+            cluster.lab("up", "-i", cluster.inventory, seconds=1800)
+            place.introduce()
+            with place.running():
+                yield Story(cluster, place)
+        finally:
+            if not keep:
+                run(LAB, "down", "--name", name)
