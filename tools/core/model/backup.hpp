@@ -80,7 +80,7 @@ struct BackupHole {
 
 using BackupHoles = std::vector<BackupHole>;
 
-/// What the place of the backups holds of one cluster, along one way through its timelines.
+/// The backups and holes of one cluster, along one way through its timelines.
 struct BackupSurvey {
   KeptBackups backups;  ///< also those beside that way
   TimelineHistory way;

@@ -49,7 +49,7 @@ model::Result<void> PrivateServer::write_configuration() const {
        // Nobody asks it before it has replayed all, and then it takes data of a time when the
        // primary had more max_connections, too.
        {"hot_standby", "off"},
-       // What it says is read from its own log.
+       // log() reads the file that pg_ctl gives it.
        {"logging_collector", "off"},
        {"cluster_name", "restored"}}};
   std::string text;

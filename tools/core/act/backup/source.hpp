@@ -8,7 +8,7 @@
 
 namespace pgmahout::act {
 
-/// What the backups hold of that cluster. Without a timeline along the newest way that they know.
+/// Lists that cluster's backups and holes along a timeline; without one, along the newest.
 [[nodiscard]] model::Result<model::BackupSurvey> survey(
     const Context& context, ports::Backups& backups, const model::SystemIdentifier& cluster,
     std::optional<model::Timeline> timeline = {});

@@ -15,7 +15,7 @@ namespace {
 
 constexpr ports::Duration kToAskPrimary{10000};
 
-/// What a copy needs to know of its primary.
+/// The facts that a copy takes from its primary.
 struct Original {
   model::ServerState state;
   std::uint64_t segment_bytes = 0;
