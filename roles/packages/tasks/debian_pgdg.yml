@@ -7,13 +7,20 @@
     group: root
     mode: "0755"
 
+# By apt: get_url of ansible-core 2.14 speaks no HTTPS on a node with Python 3.12 or later.
 - name: Fetch PGDG's key
-  ansible.builtin.get_url:
-    url: "{{ packages_apt_key_url }}"
-    dest: /usr/share/postgresql-common/pgdg/apt.postgresql.org.asc
-    owner: root
-    group: root
-    mode: "0644"
+  ansible.builtin.command:
+    argv: [sh, -ec, "{{ __packages_fetch }}", fetch, "{{ packages_apt_key_url }}"]
+  register: __packages_key
+  changed_when: "'replaced' in __packages_key.stdout_lines"
+  vars:
+    __packages_fetch: |
+      key=/usr/share/postgresql-common/pgdg/apt.postgresql.org.asc
+      work=$(mktemp -d)
+      trap 'rm -rf "$work"' EXIT
+      chown _apt "$work"
+      /usr/lib/apt/apt-helper download-file "$1" "$work/key"
+      cmp -s "$work/key" $key || { install -m 0644 "$work/key" $key; echo replaced; }
 
 - name: Configure PGDG's repository
   ansible.builtin.copy:
