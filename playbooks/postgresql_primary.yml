@@ -14,6 +14,7 @@
           tags: [postgresql]
       vars:
         adoption_host: "{{ cluster_state_adopted }}"
+        adoption_standbys: "{{ cluster_state_adopted_standbys }}"
         adoption_address: "{{ cluster_facts_result.msg.hosts[cluster_state_adopted].node.address }}"
         adoption_cluster: "{{ cluster_facts_result.msg.cluster }}"
         adoption_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"

@@ -13,6 +13,7 @@
         standbys_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         standbys_manifest: "{{ cluster_facts_result.msg.hosts[inventory_hostname].files }}"
         standbys_primary: "{{ cluster_state_primary }}"
+        standbys_name_primary: "{{ cluster_state_adopted_standbys | default([]) | length > 0 }}"
         standbys_ready: "{{ not (ansible_check_mode and cluster_state_is_bare) }}"
         standbys_replace: "{{ pgmahout_replace_data | default(false) | bool }}"
         standbys_streaming: "{{ cluster_state_probe.server.receiving | default(false) }}"
@@ -27,6 +28,7 @@
           tags: [standbys]
       vars:
         adoption_host: "{{ cluster_state_adopted }}"
+        adoption_standbys: "{{ cluster_state_adopted_standbys }}"
         adoption_address: "{{ cluster_facts_result.msg.hosts[cluster_state_adopted].node.address }}"
         adoption_cluster: "{{ cluster_facts_result.msg.cluster }}"
         adoption_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"

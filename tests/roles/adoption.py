@@ -30,7 +30,13 @@ def says(**answer: object) -> dict:
 GIVEN = {"adoption_host": "p1", "adoption_address": "10.0.0.1", "adoption_cluster": {"postgresql": {"port": 5432}},
          "adoption_layout": {"postgresql_bin": "{{ here }}/bin", "postgresql_conf": "/none/15/main"}}
 NEW_FILE = {"stage": "postgresql", "destination": "/none/postgresql.conf", "content": "work_mem = 4MB\n"}
+FIT = {"streams": True, "delayed": False, "synchronous": False, "can_be_copied": True}
 ADOPTIONS = (
+    *(Row("adoption/judge_standby", wanted, GIVEN, says(**FIT | found), hosts=("p1",)) for wanted, found in (
+        ("+", {}), ("not touched. The standby on p1 does not stream", {"streams": False}),
+        ("not touched. The standby on p1 stays behind", {"delayed": True}),
+        ("not touched. Commits on p1 would wait", {"synchronous": True}),
+        ("not touched. Before its standby", {"can_be_copied": False}))),
     Row("adoption/take_over", "It loses jit, set there and not in", dict(GIVEN, adoption_manifest=[NEW_FILE]),
         says(set=["work_mem", "jit"]), hosts=("p1",)),
     Row("adoption/take_over", "run again with -e pgmahout_adopt_restart=true.",

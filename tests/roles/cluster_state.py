@@ -42,6 +42,8 @@ STATES = (
     sees("+", BARE, BARE),
     sees("The cluster is to be made from the PostgreSQL on p1, and none has its data", BARE, BARE, adopt="p1"),
     sees("+", dict(PRIMARY, adopting=True), BARE, adopt="p1"),
+    sees("+", dict(PRIMARY, adopting=True), dict(STANDBY, adopting=True), adopt="p1"),
+    sees("The standby on p2 was made by hand", PRIMARY, dict(STANDBY, adopting=True), adopt="p1"),
     sees("+", PRIMARY, STANDBY),
     sees("+", LAST, STOPPED),
     sees("no PostgreSQL cluster on p2: move", PRIMARY, node("foreign")),

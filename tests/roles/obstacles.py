@@ -144,6 +144,21 @@ def adopted_standby(here: Path, wanted: Wanted) -> None:
     file(adopted(here, wanted) / "standby.signal")
 
 
+def standby_made_by_hand(here: Path, wanted: Wanted) -> None:
+    adopted_standby(here, wanted)
+    wanted.update(adopt=False, adopt_standby=True)
+
+
+def standby_with_data_elsewhere(here: Path, wanted: Wanted) -> None:
+    standby_made_by_hand(here, wanted)
+    wanted["data_directory"] = str(here / "disk/pgsql/15/data")
+
+
+def primary_beside_the_adopted(here: Path, wanted: Wanted) -> None:
+    adopted(here, wanted)
+    wanted.update(adopt=False, adopt_standby=True)
+
+
 def adopted_below_roots(here: Path, wanted: Wanted) -> None:
     folder(adopted(here, wanted).parent, 0)
 
@@ -256,6 +271,9 @@ CASES: tuple[tuple[Callable[[Path, Wanted], object], str], ...] = (
     (adopted_but_stopped, "none runs on HERE/var/15/main. Start it"),
     (adopted_but_started_by_hand, "is not the service 15/main"),
     (adopted_standby, "Take that one's host for pgmahout_adopt"),
+    (standby_made_by_hand, ""),
+    (standby_with_data_elsewhere, "all nodes need them in HERE/disk/pgsql/15/data"),
+    (primary_beside_the_adopted, "was not made by pgmahout"),
     (adopted_below_roots, "chown postgres HERE/var/15"),
     (adopted_with_data_elsewhere, "none runs on HERE/disk/pgsql/15/data"),
     (nothing_to_adopt, ""),

@@ -61,7 +61,8 @@ bool look_at_machines(BootstrapWork& work) {
 std::string about_restart(const model::Cluster& cluster) {
   if (cluster.adopt.empty()) return "";
   return " If PostgreSQL on " + cluster.adopt +
-         " is not the cluster's yet, it restarts once, for some seconds.";
+         " is not the cluster's yet, it restarts once, for some seconds; so do its standbys on the "
+         "other nodes.";
 }
 
 bool ask_to_begin(BootstrapWork& work) {

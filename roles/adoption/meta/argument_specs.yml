@@ -7,6 +7,11 @@ argument_specs:
         type: str
         required: true
         description: Host whose server is taken over.
+      adoption_standbys:
+        type: list
+        elements: str
+        default: []
+        description: Hosts whose standbys of it are taken over too.
       adoption_address:
         type: str
         required: true
@@ -35,6 +40,11 @@ argument_specs:
         type: str
         required: true
         description: Host whose server is taken over.
+      adoption_standbys:
+        type: list
+        elements: str
+        default: []
+        description: Hosts whose standbys of it are taken over too.
       adoption_address:
         type: str
         required: true

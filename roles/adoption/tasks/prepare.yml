@@ -18,7 +18,11 @@
   register: __adoption_asked
   changed_when: false
   check_mode: false
-  when: __adoption_is_here | bool
+  when: __adoption_is_here | bool or inventory_hostname in adoption_standbys
+
+- name: Check that a standby made by hand can become a node
+  ansible.builtin.include_tasks: judge_standby.yml
+  when: inventory_hostname in adoption_standbys
 
 - name: See to what the other machines must have
   ansible.builtin.include_tasks: machines.yml

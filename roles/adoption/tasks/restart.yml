@@ -4,7 +4,7 @@
     service: "{{ adoption_layout.postgresql_service }}.service"
     configuration: "{{ adoption_layout.postgresql_conf }}"
     data_directory: "{{ __adoption_postgresql.data_directory }}"
-    files: "{{ __adoption_files }}"
+    files: "{{ __adoption_files + ([] if __adoption_is_here | bool else [__adoption_way_to_primary]) }}"
     keep: "{{ __adoption_kept }}"
     question: "{{ __adoption_psql + ['--command=select 1'] }}"
     checkpoint: "{{ __adoption_psql + ['--command=checkpoint'] }}"
@@ -17,12 +17,12 @@
     that:
       - __adoption_restarted.problem == ''
     success_msg: >-
-      PostgreSQL on {{ adoption_host }} was away for {{ __adoption_restarted.seconds }} s. Its old files are in
+      PostgreSQL on {{ inventory_hostname }} was away for {{ __adoption_restarted.seconds }} s. Its old files are in
       {{ __adoption_restarted.kept }}.
     fail_msg: >-
-      PostgreSQL on {{ adoption_host }} does not run with the cluster's files: {{ __adoption_restarted.problem }}. Its
-      log says why, and its old files are in {{ __adoption_restarted.kept }}. Set it right in the inventory, then run
-      again.
+      PostgreSQL on {{ inventory_hostname }} does not run with the cluster's files: {{ __adoption_restarted.problem }}.
+      Its log says why, and its old files are in {{ __adoption_restarted.kept }}. Set it right in the inventory, then
+      run again.
 
 - name: Remove what is in the cluster's files now
   ansible.builtin.file:

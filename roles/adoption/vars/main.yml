@@ -28,6 +28,10 @@ __adoption_query: >-
   where pg_tablespace_location(oid) != ''),
   'altered', exists (select from pg_file_settings where sourcefile like '%/postgresql.auto.conf'),
   'set', (select json_agg(lower(name) order by name) from pg_settings where source = 'configuration file'),
+  'streams', exists (select from pg_stat_wal_receiver where status = 'streaming'),
+  'slot', current_setting('primary_slot_name'),
+  'delayed', current_setting('recovery_min_apply_delay') != '0',
+  'synchronous', current_setting('synchronous_standby_names') != '',
   'can_be_copied', current_setting('wal_level') != 'minimal' and current_setting('max_wal_senders')::int >=
   {{ 2 * ansible_play_hosts_all | length }} and current_setting('max_replication_slots')::int >=
   {{ ansible_play_hosts_all | length }} and regexp_split_to_array(current_setting('listen_addresses'), '[ ,]+')
@@ -38,6 +42,26 @@ __adoption_altered_query: >-
   where sourcefile like '%/postgresql.auto.conf' order by seqno
 __adoption_altered: pgmahout-altered.conf
 __adoption_answer: "{{ hostvars[adoption_host].__adoption_asked.stdout | from_json }}"
+__adoption_own_answer: "{{ __adoption_asked.stdout | from_json }}"
+__adoption_slot: "{{ (adoption_cluster.nodes | selectattr('name', 'equalto', inventory_hostname) | first).slot_name }}"
+# As "pgmahout clone" writes it. It comes with the other files, so no cut run leaves a standby that follows nobody.
+__adoption_conninfo: >-
+  host='{{ adoption_address }}' port={{ __adoption_postgresql.port }}
+  user='{{ __adoption_postgresql.replication_user | replace(__adoption_backslash, __adoption_backslash * 2)
+  | replace("'", __adoption_backslash ~ "'") }}'
+  passfile='{{ adoption_layout.postgres_home }}/.pgpass' application_name='{{ inventory_hostname }}'
+  connect_timeout=5 keepalives=1 keepalives_idle=5 keepalives_interval=2 keepalives_count=3 tcp_user_timeout=10000
+__adoption_backslash: '\' # releases of Ansible differ in how they read one in an expression
+__adoption_way_to_primary:
+  destination: "{{ __adoption_postgresql.data_directory }}/postgresql.auto.conf"
+  mode: "0600"
+  content: |
+    primary_conninfo = '{{ __adoption_conninfo | replace(__adoption_backslash, __adoption_backslash * 2)
+    | replace("'", "''") }}'
+    primary_slot_name = '{{ __adoption_slot }}'
+__adoption_of_standbys: >-
+  {{ '' if adoption_standbys | length == 0 else ' Before it the standby on ' ~ adoption_standbys | join(', ')
+  ~ ' restarts, with the same parameters and access rules in the place of its own.' }}
 __adoption_roles:
   - {database: all, name: "{{ __adoption_superuser }}"}
   - {database: all, name: "{{ adoption_cluster.pgpool.user }}"}

@@ -64,8 +64,8 @@ options:
   inventory:
     description:
       - What the inventory says of PostgreSQL, C(version), C(instance), C(port), C(data_directory),
-        C(archive_directory), C(settings), and C(adopt), whether the server that is there is to be taken over; empty
-        when it is not asked what is in the way.
+        C(archive_directory), C(settings), C(adopt), whether the server that is there is to be taken over, and
+        C(adopt_standby), whether a standby is; empty when it is not asked what is in the way.
     type: dict
     default: {}
   os_user:

@@ -56,6 +56,7 @@ class Wanted(NamedTuple):
     settings: Dict[str, str]
     instance: str = "main"
     adopt: bool = False
+    adopt_standby: bool = False  # another node's server is taken over
 
 
 def postgres_account() -> Account:
@@ -253,6 +254,9 @@ def in_our_place_on_debian(wanted: Wanted) -> List[str]:
     if not conf or not is_cluster(data) or not was_used(data, major):
         return []
     server = "%s %s" % (major, name)
+    if wanted.adopt_standby and is_standby(data):
+        return ["The standby %s/%s has its data in %s, and all nodes need them in %s. Move them there, or have a new "
+                "copy made: pg_dropcluster --stop %s." % (major, name, data, wanted.data, server)]
     return ["The PostgreSQL cluster %s/%s, whose data are in %s, was not made by pgmahout, and the new one would "
             "take its name, its files and its service. To make the cluster from it: pgmahout init DIRECTORY --adopt "
             "HOST. To keep it beside the new one, give it another name and port: pg_ctlcluster %s stop; "
@@ -261,9 +265,14 @@ def in_our_place_on_debian(wanted: Wanted) -> List[str]:
             % (major, name, data, server, server, major, major, server)]
 
 
+def is_standby(data: str) -> bool:
+    return os.path.exists(os.path.join(data, "standby.signal"))
+
+
 def is_being_adopted(wanted: Wanted, configuration: str) -> bool:
     """Whether it is not ours yet, or a run was cut while it was made ours."""
-    return wanted.adopt and (not is_ours(configuration) or os.path.exists(AT_IT.format(wanted.major, wanted.instance)))
+    is_meant = wanted.adopt or (wanted.adopt_standby and is_standby(wanted.data))
+    return is_meant and (not is_ours(configuration) or os.path.exists(AT_IT.format(wanted.major, wanted.instance)))
 
 
 def command_line(pid: str) -> str:
@@ -297,7 +306,7 @@ def about_adopted(wanted: Wanted, configuration: str, account: Account) -> List[
     if note[3:4] != [str(wanted.port)]:
         return ["The PostgreSQL %s here has the port %s, and the inventory says %d. Set pgmahout_postgresql_port to "
                 "that." % (server, "".join(note[3:4]), wanted.port)]
-    if os.path.exists(os.path.join(wanted.data, "standby.signal")):
+    if wanted.adopt and is_standby(wanted.data):
         return ["The PostgreSQL %s here is a standby, and the cluster is made from a primary. Take that one's host for "
                 "pgmahout_adopt." % server]
     return cannot_be_swapped(wanted.data, account)
@@ -397,7 +406,7 @@ def look(question: Dict[str, Any]) -> Dict[str, Any]:
     there is being taken over."""
     wanted = Wanted(str(question["version"]).partition(".")[0], int(question["port"]), question["data_directory"],
                     question["archive_directory"], {key: str(value) for key, value in question["settings"].items()},
-                    question.get("instance", "main"), bool(question.get("adopt")))
+                    question.get("instance", "main"), bool(question.get("adopt")), bool(question.get("adopt_standby")))
     account = postgres_account()
     configuration = os.path.join(DEBIAN_CLUSTERS, wanted.major, wanted.instance) if is_debian() else EL_CONFIGURATION
     adopting = is_being_adopted(wanted, configuration)

@@ -74,6 +74,16 @@
     quiet: true
   run_once: true
 
+- name: Refuse a standby that was made by hand after the cluster
+  ansible.builtin.assert:
+    that:
+      - __cluster_state_adopting | length == 0 or cluster_state_cluster.adopt in __cluster_state_adopting
+    fail_msg: >-
+      Nothing was changed. The standby on {{ __cluster_state_adopting | join(', ') }} was made by hand, and such are
+      taken over together with their primary only. Remove it (pg_dropcluster --stop), and a new copy is made.
+    quiet: true
+  run_once: true
+
 - name: Refuse to forget a node
   ansible.builtin.assert:
     that:
@@ -101,7 +111,9 @@
   ansible.builtin.set_fact:
     cluster_state_exists: "{{ cluster_state_seen.holders | length > 0 }}"
     cluster_state_adopted: >-
-      {{ groups['postgres'] | select('in', __cluster_state_adopting) | first | default('') }}
+      {{ cluster_state_cluster.adopt if __cluster_state_adopting | length > 0 else '' }}
+    cluster_state_adopted_standbys: >-
+      {{ __cluster_state_adopting | reject('equalto', cluster_state_cluster.adopt | default('')) | list }}
     cluster_state_primary: >-
       {{ (cluster_state_seen.primaries + cluster_state_seen.candidates + [cluster_state_initial_primary]) | first }}
   run_once: true

@@ -3,3 +3,4 @@ standbys_replace: false
 standbys_ready: true
 standbys_streaming: false
 standbys_secure_logging: true
+standbys_name_primary: false

@@ -31,6 +31,10 @@ argument_specs:
         type: bool
         default: true
         description: False in check mode on a host without the packages.
+      standbys_name_primary:
+        type: bool
+        default: false
+        description: Name the primary to the clone, which cannot ask standbys that were made by hand.
       standbys_replace:
         type: bool
         default: false

@@ -106,7 +106,8 @@ TEST_CASE("a machine is told which files the settings name, and no secret") {
                                  {"ssl_passphrase_command", "echo secret"}};
   const auto question = observe::machine_question(cluster, {.name = "n1"});
   CHECK(question.argv.back() ==
-        R"({"adopt":false,"archive_directory":"","data_directory":"/data","instance":"main",)"
+        R"({"adopt":false,"adopt_standby":false,)"
+        R"("archive_directory":"","data_directory":"/data","instance":"main",)"
         R"("port":5432,)"
         R"("settings":{"ssl":"on","ssl_cert_file":"/a.crt"},"version":"15"})");
   CHECK(question.input.find("def look(question") != std::string::npos);

@@ -174,7 +174,8 @@ void add_changes(const FoundServer& found, model::AdoptedServer& adopted) {
 void add_notes(const FoundServer& found, model::AdoptedServer& adopted) {
   if (!found.standbys.empty())
     adopted.notes.push_back(joined(found.standbys) +
-                            ": streams from it and goes on to, as no part of the cluster");
+                            ": streams from it; on a node it is taken over without a new copy, "
+                            "elsewhere it stays outside of the cluster");
   if (!found.logical_slots.empty())
     adopted.notes.push_back("a failover loses the logical slots " + joined(found.logical_slots));
   if (!found.checksums)

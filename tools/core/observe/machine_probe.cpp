@@ -189,6 +189,7 @@ std::string inventory_of(const model::Cluster& cluster, const model::Node& node)
   return model::to_line({{"version", std::to_string(postgresql.version.major_number)},
                          {"instance", postgresql.instance},
                          {"adopt", cluster.adopt == node.name},
+                         {"adopt_standby", !cluster.adopt.empty() && cluster.adopt != node.name},
                          {"port", postgresql.port},
                          {"data_directory", postgresql.data_directory},
                          {"archive_directory", postgresql.archive_directory},

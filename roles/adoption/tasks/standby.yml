@@ -1,0 +1,46 @@
+---
+- name: Have the primary keep WAL for this node
+  ansible.builtin.command:
+    argv: "{{ __adoption_psql + ['--set=slot=' ~ __adoption_slot] }}"
+    stdin: >-
+      select pg_create_physical_replication_slot(:'slot', true)
+      where not exists (select from pg_replication_slots where slot_name = :'slot')
+    chdir: /
+  delegate_to: "{{ adoption_host }}"
+  become: true
+  become_user: "{{ adoption_os_user }}"
+  register: __adoption_slot_made
+  changed_when: __adoption_slot_made.stdout | length > 0
+
+- name: Restart the standby with the cluster's files
+  ansible.builtin.include_tasks: restart.yml
+
+# Its old slot keeps the WAL that it needs until then.
+- name: Wait until it streams by the node's slot
+  ansible.builtin.command:
+    argv: "{{ __adoption_psql + ['--set=slot=' ~ __adoption_slot] }}"
+    stdin: >-
+      select state from pg_stat_replication join pg_replication_slots on active_pid = pid where slot_name = :'slot'
+    chdir: /
+  delegate_to: "{{ adoption_host }}"
+  become: true
+  become_user: "{{ adoption_os_user }}"
+  register: __adoption_streaming
+  changed_when: false
+  until: __adoption_streaming.stdout == 'streaming'
+  retries: 300
+  delay: 1
+
+- name: Drop its old slot, which would keep WAL for nobody
+  ansible.builtin.command:
+    argv: "{{ __adoption_psql + ['--set=slot=' ~ __adoption_own_answer.slot] }}"
+    stdin: >-
+      select slot_name, pg_drop_replication_slot(slot_name) from pg_replication_slots
+      where slot_name = :'slot' and slot_type = 'physical' and not active
+    chdir: /
+  delegate_to: "{{ adoption_host }}"
+  become: true
+  become_user: "{{ adoption_os_user }}"
+  register: __adoption_slot_dropped
+  changed_when: __adoption_slot_dropped.stdout | length > 0
+  when: __adoption_own_answer.slot not in adoption_cluster.nodes | map(attribute='slot_name') | list
