@@ -16,7 +16,10 @@ __packages_libraries:
 __packages_pgpool:
   - pgpool2
   - "{{ __packages_libraries[__packages_branch] | default('libpgpoolpcp3') }}"
-  - "postgresql-{{ packages_postgresql_version }}-pgpool2"
+  - "{{ __packages_extensions }}"
+# Debian has one for each PostgreSQL, of the Pgpool-II of that time; only PGDG offers a choice.
+__packages_extensions: "postgresql-{{ packages_postgresql_version }}-pgpool2"
+__packages_of_any_branch: "{{ [] if packages_repository == 'pgdg' else [__packages_extensions] }}"
 __packages_tools:
   - iproute2
   - iputils-arping
@@ -33,8 +36,8 @@ __packages_replaced:
   - prometheus-node-exporter
   - prometheus-postgres-exporter
 __packages_specs: >-
-  {{ __packages_postgresql + __packages_tools + packages_further + (__packages_pgpool | map('regex_replace', '$', '=' ~
-  __packages_branch ~ '.*')) }}
+  {{ __packages_postgresql + __packages_tools + packages_further + __packages_of_any_branch + (__packages_pgpool |
+  reject('in', __packages_of_any_branch) | map('regex_replace', '$', '=' ~ __packages_branch ~ '.*') | list) }}
 __packages_pgdg_line: >-
   deb [trusted=yes] {{ packages_apt_url }} {{ ansible_facts['distribution_release'] }}-pgdg main
 __packages_advice: >-

@@ -15,6 +15,7 @@ from failoverlib.cluster import AS_POSTGRES, HANGS, LAB, Cluster, run, variant, 
 from failoverlib.operations import PGMAHOUT, Ended, invalid, pgmahout
 from lablib import cgroups
 from lablib.lab import Lab
+from lablib.systems import SYSTEM
 from ledgerlib import receipts
 
 CHAPTERS = "select chapter from story order by 1"
@@ -28,7 +29,7 @@ class Story:
     def __init__(self, cluster: Cluster, place: Place) -> None:
         self.cluster = cluster
         self.place = place
-        self.home = "/data1/pgsql/15"
+        self.home = SYSTEM.home
         self.unit = health.UNIT
         self.told: list[int] = []
 
@@ -98,7 +99,7 @@ class Story:
         directory = f"{self.home}/aside"
         host = re.findall(r"^on (\S+) a server runs", self.command("restore", "--aside", directory, *target).said, re.M)[0]
         found = self.cluster.on(host, *AS_POSTGRES, "psql", "-XAtq", "-h", directory, "-d", database, "-c", statement)
-        self.cluster.on(host, *AS_POSTGRES, "/usr/lib/postgresql/15/bin/pg_ctl", "-D", directory,
+        self.cluster.on(host, *AS_POSTGRES, f"/usr/lib/postgresql/{SYSTEM.postgresql}/bin/pg_ctl", "-D", directory,
                         "-m", "immediate", "stop")
         self.cluster.on(host, "rm", "-r", directory)
         return [int(line) for line in found.splitlines()]

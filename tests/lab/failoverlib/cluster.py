@@ -14,6 +14,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from lablib.systems import SYSTEM
+
 ROOT = Path(__file__).resolve().parents[3]
 LAB = ROOT / "tests/lab/lab"
 LEDGER = ROOT / "tests/lab/ledger"
@@ -123,8 +125,8 @@ class Cluster:
 
     def configure(self, more: str = "") -> None:
         """What site.yml is to make of it: the inventory with these settings besides."""
-        text = ZZ_VARIANT.format(name=self.name, password=LEDGER_PASSWORD,
-                                 confirmations=len(self.nodes) // 2) + more
+        text = ZZ_VARIANT.format(name=self.name, password=LEDGER_PASSWORD, system=SYSTEM,
+                                 confirmations=len(self.nodes) // 2) + SYSTEM.settings + more
         (self.inventory / "group_vars/postgres/zz_variant.yml").write_text(text, encoding="utf-8")
         hosts = {node.name: {"ansible_host": node.address} for node in self.nodes}
         hosts[self.names[0]]["pgmahout_role"] = "primary"
@@ -197,6 +199,8 @@ class Cluster:
 ZZ_VARIANT = """---
 ansible_ssh_private_key_file: /var/lib/pgmahout-lab/{name}/id_ed25519
 pgmahout_known_hosts_file: /var/lib/pgmahout-lab/{name}/known_hosts
+pgmahout_postgresql_version: {system.postgresql}
+pgmahout_pgpool_version: "{system.pgpool}"
 pgmahout_failover_profile: fast
 pgmahout_synchronous_confirmations: {confirmations}
 pgmahout_users: [{{name: ledger, password: {password}}}]

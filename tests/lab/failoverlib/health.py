@@ -7,6 +7,7 @@ import time
 from dataclasses import dataclass, field
 
 from failoverlib.cluster import Cluster, Failed
+from lablib.systems import SYSTEM
 
 SERVER = """SELECT json_build_object(
   'standby', pg_is_in_recovery(),
@@ -17,7 +18,7 @@ SERVER = """SELECT json_build_object(
   'slots', (SELECT coalesce(json_object_agg(slot_name, active), '{}') FROM pg_replication_slots),
   'timeline', CASE WHEN pg_is_in_recovery() THEN '0'
               ELSE substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END)"""
-UNIT = "postgresql@15-main"
+UNIT = SYSTEM.unit
 # One line each; the third asks how many watchdogs the one here sees, and who leads.
 SCRIPT = f"""
 export PCPPASSFILE=/var/lib/postgresql/.pcppass

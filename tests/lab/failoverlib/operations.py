@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from failoverlib import health, transcripts
 from failoverlib.cluster import ROOT, Cluster, run, wait_for
 from failoverlib.trial import Trial
+from lablib.systems import SYSTEM
 
 PGMAHOUT = ROOT / "build/release/tools/pgmahout"
 SCHEMAS = ROOT / "docs/schemas"
@@ -28,7 +29,7 @@ VALIDATE = ("/usr/bin/python3", "-c",
 PAUSED_SECONDS = 20
 # In so many the service that heals looks several times.
 HELD_SECONDS = 15
-CONFIGURATION = "/etc/postgresql/15/main/postgresql.conf"
+CONFIGURATION = f"/etc/postgresql/{SYSTEM.postgresql}/main/postgresql.conf"
 
 
 @dataclass(frozen=True)
@@ -477,9 +478,9 @@ def _set_conninfo(cluster: Cluster, _primary: str, away: str, before: _Followed)
 
 def _break_file(cluster: Cluster, _primary: str, away: str, _before: _Followed) -> None:
     cluster.on(away, "sh", "-c", f"echo 'max_connections = nonsense' >> {CONFIGURATION}")
-    cluster.try_on(away, "systemctl", "restart", "postgresql@15-main", seconds=60)
+    cluster.try_on(away, "systemctl", "restart", SYSTEM.unit, seconds=60)
 
 
 def _mend_file(cluster: Cluster, _primary: str, away: str, _before: _Followed) -> None:
     cluster.on(away, "sed", "-i", "/max_connections = nonsense/d", CONFIGURATION)
-    cluster.on(away, "systemctl", "start", "postgresql@15-main", seconds=60)
+    cluster.on(away, "systemctl", "start", SYSTEM.unit, seconds=60)

@@ -8,6 +8,7 @@ from pathlib import Path
 from failoverlib import health
 from failoverlib.cluster import AS_POSTGRES, Cluster, wait_for
 from failoverlib.trial import Trial
+from lablib.systems import SYSTEM
 
 FROZEN_SECONDS = 60
 AWAY_SECONDS = 8
@@ -259,7 +260,7 @@ def _lose_data_and_recover(trial: Trial, host: str) -> None:
     data = cluster.sql(trial.cluster.primary(), "SHOW data_directory")
     number = str(cluster.node(host).number)
     trial.fault(f"the data of {host} is lost", lambda: cluster.on(
-        host, "sh", "-c", "systemctl stop pgmahout-heal pgmahout-guard postgresql@15-main; "
+        host, "sh", "-c", f"systemctl stop pgmahout-heal pgmahout-guard {SYSTEM.unit}; "
         f"rm -rf {data}/*", seconds=60))
     cluster.pcp(leader, "pcp_detach_node", "-n", number)
     trial.repair(host, f"pcp_recovery_node of {host}", lambda: cluster.on(

@@ -12,6 +12,7 @@ from pathlib import Path
 from lablib import enter, faults, images, lifecycle, machine
 from lablib.errors import LabError
 from lablib.lab import Lab, existing
+from lablib.systems import CHOSEN, SYSTEMS
 
 DEFAULT_INVENTORY = Path(__file__).resolve().parents[3] / "inventories" / "lab"
 Handler = Callable[[argparse.Namespace, list[str]], object]
@@ -115,7 +116,7 @@ def _add_lifecycle(verb: Callable[..., argparse.ArgumentParser]) -> None:
                       help="also names the lab (default: inventories/lab)")
     fetch = verb("prefetch", "only fill the caches", _prefetch)
     for sub in (make, fetch):
-        sub.add_argument("--os", choices=sorted(images.SYSTEMS), default="debian12")
+        sub.add_argument("--os", choices=sorted(SYSTEMS), default=CHOSEN)
     verb("down", "remove a lab and all it made", _down).add_argument(
         "--all", action="store_true", help="every lab of this machine")
     verb("status", "list labs and hosts", lambda o, _: lifecycle.status(

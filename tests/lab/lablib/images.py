@@ -18,9 +18,9 @@ from lablib.errors import LabError
 from lablib.lab import lock
 from lablib.mounts import unmount_below
 from lablib.shell import progress, run, run_logged
+from lablib.systems import SYSTEMS
 
 CACHE_ROOT = Path(os.environ.get("PGMAHOUT_LAB_CACHE", "/var/cache/pgmahout-lab"))
-SYSTEMS = {"debian12": "bookworm", "debian13": "trixie"}
 PASSWORD = "lab"
 KEYRING = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
 # Rises when the recipe below changes, so that older caches are not taken for current ones.
@@ -65,9 +65,10 @@ def clean_partial() -> None:
 
 
 def _paths(system: str) -> tuple[Path, Path]:
-    base_key = _digest(system, str(RECIPE), *BASE_PACKAGES)
+    base = SYSTEMS[system].base
+    base_key = _digest(base, str(RECIPE), *BASE_PACKAGES)
     list_key = _digest(base_key, *package_list(system))
-    return CACHE_ROOT / f"base-{system}-{base_key}", CACHE_ROOT / f"packages-{system}-{list_key}"
+    return CACHE_ROOT / f"base-{base}-{base_key}", CACHE_ROOT / f"packages-{system}-{list_key}"
 
 
 def _digest(*words: str) -> str:
@@ -79,7 +80,7 @@ def package_list(system: str) -> list[str]:
     found = set()
     for line in _LIST.read_text(encoding="utf-8").splitlines():
         words = line.split("#")[0].split()
-        if len(words) == 2 and words[0] == f"{system}:":
+        if len(words) == 2 and words[0] in (f"{system}:", f"{SYSTEMS[system].base}:"):
             found.add(words[1])
         elif len(words) == 1:
             found.add(words[0])
@@ -119,9 +120,10 @@ def sources(system: str) -> list[tuple[str, str, str]]:
                      "Identifier: Packages"]).stdout.splitlines():
         uri, suite, component = line.split()
         if suite in (ours, f"{ours}-updates", f"{ours}-security"):
-            rows.setdefault((_plain_uri(uri), suite.replace(ours, SYSTEMS[system])),
-                            []).append(component)
-    if not any(suite == SYSTEMS[system] for _, suite in rows):
+            # The updates of an older release leave the mirrors before it does.
+            for theirs in SYSTEMS[system].suites[:None if suite == ours else 1]:
+                rows.setdefault((_plain_uri(uri), suite.replace(ours, theirs)), []).append(component)
+    if not any(suite in SYSTEMS[system].suites for _, suite in rows):
         raise LabError(f"this machine's apt has no source for {ours}: see /etc/apt/sources.list.d")
     return [(uri, suite, " ".join(parts)) for (uri, suite), parts in rows.items()]
 
@@ -151,7 +153,7 @@ def _proxy_env() -> dict[str, str]:
 
 
 def _build_base(system: str, path: Path) -> None:
-    suite = SYSTEMS[system]
+    suite = SYSTEMS[system].suites[0]
     uri = next(uri for uri, found, _ in sources(system) if found == suite)
     log = CACHE_ROOT / f"debootstrap-{system}.log"
     log.unlink(missing_ok=True)

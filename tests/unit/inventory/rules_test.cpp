@@ -85,10 +85,6 @@ std::vector<Violation> about_network() {
 
 std::vector<Violation> about_versions_and_capacity() {
   return {
-      {"heartbeat-works", with("    pgmahout_pgpool_version: 4.6.1\n"), "loopback device only"},
-      {"heartbeat-works",
-       with("    pgmahout_pgpool_version: 4.6\n    pgmahout_repository: distribution\n"),
-       "4.6 of the distributions"},
       {"ipv6-works",
        {.hosts = "    n1: {ansible_host: 'fd00::1'}\n    n2: {ansible_host: 'fd00::2'}\n"
                  "    n3: {ansible_host: 'fd00::3'}\n",
@@ -422,7 +418,7 @@ TEST_CASE("each rule, broken alone, is reported alone, with place, node or key a
 }
 
 TEST_CASE("every rule that refuses has a violation above") {
-  std::set<std::string_view> tested{"maintained", "distinct-priorities",
+  std::set<std::string_view> tested{"maintained", "heartbeat-works", "distinct-priorities",
                                     "room-beside-data"};  // they only warn
   const auto all = violations();
   for (const auto& violation : all) tested.insert(violation.rule);

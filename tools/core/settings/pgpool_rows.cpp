@@ -8,8 +8,8 @@ namespace pgmahout::settings {
 
 namespace {
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the table wants this signature
 void set_version(Target& target, std::string text) {
-  target.policy->pgpool_release_given = std::ranges::count(text, '.') == 2;
   target.cluster->pgpool.version = model::parse_version(text).value();
 }
 

@@ -207,6 +207,17 @@ TEST_CASE("heartbeats may be late on a busy machine, missing ones may not") {
   CHECK(test::check(world, "watchdog.heartbeat").verdict == model::Verdict::fail);
 }
 
+TEST_CASE("only the fault of Pgpool-II 4.6.0 to 4.6.2 excuses heartbeats that are not heard") {
+  World world;
+  world.cluster.pgpool.version = {4, 6, 0};
+  world.node(1).heartbeat.heard = 0;
+  CHECK(test::check(world, "watchdog.heartbeat").verdict == model::Verdict::fail);
+  world.node(1).heartbeat.bound_to = {"127.0.0.1"};
+  CHECK(test::check(world, "watchdog.heartbeat").verdict == model::Verdict::skipped);
+  world.cluster.pgpool.version = {4, 6, 3};
+  CHECK(test::check(world, "watchdog.heartbeat").verdict == model::Verdict::fail);
+}
+
 TEST_CASE("of two nodes one heartbeat is enough, and none is not") {
   World world;
   world.cluster.nodes.pop_back();

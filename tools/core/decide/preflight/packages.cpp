@@ -27,10 +27,13 @@ std::vector<Wanted> wanted_of(const model::Cluster& cluster, const std::string& 
       std::to_string(pgpool.major_number) + "." + std::to_string(pgpool.minor_number);
   if (manager == "dnf")
     return {{"postgresql" + major + "-server", major}, {"pgpool-II-pg" + major, branch}};
+  // Debian has one package of extensions for each PostgreSQL, of the Pgpool-II of that time.
+  const bool has_choice = cluster.repository == model::Repository::pgdg;
   return {{"postgresql-" + major, major},
           {"pgpool2", branch},
           {std::string(debian_library_of(pgpool)), branch},
-          {"postgresql-" + major + "-pgpool2", branch}};
+          {"postgresql-" + major + "-pgpool2",
+           has_choice ? branch : std::to_string(pgpool.major_number)}};
 }
 
 bool is_installed(const PackageState& packages, const Wanted& wanted) {

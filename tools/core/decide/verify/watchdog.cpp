@@ -47,11 +47,16 @@ bool hears_address(const model::HeartbeatState& heartbeat, const std::string& ad
   });
 }
 
-Outcome judge_heard(const Answered& answered, std::int64_t senders) {
+Outcome judge_heard(const Answered& answered, std::int64_t senders, const model::Version& pgpool) {
   Outcome outcome;
   const model::HeartbeatState& heartbeat = answered.state.heartbeat;
-  if (!hears_address(heartbeat, answered.node.address))
-    outcome.fail("no UDP socket on the heartbeat port hears " + answered.node.address);
+  const bool hears = hears_address(heartbeat, answered.node.address);
+  if (!hears && !heartbeat.bound_to.empty() && model::hears_no_heartbeat(pgpool)) {
+    outcome.add(Verdict::skipped,
+                "Pgpool-II 4.6.0 to 4.6.2 cannot: pgmahout-guard tells it of lost hosts");
+    return outcome;
+  }
+  if (!hears) outcome.fail("no UDP socket on the heartbeat port hears " + answered.node.address);
   const std::int64_t wanted =
       heartbeats_due(heartbeat.seconds / heartbeat_period(answered.expected.pgpool), senders);
   const std::string seen = std::to_string(heartbeat.heard) + " heartbeats in " +
@@ -132,7 +137,8 @@ Outcome judge_vip(const Situation& situation) {
 Outcome judge_heartbeat(const Situation& situation) {
   const auto senders = static_cast<std::int64_t>(situation.cluster.nodes.size()) - 1;
   return each_node(situation, [&](const Answered& answered) {
-    if (answered.state.pgpool) return judge_heard(answered, senders);
+    if (answered.state.pgpool)
+      return judge_heard(answered, senders, situation.cluster.pgpool.version);
     Outcome outcome;
     outcome.add(Verdict::skipped, "Pgpool-II does not run");
     return outcome;

@@ -10,8 +10,6 @@ namespace pgmahout::inventory::rules {
 
 namespace {
 
-constexpr std::array<std::string_view, 2> kHeartbeat{"pgmahout_pgpool_version",
-                                                     "pgmahout_repository"};
 constexpr std::array<std::string_view, 3> kIpv6{"pgmahout_pgpool_version", "pgmahout_address",
                                                 "ansible_host"};
 constexpr std::array<std::string_view, 1> kVersion{"pgmahout_pgpool_version"};
@@ -21,19 +19,10 @@ constexpr model::Version k42{4, 2, 0};
 
 // "4.6" names the branch: which release it will be, the repository decides.
 void heartbeat_works(const RuleContext& context) {
-  const auto& cluster = context.cluster();
-  const auto& version = cluster.pgpool.version;
-  if (!model::hears_no_heartbeat(version)) return;
-  const bool branch_only = !context.bound->policy.pgpool_release_given;
-  const bool distribution = cluster.repository == model::Repository::distribution;
-  if (branch_only && !distribution)
-    return context.warn(
-        "4.6.0 to 4.6.2 never hear a heartbeat; see that 4.6.3 or later is "
-        "installed, and say which");
-  context.refuse(fmt::format("Pgpool-II {} listens for heartbeats on the loopback device only, so "
-                             "the watchdog never notices a lost node",
-                             branch_only ? "4.6 of the distributions (4.6.1)" : to_string(version)),
-                 "use 4.6.3 or later, e.g. with pgmahout_repository: pgdg");
+  if (model::hears_no_heartbeat(context.cluster().pgpool.version))
+    context.warn(
+        "Pgpool-II 4.6.0 to 4.6.2 (Debian 13 has 4.6.1) hear no heartbeats, so pgmahout-guard "
+        "alone notices a lost host; with 4.6.3 or later both do");
 }
 
 void ipv6_works(const RuleContext& context) {
@@ -58,8 +47,8 @@ void maintained(const RuleContext& context) {
 }
 
 constexpr std::array<Rule, 3> kVersionRules{{
-    {"heartbeat-works", "Pgpool-II is not 4.6.0 to 4.6.2, whose heartbeat is broken.", kHeartbeat,
-     heartbeat_works},
+    {"heartbeat-works", "Warned about: Pgpool-II 4.6.0 to 4.6.2, whose heartbeat is broken.",
+     kVersion, heartbeat_works},
     {"ipv6-works",
      "Nodes have IPv6 addresses only with Pgpool-II 4.7, whose watchdog is the first "
      "to speak it.",
