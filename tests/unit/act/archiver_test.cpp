@@ -23,6 +23,7 @@ struct FakeBackups : ports::Backups {
   std::vector<std::string> came;
   std::string refuses;  ///< why
   int prepared = 0;
+  std::function<void(const std::string& file)> on_push = [](const std::string&) {};
 
   [[nodiscard]] model::Result<void> answer() const {
     if (refuses.empty()) return {};
@@ -35,6 +36,7 @@ struct FakeBackups : ports::Backups {
   }
   model::Result<void> push(const model::SystemIdentifier& /*cluster*/, const std::string& file,
                            const ports::Deadline& /*deadline*/) override {
+    on_push(file);
     if (refuses.empty()) came.push_back(fs::path(file).filename());
     return answer();
   }
@@ -135,6 +137,19 @@ TEST_CASE("what does not get there waits, is noted, and comes later") {
   archiver.look();
   CHECK(at.left() == Names{});
   CHECK(act::noted_backups(context).wal_waits_since.empty());
+}
+
+TEST_CASE("a file that is dropped while the place is asked does not count as brought") {
+  Archiving at;
+  at.archive_files({"000000010000000000000004"});
+  at.backups.on_push = [&](const std::string& file) {
+    at.backups.refuses = "the place is dark";
+    fs::rename(file, at.waiting() / act::kDroppedWal);
+  };
+  const auto context = at.node.context();
+  act::Archiver(context, at.backups).look();
+  CHECK(act::noted_backups(context).why_it_waits == "the place is dark");
+  CHECK(act::noted_backups(context).dropped);
 }
 
 TEST_CASE("WAL of a server that does not answer waits, for nobody knows whose it is") {

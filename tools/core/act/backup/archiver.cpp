@@ -134,11 +134,10 @@ bool Archiver::bring(const std::string& file, const Server& server) {
   if (fate == decide::WalFate::push) {
     const auto done =
         backups_.push(server.state.system_identifier, path, context_.deadline.within(kToBring));
-    // archive_wal may have dropped it meanwhile.
-    if (!done && fs::exists(path)) {
+    // A restore may have taken the file meanwhile. One that archive_wal has dropped did not arrive.
+    if (!done && (fs::exists(path) || fs::exists(path.parent_path() / kDroppedWal)))
       failed(done.error());
-      return false;
-    }
+    if (!done) return false;
   }
   std::error_code failure;
   fs::remove(path, failure);
