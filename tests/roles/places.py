@@ -89,6 +89,8 @@ def tasks_as_root() -> str:
     """Tasks of the roles that would act there as root. A whole block may be its user's, too."""
     found = []
     for file in sorted((MODULE.parents[2]).glob("*/tasks/*.yml")):
+        if file.parents[1].name == "backup_host":  # no node, and the home there is root's
+            continue
         whole = ""
         for task in re.split(r"\n(?= *- name: )", file.read_text("utf-8")):
             if re.search(r"^ *block:$", task, re.M) or task.startswith("- "):

@@ -158,10 +158,10 @@ TEST_CASE(
   const auto found = clock_readers(core());
   const Rooms readers(found.begin(), found.end());
   CHECK(readers == Rooms{"act/backup/make.cpp", "act/backup/queue.cpp", "act/backup/trial.cpp",
-                         "act/guard/way_watch.cpp", "act/init/make.cpp", "act/init/renew.cpp",
-                         "act/journal.cpp", "act/report_self.cpp", "agent/today.hpp",
-                         "inventory/rules/tls.cpp", "ports/clock.cpp", "ports/clock.hpp",
-                         "ports/moment.cpp"});
+                         "act/go_back/lead.cpp", "act/guard/way_watch.cpp", "act/init/make.cpp",
+                         "act/init/renew.cpp", "act/journal.cpp", "act/report_self.cpp",
+                         "agent/today.hpp", "inventory/rules/tls.cpp", "ports/clock.cpp",
+                         "ports/clock.hpp", "ports/moment.cpp"});
 }
 
 TEST_CASE("the library includes only itself, by paths from tools/core on") {

@@ -89,12 +89,23 @@ model::ExitCode list(const BackupOptions& options, const Asked& asked) {
   return model::ExitCode::ok;
 }
 
+void share_mark(const Asked& asked, nlohmann::json request, const std::string& primary) {
+  request["operation"] = "note-mark";
+  for (const auto& node : asked.access.cluster().nodes) {
+    if (node.name == primary) continue;
+    if (const auto done = asked.order(node.name, request, kToFindOut); !done)
+      std::cerr << "warning: " << node.name << " does not know the mark: " << done.error().what
+                << "\n";
+  }
+}
+
 model::ExitCode mark(const BackupOptions& options, const Asked& asked) {
   const auto pair = asked.pair();
   if (!pair) return refuse({pair.error()});
   const auto answer =
       asked.order(pair->primary, {{"operation", "mark"}, {"name", options.name}}, kToFindOut);
   if (!answer) return refuse({answer.error()});
+  share_mark(asked, *answer, pair->primary);
   std::cout << "a restore can go back to \"" << options.name << "\", which is at "
             << model::field<std::string>(*answer, "lsn", "?") << "\n";
   return model::ExitCode::ok;

@@ -74,7 +74,7 @@ model::ExitCode restore(const RestoreOptions& options) {
   return restore_aside(options, **access);
 }
 
-// Whoever was primary then knows it. The last of that name counts.
+// The last of that name counts.
 nlohmann::json mark_named(const std::string& name, Access& access) {
   constexpr ports::Duration kToAskForMarks{10000};
   std::string last;
@@ -94,30 +94,21 @@ nlohmann::json mark_named(const std::string& name, Access& access) {
   return found;
 }
 
-// Empty: the newest.
-std::string timeline_at(const std::string& time, const RestoreOptions& options, Access& access) {
-  const auto moment = model::parse_moment(time);
-  const auto ways = moment ? ask_given_up(access) : std::vector<decide::GivenUp>{};
-  if (!moment || ways.empty()) return "";
-  const auto timeline = decide::timeline_of(
-      ways, options.lost.empty() ? identifier_in(access.look({})) : options.lost, *moment);
-  return timeline ? std::to_string(timeline->number) : "";
-}
-
 }  // namespace
 
-std::string identifier_in(const model::Reports& reports) {
-  for (const auto& report : reports.nodes)
-    if (report && report->server) return to_string(report->server->state.system_identifier);
-  return "";
-}
-
-std::vector<decide::GivenUp> ask_given_up(Access& access) {
+model::Result<Restores> ask_given_up(Access& access, const model::Node& node,
+                                     const std::string& cluster, const std::stop_token& stop) {
+  constexpr ports::Duration kToAskBackups{400000};
   constexpr ports::Duration kToAskHistory{15000};
-  std::vector<decide::GivenUp> ways;
+  const auto kept =
+      agent::call(access.reach(), node, {{"operation", "given-up"}, {"cluster", cluster}},
+                  ports::Deadline(access.clock(), kToAskBackups, stop));
+  if (!kept) return std::unexpected(kept.error());
+  auto ways = decide::given_up_in(model::field<std::string>(*kept, "history", ""));
+  // The backups know of a restore only with the first WAL file after it.
   for (const auto& [name, history] :
        agent::ask_history(access.reach(), access.crew(), access.cluster(),
-                          ports::Deadline(access.clock(), kToAskHistory))) {
+                          ports::Deadline(access.clock(), kToAskHistory, stop))) {
     if (!history) continue;
     for (const auto& failover : history->failovers)
       if (failover.gave_up)
@@ -125,10 +116,12 @@ std::vector<decide::GivenUp> ask_given_up(Access& access) {
                         .timeline = *failover.gave_up,
                         .cluster = failover.gave_up_of});
   }
-  return ways;
+  return Restores{model::field<std::string>(*kept, "cluster", ""), std::move(ways)};
 }
 
-nlohmann::json target_of(const RestoreOptions& options, Access& access) {
+model::Result<nlohmann::json> target_of(const RestoreOptions& options, Access& access,
+                                        const model::Node& node, const std::string& cluster,
+                                        const std::stop_token& stop) {
   nlohmann::json target{{"by", "latest"}, {"target", ""}, {"marked", ""}};
   const auto go_to = [&](const char* by, const std::string& text) {
     if (text.empty()) return;
@@ -141,7 +134,12 @@ nlohmann::json target_of(const RestoreOptions& options, Access& access) {
   const auto mark =
       options.name.empty() ? nlohmann::json::object() : mark_named(options.name, access);
   target["marked"] = model::field<std::string>(mark, "lsn", "");
-  target["timeline"] = timeline_at(model::field(mark, "at", options.time), options, access);
+  const auto moment = model::parse_moment(model::field(mark, "at", options.time));
+  if (!moment) return target;
+  const auto restores = ask_given_up(access, node, cluster, stop);
+  if (!restores) return std::unexpected(restores.error());
+  if (const auto timeline = decide::timeline_of(restores->ways, restores->cluster, *moment))
+    target["timeline"] = std::to_string(timeline->number);
   return target;
 }
 

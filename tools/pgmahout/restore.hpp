@@ -37,8 +37,12 @@ struct RestoreOptions {
   bool cancel = false;
 };
 
-/// The moment as an agent reads it: "by", "target" and "marked".
-[[nodiscard]] nlohmann::json target_of(const RestoreOptions& options, Access& access);
+/// The moment as an agent reads it: "by", "target", "marked" and "timeline". That node looks at the
+/// backups of that cluster; empty: of its own.
+[[nodiscard]] model::Result<nlohmann::json> target_of(const RestoreOptions& options, Access& access,
+                                                      const model::Node& node,
+                                                      const std::string& cluster,
+                                                      const std::stop_token& stop);
 
 /// Says what a node does: each step on a line of its own, and how far it is on a terminal.
 class RestoreSteps {
@@ -74,10 +78,15 @@ class RestoreSteps {
 /// Takes the whole cluster back, undoes that, or ends one that was begun.
 [[nodiscard]] model::ExitCode restore_whole(const RestoreOptions& options, Access& access);
 
-/// The identifier of the cluster's data, by any server that answers; empty: none does.
-[[nodiscard]] std::string identifier_in(const model::Reports& reports);
+/// The ways that one cluster has left by restores.
+struct Restores {
+  std::string cluster;  ///< the identifier of its data
+  std::vector<decide::GivenUp> ways;
+};
 
-/// The ways that the cluster has left by restores, by the nodes' journals.
-[[nodiscard]] std::vector<decide::GivenUp> ask_given_up(Access& access);
+/// By the backups, which that node looks at, and by all journals.
+[[nodiscard]] model::Result<Restores> ask_given_up(Access& access, const model::Node& node,
+                                                   const std::string& cluster,
+                                                   const std::stop_token& stop);
 
 }  // namespace pgmahout::cli

@@ -48,11 +48,14 @@ class BesideCluster {
 
   [[nodiscard]] model::Result<nlohmann::json> order(
       nlohmann::json request, const std::function<void(const std::string&)>& on_line = {}) {
-    request.update(target_of(options_, access_));
+    const auto& node = *access_.cluster().find(node_);
+    auto target = target_of(options_, access_, node, options_.lost, stop_.token());
+    if (!target) return target;
+    request.update(*target);
     request["primary"] = primary_;
     request["lost"] = options_.lost;
     RestoreSteps steps(node_, false);
-    return agent::call(access_.reach(), *access_.cluster().find(node_), request, within(kToRestore),
+    return agent::call(access_.reach(), node, request, within(kToRestore),
                        [&](const nlohmann::json& progress) {
                          if (on_line && progress.contains("line"))
                            return on_line(model::field<std::string>(progress, "line", ""));

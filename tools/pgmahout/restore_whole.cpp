@@ -23,13 +23,20 @@ constexpr std::chrono::hours kToBringBack{24};
 constexpr ports::Duration kToLead{600000};
 constexpr ports::Duration kToTakeTurn{20000};
 constexpr ports::Duration kToAskForClusters{60000};
-constexpr ports::Duration kBetweenLooksForStandbys{1000};
+constexpr ports::Duration kBetweenLooksForStandbys{300};
 
 std::vector<std::string> clusters_in(const nlohmann::json& answer) {
   std::vector<std::string> clusters;
   for (const auto& each : answer.value("clusters", nlohmann::json::array()))
     if (each.is_string()) clusters.push_back(each);
   return clusters;
+}
+
+// Empty: no server answers.
+std::string identifier_in(const model::Reports& reports) {
+  for (const auto& report : reports.nodes)
+    if (report && report->server) return to_string(report->server->state.system_identifier);
+  return "";
 }
 
 std::string words_of(const RestoreOptions& options) {
@@ -85,8 +92,6 @@ class WholeRestore {
     if (const auto known = find_cluster(identifier_in(reports)); !known)
       return refuse({known.error()});
     stage_ = decide::left_to_do(cluster, reports, moment_);
-    if (options_.undo && stage_ == Stage::prepare)
-      if (const auto found = find_what_was_left(); !found) return refuse({found.error()});
     Change change{.proposal = decide::propose_to_go_back(cluster, reports, moment_, options_.node),
                   .question = "Take " + cluster.name + " back to " + moment_ + "?",
                   .make = [&] { return make(); },
@@ -104,14 +109,22 @@ class WholeRestore {
  private:
   using Stage = decide::GoingBackStage;
 
-  void add_plan(const model::Reports& reports, model::Proposal& proposal) {
-    request_ = target_of(options_, access_);
+  [[nodiscard]] model::Result<nlohmann::json> ask_for_plan() {
+    if (options_.undo)
+      if (const auto found = find_what_was_left(); !found) return std::unexpected(found.error());
+    auto target = target_of(options_, access_, *to_, cluster_, stop_.token());
+    if (!target) return target;
+    request_ = *target;
     request_["operation"] = "restore-plan";
     request_["cluster"] = cluster_;
     request_["primary"] = options_.lost.empty() ? from_ : "";
     request_["moment"] = moment_;
     if (options_.undo) request_["timeline"] = timeline_;
-    const auto plan = order(request_, kToLead);
+    return order(request_, kToLead);
+  }
+
+  void add_plan(const model::Reports& reports, model::Proposal& proposal) {
+    const auto plan = ask_for_plan();
     proposal.preconditions.push_back(model::holds_if(plan, "the backups reach that moment"));
     if (!plan) return;
     auto step = fmt::format("take the backup {} of {}, and the WAL of timeline {}",
@@ -150,17 +163,19 @@ class WholeRestore {
                      .hint = "to give them up all the same: pgmahout restore --latest --of last"});
   }
 
-  // The newest note of a node that took the lead by a restore.
   [[nodiscard]] model::Result<void> find_what_was_left() {
-    if (const auto ways = ask_given_up(access_); !ways.empty()) {
+    const auto restores = ask_given_up(access_, *to_, cluster_, stop_.token());
+    if (!restores) return std::unexpected(restores.error());
+    if (const auto& ways = restores->ways; !ways.empty()) {
       const auto last = std::ranges::max(ways, {}, &decide::GivenUp::at);
       timeline_ = std::to_string(last.timeline.number);
       cluster_ = last.cluster;
       return {};
     }
-    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
-                                        .what = "no node tells that the cluster went back",
-                                        .hint = "see pgmahout history"});
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::refused,
+                     .what = "neither the backups nor a node tell that the cluster went back",
+                     .hint = "see pgmahout history"});
   }
 
   [[nodiscard]] model::Result<nlohmann::json> order(const nlohmann::json& request,

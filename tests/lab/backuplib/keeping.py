@@ -189,4 +189,6 @@ def full_place_and_filling_disk(story: Story) -> None:
 
 
 def second_run_changes_nothing(story: Story) -> None:
+    expect(not site.CHANGED.search(play_site(story.cluster, "--check", "--diff", "-t", "backup")), "--check tells changes")
     site.second_run_changes_nothing(story.cluster)
+    site.verified(story.cluster)

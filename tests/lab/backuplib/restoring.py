@@ -1,11 +1,14 @@
 """Data come back: beside the cluster, as the whole cluster, and after all machines are lost."""
 
+import shlex
 import signal
+import subprocess
 import time
 
 from backuplib.places import expect
 from backuplib.story import Story, in_words
-from failoverlib.operations import REFUSED, pgmahout
+from failoverlib.cluster import HANGS, wait_for
+from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
 from ledgerlib import audit, receipts
 
 USAGE = 2
@@ -96,15 +99,47 @@ def goes_on_wherever_it_is_killed(story: Story) -> None:
 
 
 def goes_too_far_and_forth_again(story: Story) -> None:
-    """With a dark standby first. The later moment lies on the way that was given up."""
+    """With a dark standby first. The later moment lies on the way that was given up, and no journal tells that."""
     (early, few), (later, more), _ = story.tell(), story.tell(), story.tell()
     dark = story.cluster.others(story.cluster.primary())[0]
     story.cluster.lab("kill", dark)
+    wait_for(lambda: pgmahout(story.cluster, "restore", "--latest", "--dry-run").code == 0, HANGS)
     story.command("restore", "--yes", "--to-time", early)
     story.cluster.lab("boot", dark)
     story.expect_everywhere(few)
+    story.fill_wal(1)
+    story.await_wal()
+    story.cluster.everywhere(lambda host: story.cluster.on(host, "sed", "-i", "/gave_up/d", "/var/lib/pgmahout/journal.jsonl"))
     story.command("restore", "--yes", "--to-time", later)
     story.expect_everywhere(more)
+
+
+def last_mark_counts(story: Story) -> None:
+    """Of two with one name; also behind a later backup, and when the node that made them is dark."""
+    for _ in range(2):
+        _, chapters = story.tell()
+        story.command("backup", "mark", "twice")
+    story.tell()
+    story.command("backup")
+    lost = story.cluster.primary()
+    story.cluster.lab("kill", lost)
+    story.tell()
+    found = story.numbers_at("--to-name", "twice")
+    story.cluster.lab("boot", lost)
+    story.await_health()
+    expect(found == chapters, f"{found} in the place of {chapters}")
+
+
+def name_has_to_be_typed(story: Story) -> None:
+    """A "yes" in its place changes nothing."""
+    moment, chapters = story.tell()
+    story.tell()
+    words = story.cluster.argv("run", "--", PGMAHOUT, "restore", "--to-time", moment, "-i", story.cluster.inventory)
+    for typed, code, then in (("yes\n", REFUSED, story.told), ("pgmahout\nyes\n", 0, chapters)):
+        done = subprocess.run(["script", "-qec", shlex.join(words), "/dev/null"], input=typed, capture_output=True,
+                              text=True, timeout=HANGS, check=False)
+        expect(done.returncode == code, f"after {typed!r} it ended with {done.returncode}: {done.stdout}")
+        story.expect_everywhere(then)
 
 
 def comes_back_after_all_is_lost(story: Story) -> None:

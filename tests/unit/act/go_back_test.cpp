@@ -7,6 +7,8 @@
 #include "act/go_back/prepare.hpp"
 #include "fake_node.hpp"
 #include "model/json.hpp"
+#include "ports/files.hpp"
+#include "temporary_directory.hpp"
 
 using namespace pgmahout;
 
@@ -42,8 +44,11 @@ struct Agents : ports::Shell {
 struct Ready {
   FakeNode node;
   Agents agents;
+  test::TemporaryDirectory data;
+  std::filesystem::path history = data.write("pg_wal/00000002.history", "1\t0/2000000\tbefore\n");
 
   Ready() {
+    node.cluster.postgresql.data_directory = data.path();
     node.self = 2;
     node.server.runs = false;
     node.layout.state = "/nonexistent/state";
@@ -82,6 +87,8 @@ TEST_CASE("the primary is stopped first, and its last WAL kept, before a node le
                                       "observe n1", "fence n0", "resume n1", "resume n0"});
   CHECK(ready.node.server.done == Orders{"start"});
   CHECK(ready.node.store.records["journal.jsonl"].contains(R"("gave_up":1,"gave_up_of":"77")"));
+  CHECK(decide::timeline_of(decide::given_up_in(ports::read_file(ready.history).value()), "77",
+                            0) == model::Timeline{1});
   CHECK(!ready.node.store.records.contains("going_back.json"));
   CHECK(!ready.node.store.records.contains("paused.json"));
 }

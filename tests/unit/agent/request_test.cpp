@@ -104,6 +104,8 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
                                                  {"let-go", Asker::node},
                                                  {"mark", Asker::node},
                                                  {"marks", Asker::node},
+                                                 {"note-mark", Asker::controller},
+                                                 {"given-up", Asker::controller},
                                                  {"observe", Asker::node},
                                                  {"pause", Asker::node},
                                                  {"probe-read", Asker::controller},

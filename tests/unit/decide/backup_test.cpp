@@ -225,6 +225,15 @@ TEST_CASE("a moment lies on the way that the cluster went then") {
   CHECK(decide::timeline_of(ways, "7", 350) == std::nullopt);
 }
 
+TEST_CASE("a history names each way that was given up once, and stays a history") {
+  const std::string plain = "1\t0/3000000\tno recovery target specified\n";
+  const decide::GivenUp first{100, {1}, "7"};
+  const decide::GivenUp second{200, {12}, "8"};
+  const auto text = decide::with_given_up(decide::with_given_up(plain, {first}), {first, second});
+  CHECK(decide::given_up_in(text) == std::vector{second, first});
+  CHECK(model::parse_history({2}, text).value().ancestors.size() == 1);
+}
+
 TEST_CASE("something is overdue when it was missed twice") {
   const auto overdue = [](const char* schedule, std::int64_t hours) {
     return decide::is_overdue(model::parse_schedule(schedule).value().days, 0, hours * 3600);

@@ -64,6 +64,14 @@ TEST_CASE("a dark host of a standby does not keep the others from going back") {
   CHECK(missing(told.back("n0")) == "the primary and most nodes answer, or all do");
 }
 
+TEST_CASE("the last standby stays with its primary while the watchdog has no leader") {
+  BackedUp told;
+  for (const int id : {0, 1, 2}) told.node(id).watchdog = model::WatchdogView{};
+  CHECK(told.back().allowed());
+  told.silence(1);
+  CHECK(missing(told.back()) == "a Pgpool-II leads, with a quorum");
+}
+
 TEST_CASE("without a place for backups there is nothing to go back to") {
   CHECK(missing(decide::propose_to_go_back(Reported().cluster, Reported().reports, "", "")) ==
         "the cluster has a place for backups");

@@ -7,6 +7,7 @@
 
 #include "fake_clock.hpp"
 #include "ports/agent/bytes.hpp"
+#include "temporary_directory.hpp"
 
 using namespace pgmahout;
 using namespace pgmahout::ports;
@@ -25,6 +26,19 @@ constexpr const char* kInfo =
     R"("system-id":7721736301850060008,"version":"15"}],"name":"x","repo":[{"cipher":"aes-256-cbc",)"
     R"("key":1,"status":{"code":0,"message":"ok"}}],"status":{"code":0,"lock":{"backup":{"held":)"
     R"(false}},"message":"ok"}}])";
+
+// Of 2.55.1 on Debian 13.
+constexpr const char* kNewerInfo =
+    R"([{"archive":[{"database":{"id":1,"repo-key":1},"id":"17-1","max":"0000000100000000000000)"
+    R"(02","min":"000000010000000000000001"}],"backup":[{"archive":{"start":"000000010000000000)"
+    R"(000002","stop":"000000010000000000000002"},"backrest":{"format":5,"version":"2.55.1"},"d)"
+    R"(atabase":{"id":1,"repo-key":1},"error":false,"info":{"delta":23422016,"repository":{"del)"
+    R"(ta":2806912,"size":2806912},"size":23422016},"label":"20261225-040544F","lsn":{"start":")"
+    R"(0/2000028","stop":"0/2000120"},"prior":null,"reference":null,"timestamp":{"start":179817)"
+    R"(1544,"stop":1798171546},"type":"full"}],"cipher":"aes-256-cbc","db":[{"id":1,"repo-key":)"
+    R"(1,"system-id":7723087968331010070,"version":"17"}],"name":"77","repo":[{"cipher":"aes-25)"
+    R"(6-cbc","key":1,"status":{"code":0,"message":"ok"}}],"status":{"code":0,"lock":{"backup":)"
+    R"({"held":false}},"message":"ok"}}])";
 
 std::string info_with(int code, const std::string& message) {
   return R"([{"backup":[],"repo":[{"status":{"code":)" + std::to_string(code) + R"(,"message":")" +
@@ -72,6 +86,15 @@ TEST_CASE("the backups are read from what pgBackRest prints") {
                                         .end = {{1}, {0x4000138}},
                                         .bytes = 22992573,
                                         .stored_bytes = 3081984}});
+  CHECK(local::parse_backup_info(kNewerInfo).value() ==
+        model::KeptBackups{{.label = "20261225-040544F",
+                            .began = 1798171544,
+                            .ended = 1798171546,
+                            .begin = {0x2000028},
+                            .end = {{1}, {0x2000120}},
+                            .bytes = 23422016,
+                            .stored_bytes = 2806912}});
+  CHECK(local::newest_part_in(kNewerInfo) == "17-1");
   CHECK(local::parse_backup_info(info_with(2, "no valid backups")).value().empty());
 }
 
@@ -79,6 +102,9 @@ TEST_CASE("what it cannot read is told in one line") {
   const auto wrong = local::parse_backup_info(info_with(99, "[CryptoError] x\\n\xFF\xFE garbage"));
   REQUIRE(!wrong.has_value());
   CHECK(wrong.error().what == "the backups cannot be read: pgBackRest: [CryptoError] x");
+  // With a wrong passphrase it prints what it has deciphered as it is.
+  const auto raw = info_with(99, "key/value found outside of section at line 1: \x01\x1F\x9C");
+  CHECK(local::parse_backup_info(raw + "\n").error().what.contains("passphrase does not fit"));
   CHECK(!local::parse_backup_info(info_with(1, "missing stanza path")).has_value());
   CHECK(!local::parse_backup_info("no JSON").has_value());
   CHECK(!local::parse_backup_info(R"([{"status":{"code":0}}])").has_value());
@@ -207,4 +233,15 @@ TEST_CASE("a list of WAL that was cut is not taken for one without holes") {
   backed.shell.answer = {.output = kInfo, .truncated = true};
   CHECK(!backed.backups.wal(backed.cluster, backed.deadline).has_value());
   CHECK(backed.shell.line.ends_with("repo-ls archive/77/15-1"));
+}
+
+TEST_CASE("a host makes the backup where the options name one") {
+  Backed backed;
+  const test::TemporaryDirectory etc;
+  const auto options = etc.write(
+      "options", "repo1-host-port=2222\nrepo1-host=keeper\nrepo1-host-user=u\ncmd-ssh=/login\n");
+  local::PgBackRest backups(backed.shell,
+                            {.node = "n0", .options = options, .locks = etc / "locks"});
+  CHECK(backups.make(backed.cluster, {}, backed.deadline).has_value());
+  CHECK(backed.shell.line == "/login -p 2222 -l u keeper back-up 77 full n0");
 }

@@ -12,6 +12,8 @@ namespace {
 constexpr std::array<std::string_view, 1> kAttachFields{"node"};
 constexpr std::array<std::string_view, 2> kBackupFields{"kind", "primary"};
 constexpr std::array<std::string_view, 1> kMarkFields{"name"};
+constexpr std::array<std::string_view, 3> kNoteMarkFields{"name", "lsn", "at"};
+constexpr std::array<std::string_view, 1> kGivenUpFields{"cluster"};
 constexpr std::array<std::string_view, 6> kCloneFields{"primary",  "replace", "start",
                                                        "max_rate", "dry_run", "from_backups"};
 constexpr std::array<std::string_view, 1> kEvidenceFields{"files"};
@@ -60,7 +62,7 @@ constexpr std::chrono::seconds kWaysTime{7};
 
 // A stolen key of one node must not serve to read files and try passwords on the others: what only
 // `verify` and `drill` ask is the controller's.
-constexpr std::array<Operation, 46> kOperations{{
+constexpr std::array<Operation, 48> kOperations{{
     {"attach", Asker::node, kAttachFields, kAttachTime, attach},
     {"backup", Asker::node, kBackupFields, kBackupTime, backup},
     {"backups", Asker::node, {}, kBackupsTime, backups},
@@ -71,6 +73,7 @@ constexpr std::array<Operation, 46> kOperations{{
     {"facts", Asker::controller, kFactsFields, kProbeTime, facts},
     {"failover", Asker::node, kFailoverFields, kFailoverTime, failover},
     {"fence", Asker::node, kFenceFields, kFenceTime, fence},
+    {"given-up", Asker::controller, kGivenUpFields, kBackupsTime, given_up},
     {"history", Asker::node, {}, kHistoryTime, history},
     {"hold", Asker::node, kHoldFields, kHoldTime, hold},
     {"inspect", Asker::controller, kInspectFields, kInspectTime, inspect},
@@ -79,6 +82,7 @@ constexpr std::array<Operation, 46> kOperations{{
     {"let-go", Asker::node, {}, kProbeTime, let_go},
     {"mark", Asker::node, kMarkFields, kProbeTime, mark},
     {"marks", Asker::node, {}, kProbeTime, marks},
+    {"note-mark", Asker::controller, kNoteMarkFields, kProbeTime, note_mark},
     {"observe", Asker::node, {}, kObserveTime, observe_node},
     {"pause", Asker::node, kPauseFields, kProbeTime, pause},
     {"probe-read", Asker::controller, kProbeReadFields, kProbeTime, probe_read},

@@ -52,6 +52,17 @@ model::Precondition enough_answer(const Evidence& evidence) {
           .next = "bring them back first"};
 }
 
+// Such a primary stops itself unless the watchdog has a quorum, which it lacks for some seconds
+// after its leader's host is lost.
+bool leaves_primary_short(const Evidence& evidence, const model::Node& node) {
+  if (evidence.primary == nullptr || !evidence.streams(node)) return false;
+  const auto& nodes = evidence.cluster.nodes;
+  const auto others = std::ranges::count_if(nodes, [&](const model::Node& each) {
+    return &each != &node && evidence.server(each) != nullptr && evidence.streams(each);
+  });
+  return 2 * (others + 1) <= std::ssize(nodes);
+}
+
 std::vector<std::string> steps_of(const Evidence& evidence, const model::Node& node,
                                   const std::string& moment) {
   const bool serves_on = evidence.primary != nullptr && evidence.primary != &node;
@@ -107,6 +118,8 @@ model::Proposal propose_to_go_back(const model::Cluster& cluster, const model::R
                            .to = node == nullptr ? named : node->name};
   proposal.preconditions = {has_backups(evidence), node_answers(evidence, proposal.to, node),
                             enough_answer(evidence), nobody_else_goes_back(evidence, node)};
+  if (node != nullptr && leaves_primary_short(evidence, *node))
+    proposal.preconditions.push_back(leader_has_quorum(evidence));
   if (left_to_do(cluster, reports, moment) == GoingBackStage::tidy_up)
     proposal.steps = {"end the restore that was cut off: " + proposal.to +
                       " leads with the data of " +

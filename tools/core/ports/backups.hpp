@@ -28,6 +28,7 @@ struct RestoreOrder {
   /// The directory is that of this machine's own server, which is stopped: what is there and equal
   /// stays, all else is replaced, tablespaces included. Otherwise it is new or empty.
   bool in_place = false;
+  int processes = 0;  ///< that copy side by side; 0: as many as for a backup
   /// Set for the data of a standby, which has no target and never asks the backups: where each
   /// tablespace goes, by its oid.
   std::optional<std::map<std::string, std::string>> tablespaces_of_standby;

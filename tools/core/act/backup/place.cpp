@@ -1,23 +1,6 @@
 #include "act/backup/place.hpp"
 
-#include "settings/backup_target.hpp"
-
 namespace pgmahout::act {
-
-namespace {
-
-std::vector<std::string> login_to_host(const Context& context) {
-  const auto host = settings::parse_backup_host(context.cluster.backup.target);
-  if (!host) return {};
-  return {context.layout.etc + "/ssh_to_backups",
-          "-p",
-          std::to_string(host->port),
-          "-l",
-          settings::BackupHost::kUser,
-          host->host};
-}
-
-}  // namespace
 
 ports::local::PgBackRest backups_of(const Context& context) {
   return {context.shell,
@@ -28,8 +11,7 @@ ports::local::PgBackRest backups_of(const Context& context) {
            .data_directory = context.cluster.postgresql.data_directory,
            .socket = context.layout.postgresql_socket,
            .port = context.cluster.postgresql.port,
-           .superuser = context.cluster.postgresql.superuser,
-           .login_to_host = login_to_host(context)}};
+           .superuser = context.cluster.postgresql.superuser}};
 }
 
 model::Result<model::SystemIdentifier> data_identifier(const Context& context) {

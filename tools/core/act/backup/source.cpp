@@ -13,18 +13,6 @@ namespace {
 constexpr ports::Duration kToListBackups{45000};
 constexpr ports::Duration kToSurvey{300000};
 
-model::Result<model::TimelineHistory> way_to(const Context& context, ports::Backups& backups,
-                                             const model::SystemIdentifier& cluster,
-                                             model::Timeline timeline,
-                                             const ports::Deadline& deadline) {
-  if (timeline.number == 1) return model::TimelineHistory{.timeline = timeline};
-  const auto text = backups.history(cluster, timeline, deadline);
-  if (!text) return std::unexpected(text.error());
-  if (*text) return model::parse_history(timeline, **text);
-  return std::unexpected(model::Error{.what = "the backups lack " + history_file_name(timeline),
-                                      .node = context.self.name});
-}
-
 // The node may have no data, or those of another cluster.
 std::uint64_t segment_bytes_of(const Context& context, const model::SystemIdentifier& cluster,
                                const model::KeptBackups& there) {
@@ -50,7 +38,9 @@ model::Result<model::BackupSurvey> survey(const Context& context, ports::Backups
   for (const auto& each : *wal)
     if (const auto file = model::parse_wal_name(each.name, segment_bytes))
       newest = std::max(newest, file->timeline);
-  const auto way = way_to(context, backups, cluster, timeline.value_or(newest), deadline);
+  const auto text = kept_history(context, backups, cluster, timeline.value_or(newest));
+  if (!text) return std::unexpected(text.error());
+  const auto way = model::parse_history(timeline.value_or(newest), *text);
   if (!way) return std::unexpected(way.error());
   return model::BackupSurvey{.backups = *there,
                              .way = *way,
@@ -73,6 +63,17 @@ model::Result<decide::RestoreSource> find_source(const Context& context, ports::
   const auto found = survey(context, backups, cluster, timeline);
   if (!found) return std::unexpected(found.error());
   return decide::choose_source(*found, target);
+}
+
+model::Result<std::string> kept_history(const Context& context, ports::Backups& backups,
+                                        const model::SystemIdentifier& cluster,
+                                        model::Timeline timeline) {
+  if (timeline.number == 1) return "";
+  const auto text = backups.history(cluster, timeline, context.deadline.within(kToListBackups));
+  if (!text) return std::unexpected(text.error());
+  if (*text) return **text;
+  return std::unexpected(model::Error{.what = "the backups lack " + history_file_name(timeline),
+                                      .node = context.self.name});
 }
 
 }  // namespace pgmahout::act

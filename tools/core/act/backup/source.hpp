@@ -22,4 +22,10 @@ namespace pgmahout::act {
     const Context& context, ports::Backups& backups, const model::SystemIdentifier& cluster,
     const model::RestoreTarget& target, std::optional<model::Timeline> timeline);
 
+/// That timeline's history file among the backups; the first timeline's is empty.
+[[nodiscard]] model::Result<std::string> kept_history(const Context& context,
+                                                      ports::Backups& backups,
+                                                      const model::SystemIdentifier& cluster,
+                                                      model::Timeline timeline);
+
 }  // namespace pgmahout::act

@@ -1,6 +1,7 @@
 #include "act/go_back/lead.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <vector>
 
 #include "act/failover/certificate.hpp"
@@ -26,6 +27,7 @@ constexpr ports::Duration kToStop{70000};
 constexpr ports::Duration kToBringWal{120000};
 constexpr ports::Duration kToStart{120000};
 constexpr ports::Duration kBetweenTries{1000};
+constexpr ports::Duration kBetweenKnocks{100};
 
 /// One such change, and what it has to undo when it fails.
 class Lead {
@@ -42,8 +44,8 @@ class Lead {
 
   [[nodiscard]] model::Result<void> go() {
     auto done = stop_others();
-    if (done) done = start_here();
-    if (done) done = promote_here();
+    if (done) done = name_what_is_left();
+    if (done) done = start_and_promote();
     if (!leads_) {
       put_back();
       return done;
@@ -152,11 +154,34 @@ class Lead {
     return note_prepared(context_, left_);
   }
 
-  [[nodiscard]] model::Result<void> start_here() {
+  [[nodiscard]] model::Result<void> name_what_is_left() const {
+    if (left_.left == 0) return {};
+    const auto now = std::chrono::system_clock::to_time_t(context_.deadline.clock().wall_time());
+    // The old primary may have written in this very second.
+    return note_given_up(context_,
+                         {{.at = now + 1, .timeline = {left_.left}, .cluster = left_.of}});
+  }
+
+  // Debian's unit counts as started two seconds after its server answers, and clients wait.
+  [[nodiscard]] model::Result<void> start_and_promote() {
     on_step_("starting with the data of before");
     may_run_ = true;
     if (auto done = unfence(context_); !done) return done;
-    return context_.server.start(context_.deadline.within(kToStart));
+    const auto deadline = context_.deadline.within(kToStart);
+    model::Result<void> started;
+    std::optional<model::Result<void>> promoted;
+    std::atomic<bool> has_ended = false;
+    const auto start = [&] {
+      started = context_.server.start(deadline);
+      has_ended = true;
+    };
+    const auto promote_early = [&] {
+      for (; !has_ended && !promoted; deadline.sleep(kBetweenKnocks))
+        if (context_.sql.connect(local_superuser(context_), deadline)) promoted = promote_here();
+    };
+    context_.crew.run({start, promote_early});
+    if (promoted) return *promoted;
+    return started ? promote_here() : started;
   }
 
   [[nodiscard]] model::Result<void> promote_here() {

@@ -1,5 +1,8 @@
 #include "act/go_back/prepare.hpp"
 
+#include <algorithm>
+#include <thread>
+
 #include "act/backup/last_wal.hpp"
 #include "act/backup/private_server.hpp"
 #include "act/backup/source.hpp"
@@ -21,6 +24,7 @@ using decide::RestoreSource;
 // In the node's store.
 constexpr const char* kRecord = "going_back.json";
 constexpr ports::Duration kToKeepDown{60000};
+constexpr ports::Duration kToBeLetIn{2000};
 
 std::string home(const Context& context) { return context.layout.state + "/going_back"; }
 
@@ -105,9 +109,13 @@ model::Result<std::string> replace_data(const Context& context, ports::Backups& 
   // beside it. The record of the fence keeps the server down.
   if (auto done = context.server.set_standby_signal(false); !done)
     return std::unexpected(done.error());
+  // This node's server is down, and needs no processor.
+  const int processes = std::max(context.cluster.backup.processes,
+                                 static_cast<int>(std::thread::hardware_concurrency()));
   if (auto done = backups.restore(order.cluster,
                                   {.directory = data,
                                    .in_place = true,
+                                   .processes = processes,
                                    .backup = source.backup.label,
                                    .timeline = source.timeline,
                                    .target = source.target,
@@ -119,6 +127,29 @@ model::Result<std::string> replace_data(const Context& context, ports::Backups& 
   // The last WAL came before this began.
   const bool came = order.primary != nullptr && order.target.by == model::RestoreTarget::By::time;
   return replay(context, source, came && source.has_all_since);
+}
+
+// So that the other servers have little to write when they stop: clients wait for that.
+void write_out_others(const Context& context, const Order& order) {
+  auto nodes = peers(context);
+  // A standby writes only up to the primary's last checkpoint.
+  std::ranges::stable_partition(nodes,
+                                [&](const model::Node* node) { return node == order.primary; });
+  for (const auto* node : nodes) {
+    const auto server =
+        context.sql.connect(superuser_at(context, *node), context.deadline.within(kToBeLetIn));
+    if (!server) continue;
+    const auto done = (*server)->run({.text = "CHECKPOINT"}, context.deadline.within(kToKeepDown));
+    if (!done) context.log.info("{} may stop slowly: {}", node->name, done.error().what);
+  }
+}
+
+// Later restores than the one that these data come from are not in their history.
+model::Result<void> remember_restores(const Context& context, ports::Backups& backups,
+                                      const Order& order, const RestoreSource& source) {
+  const auto newest = kept_history(context, backups, order.cluster, source.newest);
+  if (!newest) return std::unexpected(newest.error());
+  return note_given_up(context, decide::given_up_in(*newest));
 }
 
 }  // namespace
@@ -152,8 +183,12 @@ model::Result<std::string> prepare(const Context& context, ports::Backups& backu
     if (auto done = bring_last_wal(context, backups); !done) return std::unexpected(done.error());
   auto state = what_is_left(context, order, *source);
   if (auto done = note_prepared(context, state); !done) return std::unexpected(done.error());
-  auto last_commit = replace_data(context, backups, *source, order);
+  model::Result<std::string> last_commit;
+  context.crew.run({[&] { last_commit = replace_data(context, backups, *source, order); },
+                    [&] { write_out_others(context, order); }});
   if (!last_commit) return last_commit;
+  if (auto done = remember_restores(context, backups, order, *source); !done)
+    return std::unexpected(done.error());
   if (auto done = make_standby(context); !done) return std::unexpected(done.error());
   // The record of its own time as primary does not fit these data.
   if (auto done = forget_primary(context); !done) return std::unexpected(done.error());
@@ -201,6 +236,17 @@ std::optional<model::GoingBack> prepared(const Context& context) {
 model::Result<void> forget_prepared(const Context& context) {
   if (auto done = ports::remove_tree(home(context)); !done) return done;
   return context.store.remove(kRecord);
+}
+
+model::Result<void> note_given_up(const Context& context,
+                                  const std::vector<decide::GivenUp>& ways) {
+  const auto control = context.server.control_data(context.deadline);
+  if (!control) return std::unexpected(control.error());
+  const std::string file = context.cluster.postgresql.data_directory + "/pg_wal/" +
+                           history_file_name(control->timeline());
+  const auto history = ports::read_file(file);
+  if (!history) return std::unexpected(history.error());
+  return ports::write_file(file, decide::with_given_up(*history, ways));
 }
 
 }  // namespace pgmahout::act::go_back

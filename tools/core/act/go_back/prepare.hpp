@@ -6,6 +6,7 @@
 
 #include "act/context.hpp"
 #include "decide/backup/choice.hpp"
+#include "decide/backup/given_up.hpp"
 #include "model/node_report.hpp"
 #include "ports/backups.hpp"
 
@@ -48,5 +49,10 @@ struct Order {
 
 /// Nothing is prepared here any more.
 [[nodiscard]] model::Result<void> forget_prepared(const Context& context);
+
+/// Enters these ways in the history of the prepared data. It comes to the backups with the next
+/// timeline, so they are known also after all nodes are lost.
+[[nodiscard]] model::Result<void> note_given_up(const Context& context,
+                                                const std::vector<decide::GivenUp>& ways);
 
 }  // namespace pgmahout::act::go_back

@@ -55,6 +55,12 @@ void add_fence(const Context& context, decide::MendQuestion& question) {
   question.held = fence && *fence && (*fence)->held;
 }
 
+// No standby follows the new primary then, and every commit waits for the first.
+bool gave_way_to_restore(const Context& context) {
+  const auto fence = read_fence(context);
+  return fence && *fence && (*fence)->gives_way;
+}
+
 int streaming_nodes(const model::Cluster& cluster, const ports::Rows& rows) {
   return static_cast<int>(std::ranges::count_if(rows.rows, [&](const ports::Row& row) {
     return cluster.find(row.at(0).value_or("")) != nullptr;
@@ -84,7 +90,8 @@ void Mender::look() {
   const model::Node* primary = node_of(context_.cluster, decision.primary);
   if (decision.action == MendAction::fence) fence_self(decision.reason);
   const bool is_to_rejoin = decision.action == MendAction::rejoin && primary != nullptr;
-  if (astray_beside_primary_.look(is_to_rejoin, now()) >= kBeforeRejoining)
+  const auto astray = astray_beside_primary_.look(is_to_rejoin, now());
+  if (is_to_rejoin && (astray >= kBeforeRejoining || gave_way_to_restore(context_)))
     rejoin(*primary, decision);
   const bool leads = decision.primary == context_.self.id;
   if (decision.action == MendAction::restart && (leads || stays_in_recovery()))

@@ -1,3 +1,5 @@
+#include <sys/resource.h>
+
 #include <algorithm>
 #include <sstream>
 
@@ -35,6 +37,13 @@ model::Result<model::BackupKind> kind_in(const Request& request) {
       model::Error{.kind = model::ErrorKind::invalid, .what = "a backup is full, diff or incr"});
 }
 
+// A restore begins before it then, also when backups were made since.
+model::Result<nlohmann::json> keep_mark(const act::Context& context, const nlohmann::json& line) {
+  if (const auto noted = context.store.append(kMarks, model::to_line(line)); !noted)
+    return std::unexpected(noted.error());
+  return line;
+}
+
 }  // namespace
 
 model::Result<nlohmann::json> backup(const Request& request, const Session& session) {
@@ -44,6 +53,9 @@ model::Result<nlohmann::json> backup(const Request& request, const Session& sess
   if (!kind) return std::unexpected(kind.error());
   const auto primary = node_named(request, "primary", context);
   if (!primary) return std::unexpected(primary.error());
+  // As the timer's backups are: commits may wait for this node's server.
+  constexpr int kNiceness = 10;
+  setpriority(PRIO_PROCESS, 0, kNiceness);
   auto place = act::backups_of(context);
   const auto made = act::make_backup(context, place, *primary == nullptr ? context.self : **primary,
                                      {.kind = *kind, .on_progress = [&](int percent) {
@@ -82,12 +94,18 @@ model::Result<nlohmann::json> mark(const Request& request, const Session& sessio
       {.text = "SELECT pg_create_restore_point($1)", .parameters = {*name}}, context.deadline);
   if (!rows) return std::unexpected(rows.error());
   const std::string lsn = rows->rows.front().front().value_or("");
-  const nlohmann::json line{
-      {"name", *name}, {"lsn", lsn}, {"at", act::timestamp(context.deadline.clock())}};
-  // A restore begins before it then, also when backups were made since.
-  if (const auto noted = context.store.append(kMarks, model::to_line(line)); !noted)
-    return std::unexpected(noted.error());
-  return nlohmann::json{{"lsn", lsn}};
+  return keep_mark(
+      context, {{"name", *name}, {"lsn", lsn}, {"at", act::timestamp(context.deadline.clock())}});
+}
+
+model::Result<nlohmann::json> note_mark(const Request& request, const Session& session) {
+  auto line = nlohmann::json::object();
+  for (const char* field : {"name", "lsn", "at"}) {
+    const auto text = request.text(field);
+    if (!text) return std::unexpected(text.error());
+    line[field] = *text;
+  }
+  return keep_mark(session.context, line);
 }
 
 model::Result<nlohmann::json> marks(const Request& /*request*/, const Session& session) {

@@ -1,22 +1,28 @@
 #include "act/backup/last_wal.hpp"
 #include "act/backup/place.hpp"
+#include "act/backup/source.hpp"
 #include "act/clone/clone.hpp"
 #include "act/go_back/lead.hpp"
 #include "act/go_back/prepare.hpp"
 #include "agent/operations/nodes.hpp"
 #include "agent/operations/operations.hpp"
 #include "agent/operations/restore_target.hpp"
+#include "observe/server.hpp"
 #include "ports/process.hpp"
 
 namespace pgmahout::agent {
 
 namespace {
 
-model::Result<act::go_back::Order> order_in(const Request& request, const Session& session) {
+model::Result<model::SystemIdentifier> cluster_in(const Request& request, const Session& session) {
   const auto text = request.text("cluster");
   if (!text) return std::unexpected(text.error());
-  const auto cluster =
-      text->empty() ? act::data_identifier(session.context) : model::parse_system_identifier(*text);
+  return text->empty() ? act::data_identifier(session.context)
+                       : model::parse_system_identifier(*text);
+}
+
+model::Result<act::go_back::Order> order_in(const Request& request, const Session& session) {
+  const auto cluster = cluster_in(request, session);
   if (!cluster) return std::unexpected(cluster.error());
   const auto target = target_in(request);
   if (!target) return std::unexpected(target.error());
@@ -41,6 +47,16 @@ model::Result<act::go_back::Order> order_in(const Request& request, const Sessio
                                  }};
 }
 
+// The backups learn of a timeline with its first whole WAL file.
+bool has_newer_timeline(const act::Context& context, const model::Node* primary,
+                        model::Timeline kept) {
+  constexpr ports::Duration kToTellTimeline{3000};
+  if (primary == nullptr) return false;
+  const auto state = observe::ask_server(context.sql, act::superuser_at(context, *primary),
+                                         context.deadline.within(kToTellTimeline));
+  return state && state->timeline > kept;
+}
+
 }  // namespace
 
 // A word each second: so this host notices when the controller has gone dark.
@@ -60,11 +76,25 @@ model::Result<nlohmann::json> restore_turn(const Request& /*request*/, const Ses
   return nlohmann::json::object();
 }
 
+model::Result<nlohmann::json> given_up(const Request& request, const Session& session) {
+  const auto cluster = cluster_in(request, session);
+  if (!cluster) return std::unexpected(cluster.error());
+  auto place = act::backups_of(session.context);
+  const auto found = act::survey(session.context, place, *cluster);
+  if (!found) return std::unexpected(found.error());
+  const auto history = act::kept_history(session.context, place, *cluster, found->newest);
+  if (!history) return std::unexpected(history.error());
+  return nlohmann::json{{"cluster", to_string(*cluster)}, {"history", *history}};
+}
+
 model::Result<nlohmann::json> restore_plan(const Request& request, const Session& session) {
   const auto order = order_in(request, session);
   if (!order) return std::unexpected(order.error());
   auto place = act::backups_of(session.context);
-  const auto source = act::go_back::plan(session.context, place, *order);
+  auto source = act::go_back::plan(session.context, place, *order);
+  if (source && has_newer_timeline(session.context, order->primary, source->newest) &&
+      act::await_wal_of(session.context, place, *order->primary))
+    source = act::go_back::plan(session.context, place, *order);
   if (!source) return std::unexpected(source.error());
   return nlohmann::json{{"backup", source->backup.label},
                         {"bytes", source->backup.bytes},

@@ -64,14 +64,23 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> restore_dump(const Request& request,
                                                          const Session& session);
 
-/// {"name":TEXT} -> {"lsn"}: a restore can go to there by this name
+/// {"name":TEXT} -> {"name","lsn","at"}: a restore can go to there by this name
 [[nodiscard]] model::Result<nlohmann::json> mark(const Request& request, const Session& session);
+
+/// {"name","lsn","at"} -> the same: keeps the primary's mark, so that it outlives that node
+[[nodiscard]] model::Result<nlohmann::json> note_mark(const Request& request,
+                                                      const Session& session);
+
+/// {"cluster":IDENTIFIER or ""} -> {"cluster","history"}: the newest history file among its
+/// backups, which names the ways that restores have given up
+[[nodiscard]] model::Result<nlohmann::json> given_up(const Request& request,
+                                                     const Session& session);
 
 /// {} -> {"clusters":[IDENTIFIER ...]}: whose backups are at that place
 [[nodiscard]] model::Result<nlohmann::json> clusters(const Request& request,
                                                      const Session& session);
 
-/// {} -> {"marks":[{"name","lsn","at"} ...]}: what was marked while this node was primary
+/// {} -> {"marks":[{"name","lsn","at"} ...]}: those that this node knows
 [[nodiscard]] model::Result<nlohmann::json> marks(const Request& request, const Session& session);
 
 /// {} -> {"running", and when it runs: "in_recovery","timeline","write_lsn","receive_lsn",

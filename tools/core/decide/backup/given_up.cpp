@@ -1,6 +1,16 @@
 #include "decide/backup/given_up.hpp"
 
+#include <fmt/format.h>
+
+#include <sstream>
+
 namespace pgmahout::decide {
+
+namespace {
+
+constexpr std::string_view kGivenUp = "# pgmahout gave up (cluster, timeline, time):";
+
+}  // namespace
 
 std::optional<model::Timeline> timeline_of(const std::vector<GivenUp>& ways,
                                            const std::string& cluster, std::int64_t moment) {
@@ -9,6 +19,26 @@ std::optional<model::Timeline> timeline_of(const std::vector<GivenUp>& ways,
     if (way.cluster == cluster && moment < way.at && (first == nullptr || way.at < first->at))
       first = &way;
   return first == nullptr ? std::nullopt : std::optional(first->timeline);
+}
+
+std::string with_given_up(std::string history, const std::vector<GivenUp>& ways) {
+  for (const auto& way : ways) {
+    const auto line =
+        fmt::format("{} {} {} {}\n", kGivenUp, way.cluster, way.timeline.number, way.at);
+    if (!history.contains(line)) history.insert(0, line);
+  }
+  return history;
+}
+
+std::vector<GivenUp> given_up_in(const std::string& history) {
+  std::vector<GivenUp> ways;
+  std::istringstream lines(history);
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.starts_with(kGivenUp)) continue;
+    std::istringstream words(line.substr(kGivenUp.size()));
+    if (GivenUp way; words >> way.cluster >> way.timeline.number >> way.at) ways.push_back(way);
+  }
+  return ways;
 }
 
 }  // namespace pgmahout::decide

@@ -33,6 +33,10 @@ std::string in_its_words(const model::RestoreTarget& target) {
 
 // The last moment is where the WAL ends, and no target.
 std::vector<std::string> target_options(const model::RestoreTarget& target) {
+  // By its name PostgreSQL would stop at the first mark that has it.
+  if (target.marked)
+    return {"--type=lsn", "--target=" + to_string(*target.marked), "--target-exclusive",
+            "--target-action=promote"};
   constexpr std::array<std::string_view, 4> kTypes{"default", "time", "name", "lsn"};
   std::vector<std::string> options{"--type=" +
                                    std::string(kTypes.at(static_cast<std::size_t>(target.by)))};
@@ -67,6 +71,14 @@ std::vector<std::string> restore_options(const RestoreOrder& order) {
 
 std::string kind_of(const BackupOrder& order) {
   return std::string(model::kBackupKinds.at(static_cast<std::size_t>(order.kind)));
+}
+
+// Empty: the file has none of that name.
+std::string option_in(const std::string& options, const std::string& name) {
+  std::istringstream lines(options);
+  for (std::string line; std::getline(lines, line);)
+    if (line.starts_with(name + "=")) return line.substr(name.size() + 1);
+  return "";
 }
 
 }  // namespace
@@ -129,7 +141,9 @@ model::Result<void> PgBackRest::prepare(const model::SystemIdentifier& cluster,
 model::Result<void> PgBackRest::push(const model::SystemIdentifier& cluster,
                                      const std::string& file, const Deadline& deadline) {
   Command order{.argv = command(cluster)};
-  append(order.argv, {"--pg1-path=" + place_.data_directory, "archive-push", file});
+  // The lowest level, for the primary's processors do it.
+  append(order.argv,
+         {"--pg1-path=" + place_.data_directory, "--compress-level=1", "archive-push", file});
   const auto done = run(order, deadline);
   if (!done) return std::unexpected(done.error());
   return {};
@@ -200,15 +214,12 @@ Command PgBackRest::backup_here(const model::SystemIdentifier& cluster,
 }
 
 // Before 2.55 only that host can make a backup. It gets the passphrase for as long as that takes.
-model::Result<Command> PgBackRest::backup_by_host(const model::SystemIdentifier& cluster,
-                                                  const BackupOrder& order) const {
-  constexpr std::string_view kOption = "repo1-cipher-pass=";
-  const auto options = read_file(place_.options);
-  if (!options) return std::unexpected(options.error());
-  Command backup{.argv = place_.login_to_host};
-  std::istringstream lines(*options);
-  for (std::string line; std::getline(lines, line);)
-    if (line.starts_with(kOption)) backup.input = line.substr(kOption.size()) + "\n";
+Command PgBackRest::backup_by_host(const model::SystemIdentifier& cluster, const BackupOrder& order,
+                                   const std::string& options) const {
+  Command backup{.argv = {option_in(options, "cmd-ssh"), "-p",
+                          option_in(options, "repo1-host-port"), "-l",
+                          option_in(options, "repo1-host-user"), option_in(options, "repo1-host")}};
+  backup.input = option_in(options, "repo1-cipher-pass") + "\n";
   append(backup.argv, {"back-up", to_string(cluster), kind_of(order), place_.node});
   if (order.primary != nullptr) backup.argv.push_back(order.primary->name);
   return backup;
@@ -216,13 +227,14 @@ model::Result<Command> PgBackRest::backup_by_host(const model::SystemIdentifier&
 
 model::Result<void> PgBackRest::make(const model::SystemIdentifier& cluster,
                                      const BackupOrder& order, const Deadline& deadline) {
-  auto backup =
-      place_.login_to_host.empty() ? backup_here(cluster, order) : backup_by_host(cluster, order);
-  if (!backup) return std::unexpected(backup.error());
-  backup->on_output_line = [&](std::string_view line) {
+  // The file tells the place: after a refused change it names another one than the inventory.
+  const auto options = read_file(place_.options).value_or("");
+  auto backup = option_in(options, "repo1-host").empty() ? backup_here(cluster, order)
+                                                         : backup_by_host(cluster, order, options);
+  backup.on_output_line = [&](std::string_view line) {
     if (const auto percent = percent_in(line)) order.on_progress(*percent);
   };
-  const auto done = run(*backup, deadline);
+  const auto done = run(backup, deadline);
   if (!done) return std::unexpected(done.error());
   return {};
 }
@@ -258,6 +270,7 @@ model::Result<void> PgBackRest::restore(const model::SystemIdentifier& cluster,
   Command copy{.argv = command(cluster), .to_end = kToTidyUp};
   append(copy.argv, {"--pg1-path=" + order.directory, "--set=" + order.backup});
   append(copy.argv, restore_options(order));
+  if (order.processes > 0) copy.argv.push_back(fmt::format("--process-max={}", order.processes));
   copy.argv.emplace_back("restore");
   copy.on_output_line = [&](std::string_view line) {
     if (const auto percent = percent_in(line)) order.on_progress(*percent);

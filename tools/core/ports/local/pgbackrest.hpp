@@ -21,8 +21,6 @@ struct BackupPlace {
   std::string socket;  ///< directory of the Unix-domain socket
   std::uint16_t port = 5432;
   std::string superuser;
-  /// Logs in to the host that keeps the backups, which makes them, too; empty: there is none.
-  std::vector<std::string> login_to_host;
 };
 
 /// What pgBackRest on another node wants to know of this one's server.
@@ -76,8 +74,8 @@ class PgBackRest : public Backups {
   [[nodiscard]] std::vector<std::string> command(const model::SystemIdentifier& cluster) const;
   [[nodiscard]] Command backup_here(const model::SystemIdentifier& cluster,
                                     const BackupOrder& order) const;
-  [[nodiscard]] model::Result<Command> backup_by_host(const model::SystemIdentifier& cluster,
-                                                      const BackupOrder& order) const;
+  [[nodiscard]] Command backup_by_host(const model::SystemIdentifier& cluster,
+                                       const BackupOrder& order, const std::string& options) const;
   [[nodiscard]] std::vector<std::string> own_server() const;
   [[nodiscard]] std::vector<std::string> primary_of(const model::Node& primary) const;
   [[nodiscard]] model::Result<ShellResult> run(const Command& command,

@@ -67,7 +67,7 @@ model::Error cannot_read(const std::string& why) {
 // So that the rest can be read whatever stands in a message. All else there is ASCII.
 std::string in_ascii(std::string text) {
   std::ranges::replace_if(
-      text, [](char letter) { return static_cast<unsigned char>(letter) > 0x7F; }, '?');
+      text, [](char letter) { return letter < ' ' || letter > '~'; }, ' ');
   return text;
 }
 
