@@ -110,9 +110,7 @@ constexpr std::array<Rule, 54> kRules{{
     {"watchdog.leader", "every node sees the same one leader",
      "check the network between the nodes; restart Pgpool-II on the odd one", judge_leader},
     {"watchdog.heartbeat", "every node hears the heartbeats of the others",
-     "open the heartbeat port for udp, not tcp, between the nodes; Pgpool-II 4.6 hears from 4.6.3 "
-     "on",
-     judge_heartbeat},
+     "open the heartbeat port for udp, not tcp, between the nodes", judge_heartbeat},
     {"failover.paused", "every node replaces a lost primary by itself",
      "pgmahout resume, once whoever paused it is done", judge_pauses},
     {"failover.ways", "every node can order every other one over SSH, and ask its PostgreSQL",

@@ -53,7 +53,8 @@ Outcome judge_heard(const Answered& answered, std::int64_t senders, const model:
   const bool hears = hears_address(heartbeat, answered.node.address);
   if (!hears && !heartbeat.bound_to.empty() && model::hears_no_heartbeat(pgpool)) {
     outcome.add(Verdict::skipped,
-                "Pgpool-II 4.6.0 to 4.6.2 cannot: pgmahout-guard tells it of lost hosts");
+                "Pgpool-II 4.6.0 to 4.6.2 cannot, whatever the firewall says: pgmahout-guard tells "
+                "it of lost hosts");
     return outcome;
   }
   if (!hears) outcome.fail("no UDP socket on the heartbeat port hears " + answered.node.address);
