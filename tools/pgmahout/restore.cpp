@@ -131,8 +131,9 @@ model::Result<nlohmann::json> target_of(const RestoreOptions& options, Access& a
   go_to("time", options.time);
   go_to("name", options.name);
   go_to("lsn", options.lsn);
-  const auto mark =
-      options.name.empty() ? nlohmann::json::object() : mark_named(options.name, access);
+  // The nodes' marks are positions in this cluster's WAL, and mean nothing in another's.
+  const bool is_marked_here = !options.name.empty() && options.lost.empty();
+  const auto mark = is_marked_here ? mark_named(options.name, access) : nlohmann::json::object();
   target["marked"] = model::field<std::string>(mark, "lsn", "");
   const auto moment = model::parse_moment(model::field(mark, "at", options.time));
   if (!moment) return target;

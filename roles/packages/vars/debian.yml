@@ -17,9 +17,10 @@ __packages_pgpool:
   - pgpool2
   - "{{ __packages_libraries[__packages_branch] | default('libpgpoolpcp3') }}"
   - "{{ __packages_extensions }}"
-# Debian has one for each PostgreSQL, of the Pgpool-II of that time; only PGDG offers a choice.
 __packages_extensions: "postgresql-{{ packages_postgresql_version }}-pgpool2"
-__packages_of_any_branch: "{{ [] if packages_repository == 'pgdg' else [__packages_extensions] }}"
+# Debian has those for PostgreSQL 13 of Pgpool-II 4.1 only.
+__packages_of_any_branch: >-
+  {{ [__packages_extensions] if packages_repository != 'pgdg' and packages_postgresql_version | int == 13 else [] }}
 __packages_tools:
   - iproute2
   - iputils-arping

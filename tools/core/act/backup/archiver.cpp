@@ -134,7 +134,8 @@ bool Archiver::bring(const std::string& file, const Server& server) {
   if (fate == decide::WalFate::push) {
     const auto done =
         backups_.push(server.state.system_identifier, path, context_.deadline.within(kToBring));
-    // A restore may have taken the file meanwhile. One that archive_wal has dropped did not arrive.
+    // A missing file is no failure when a restore has brought it, but it is when archive_wal drops
+    // WAL.
     if (!done && (fs::exists(path) || fs::exists(path.parent_path() / kDroppedWal)))
       failed(done.error());
     if (!done) return false;

@@ -27,8 +27,8 @@ std::vector<Wanted> wanted_of(const model::Cluster& cluster, const std::string& 
       std::to_string(pgpool.major_number) + "." + std::to_string(pgpool.minor_number);
   if (manager == "dnf")
     return {{"postgresql" + major + "-server", major}, {"pgpool-II-pg" + major, branch}};
-  // Debian has one package of extensions for each PostgreSQL, of the Pgpool-II of that time.
-  const bool has_choice = cluster.repository == model::Repository::pgdg;
+  // Debian has the extensions for PostgreSQL 13 of Pgpool-II 4.1 only.
+  const bool has_choice = cluster.repository == model::Repository::pgdg || major != "13";
   return {{"postgresql-" + major, major},
           {"pgpool2", branch},
           {std::string(debian_library_of(pgpool)), branch},

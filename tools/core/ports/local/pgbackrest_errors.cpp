@@ -18,7 +18,7 @@ constexpr const char* kMakeRoom = "make room there, or lower pgmahout_backup_kee
 constexpr const char* kPassphrase =
     "were they made with another pgmahout_backup_passphrase, or pgmahout_password_key?";
 
-constexpr std::array<KnownFailure, 17> kKnownFailures{{
+constexpr std::array<KnownFailure, 16> kKnownFailures{{
     {"<Code>InvalidAccessKeyId<", "the object store does not know the access key",
      "correct pgmahout_backup_key"},
     {"<Code>SignatureDoesNotMatch<", "the object store does not accept the key's secret",
@@ -45,7 +45,6 @@ constexpr std::array<KnownFailure, 17> kKnownFailures{{
      model::ErrorKind::refused},
     {"is or was the repo encrypted", "the passphrase does not fit", kPassphrase},
     // A wrong passphrase makes anything of a file.
-    {"unable to flush", "the passphrase does not fit", kPassphrase},
     {"ini section should end with", "the passphrase does not fit", kPassphrase},
     {"key/value found outside of section", "the passphrase does not fit", kPassphrase},
 }};
