@@ -14,6 +14,7 @@ import time
 from pathlib import Path
 
 NODES = ("n1", "n2", "n3")
+RESERVED = []
 
 
 def address(name):
@@ -104,12 +105,17 @@ def answer(folder, port):
 
 
 def free_ports(count):
-    """As many that nobody listens at."""
-    sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(count)]
-    ports = [str(each.getsockname()[1]) for each in sockets]
+    """Ports that nobody listens at, reserved until the program ends.
+
+    Tests run side by side, and the kernel may hand out a closed port again. A socket that is bound without
+    listening keeps it from that, and still lets sshd listen there.
+    """
+    sockets = [socket.socket() for _ in range(count)]
     for each in sockets:
-        each.close()
-    return ports
+        each.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        each.bind(("127.0.0.1", 0))
+    RESERVED.extend(sockets)
+    return [str(each.getsockname()[1]) for each in sockets]
 
 
 class Cluster:
