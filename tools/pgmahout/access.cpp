@@ -1,11 +1,13 @@
 #include "access.hpp"
 
 #include <filesystem>
+#include <iostream>
 
 #include "act/context.hpp"
 #include "agent/ask_status.hpp"
 #include "inventory/description.hpp"
 #include "inventory_options.hpp"
+#include "model/deployed.hpp"
 #include "ports/local/become.hpp"
 #include "ports/local/network_devices.hpp"
 #include "reachable.hpp"
@@ -60,8 +62,13 @@ model::Result<void> Access::open_here() {
 }
 
 model::Reports Access::look(std::stop_token stop, ports::Duration patience) {
-  return agent::ask_status(reach(), crew_, cluster_,
-                           ports::Deadline(clock_, patience, std::move(stop)));
+  auto reports = agent::ask_status(reach(), crew_, cluster_,
+                                   ports::Deadline(clock_, patience, std::move(stop)));
+  std::call_once(settled_, [&] {
+    for (const auto& sentence : model::take_deployed_settings(cluster_, reports))
+      std::cerr << "pgmahout: " << sentence << "\n";
+  });
+  return reports;
 }
 
 agent::Reach Access::reach() {

@@ -2,6 +2,7 @@
 
 #include <expected>
 #include <memory>
+#include <mutex>
 
 #include "CLI/CLI.hpp"
 #include "agent/reach.hpp"
@@ -33,7 +34,8 @@ class Access {
 
   [[nodiscard]] const model::Cluster& cluster() const { return cluster_; }
   [[nodiscard]] agent::Reach reach();
-  /// How every node is now; one that has not answered by then is silent.
+  /// How every node is now; one that has not answered by then is silent. The first look gives
+  /// cluster() the settings that the nodes run with.
   [[nodiscard]] model::Reports look(std::stop_token stop,
                                     ports::Duration patience = ports::Duration{5000});
   [[nodiscard]] ports::Clock& clock() { return clock_; }
@@ -46,6 +48,7 @@ class Access {
   model::Cluster cluster_;
   bool here_ = false;          // on a node
   const model::Node* self_{};  // that node; null: its address is down
+  std::once_flag settled_;
   ports::SystemClock clock_;
   ports::MachineShell shell_;
   ports::Threads crew_;

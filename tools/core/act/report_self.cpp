@@ -14,6 +14,7 @@
 #include "act/vip.hpp"
 #include "act/watchdog.hpp"
 #include "act/ways.hpp"
+#include "model/deployed.hpp"
 #include "model/json.hpp"
 #include "model/server_certificate.hpp"
 #include "observe/everyone.hpp"
@@ -132,7 +133,8 @@ model::NodeReport report_own_side(const Context& context) {
                            .backup = backup_if_wanted(context),
                            .trial = noted_trial(context),
                            .going_back = go_back::prepared(context),
-                           .keeps_out = observe::what_keeps_out(observe::this_user(), kSshdConfig)};
+                           .keeps_out = observe::what_keeps_out(observe::this_user(), kSshdConfig),
+                           .settings = model::deployed_settings(context.cluster)};
   context.crew.run({[&] { renew_report(context, report); },
                     [&] {
                       report.units =

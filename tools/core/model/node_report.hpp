@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -108,7 +109,8 @@ struct NodeReport {
   std::optional<TrialNote> trial;                ///< none: it has made none
   std::optional<GoingBack> going_back;           ///< none: its data are the cluster's
   std::optional<int> pool_free;  ///< clients that Pgpool-II can still take; none: it does not run
-  std::vector<std::string> keeps_out;  ///< why sshd here would not let the nodes' user in
+  std::vector<std::string> keeps_out;           ///< why sshd here would not let the nodes' user in
+  std::map<std::string, std::string> settings;  ///< see deployed_settings; older nodes report none
 };
 
 /// What every node said, at about one moment, by id.

@@ -37,6 +37,7 @@ nlohmann::json report_to_json(const model::NodeReport& report) {
   nlohmann::json document = report;
   document["ways"] = report.ways;
   document["keeps_out"] = report.keeps_out;
+  if (!report.settings.empty()) document["settings"] = report.settings;
   if (report.certificate_days) document["certificate_days"] = *report.certificate_days;
   if (report.backup) document["backup"] = *report.backup;
   if (report.trial) document["trial"] = *report.trial;
@@ -66,7 +67,12 @@ model::Result<void> take_if_there(const nlohmann::json& document, const char* na
 // An agent of before knows nothing of ways, and one of a little later nothing of encryption.
 model::Result<model::NodeReport> report_from_json(const nlohmann::json& document) {
   auto report = read_part<model::NodeReport>(document);
-  if (!report || !document.contains("ways")) return report;
+  if (!report) return report;
+  auto settings =
+      read_part<decltype(report->settings)>(document.value("settings", nlohmann::json::object()));
+  if (!settings) return std::unexpected(settings.error());
+  report->settings = *std::move(settings);
+  if (!document.contains("ways")) return report;
   auto ways = ways_from_json(document["ways"]);
   if (!ways) return std::unexpected(ways.error());
   auto keeps_out =

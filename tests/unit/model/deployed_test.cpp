@@ -1,0 +1,30 @@
+#include "model/deployed.hpp"
+
+#include <doctest/doctest.h>
+
+using namespace pgmahout;
+
+TEST_CASE("commands take the settings that the nodes run with") {
+  model::Cluster written{.vip = "10.0.0.180"};
+  model::Cluster deployed{.vip = "10.0.0.190", .failover_profile = model::FailoverProfile::safe};
+  deployed.proxy = {.wanted = true, .write_port = 6000};
+  const model::NodeReport report{.settings = model::deployed_settings(deployed)};
+  model::Reports reports{{report, std::unexpected(model::Error{}), model::NodeReport{}}};
+
+  SUBCASE("silent and older nodes do not count") {
+    CHECK(model::take_deployed_settings(written, reports).size() == 4);
+    CHECK(written.vip == "10.0.0.190");
+    CHECK(written.failover_profile == model::FailoverProfile::safe);
+    CHECK(written.proxy.write_port == 6000);
+    CHECK(model::take_deployed_settings(written, reports).empty());
+  }
+  SUBCASE("the inventory counts while the nodes disagree") {
+    reports.nodes[2]->settings["pgmahout_vip"] = "10.0.0.191";
+    CHECK(model::take_deployed_settings(written, reports).size() == 3);
+    CHECK(written.vip == "10.0.0.180");
+  }
+  SUBCASE("an unknown word changes nothing") {
+    reports.nodes[0]->settings = {{"pgmahout_failover_profile", "later"}};
+    CHECK(model::take_deployed_settings(written, reports).empty());
+  }
+}

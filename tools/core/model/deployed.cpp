@@ -1,0 +1,88 @@
+#include "model/deployed.hpp"
+
+#include <charconv>
+#include <optional>
+#include <set>
+#include <type_traits>
+
+#include "model/names.hpp"
+
+namespace pgmahout::model {
+
+namespace {
+
+void for_each_deployed(auto& cluster, const auto& visit) {
+  visit("pgmahout_cluster_name", cluster.name);
+  visit("pgmahout_vip", cluster.vip);
+  visit("pgmahout_failover_profile", cluster.failover_profile);
+  visit("pgmahout_synchronous", cluster.replication.synchronous);
+  visit("pgmahout_synchronous_confirmations", cluster.replication.confirmations);
+  visit("pgmahout_durability", cluster.replication.durability);
+  visit("pgmahout_standbys_lost", cluster.replication.standbys_lost);
+  visit("pgmahout_postgresql_port", cluster.postgresql.port);
+  visit("pgmahout_postgresql_data_directory", cluster.postgresql.data_directory);
+  visit("pgmahout_pgpool_port", cluster.pgpool.port);
+  visit("pgmahout_backup_target", cluster.backup.target);
+  visit("pgmahout_haproxy", cluster.proxy.wanted);
+  if (!cluster.proxy.wanted) return;  // the nodes are not told its ports then
+  visit("pgmahout_write_port", cluster.proxy.write_port);
+  visit("pgmahout_read_port", cluster.proxy.read_port);
+}
+
+template <typename Value>
+std::string setting_text(const Value& value) {
+  if constexpr (std::is_enum_v<Value>)
+    return std::string(name_of(value));
+  else if constexpr (std::is_same_v<Value, bool>)
+    return value ? "true" : "false";
+  else if constexpr (std::is_integral_v<Value>)
+    return std::to_string(value);
+  else
+    return value;
+}
+
+// A newer node may report a word that this release does not know: the value stays then.
+template <typename Value>
+void read_setting(const std::string& text, Value& value) {
+  if constexpr (std::is_enum_v<Value>) {
+    if (std::ranges::count(kNames<Value>, text) > 0) value = value_of<Value>(text);
+  } else if constexpr (std::is_same_v<Value, bool>) {
+    value = text == "true";
+  } else if constexpr (std::is_integral_v<Value>) {
+    std::from_chars(text.data(), text.data() + text.size(), value);
+  } else {
+    value = text;
+  }
+}
+
+std::optional<std::string> agreed_value(const Reports& reports, const std::string& key) {
+  std::set<std::string> values;
+  for (const auto& report : reports.nodes)
+    if (report && report->settings.contains(key)) values.insert(report->settings.at(key));
+  return values.size() == 1 ? std::optional(*values.begin()) : std::nullopt;
+}
+
+}  // namespace
+
+std::map<std::string, std::string> deployed_settings(const Cluster& cluster) {
+  std::map<std::string, std::string> settings;
+  for_each_deployed(
+      cluster, [&](const char* key, const auto& value) { settings[key] = setting_text(value); });
+  return settings;
+}
+
+std::vector<std::string> take_deployed_settings(Cluster& cluster, const Reports& reports) {
+  std::vector<std::string> replaced;
+  for_each_deployed(cluster, [&](const std::string& key, auto& value) {
+    const std::string written = setting_text(value);
+    const auto deployed = agreed_value(reports, key);
+    if (!deployed || *deployed == written) return;
+    read_setting(*deployed, value);
+    if (setting_text(value) != written)
+      replaced.push_back(key + " is \"" + *deployed + "\" on the nodes; the inventory's \"" +
+                         written + "\" counts from the next run of site.yml");
+  });
+  return replaced;
+}
+
+}  // namespace pgmahout::model
