@@ -10,7 +10,9 @@
       vars:
         preflight_cluster: "{{ cluster_facts_result.msg.cluster }}"
         preflight_node: "{{ cluster_facts_result.msg.hosts[inventory_hostname].node }}"
-        preflight_interface: "{{ cluster_facts_machine.interface }}"
+        preflight_interface: >-
+          {{ cluster_facts_machine.devices[cluster_facts_result.msg.hosts[inventory_hostname].node.address]
+          | default('') }}
         preflight_probe: "{{ cluster_state_probe }}"
         preflight_own_package: "{{ pgmahout_package | default('') | length > 0 }}"
   tasks:

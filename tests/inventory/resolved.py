@@ -67,7 +67,8 @@ def resolved(rooms: dict[Path, list[str]], stage: Path) -> dict[Path, dict[str, 
 def rendered(pgmahout: Path, room: Path, words: list[str], facts: dict) -> tuple[int, object, str]:
     """How `pgmahout render` ends, what it renders and what it says."""
     done = subprocess.run([pgmahout, "render", *words, "--facts", "-", "--json"], cwd=room, input=json.dumps(facts),
-                          env=environment(room.parent), capture_output=True, text=True, timeout=120, check=False)
+                          env=environment(room.parent) | {"LC_ALL": "C"},  # as under cron
+                          capture_output=True, text=True, timeout=120, check=False)
     document = json.loads(done.stdout) if done.returncode == 0 else {"hosts": {}}
     for host in document["hosts"].values():  # certificates are new each time
         host["files"] = [file for file in host["files"] if "/tls/" not in file["destination"]]

@@ -33,7 +33,9 @@ ports::Command command_for(const inventory::AnsibleQuestion& question) {
                                          {"ANSIBLE_DEBUG", "0"},
                                          {"ANSIBLE_FORCE_COLOR", "0"},
                                          {"ANSIBLE_NOCOLOR", "1"},
-                                         {"ANSIBLE_VERBOSITY", "0"}},
+                                         {"ANSIBLE_VERBOSITY", "0"},
+                                         // Ansible refuses to run in any other encoding.
+                                         {"LC_ALL", "C.UTF-8"}},
                          .output_limit = kOutputLimit};
   const auto add = [&](const char* option, const std::string& value) {
     command.argv.insert(command.argv.end(), {option, value});

@@ -3,6 +3,7 @@
 #include "act/bootstrap/playbook.hpp"
 #include "ask_ansible.hpp"
 #include "passing_line.hpp"
+#include "ports/local/host_names.hpp"
 #include "ports/local/local_shell.hpp"
 
 namespace pgmahout::cli {
@@ -27,6 +28,7 @@ void use_ansible(inventory::LoadOptions& load) {
 void name_inventory(inventory::LoadOptions& load, const std::string& name) {
   if (!load.inventory.empty()) return load.more_inventories.emplace_back(name), void();
   load.inventory = name;
+  load.addresses_of = ports::local::addresses_of_host;
   use_ansible(load);
 }
 

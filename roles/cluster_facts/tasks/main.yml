@@ -92,7 +92,8 @@
       os_version: "{{ __cluster_facts_os_version | string }}"
       # A new kernel takes some MiB more or less; what is derived from the memory shall not change with it.
       memory_mb: "{{ ansible_facts['memtotal_mb'] | int // 64 * 64 }}"
-      interface: "{{ __cluster_facts_interface }}"
+      interface: "{{ __cluster_facts_devices[__cluster_facts_address] | default('') }}"
+      devices: "{{ __cluster_facts_devices }}" # for a host whose name the renderer looks up
       ssh_host_keys: "{{ __cluster_facts_host_keys }}"
       in_use: "{{ __cluster_facts_certificates.stdout is match('in use') }}"
       postgresql_certificate: "{{ __cluster_facts_certificates.stdout.split('|')[1] | trim }}"

@@ -19,19 +19,19 @@ __cluster_facts_os_version: >-
   {{ ansible_facts['distribution_version'] if ansible_facts['distribution'] == 'Ubuntu'
   else ansible_facts['distribution_major_version'] }}
 __cluster_facts_address: "{{ pgmahout_address | default(ansible_host | default(inventory_hostname, true), true) }}"
-# The device that holds the node's address in the cluster's network; its name is never guessed (eth1, ens6, host0 ...).
-__cluster_facts_interface: >-
-  {%- set found = namespace(device='') -%}
+# The device of each address. The name of the node's own is never guessed (eth1, ens6, host0 ...).
+__cluster_facts_devices: >-
+  {%- set found = {} -%}
   {%- for name in ansible_facts['interfaces'] | default([]) | sort -%}
   {%- set device = ansible_facts[name | replace('-', '_')] | default({}) -%}
   {%- set first = [device.ipv4] if device.ipv4 is defined else [] -%}
   {%- for entry in first + device.ipv4_secondaries | default([]) + device.ipv6 | default([]) -%}
-  {%- if entry.address | default('') == __cluster_facts_address -%}
-  {%- set found.device = device.device | default(name) -%}
+  {%- if entry.address is defined -%}
+  {%- set _ = found.update({entry.address: device.device | default(name)}) -%}
   {%- endif -%}
   {%- endfor -%}
   {%- endfor -%}
-  {{- found.device -}}
+  {{- found -}}
 __cluster_facts_host_keys: >-
   {%- set keys = [] -%}
   {%- for kind in ['ed25519', 'ecdsa', 'rsa'] -%}

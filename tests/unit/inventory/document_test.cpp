@@ -88,6 +88,11 @@ TEST_CASE("only clean UTF-8 text is read") {
 
 TEST_CASE("what is no YAML names its place") {
   CHECK(contains(read("a: [1, 2\nb: 3\n"), "f:2:2: this is not YAML"));
+  CHECK(contains(read("a:\n  b: 1\n\tc: 2\n"), "line 3 is indented with a tab"));
+  CHECK(contains(read("a:\u00A01\nb: 2\n"), "line 1 has a no-break space after its colon"));
+  CHECK(contains(read("```yaml\na: 1\n```\n"), "line 1 is a code fence"));
+  CHECK(
+      contains(read("a:\n  b: {}\n\u00A0 c: {}\n  d: {}\n"), "line 3 is indented with a no-break"));
   CHECK(contains(read("a: 1\n---\nb: 2\n"), "there is a second document"));
   CHECK(contains(read("a: !strange x\n"), "f:1:4: the tag that stands here is not supported"));
   CHECK(contains(read("a: 2026-02-30\n"), "f:1:4: there is no such date"));

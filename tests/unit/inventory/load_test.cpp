@@ -87,6 +87,37 @@ TEST_CASE("the controller may come in by another port than the nodes do") {
                  "\"db1\" is no IP address\n  hint: set pgmahout_address"));
 }
 
+TEST_CASE("a host name stands for its one address in the network") {
+  const TemporaryDirectory directory;
+  const auto load_with = [&](const std::string& name, const std::vector<std::string>& addresses) {
+    const inventory::test::Sample sample{
+        .hosts = "    a: {ansible_host: " + name +
+                 "}\n    b: {ansible_host: 10.0.0.2}\n    c: {ansible_host: 10.0.0.3}\n"};
+    return inventory::load(
+        {.inventory = directory.write("hosts.yml", text_of(sample)),
+         .facts = directory.write(
+             "facts.json", R"({"a": {"devices": {"192.0.2.1": "eth0", "10.0.0.1": "eth1"}}})"),
+         .addresses_of = [&](const std::string&) { return addresses; }});
+  };
+  const auto loaded = load_with("db1.test", {"192.0.2.1", "10.0.0.1", "10.0.0.1"});
+  REQUIRE(loaded);
+  CHECK(loaded->cluster.nodes[0].address == "10.0.0.1");
+  CHECK(loaded->cluster.nodes[0].ssh_host == "db1.test");
+  CHECK(loaded->cluster.nodes[0].interface == "eth1");
+  CHECK_FALSE(load_with("db1.test", {"10.0.0.1", "10.0.0.9"}));
+  CHECK_FALSE(load_with("db1.test", {"192.0.2.1"}));
+  CHECK_FALSE(load_with("10.0.0.010", {"10.0.0.8"}));
+}
+
+TEST_CASE("libraries to preload may be a list") {
+  const auto loaded = load_sample(
+      {.variables = "    pgmahout_postgresql_settings: {shared_preload_libraries: [a, b]}\n"});
+  REQUIRE(loaded);
+  CHECK(loaded->cluster.postgresql.settings.at("shared_preload_libraries") == "a,b");
+  CHECK(contains(errors_of({.variables = "    pgmahout_postgresql_settings: {work_mem: [4MB]}\n"}),
+                 "plain value"));
+}
+
 TEST_CASE("IPv6 and 15 nodes are fine") {
   std::string hosts;
   for (int index = 1; index <= 15; ++index)

@@ -10,6 +10,7 @@
 
 #include "inventory/document.hpp"
 #include "inventory/file.hpp"
+#include "settings/address.hpp"
 #include "settings/scalars.hpp"
 #include "settings/types.hpp"
 
@@ -47,6 +48,7 @@ class NodeFacts {
     if (fact.key == "os_version") return text(fact, node_->os_version);
     if (fact.key == "interface")
       return node_->interface.empty() ? text(fact, node_->interface) : void();
+    if (fact.key == "devices") return devices(fact);
     if (fact.key == "memory_mb") return memory(fact);
     if (fact.key == "ssh_host_keys") return keys(fact);
     if (fact.key == "in_use") return flag(fact, node_->in_use);
@@ -81,6 +83,14 @@ class NodeFacts {
       return;
     }
     refuse(fact, "must be text");
+  }
+
+  void devices(const Entry& fact) {
+    if (!fact.value->map()) return refuse(fact, "must be a mapping of addresses to devices");
+    const auto own = settings::parse_address(node_->address);
+    for (const Entry& device : *fact.value->map())
+      if (own && settings::parse_address(device.key) == own && node_->interface.empty())
+        text(device, node_->interface);
   }
 
   void flag(const Entry& fact, bool& target) {

@@ -102,7 +102,6 @@ model::Result<std::string> read_file(const std::filesystem::path& path) {
 }
 
 model::Result<std::string> checked_text(std::string text, const std::string& file) {
-  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
   if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF"))
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::invalid,

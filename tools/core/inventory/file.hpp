@@ -3,10 +3,14 @@
 #include <cstddef>
 #include <filesystem>
 #include <string>
+#include <string_view>
 
 #include "model/error.hpp"
 
 namespace pgmahout::inventory {
+
+/// Editors on Windows put it before UTF-8 text.
+constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 /// No inventory that people write comes near it; it bounds time and memory for those who do not.
 constexpr std::size_t kMaximumFileSize = std::size_t{32} * 1024 * 1024;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <set>
 #include <tuple>
 
 #include "inventory/bind.hpp"
@@ -14,6 +15,7 @@
 #include "model/description.hpp"
 #include "model/json.hpp"
 #include "model/scrub.hpp"
+#include "settings/address.hpp"
 #include "settings/derived.hpp"
 
 namespace pgmahout::inventory {
@@ -49,6 +51,24 @@ void choose_primary(Bound& bound) {
   // A node that was explicitly made a standby stays one; the rule about primaries speaks up.
   if (first != nodes.end() && !bound.places.contains({"pgmahout_role", first->name}))
     first->initial_primary = true;
+}
+
+// The nodes get addresses, so no failover depends on a name server. A name that leads to none in
+// the network, or to several, stays and is refused by the rules.
+void look_up_names(const LoadOptions& options, model::Cluster& cluster) {
+  const auto network = settings::parse_network(cluster.network);
+  if (!network || !options.addresses_of) return;
+  for (auto& node : cluster.nodes) {
+    // A resolver would read 10.0.0.010 as 10.0.0.8.
+    const bool is_name = node.address.find_first_not_of("0123456789.") != std::string::npos;
+    if (!is_name || settings::parse_address(node.address)) continue;
+    std::set<std::string> inside;
+    for (const auto& text : options.addresses_of(node.address))
+      if (const auto address = settings::parse_address(text);
+          address && network->contains(*address))
+        inside.insert(text);
+    if (inside.size() == 1) node.address = *inside.begin();
+  }
 }
 
 void complete(Bound& bound) {
@@ -95,6 +115,7 @@ std::expected<Loaded, model::Errors> load(const LoadOptions& options) {
   if (hosts.empty() && !diagnostics.errors.empty()) return sorted(std::move(diagnostics.errors));
   if (hosts.empty()) refuse_empty(options, diagnostics);
   Bound bound = bind(hosts, diagnostics);
+  look_up_names(options, bound.cluster);
   if (facts) add_facts(*facts, bound.cluster, diagnostics);
   complete(bound);
   if (!hosts.empty()) check_rules(bound, diagnostics);

@@ -2,6 +2,7 @@
 
 #include <expected>
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,6 +25,8 @@ struct LoadOptions {
   std::vector<std::string> vault_ids;                   ///< as its --vault-id does; only it can
   std::filesystem::path playbook_directory;  ///< of site.yml: group_vars there count as well
   AskAnsible ask;                            ///< for what only Ansible knows; empty: nobody
+  /// Gives the IP addresses of a host name; empty: names are not looked up.
+  std::function<std::vector<std::string>(const std::string&)> addresses_of;
 };
 
 /// The file with the vault's password that these options lead to: the given one, else the one that

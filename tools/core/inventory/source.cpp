@@ -42,6 +42,7 @@ bool has_readable_extension(const fs::path& path) {
 }
 
 bool looks_like_ini(std::string_view text) {
+  if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
   const std::size_t first = text.find_first_not_of(" \t\r\n");
   if (first == std::string_view::npos || text[first] != '[') return false;
   const std::size_t close = text.find_first_of("]\n,", first);
@@ -57,6 +58,18 @@ model::Result<std::string> plain_text(const fs::path& path, const Vault& vault) 
   return opened;
 }
 
+// These words are shown only when Ansible cannot read the file either, so they name a likely cause.
+void leave_to_ansible(const fs::path& path, const std::string& what, Diagnostics& diagnostics) {
+  const std::string text = read_file(path).value_or("");
+  if (const auto checked = checked_text(text, path.string()); !checked)
+    return diagnostics.errors.push_back(checked.error());
+  if (text.starts_with(kByteOrderMark))
+    return refuse_file(diagnostics, path,
+                       "it begins with a byte order mark, which Ansible takes in YAML only",
+                       "save the file as UTF-8 without BOM");
+  refuse_file(diagnostics, path, what, "see what Ansible says: ansible-inventory -i FILE --graph");
+}
+
 struct Walk {
   const Vault* vault;
   Groups* groups;
@@ -67,16 +80,15 @@ struct Walk {
 void read_hosts_file(const fs::path& path, const Walk& walk) {
   Diagnostics& diagnostics = *walk.diagnostics;
   if (!has_readable_extension(path))
-    return refuse_file(diagnostics, path, "only Ansible reads an inventory of this kind",
-                       "turn it into YAML: ansible-inventory -i FILE --list --yaml --export");
+    return leave_to_ansible(path, "only Ansible reads an inventory of this kind", diagnostics);
   const auto text = plain_text(path, *walk.vault);
   if (!text) return diagnostics.errors.push_back(text.error());
   if (text->starts_with("#!"))
     return refuse_file(diagnostics, path, "this is a script, which only Ansible can run",
                        "write its result down: ansible-inventory --list --yaml --export");
   if (looks_like_ini(*text))
-    return refuse_file(diagnostics, path, "this is an INI inventory, which only Ansible reads",
-                       "turn it into YAML: ansible-inventory -i FILE --list --yaml --export");
+    return leave_to_ansible(path, "this is an INI inventory, which only Ansible reads",
+                            diagnostics);
   const auto value = read_document({*text, path.string(), walk.part}, diagnostics);
   if (!value) return diagnostics.errors.push_back(value.error());
   add_hosts_file(**value, *walk.groups, diagnostics);

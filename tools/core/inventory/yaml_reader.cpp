@@ -117,6 +117,27 @@ std::string without_quotation(const std::string& message) {
   return message.substr(0, message.find(':'));
 }
 
+// As editors and web pages leave lines; empty: this one is plain.
+std::string_view oddity_of(std::string line) {
+  line.erase(0, line.find_first_not_of(' '));
+  if (line.starts_with('\t')) return "is indented with a tab: use plain spaces";
+  if (line.starts_with("\u00A0")) return "is indented with a no-break space: use plain spaces";
+  if (line.contains(":\u00A0")) return "has a no-break space after its colon: use a plain one";
+  if (line.starts_with("```")) return "is a code fence of Markdown: take it out";
+  return {};
+}
+
+// The parser stumbles over such a line only later, and names something else. Empty: there is none.
+std::string last_odd_line(const std::string& text, int last_line) {
+  std::istringstream lines(text);
+  std::string found;
+  std::string line;
+  for (int number = 1; number <= last_line && std::getline(lines, line); ++number)
+    if (const auto oddity = oddity_of(line); !oddity.empty())
+      found = "line " + std::to_string(number) + " " + std::string(oddity);
+  return found;
+}
+
 model::Error syntax_error(const Document& document, const YAML::Exception& error) {
   model::Error refused{.kind = model::ErrorKind::invalid,
                        .what = "this is not YAML: " + without_quotation(error.msg),
@@ -124,6 +145,8 @@ model::Error syntax_error(const Document& document, const YAML::Exception& error
   // yaml-cpp 0.7 asks for one more column than YAML does in "- !vault |".
   if (error.msg == "end of sequence not found")
     refused.hint = "a block behind \"- !vault |\" must be indented further than the tag";
+  if (auto odd = last_odd_line(document.text, error.mark.line + 1); !odd.empty())
+    refused.hint = std::move(odd);
   if (!error.mark.is_null())
     refused.where = {document.file, error.mark.line + 1, error.mark.column + 1};
   return refused;

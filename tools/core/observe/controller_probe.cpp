@@ -11,7 +11,7 @@ constexpr ports::Duration kForAnsible{20000};
 model::Result<ports::ShellResult> run_here(ports::Shell& shell, std::vector<std::string> argv,
                                            const ports::Deadline& deadline) {
   const ports::Target here{};
-  const ports::Command command{.argv = std::move(argv)};
+  const ports::Command command{.argv = std::move(argv), .environment = {{"LC_ALL", "C.UTF-8"}}};
   return ports::expect_success(shell.run(here, command, deadline.within(kForAnsible)), here,
                                command);
 }

@@ -114,9 +114,11 @@ constexpr std::array kNodeRows{
             .type = TextType{&form::kAddress,
                              [](Target& t, std::string v) { t.node->address = std::move(v); }},
             .default_text = "ansible_host",
-            .doc = "The node's address in pgmahout_network. An address and not a name, because "
-                   "name servers fail too, and Pgpool-II compares addresses as text. Most hosts "
-                   "are managed through the address that they also serve on.",
+            .doc =
+                "The node's address in pgmahout_network. An address and not a name, because "
+                "name servers fail too, and Pgpool-II compares addresses as text. Most hosts "
+                "are managed through the address that they also serve on. A name in ansible_host "
+                "is looked up on the controller.",
             .derive = [](Target& t) { t.node->address = t.node->ssh_host; }},
     Setting{.key = "pgmahout_ssh_port",
             .scope = Scope::node,

@@ -193,6 +193,28 @@ model::Extension read_extension(const Value::Map& map, const Place& place, Compl
   return {.name = record.role("name", true), .database = record.role("database", true)};
 }
 
+namespace {
+
+// Only of parameters that the server splits at commas, and of names that need no quotes there.
+std::optional<std::string> list_text(const std::string& parameter, const Value::List& items) {
+  if (!parameter.ends_with("preload_libraries")) return std::nullopt;
+  std::string text;
+  for (const auto& item : items) {
+    if (!item->text() || item->text()->find_first_of(",\"") != std::string::npos)
+      return std::nullopt;
+    text += (text.empty() ? "" : ",") + *item->text();
+  }
+  return text;
+}
+
+std::optional<std::string> parameter_text(const Entry& entry) {
+  if (const auto* flag = std::get_if<bool>(&entry.value->data)) return *flag ? "on" : "off";
+  if (const auto* items = entry.value->list()) return list_text(entry.key, *items);
+  return as_text(*entry.value);
+}
+
+}  // namespace
+
 model::Parameters read_parameters(const Value& value, Complaints& complaints) {
   model::Parameters parameters;
   if (!value.map()) {
@@ -203,9 +225,7 @@ model::Parameters read_parameters(const Value& value, Complaints& complaints) {
     return parameters;
   }
   for (const Entry& entry : *value.map()) {
-    const auto* flag = std::get_if<bool>(&entry.value->data);
-    const auto text =
-        flag ? std::optional<std::string>(*flag ? "on" : "off") : as_text(*entry.value);
+    const auto text = parameter_text(entry);
     if (!is_parameter_name(entry.key))
       complaints.push_back({entry.place, "holds something that is no name of a parameter", {}});
     else if (!text || !form::kAnything.fits(*text))

@@ -68,6 +68,7 @@ std::map<std::string, std::string> environment_for(const PlaybookTask& task) {
       {"ANSIBLE_CALLBACKS_ENABLED", "pgmahout_progress"},
       {"ANSIBLE_STDOUT_CALLBACK", "default"},
       {"ANSIBLE_NOCOLOR", "1"},
+      {"LC_ALL", "C.UTF-8"},  // Ansible refuses to run in any other encoding
       {"ANSIBLE_FORCE_COLOR", "0"},
       {"PYTHONUNBUFFERED", "1"}};
   if (variable("ANSIBLE_CONFIG").empty() && fs::exists(root / "ansible.cfg"))

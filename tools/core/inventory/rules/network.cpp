@@ -39,8 +39,8 @@ void addresses_are_addresses(const RuleContext& context) {
   for (const auto& node : context.cluster().nodes) {
     if (settings::parse_address(node.address)) continue;
     context.refuse(node, fmt::format("\"{}\" is no IP address", node.address),
-                   "set pgmahout_address to the node's address in pgmahout_network; ansible_host "
-                   "may stay a name, also that of a Host in ~/.ssh/config");
+                   "set pgmahout_address to the node's address in pgmahout_network; a name "
+                   "serves only where this machine resolves it to one address there");
   }
 }
 
