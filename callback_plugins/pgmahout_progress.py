@@ -25,12 +25,19 @@ from ansible.plugins.callback import CallbackBase
 LONGEST_MESSAGE = 1500
 
 
+def text_of(message: object) -> str:
+    """A report comes as a list of lines. The checks that passed would push the failure out of sight."""
+    if isinstance(message, list):
+        return " ".join(word for line in map(str, message) if not line.startswith("ok ") for word in line.split())
+    return str(message).strip()
+
+
 def message_of(result):
     """The words of a failed task; of a loop those of the first item that failed."""
     for item in result.get("results") or []:
         if isinstance(item, dict) and item.get("failed"):
             return message_of(item)
-    words = [str(result.get(key) or "").strip() for key in ("msg", "stderr", "module_stderr")]
+    words = [text_of(result.get(key) or "") for key in ("msg", "stderr", "module_stderr")]
     return " ".join(word for word in words if word)[:LONGEST_MESSAGE]
 
 

@@ -3,7 +3,7 @@
   ansible.builtin.command:
     argv: >-
       {{ ['sh', '-c', lookup('ansible.builtin.file', 'look_at_machine'), 'look_at_machine',
-      adoption_layout.postgresql_bin | dirname ~ '/lib'] + __adoption_answer.libraries }}
+      adoption_layout.postgresql_bin | dirname ~ '/lib'] + __adoption_libraries }}
   register: __adoption_machine
   changed_when: false
 
@@ -12,11 +12,11 @@
   ansible.builtin.assert:
     that:
       - not __adoption_answer.sorted or __adoption_here[0] == __adoption_there[0]
-      - __adoption_here[1:] | length == 0
+      - __adoption_lacking | length == 0
     fail_msg: >-
-      The server on {{ adoption_host }} was not touched. {% if __adoption_here[1:] | length > 0 -%}
-      {{ inventory_hostname }} lacks {{ __adoption_here[1:] | join(', ') }}, which {{ adoption_host }} loads at its
-      start. Install the package that has it (there: dpkg -S), then run again.{% else -%}
+      The server on {{ adoption_host }} was not touched. {% if __adoption_lacking | length > 0 -%}
+      {{ inventory_hostname }} lacks {{ __adoption_lacking | join(', ') }}, which {{ adoption_host }} loads. Add its
+      package (there: dpkg -S) to pgmahout_packages, or copy the file; then run again.{% else -%}
       {{ adoption_host }} sorts text by {{ __adoption_there[0] }} and {{ inventory_hostname }} by
       {{ __adoption_here[0] }}, so after a failover indexes would miss rows. Install the same release of the system
       here.{% endif %}
@@ -24,6 +24,9 @@
   vars:
     __adoption_here: "{{ __adoption_machine.stdout_lines }}"
     __adoption_there: "{{ hostvars[adoption_host].__adoption_machine.stdout_lines }}"
+    # A function whose library is gone on the server itself is in nobody's use.
+    __adoption_lacking: >-
+      {{ __adoption_here[1:] | difference(__adoption_there[1:] | difference(__adoption_answer.libraries)) }}
 
 - name: Make the locales of its databases
   ansible.builtin.include_role:

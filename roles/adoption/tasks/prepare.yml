@@ -20,6 +20,23 @@
   check_mode: false
   when: __adoption_is_here | bool or inventory_hostname in adoption_standbys
 
+# A database that does not let the server's owner in is left out; "pgmahout init" has named it.
+- name: Ask each database which libraries its functions need
+  ansible.builtin.command:
+    argv: >-
+      {{ __adoption_psql | reject('match', '--dbname=') | list + ['--command=' ~ __adoption_functions_query] }}
+    chdir: /
+  environment:
+    PGDATABASE: "{{ item }}"
+    PGOPTIONS: --search_path=pg_catalog
+  become: true
+  become_user: "{{ adoption_os_user }}"
+  loop: "{{ __adoption_answer.databases if __adoption_is_here | bool else [] }}"
+  register: __adoption_functions
+  changed_when: false
+  failed_when: __adoption_functions.rc not in [0, 2]
+  when: not ansible_check_mode
+
 - name: Check that a standby made by hand can become a node
   ansible.builtin.include_tasks: judge_standby.yml
   when: inventory_hostname in adoption_standbys

@@ -3,7 +3,7 @@
   ansible.builtin.set_fact:
     adoption_parameters: >-
       {{ (__adoption_files | selectattr('destination', 'search', '/postgresql[.]conf$') | first).content | string
-      | regex_findall('(?m)^([A-Za-z_.]+) =') | map('lower') | list }}
+      | regex_findall('(?m)^([A-Za-z0-9_.]+) =') | map('lower') | list }}
   when: __adoption_is_here | bool
 
 - name: Ask whether the server may be restarted now

@@ -19,6 +19,7 @@ __adoption_query: >-
   'ident_file', current_setting('ident_file'),
   'libraries', (select coalesce(json_agg(distinct trim(both from trim(both '"' from trim(both from name)))), '[]')
   from unnest(string_to_array(current_setting('shared_preload_libraries'), ',')) name where trim(both from name) != ''),
+  'databases', (select json_agg(datname) from pg_database where datallowconn),
   'locales', (select coalesce(json_agg(distinct name), '[]') from (
   select datcollate from pg_database union select datctype from pg_database
   union select setting from pg_settings where name in ('lc_messages', 'lc_monetary', 'lc_numeric', 'lc_time')) l (name)
@@ -27,7 +28,7 @@ __adoption_query: >-
   'tablespaces', (select coalesce(json_agg(pg_tablespace_location(oid)), '[]') from pg_tablespace
   where pg_tablespace_location(oid) != ''),
   'altered', exists (select from pg_file_settings where sourcefile like '%/postgresql.auto.conf'),
-  'set', (select json_agg(lower(name) order by name) from pg_settings where source = 'configuration file'),
+  'set', (select json_agg(distinct lower(name)) from pg_file_settings where applied),
   'streams', exists (select from pg_stat_wal_receiver where status = 'streaming'),
   'slot', current_setting('primary_slot_name'),
   'delayed', current_setting('recovery_min_apply_delay') != '0',
@@ -36,6 +37,10 @@ __adoption_query: >-
   {{ 2 * ansible_play_hosts_all | length }} and current_setting('max_replication_slots')::int >=
   {{ ansible_play_hosts_all | length }} and regexp_split_to_array(current_setting('listen_addresses'), '[ ,]+')
   && array['*', '0.0.0.0', '{{ adoption_address }}'])
+__adoption_functions_query: select distinct probin from pg_proc where probin != ''
+__adoption_libraries: >-
+  {{ (hostvars[adoption_host].__adoption_functions.results | default([]) | map(attribute='stdout_lines') | flatten
+  + __adoption_answer.libraries) | unique }}
 # As postgresql.conf quotes it.
 __adoption_altered_query: >-
   select concat(name, ' = ''', replace(replace(setting, '\', '\\'), '''', ''''''), '''') from pg_file_settings

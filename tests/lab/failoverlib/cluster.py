@@ -77,6 +77,7 @@ class Cluster:
     def __init__(self, name: str, inventory: Path, hosts: int = 3) -> None:
         self.name = name
         self.inventory = inventory
+        self.hosts_file: Path | None = None  # the controller's own /etc/hosts
         self.snapshot = "healthy"
         self.hurt = False  # and not yet put back from the snapshot
         self.nodes = tuple(Node(f"postgres{n + 1}", f"10.0.0.{181 + n}", n) for n in range(hosts))
@@ -91,6 +92,9 @@ class Cluster:
     # The lab.
 
     def argv(self, verb: str, *words: str | Path) -> list[str]:
+        if verb == "run" and self.hosts_file:
+            words = ("--", "unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts && exec "$@"',
+                     self.hosts_file, *words[1:])
         return [str(word) for word in (sys.executable, LAB, verb, "--name", self.name, *words)]
 
     def lab(self, verb: str, *words: str | Path, seconds: float = 300) -> str:

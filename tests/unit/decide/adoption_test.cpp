@@ -135,3 +135,18 @@ TEST_CASE("Pgpool-II gets the rules that it knows") {
   CHECK(rules[1].method == "scram-sha-256");
   CHECK(decide::adopt(found, kPlain).notes.size() == 2);
 }
+
+TEST_CASE("packages of extensions are kept, and the rest is named") {
+  FoundServer found = server();
+  found.roles.clear();
+  found.extension_packages = {"postgresql-15-ip4r"};
+  found.unpackaged_files = {"/opt/own.so"};
+  found.unread_databases = {"closed"};
+  found.pgpool_runs = true;
+  const auto adopted = decide::adopt(found, kPlain);
+  CHECK(adopted.packages == std::vector<std::string>{"postgresql-15-ip4r"});
+  REQUIRE(adopted.notes.size() == 3);
+  CHECK(contains(adopted.notes[0], "/opt/own.so"));
+  CHECK(contains(adopted.notes[1], "closed"));
+  CHECK(contains(adopted.notes[2], "Pgpool-II"));
+}

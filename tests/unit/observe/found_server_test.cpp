@@ -32,6 +32,22 @@ TEST_CASE("what a machine says of its PostgreSQL") {
   CHECK(found.rules[0].options == "ldapserver=x ldapprefix=\"a b\"");
 }
 
+TEST_CASE("a server's extensions and custom parameters are read") {
+  const auto found = observe::read_found_server(
+      "addition=postgresql-15-ip4r /lib/ip4r.so\n"
+      "addition=postgresql-15-ip4r /share/ip4r.control\n"
+      "addition= /opt/own lib.so\n"
+      "unread=closed\n"
+      "pgpool_runs=yes\n"
+      R"(server={"custom": {"app.tenant": "7"}})");
+  CHECK(found.extension_packages == std::set<std::string>{"postgresql-15-ip4r"});
+  CHECK(found.unpackaged_files == std::vector<std::string>{"/opt/own lib.so"});
+  CHECK(found.unread_databases == std::vector<std::string>{"closed"});
+  CHECK(found.pgpool_runs);
+  CHECK(found.parameters.at("app.tenant").value == "7");
+  CHECK(observe::read_found_server(R"(server={"custom": null})").parameters.empty());
+}
+
 TEST_CASE("a machine that says nothing has no server") {
   CHECK(observe::read_found_server("").data_directory.empty());
   CHECK(observe::read_found_server("server=[1]\nserver={\"rules\": 3}\n").rules.empty());

@@ -287,3 +287,11 @@ TEST_CASE("a standby is asked until it has seen the transaction") {
   FakeSql dead({std::unexpected(model::Error{.what = "refused"})});
   CHECK_FALSE(saw_transaction(dead, {}, "742", deadline));
 }
+
+TEST_CASE("a node inspects the server of the name that it is told") {
+  auto request = sample_request();
+  request.instance = "crm";
+  const auto received = observe::request_from_json(observe::request_to_json(request));
+  REQUIRE(received);
+  CHECK(observe::layout_for(*received).postgresql_service.ends_with("-crm"));
+}

@@ -178,6 +178,18 @@ void add_notes(const FoundServer& found, model::AdoptedServer& adopted) {
                             "elsewhere it stays outside of the cluster");
   if (!found.logical_slots.empty())
     adopted.notes.push_back("a failover loses the logical slots " + joined(found.logical_slots));
+  if (!found.unpackaged_files.empty())
+    adopted.notes.push_back(
+        "its databases need files of no package; copy them to the other hosts: " +
+        joined(found.unpackaged_files));
+  if (!found.unread_databases.empty())
+    adopted.notes.push_back("the OS user postgres cannot connect to " +
+                            joined(found.unread_databases) +
+                            ": add the packages of the extensions there to pgmahout_packages");
+  if (found.pgpool_runs)
+    adopted.notes.emplace_back(
+        "a Pgpool-II runs there and is not taken over: stop it and move its files away, and write "
+        "what you need of them into pgmahout_pgpool_settings");
   if (!found.checksums)
     adopted.notes.emplace_back("its data have no checksums, so damage by a disk is not noticed");
 }
@@ -230,6 +242,7 @@ model::AdoptedServer adopt(const FoundServer& found, const AdoptionWish& wish) {
   postgresql.superuser = free_name("pgmahout", found.taken_names);
   postgresql.replication_user = free_name("repl", found.taken_names);
   postgresql.settings = kept_parameters(found);
+  adopted.packages = {found.extension_packages.begin(), found.extension_packages.end()};
   add_limits(found, adopted);
   add_users(found, wish, adopted);
   add_rules(found, adopted);

@@ -51,7 +51,11 @@ struct FoundServer {
   std::vector<FoundRole> roles;
   std::set<std::string> taken_names;  ///< of all roles
   std::vector<std::string> logical_slots;
-  std::vector<std::string> standbys;  ///< that stream from it now
+  std::vector<std::string> standbys;          ///< that stream from it now
+  std::set<std::string> extension_packages;   ///< that its databases need beside the server's own
+  std::vector<std::string> unpackaged_files;  ///< that they need and no package has brought
+  std::vector<std::string> unread_databases;  ///< whose extensions could not be asked for
+  bool pgpool_runs = false;
 };
 
 }  // namespace pgmahout::model

@@ -25,8 +25,9 @@ struct AdoptedServer {
   std::string pgpool_user;
   int num_init_children = 0;  ///< 0: as many as always
   std::vector<HbaRule> pool_rules;
-  std::vector<std::string> changes;  ///< parameters that get another value by the restart
-  std::vector<std::string> notes;    ///< what is not kept, or has to be known
+  std::vector<std::string> packages;  ///< of its extensions
+  std::vector<std::string> changes;   ///< parameters that get another value by the restart
+  std::vector<std::string> notes;     ///< what is not kept, or has to be known
 };
 
 /// What a new inventory shall say; every field is filled in and by itself correct. The first node

@@ -35,6 +35,7 @@ set -- $chosen
 printf 'chosen=%s\n' "$chosen"
 printf 'package=%s\n' "$(dpkg-query -W -f '${Version}' "postgresql-$1")"
 printf 'pgpool=%s\n' "$(apt-cache policy pgpool2 | sed -n 's/^ *Candidate: *//p')"
+pgrep -x pgpool >/dev/null && echo pgpool_runs=yes
 answer=$(runuser -u "$5" -- psql --cluster "$1/$2" -XAtqw -v ON_ERROR_STOP=1 -d postgres 2>&1 <<'SQL'
 set search_path = pg_catalog;
 select 'server=' || jsonb_build_object(
@@ -54,6 +55,9 @@ select 'server=' || jsonb_build_object(
       select distinct on (lower(name)) lower(name) as name, setting
       from pg_file_settings where applied order by lower(name), seqno desc) f on f.name = lower(s.name)
     where s.context <> 'internal'),
+  'custom', (
+    select jsonb_object_agg(lower(name), setting order by seqno) from pg_file_settings
+    where applied and name like '%.%'),
   'rules', (
     select jsonb_agg(to_jsonb(r) order by r.place)
     from (select row_number() over () as place, type, database, user_name, address, netmask,
@@ -69,6 +73,31 @@ select 'server=' || jsonb_build_object(
 )::text;
 SQL
 ) && printf '%s\n' "$answer" || printf 'error=%s\n' "$(printf %s "$answer" | tr '\n' ' ')"
+)sh";
+
+// Follows kLookAtServer. Prints each file that an extension, a function in C or a preloaded library
+// of any database needs, after the package that brought it.
+constexpr std::string_view kLookAtExtensions = R"sh(
+needed=$(cat <<'SQL'
+select :'share' || extname || '.control' from pg_extension
+union select regexp_replace(name, '^([$]libdir/|(?!/))', :'lib') from (
+  select probin from pg_proc where probin <> ''
+  union select btrim(unnest(string_to_array(setting, ',')), ' "') from pg_settings
+  where name like '%preload_libraries') libraries (name)
+SQL
+)
+runuser -u "$5" -- psql --cluster "$1/$2" -XAtqw0 -d postgres </dev/null \
+  -c 'select datname from pg_catalog.pg_database where datallowconn' |
+  xargs -0 -r -n 1 runuser -u "$5" -- sh -c 'printf "%s\n" "$3" |
+    PGDATABASE=$4 PGOPTIONS=--search_path=pg_catalog psql --cluster "$1/$2" -XAtqw \
+      -v ON_ERROR_STOP=1 -v "share=/usr/share/postgresql/$1/extension/" \
+      -v "lib=/usr/lib/postgresql/$1/lib/" || printf "unread=%s\n" "$4"' ask "$1" "$2" "$needed" |
+  sort -u | while IFS= read -r file; do
+    case $file in unread=*) printf '%s\n' "$file" && continue ;; esac
+    file=$(realpath -qe -- "$file.so" || realpath -qe -- "$file") || continue
+    grep -qxF -- "$file" "/var/lib/dpkg/info/postgresql-$1.list" && continue
+    printf 'addition=%s %s\n' "$(dpkg-query -S "$file" 2>/dev/null | sed -n '$s/[:,].*//p')" "$file"
+  done
 )sh";
 
 std::vector<std::string> texts(const json& object, const char* name) {
@@ -139,6 +168,11 @@ void read_parameters(const json& object, model::FoundServer& found) {
     if (parameter.is_object() && parameter.value("value", json()).is_string())
       found.parameters[name] = {.value = parameter["value"],
                                 .is_set = model::field(parameter, "is_set", false)};
+  // pg_settings hides the parameters of applications, and of libraries that are not loaded.
+  const json custom = object.value("custom", json::object());
+  for (const auto& [name, value] : custom.items())
+    if (value.is_string())
+      found.parameters.try_emplace(name, model::FoundParameter{.value = value, .is_set = true});
 }
 
 void read_server(std::string_view text, model::FoundServer& found) {
@@ -173,11 +207,19 @@ model::FoundInstance read_instance(const std::string& line) {
   return instance;
 }
 
+// "PACKAGE FILE", where the package may be empty.
+void read_addition(const std::string& line, model::FoundServer& found) {
+  if (line.starts_with(' '))
+    found.unpackaged_files.push_back(line.substr(1));
+  else if (!line.empty())
+    found.extension_packages.insert(line.substr(0, line.find(' ')));
+}
+
 }  // namespace
 
 ports::Command server_question(const std::string& instance) {
   return {.argv = {"sh", "-c", std::string(kBecomeRoot), "look", instance},
-          .input = std::string(kLookAtServer)};
+          .input = std::string(kLookAtServer).append(kLookAtExtensions)};
 }
 
 model::FoundServer read_found_server(std::string_view output) {
@@ -192,6 +234,9 @@ model::FoundServer read_found_server(std::string_view output) {
     if (key == "chosen") found.instance = read_instance(value);
     if (key == "package") found.package = value;
     if (key == "pgpool") found.pgpool_package = value;
+    if (key == "pgpool_runs") found.pgpool_runs = true;
+    if (key == "addition") read_addition(value, found);
+    if (key == "unread") found.unread_databases.push_back(value);
     if (key == "error") found.error = value;
     if (key == "server") read_server(value, found);
   }

@@ -38,6 +38,7 @@ InspectRequest read(const json& document) {
       .address = document.at("address").get<std::string>(),
       .os_family = model::enumerator(document, "os_family", model::OsFamily::el),
       .postgresql_major = model::number<int>(document, "postgresql_major"),
+      .instance = document.value("instance", "main"),
       .postgresql_port = model::number<std::uint16_t>(document, "postgresql_port"),
       .pgpool_port = model::number<std::uint16_t>(document, "pgpool_port"),
       .pcp_port = model::number<std::uint16_t>(document, "pcp_port"),
@@ -72,6 +73,7 @@ json request_to_json(const InspectRequest& request) {
           {"address", request.address},
           {"os_family", request.os_family},
           {"postgresql_major", request.postgresql_major},
+          {"instance", request.instance},
           {"postgresql_port", request.postgresql_port},
           {"pgpool_port", request.pgpool_port},
           {"pcp_port", request.pcp_port},
@@ -101,6 +103,7 @@ model::Result<InspectRequest> request_from_json(const json& document) {
 model::Layout layout_for(const InspectRequest& request) {
   model::Cluster cluster;
   cluster.postgresql.version.major_number = request.postgresql_major;
+  cluster.postgresql.instance = request.instance;
   model::Node node;
   node.os_family = request.os_family;
   return model::layout_of(cluster, node);

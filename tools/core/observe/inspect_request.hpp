@@ -26,6 +26,7 @@ struct InspectRequest {
   std::string address;
   model::OsFamily os_family = model::OsFamily::debian;
   int postgresql_major = 0;
+  std::string instance = "main";
   std::uint16_t postgresql_port = 0;
   std::uint16_t pgpool_port = 0;
   std::uint16_t pcp_port = 0;

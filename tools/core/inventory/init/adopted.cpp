@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "inventory/init/files.hpp"
+#include "model/private_value.hpp"
 
 namespace pgmahout::inventory {
 
@@ -20,6 +21,10 @@ std::string reference(const std::string& name) { return "\"{{ " + name + " }}\""
 // LDAP and RADIUS log in with a password that stands among the options.
 bool holds_secret(const model::HbaRule& rule) {
   return rule.options.contains("passwd") || rule.options.contains("secret");
+}
+
+bool holds_secret(const std::string& parameter, const std::string& value) {
+  return model::shown_value(parameter, value) != value;
 }
 
 std::string server_text(const AdoptedServer& adopted) {
@@ -52,8 +57,17 @@ std::string settings_text(const model::Parameters& settings) {
   std::string text =
       "# Its parameters. Whatever is taken out gets what pgmahout would set.\n"
       "pgmahout_postgresql_settings:\n";
-  for (const auto& [name, value] : settings)
-    text += fmt::format("  {}: {}\n", name, yaml_text(value));
+  for (std::size_t secrets = 0; const auto& [name, value] : settings)
+    text += fmt::format(
+        "  {}: {}\n", name,
+        holds_secret(name, value) ? reference(vault_name("setting", secrets++)) : yaml_text(value));
+  return text;
+}
+
+std::string packages_text(const std::vector<std::string>& packages) {
+  if (packages.empty()) return "";
+  std::string text = "# What its extensions need on every node.\npgmahout_packages:\n";
+  for (const auto& package : packages) text += "  - " + yaml_text(package) + "\n";
   return text;
 }
 
@@ -79,7 +93,8 @@ std::string rules_text(const std::string& key, const Rules& rules) {
 std::string adopted_text(const AdoptedServer& adopted) {
   return "---\n"
          "# The PostgreSQL in use that the cluster is made from, as it was found.\n" +
-         server_text(adopted) + settings_text(adopted.postgresql.settings) +
+         server_text(adopted) + packages_text(adopted.packages) +
+         settings_text(adopted.postgresql.settings) +
          "# Who may connect to the servers: its pg_hba.conf.\n" +
          rules_text("pgmahout_postgresql_hba", adopted.postgresql.hba_rules) +
          "# Who may connect through the virtual address.\n" +
@@ -113,6 +128,9 @@ model::Secret adopted_secrets(const AdoptedServer& adopted) {
   for (std::size_t index = 0; index < server.hba_rules.size(); ++index)
     if (holds_secret(server.hba_rules[index]))
       text += vault_name("rule", index) + ": " + yaml_text(server.hba_rules[index].options) + "\n";
+  for (std::size_t secrets = 0; const auto& [name, value] : server.settings)
+    if (holds_secret(name, value))
+      text += vault_name("setting", secrets++) + ": " + yaml_text(value) + "\n";
   return model::Secret(std::move(text));
 }
 
