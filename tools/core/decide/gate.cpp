@@ -37,7 +37,7 @@ bool are_enough(const GateQuestion& question) {
 
 bool lacks_what_peers_have(const GateQuestion& question) {
   const auto ahead = std::ranges::count_if(question.peers, [&](const PeerWord& peer) {
-    return !peer.follows.empty() &&
+    return (!peer.follows.empty() || !peer.followed.empty()) &&
            lineage_of(peer.position, peer.history, question.history) == model::Lineage::diverged;
   });
   return confirmations_prove_something(question) && ahead >= question.confirmations;
@@ -49,6 +49,15 @@ bool is_still_followed(const GateQuestion& question) {
     return peer.follows_asker && peer.timeline <= question.timeline;
   });
   return followers >= question.confirmations;
+}
+
+// Unlike followers, frozen standbys do not prove that nobody was promoted.
+bool was_confirmed_last(const GateQuestion& question) {
+  if (!confirmations_prove_something(question)) return false;
+  const auto confirmers = std::ranges::count_if(question.peers, [&](const PeerWord& peer) {
+    return (peer.follows_asker || peer.followed_asker) && peer.timeline <= question.timeline;
+  });
+  return confirmers >= question.confirmations;
 }
 
 // Who is fenced acknowledges no more. The asker is on an older timeline than that node, too.
@@ -63,8 +72,8 @@ bool may_have_acknowledged(const GateQuestion& question, const PeerWord& leader)
 
 // Whom another node has replaced: why it stays down, or empty.
 std::string replaced_by(const GateQuestion& question) {
-  const bool followed = is_still_followed(question);
-  if (followed && !question.released) return "";
+  if (is_still_followed(question) && !question.released) return "";
+  const bool followed = was_confirmed_last(question);
   for (const auto& peer : question.peers) {
     if (peer.is_primary) return peer.name + " is primary";
     const bool harmless = followed && !may_have_acknowledged(question, peer);

@@ -21,7 +21,9 @@ struct PeerWord {
   bool fenced = false;       ///< it does not run, and starts again only as somebody's standby
   model::Timeline timeline;  ///< the newest that it knows; 0 without a cluster
   std::string follows;       ///< the node that it is told to stream from, if it is another's
-  bool follows_asker = false;      ///< it is told to stream from the one that asks
+  bool follows_asker = false;  ///< it is told to stream from the one that asks
+  std::string followed;        ///< the same as follows, of a frozen standby: before it was frozen
+  bool followed_asker = false;
   model::WalPosition position;     ///< of a standby that runs; 0 of others
   model::TimelineHistory history;  ///< how its timeline came to be
 };
@@ -72,7 +74,8 @@ struct GateDecision {
 ///   replaced by nobody (keeps_its_standbys() says why): who is on a newer timeline was promoted by
 ///   hand. One that is released is not kept down either by the newer timeline of a fenced node,
 ///   where so many are known to be on older ones that too few are left to have confirmed a commit
-///   on it: no client was told of anything there, nor will be;
+///   on it: no client was told of anything there, nor will be. For this and the next rule a frozen
+///   standby counts for the node that it followed: it has confirmed that node's commits;
 /// - that lacks what so many standbys of another have was promoted by hand itself, as in
 ///   lacks_what_was_confirmed(): it stays down, and lets their primary up by that.
 [[nodiscard]] GateDecision decide_gate(const GateQuestion& question);

@@ -76,6 +76,7 @@ decide::PeerWord word_of(const Scene& scene, const std::string& name,
           .in_turn = state.in_turn || state.promoting,
           .timeline = state.timeline,
           .follows = follows,
+          .followed = state.followed,
           .position = state.in_recovery ? state.position() : model::WalPosition{},
           .history = state.history};
 }
@@ -141,6 +142,8 @@ decide::GateQuestion read_gate(Fields fields, const Scene& scene, const Seen& se
   for (auto word : seen.words) {
     word.follows_asker = word.follows == self;
     if (word.follows_asker) word.follows.clear();
+    word.followed_asker = word.followed == self;
+    if (word.followed_asker) word.followed.clear();
     if (word.name != self) question.peers.push_back(word);
   }
   return question;

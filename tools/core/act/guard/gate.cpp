@@ -45,6 +45,8 @@ decide::PeerWord word_of(const Context& context, const model::Node& node,
           .timeline = state.timeline,
           .follows = another_node_at(context, state.follows_host, node),
           .follows_asker = state.follows_host == context.self.address,
+          .followed = another_node_at(context, state.followed_host, node),
+          .followed_asker = state.followed_host == context.self.address,
           .position = state.in_recovery ? state.position() : model::WalPosition{},
           .history = state.history};
 }

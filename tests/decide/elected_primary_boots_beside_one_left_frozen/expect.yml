@@ -1,0 +1,3 @@
+---
+why: It has all that the frozen standby has confirmed.
+gate: open

@@ -1,0 +1,3 @@
+---
+why: No standby has confirmed a commit of the fenced node.
+gate: open

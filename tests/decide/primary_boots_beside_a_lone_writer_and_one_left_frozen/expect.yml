@@ -1,0 +1,3 @@
+---
+why: The fenced node may have acknowledged commits without any standby.
+gate: fence

@@ -1,0 +1,3 @@
+---
+why: The failover that froze the standby may have promoted the other node, which may start.
+gate: fence

@@ -1,0 +1,3 @@
+---
+why: The frozen standby has confirmed commits that this node lacks.
+gate: fence
