@@ -38,7 +38,7 @@ std::string last_commit_in(const std::string& log) {
 // The node's own configuration without the parameters that make a server part of the cluster. The
 // data hold a file of ALTER SYSTEM, which PostgreSQL reads last.
 model::Result<void> PrivateServer::write_configuration() const {
-  const std::array<std::pair<const char*, std::string>, 10> own{
+  const std::array<std::pair<const char*, std::string>, 11> own{
       {{"data_directory", data_},
        {"hba_file", home_ + "/pg_hba.conf"},
        {"external_pid_file", ""},
@@ -49,6 +49,8 @@ model::Result<void> PrivateServer::write_configuration() const {
        // Nobody asks it before it has replayed all, and then it takes data of a time when the
        // primary had more max_connections, too.
        {"hot_standby", "off"},
+       // pg_rewind would copy each recycled file to the other nodes.
+       {"wal_recycle", "off"},
        // log() reads the file that pg_ctl gives it.
        {"logging_collector", "off"},
        {"cluster_name", "restored"}}};

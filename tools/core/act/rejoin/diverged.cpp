@@ -1,6 +1,9 @@
 #include "act/rejoin/diverged.hpp"
 
 #include <algorithm>
+#include <filesystem>
+
+#include "model/wal_file.hpp"
 
 namespace pgmahout::act::rejoin {
 
@@ -54,6 +57,16 @@ model::Lsn start_of(const Stretch& stretch, const model::ControlData& control) {
   return stretch.from;
 }
 
+// pg_waldump waits five seconds for a file that is not there.
+bool has_file_of(const Context& context, model::Timeline timeline, model::Lsn position,
+                 std::uint64_t segment_bytes) {
+  std::error_code failure;
+  return std::filesystem::exists(
+      context.cluster.postgresql.data_directory + "/pg_wal/" +
+          model::wal_name({timeline, position.bytes / segment_bytes}, segment_bytes),
+      failure);
+}
+
 model::WalPosition known_end(const model::ControlData& control) {
   const auto& recovery = control.min_recovery;
   if (recovery.timeline > control.checkpoint.timeline) return recovery;
@@ -103,7 +116,10 @@ Diverged measure(const Context& context, const model::ControlData& control,
   if (!fork) return diverged;
   diverged.fork = *fork;
   for (const auto& stretch : stretches_behind(*fork, own)) {
-    const auto found = scan(context, stretch, start_of(stretch, control));
+    const auto start = start_of(stretch, control);
+    const auto found = has_file_of(context, stretch.timeline, start, control.wal_segment_bytes)
+                           ? scan(context, stretch, start)
+                           : Scan{};
     const bool known = found.end.has_value();
     if (known && *found.end > diverged.end.lsn) diverged.end = {stretch.timeline, *found.end};
     if (diverged.transactions) *diverged.transactions += found.commits;

@@ -21,9 +21,13 @@ model::Result<bool> checkpoint_is_done(const Context& context, const ports::SqlT
   return !rows->rows.empty() && rows->rows.front().front() == "t";
 }
 
-model::Result<ports::ShellResult> run_here(const Context& context, std::vector<std::string> argv) {
+model::Result<ports::ShellResult> run_here(
+    const Context& context, std::vector<std::string> argv,
+    std::function<void(std::string_view)> on_error_line = {}) {
   const ports::Target here{.node = context.self.name};
-  const ports::Command command{.argv = std::move(argv), .environment = {{"LC_ALL", "C"}}};
+  const ports::Command command{.argv = std::move(argv),
+                               .environment = {{"LC_ALL", "C"}},
+                               .on_error_line = std::move(on_error_line)};
   return ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
 }
 
@@ -59,16 +63,34 @@ std::vector<std::string> rewind_argv(const Context& context, const model::Node& 
           "--source-server=" + superuser_conninfo(context, primary), "--no-ensure-shutdown"};
 }
 
+// A dry run fetches all that the real one will. That finds files which the primary cannot read,
+// and takes as long. After a restore commits wait for this node and the backups have its data, so
+// there it ends as soon as pg_rewind has made its plan.
+model::Result<ports::ShellResult> run_dry(const Context& context, const model::Node& primary,
+                                          const Sight& sight) {
+  auto argv = rewind_argv(context, primary);
+  argv.emplace_back("--dry-run");
+  if (!sight.facts.gives_way) return run_here(context, argv);
+  argv.emplace_back("--progress");
+  std::stop_source planned;
+  Context until_planned = context;
+  until_planned.deadline =
+      ports::Deadline(context.deadline.clock(), context.deadline.remaining(), planned.get_token());
+  auto done = run_here(until_planned, argv, [&](std::string_view line) {
+    if (line.contains("need to copy")) planned.request_stop();
+  });
+  if (planned.stop_requested()) return ports::ShellResult{};
+  return done;
+}
+
 // Everything but the writing: what fails here has changed nothing. False: nothing is to be done.
 model::Result<bool> rehearse(const Context& context, const model::Node& primary,
                              const Sight& sight) {
-  auto argv = rewind_argv(context, primary);
-  argv.emplace_back("--dry-run");
-  auto done = run_here(context, argv);
+  auto done = run_dry(context, primary, sight);
   // Nobody knows how far back it will read: twice as far each time.
   for (std::uint64_t older = 1;
        !done && fetch_wal_to_rewind(context, primary, sight, done.error().what, older); older *= 2)
-    done = run_here(context, argv);
+    done = run_dry(context, primary, sight);
   if (!done) return std::unexpected(done.error());
   return (done->errors + done->output).find("no rewind required") == std::string::npos;
 }
