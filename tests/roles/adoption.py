@@ -47,7 +47,7 @@ ADOPTIONS = (
     Row("adoption/machines", "+", GIVEN,
         says() | {"__adoption_functions": {"results": [{"stdout_lines": ["$libdir/long-gone"]}]}}, hosts=("p1", "p2")),
     Row("adoption/machines", "so after a failover indexes would miss rows", GIVEN, says(), hosts=("p1", "p2"),
-        programs={"getconf": """[ -e "$here/asked" ] && echo glibc 2.36 || echo glibc 2.31; touch "$here/asked\""""}),
+        programs={"getconf": 'mkdir "$here/asked" 2>/dev/null && echo glibc 2.31 || echo glibc 2.36'}),
     Row("adoption/machines", "lacks a locale that databases use, and cannot make it: the system knows no",
         GIVEN, says(locales=["xx_XX.UTF-8"]), hosts=("p1", "p2")),
 )
