@@ -24,7 +24,7 @@
   vars:
     __adoption_here: "{{ __adoption_machine.stdout_lines }}"
     __adoption_there: "{{ hostvars[adoption_host].__adoption_machine.stdout_lines }}"
-    # A function whose library is gone on the server itself is in nobody's use.
+    # A function whose library is gone on the server itself cannot be called there either.
     __adoption_lacking: >-
       {{ __adoption_here[1:] | difference(__adoption_there[1:] | difference(__adoption_answer.libraries)) }}
 

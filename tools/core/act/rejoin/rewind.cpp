@@ -65,12 +65,13 @@ std::vector<std::string> rewind_argv(const Context& context, const model::Node& 
 
 // A dry run fetches all that the real one will. That finds files which the primary cannot read,
 // and takes as long. After a restore commits wait for this node and the backups have its data, so
-// there it ends as soon as pg_rewind has made its plan.
+// there it ends as soon as pg_rewind has made its plan, where a copy may follow a failure.
 model::Result<ports::ShellResult> run_dry(const Context& context, const model::Node& primary,
                                           const Sight& sight) {
   auto argv = rewind_argv(context, primary);
   argv.emplace_back("--dry-run");
-  if (!sight.facts.gives_way) return run_here(context, argv);
+  if (!sight.facts.gives_way || sight.facts.policy != model::Rejoin::clone)
+    return run_here(context, argv);
   argv.emplace_back("--progress");
   std::stop_source planned;
   Context until_planned = context;

@@ -66,7 +66,7 @@ std::string settings_text(const model::Parameters& settings) {
 
 std::string packages_text(const std::vector<std::string>& packages) {
   if (packages.empty()) return "";
-  std::string text = "# What its extensions need on every node.\npgmahout_packages:\n";
+  std::string text = "# The packages of its extensions, for every node.\npgmahout_packages:\n";
   for (const auto& package : packages) text += "  - " + yaml_text(package) + "\n";
   return text;
 }
