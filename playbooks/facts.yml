@@ -20,7 +20,9 @@
         name: tools
         tasks_from: controller
       vars:
-        tools_command: "{{ pgmahout_command | default('') }}"
+        tools_command: >-
+          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
+          .pgmahout_command | default('')) }}
 
 - name: Ask the machines, render the files, ask the servers
   hosts: postgres

@@ -14,10 +14,14 @@
         name: tools
         tasks_from: controller
       vars:
-        tools_command: "{{ pgmahout_command | default('') }}"
+        tools_command: >-
+          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
+          .pgmahout_command | default('')) }}
   roles:
     - role: operation
       vars:
         operation_name: rejoin
-        operation_command: "{{ pgmahout_command | default('') }}"
+        operation_command: >-
+          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
+          .pgmahout_command | default('')) }}
         operation_words: "{{ [node | mandatory('say which with -e node=NAME')] }}"

@@ -13,7 +13,9 @@
         name: operation
       vars:
         operation_name: restart
-        operation_command: "{{ pgmahout_command | default('') }}"
+        operation_command: >-
+          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
+          .pgmahout_command | default('')) }}
         operation_words: ["{{ __restart_primary }}"]
       when:
         - hostvars[__restart_primary].postgresql_pending | default([]) | length > 0

@@ -52,7 +52,9 @@
     - role: operation
       vars:
         operation_name: fence
-        operation_command: "{{ pgmahout_command | default('') }}"
+        operation_command: >-
+          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
+          .pgmahout_command | default('')) }}
         operation_words: ["{{ node }}", --reason, it leaves the cluster]
 
 - name: Stop its services

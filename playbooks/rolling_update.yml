@@ -30,7 +30,9 @@
         name: update
         tasks_from: look
       vars:
-        update_command: "{{ pgmahout_command | default('') }}"
+        update_command: >-
+          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
+          .pgmahout_command | default('')) }}
         update_package: "{{ hostvars[groups['postgres'] | first].pgmahout_package | default('') }}"
 
     - name: Say where a run of dpkg was cut off
@@ -63,7 +65,9 @@
         name: update
         tasks_from: look
       vars:
-        update_command: "{{ pgmahout_command | default('') }}"
+        update_command: >-
+          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
+          .pgmahout_command | default('')) }}
         update_package: "{{ hostvars[groups['postgres'] | first].pgmahout_package | default('') }}"
       when:
         - groups['pgmahout_interrupted'] is defined
