@@ -21,8 +21,8 @@
         tasks_from: controller
       vars:
         tools_command: >-
-          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
-          .pgmahout_command | default('')) }}
+          {{ pgmahout_command | default('')
+          or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
 
 - name: Ask the machines, render the files, ask the servers
   hosts: postgres

@@ -15,13 +15,13 @@
         tasks_from: controller
       vars:
         tools_command: >-
-          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
-          .pgmahout_command | default('')) }}
+          {{ pgmahout_command | default('')
+          or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
   roles:
     - role: operation
       vars:
         operation_name: rejoin
         operation_command: >-
-          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
-          .pgmahout_command | default('')) }}
+          {{ pgmahout_command | default('')
+          or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
         operation_words: "{{ [node | mandatory('say which with -e node=NAME')] }}"

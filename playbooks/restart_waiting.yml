@@ -14,8 +14,8 @@
       vars:
         operation_name: restart
         operation_command: >-
-          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
-          .pgmahout_command | default('')) }}
+          {{ pgmahout_command | default('')
+          or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
         operation_words: ["{{ __restart_primary }}"]
       when:
         - hostvars[__restart_primary].postgresql_pending | default([]) | length > 0

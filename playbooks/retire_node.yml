@@ -53,8 +53,8 @@
       vars:
         operation_name: fence
         operation_command: >-
-          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
-          .pgmahout_command | default('')) }}
+          {{ pgmahout_command | default('')
+          or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
         operation_words: ["{{ node }}", --reason, it leaves the cluster]
 
 - name: Stop its services

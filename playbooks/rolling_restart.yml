@@ -37,8 +37,8 @@
       vars:
         operation_name: restart
         operation_command: >-
-          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
-          .pgmahout_command | default('')) }}
+          {{ pgmahout_command | default('')
+          or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
         operation_words: "{{ __restart_nodes }}"
         operation_timeout: "{{ 400 * groups['postgres'] | length }}"
       when: __restart_nodes | length > 0

@@ -31,8 +31,8 @@
         tasks_from: look
       vars:
         update_command: >-
-          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
-          .pgmahout_command | default('')) }}
+          {{ pgmahout_command | default('')
+          or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
         update_package: "{{ hostvars[groups['postgres'] | first].pgmahout_package | default('') }}"
 
     - name: Say where a run of dpkg was cut off
@@ -66,8 +66,8 @@
         tasks_from: look
       vars:
         update_command: >-
-          {{ pgmahout_command | default(hostvars[(groups['postgres'] | default([]) + ['localhost']) | first]
-          .pgmahout_command | default('')) }}
+          {{ pgmahout_command | default('')
+          or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
         update_package: "{{ hostvars[groups['postgres'] | first].pgmahout_package | default('') }}"
       when:
         - groups['pgmahout_interrupted'] is defined
