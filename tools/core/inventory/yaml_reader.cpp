@@ -164,21 +164,17 @@ model::Error second_document(const Document& document) {
 model::Result<settings::ValuePtr> read_yaml(const Document& document, Diagnostics& diagnostics) {
   // Below this size there is nothing to gain.
   constexpr std::size_t kLarge = std::size_t{256} * 1024;
-  std::istringstream stream(document.text);
-  Handler handler(document.file, diagnostics);
-  Skim skim(handler, document.part, diagnostics.passed_over);
   const bool all = document.part == Part::whole || document.text.size() < kLarge;
-  YAML::EventHandler& events = all ? static_cast<YAML::EventHandler&>(handler) : skim;
+  std::istringstream stream(all ? document.text : skimmed(document, diagnostics.passed_over));
+  Handler handler(document.file, diagnostics);
   try {
     YAML::Parser parser(stream);
-    parser.HandleNextDocument(events);
+    parser.HandleNextDocument(handler);
     auto value = handler.take();
-    if (parser.HandleNextDocument(events)) return std::unexpected(second_document(document));
+    if (parser.HandleNextDocument(handler)) return std::unexpected(second_document(document));
     if (value) return value;
     const Place place{std::make_shared<const std::string>(document.file), 1, 1};
     return std::make_shared<const Value>(Value{.place = place});
-  } catch (const Skim::NeedsWhole&) {
-    return read_yaml({document.text, document.file}, diagnostics);
   } catch (const Refusal& refusal) {
     return std::unexpected(refusal.error());
   } catch (const YAML::Exception& error) {
