@@ -1,7 +1,7 @@
 ---
 # Bare hosts become a running cluster, and a running cluster is brought to what the inventory says:
 #   ansible-playbook -i inventories/lab site.yml [--check --diff] [--tags STAGE]
-# Stages (tags): preflight, system, packages, firewall, ssh, tools, postgresql, standbys, guard, pgpool,
+# Stages (tags): preflight, system, packages, firewall, ssh, tools, etcd, postgresql, standbys, guard, pgpool,
 # haproxy, backup, monitoring, verify.
 # Who is primary is asked of the servers, never taken from the inventory, once a node holds data.
 - name: Facts of the machines, the rendered files and the state of the servers
@@ -27,6 +27,9 @@
 
 - name: Our executables and the cluster's description
   ansible.builtin.import_playbook: playbooks/tools.yml
+
+- name: The members of etcd
+  ansible.builtin.import_playbook: playbooks/etcd.yml
 
 - name: PostgreSQL and its primary
   ansible.builtin.import_playbook: playbooks/postgresql_primary.yml

@@ -35,7 +35,7 @@ set(CPACK_DEBIAN_PACKAGE_HOMEPAGE "https://pgmahout.invalid")
 # versions are those of the symbols that are used; tests/packages/run holds them to the executables.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS OFF)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
-  "libc6 (>= 2.34), libstdc++6 (>= 11), libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64")
+  "libc6 (>= 2.34), libstdc++6 (>= 11), libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64, libcurl4 | libcurl4t64")
 set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS
   "${CPACK_DEBIAN_PACKAGE_DEPENDS}, libmicrohttpd12 (>= 0.9.71) | libmicrohttpd12t64")
 # Whoever has Ansible by other means does without the package. Older ones have an ansible-core that is too old.

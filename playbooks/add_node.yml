@@ -42,6 +42,9 @@
   vars:
     pgmahout_described: ["{{ node }}"]
 
+- name: The members of etcd
+  ansible.builtin.import_playbook: etcd.yml
+
 - name: PostgreSQL, which lets the new node in
   ansible.builtin.import_playbook: postgresql_primary.yml
 

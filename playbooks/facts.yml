@@ -71,6 +71,7 @@
       vars:
         packages_postgresql_version: "{{ cluster_facts_postgresql_version }}"
         packages_pgpool_version: "{{ cluster_facts_pgpool_version }}"
+        packages_stack: "{{ cluster_facts_stack | default('pgpool') }}"
 
     - name: Ask the servers
       ansible.builtin.import_role:
@@ -85,6 +86,7 @@
           {{ dict(cluster_facts_result.msg.hosts.keys() | zip(cluster_facts_result.msg.hosts.values()
           | map(attribute='node.id'))) }}
         cluster_state_leaving: "{{ pgmahout_leaving | default('') }}"
+        cluster_state_converting: "{{ pgmahout_converting | default(false) }}"
         cluster_state_files: >-
           {{ cluster_facts_result.msg.hosts[inventory_hostname].files | map(attribute='destination') | list
           + [cluster_facts_result.msg.hosts[inventory_hostname].layout.postgres_home ~ '/.ssh',
@@ -92,6 +94,7 @@
           cluster_facts_result.msg.cluster.postgresql.archive_directory,
           cluster_facts_result.msg.hosts[inventory_hostname].layout.state,
           '/etc/systemd/logind.conf.d/pgmahout.conf', '/var/cache/pgmahout/package.sha256', '/usr/bin/pgmahout',
+          '/etc/pgmahout/converting',
           '/etc/pgmahout/internal_ports.nft', '/etc/systemd/system/pgmahout-internal-ports.service'] }}
         cluster_state_units:
           - systemd-logind.service

@@ -99,7 +99,7 @@
         tasks_from: stop
       vars:
         pgpool_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
-      when: node in cluster_state_seen.missing
+      when: node in cluster_state_seen.missing and cluster_facts_result.msg.cluster.patroni is not defined
 
 - name: The cluster's description
   ansible.builtin.import_playbook: description.yml

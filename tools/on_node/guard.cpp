@@ -2,9 +2,9 @@
 #include <atomic>
 #include <string_view>
 
-#include "act/guard/gate.hpp"
-#include "act/guard/heal.hpp"
-#include "act/guard/watch.hpp"
+#include "act/manager.hpp"
+#include "act/patroni/promotion.hpp"
+#include "act/patroni/service.hpp"
 #include "act/tool.hpp"
 #include "health_port.hpp"
 #include "ports/local/icmp_echo.hpp"
@@ -25,7 +25,7 @@ model::Result<void> watch(const act::Context& context) {
   model::Result<void> ended;
   std::atomic<bool> over = !context.cluster.proxy.wanted;
   context.crew.run({[&] {
-                      ended = act::watch(context, echo, last_look);
+                      ended = act::manager_of(context).watch(context, echo, last_look);
                       over = true;
                     },
                     [&] {
@@ -41,13 +41,21 @@ struct Verb {
   model::Result<void> (*body)(const act::Context& context);
 };
 
-// "gate" is what systemd runs before PostgreSQL; the others are services.
-constexpr std::array<Verb, 3> kVerbs{
+// "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services. The others are
+// for Patroni and its unit.
+constexpr std::array<Verb, 7> kVerbs{
     {{"gate",
-      [](const act::Context& context) { return act::pass_gate(act::within(context, kGate)); }},
+      [](const act::Context& context) {
+        return act::manager_of(context).pass_gate(act::within(context, kGate));
+      }},
+     {"promotion", act::patroni::pass_promotion_gate},
+     {"started", act::patroni::await_server},
+     {"restart", act::patroni::restart_server},
+     {"reload", act::patroni::reload_service},
      {"watch", watch},
      {"heal", [](const act::Context& context) {
-        return act::heal(context, [] { return std::make_unique<ports::MachineShell>(); });
+        return act::manager_of(context).heal(
+            context, [] { return std::make_unique<ports::MachineShell>(); });
       }}}};
 
 model::Result<void> run(const act::Context& context, const std::vector<std::string>& arguments) {
@@ -55,7 +63,8 @@ model::Result<void> run(const act::Context& context, const std::vector<std::stri
     if (verb.name == arguments.front()) return verb.body(context);
   return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
                                       .what = "unknown: " + arguments.front(),
-                                      .hint = "the words are gate, watch and heal"});
+                                      .hint = "the words are gate, watch and heal; with Patroni "
+                                              "also promotion, started, restart and reload"});
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include "decide/restart_change.hpp"
 #include "decide/status/evidence.hpp"
 #include "decide/status/nodes.hpp"
+#include "model/stack.hpp"
 #include "ports/signal_stop.hpp"
 
 namespace pgmahout::cli {
@@ -47,6 +48,8 @@ class Restart {
   }
 
  private:
+  [[nodiscard]] std::string manager() const { return model::traits_of(access_.cluster()).manager; }
+
   // Half way through it would be too late to find out.
   [[nodiscard]] model::Proposal propose(const decide::RestartWish& wish) {
     auto proposal = decide::propose_restart(wish);
@@ -88,14 +91,14 @@ class Restart {
     const ports::Deadline deadline(access_.clock(), kToBeUsed, stop_.token());
     const auto used = [&] { return stop_.token().stop_requested() || is_used(node); };
     if (ports::wait_until(used, deadline, kBetweenLooks) && !deadline.stopped()) {
-      tell_step(options_.change, node.name + " streams, and Pgpool-II uses it");
+      tell_step(options_.change, node.name + " streams, and " + manager() + " uses it");
       return {};
     }
     if (deadline.stopped())
       return std::unexpected(model::Error{.kind = model::ErrorKind::interrupted,
                                           .what = "interrupted; it was restarted"});
     return std::unexpected(model::Error{.kind = model::ErrorKind::incomplete,
-                                        .what = "Pgpool-II does not use it again",
+                                        .what = manager() + " does not use it again",
                                         .hint = "see pgmahout status"});
   }
 
@@ -121,9 +124,9 @@ class Restart {
     const auto reports = access_.look(stop_.token());
     const auto* leader = decide::gather(access_.cluster(), reports).leader;
     if (leader == nullptr)
-      return std::unexpected(
-          with_rest({.kind = model::ErrorKind::failed, .what = "no Pgpool-II leads at this moment"},
-                    order.primary->name, begun));
+      return std::unexpected(with_rest(
+          {.kind = model::ErrorKind::failed, .what = "no " + manager() + " leads at this moment"},
+          order.primary->name, begun));
     const auto primary = agent::order_switchover(
         access_.reach(), {*leader, order.primary->name, order.successor->name},
         ports::Deadline(access_.clock(), agent::kToSwitchOver, stop_.token()),

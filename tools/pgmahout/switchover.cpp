@@ -5,6 +5,7 @@
 #include "agent/order_switchover.hpp"
 #include "change.hpp"
 #include "commands.hpp"
+#include "model/stack.hpp"
 #include "plan/failover.hpp"
 #include "plan/sentences.hpp"
 #include "ports/moment.hpp"
@@ -32,7 +33,8 @@ std::vector<std::string> steps_of(const model::Cluster& cluster, const model::Re
   const auto promote = plan::promote(to->id, from->id, evidence.seen);
   plan.steps.insert(plan.steps.end(), promote.steps.begin(), promote.steps.end());
   auto steps = plan::sentences(plan, cluster);
-  steps.push_back("start as a standby and attach to Pgpool-II: " + from->name);
+  steps.push_back("start as a standby and attach to " + model::traits_of(cluster).manager + ": " +
+                  from->name);
   return steps;
 }
 

@@ -18,7 +18,7 @@ from ansible.plugins.filter.core import to_json
 OURS = re.compile(r"pgmahout_|ansible_(ssh_)?(host|port|user|pass|password|private_key_file)$|"
                   r"ansible_ssh_(common_|extra_)?args$")
 # What our playbooks tell each other is nobody's setting.
-BETWEEN_PLAYBOOKS = ("pgmahout_described", "pgmahout_leaving", "pgmahout_pgpool_anew",
+BETWEEN_PLAYBOOKS = ("pgmahout_converting", "pgmahout_described", "pgmahout_leaving", "pgmahout_pgpool_anew",
                      "pgmahout_pgpool_runs", "pgmahout_prove_in_check_mode")
 
 

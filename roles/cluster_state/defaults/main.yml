@@ -5,3 +5,4 @@ cluster_state_units: []
 cluster_state_files: []
 cluster_state_ids: {}
 cluster_state_leaving: ""
+cluster_state_converting: false

@@ -155,6 +155,10 @@ members:
       C(slot_name) and how the controller logs in there; nothing when there is none.
   returned: always
   type: dict
+deployed:
+  description: C(name) of the cluster in that description and, where it has them, the ports of C(patroni) and C(proxy).
+  returned: always
+  type: dict
 server:
   description: What the running server said, or nothing when none answered.
   returned: always
@@ -385,6 +389,15 @@ def members(module):
         return {}
 
 
+def deployed(path: str) -> dict:
+    """The parts of the node's description that a running cluster cannot simply change."""
+    try:
+        with open(path) as text:
+            return {key: value for key, value in json.load(text).items() if key in ("name", "patroni", "proxy")}
+    except (OSError, ValueError, AttributeError):
+        return {}
+
+
 def was_primary(module, entries, data):
     """Whether it was primary when it last ran. A primary has standby.signal all the time, for whoever starts it
     without asking whether it may start, so it notes that it is one; what was made a standby since is none."""
@@ -472,6 +485,7 @@ def main():
         data=data_directory(module),
         paused=reason(module, "paused.json"),
         members=members(module),
+        deployed=deployed(module.params["description"]),
         server=ask_server(module, superuser),
         **found
     )

@@ -38,6 +38,10 @@ argument_specs:
         type: dict
         default: {}
         description: The number of every node in Pgpool-II, by host, as the inventory gives it.
+      cluster_state_converting:
+        type: bool
+        default: false
+        description: The nodes may run another stack than the inventory names.
       cluster_state_leaving:
         type: str
         default: ""

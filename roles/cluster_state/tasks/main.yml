@@ -25,6 +25,29 @@
     fail_msg: "Nothing was changed. {{ cluster_state_probe.obstacles | default([]) | join(' ') }}"
     quiet: true
 
+- name: Refuse another stack than the cluster has
+  ansible.builtin.assert:
+    that:
+      - cluster_state_converting or (__cluster_state_same_stack | bool and not __cluster_state_half_converted | bool)
+    fail_msg: >-
+      Nothing was changed. The cluster does not run the stack that pgmahout_stack names, or not on all nodes yet.
+      playbooks/convert.yml changes it while clients write.
+    quiet: true
+
+- name: Refuse what Patroni cannot follow
+  ansible.builtin.assert:
+    that:
+      - not cluster_state_probe.adopting
+      - __cluster_state_deployed.patroni | default(cluster_state_cluster.patroni) == cluster_state_cluster.patroni
+      - __cluster_state_deployed.patroni is not defined or __cluster_state_deployed.name == cluster_state_cluster.name
+    fail_msg: >-
+      Nothing was changed. {{ 'Take the server over with the stack pgpool, then run playbooks/convert.yml.'
+      if cluster_state_probe.adopting else 'Patroni and etcd find each other by the name of the cluster and by their
+      ports. Set them back to ' ~ __cluster_state_deployed.name | default('') ~ ', '
+      ~ __cluster_state_deployed.patroni | default({}) | to_json ~ '.' }}
+    quiet: true
+  when: cluster_state_cluster.patroni is defined and cluster_state_probe.data.state == 'cluster'
+
 - name: Say what the node is
   ansible.builtin.set_fact:
     cluster_state_is_bare: >-

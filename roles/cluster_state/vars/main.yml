@@ -2,6 +2,7 @@
 __cluster_state_own_units:
   - "{{ cluster_state_layout.postgresql_service }}"
   - "{{ cluster_state_layout.pgpool_service }}"
+  - pgmahout-etcd
   - "{{ cluster_state_layout.guard_service }}"
   - "{{ cluster_state_layout.heal_service }}"
   - "{{ cluster_state_layout.proxy_service | default('pgmahout-proxy') }}"
@@ -23,6 +24,12 @@ __cluster_state_inventory:
   settings: >-
     {{ cluster_state_cluster.postgresql.settings | default({}) | dict2items
     | selectattr('key', 'match', '^(ssl|ssl_.*(file|dir)|krb_server_keyfile)$') | items2dict }}
+__cluster_state_deployed: "{{ cluster_state_probe.deployed | default({}) }}"
+__cluster_state_half_converted: "{{ '/etc/pgmahout/converting' in cluster_state_probe.files | default({}) }}"
+__cluster_state_same_stack: >-
+  {{ not __cluster_state_deployed or cluster_state_probe.data.state != 'cluster'
+  or (__cluster_state_deployed.patroni is defined) == (cluster_state_cluster.patroni is defined) }}
+
 # Whose server is being taken over.
 __cluster_state_adopting: >-
   {{ groups['postgres'] | map('extract', hostvars) | selectattr('cluster_state_probe.adopting', 'defined')

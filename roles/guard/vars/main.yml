@@ -12,5 +12,7 @@ __guard_show_names:
   - "--username={{ guard_cluster.postgresql.superuser }}"
   - --dbname=postgres
   - --command=show synchronous_standby_names
+# Patroni sorts the names, and quotes only those that need it.
 __guard_names_are_set: >-
-  {{ __guard_names.rc | default(1) == 0 and __guard_names.stdout | default('') == guard_synchronous_names }}
+  {{ __guard_names.rc | default(1) == 0 and __guard_names.stdout | default('') | regex_findall('[^ "(),]+') | sort
+  == guard_synchronous_names | regex_findall('[^ "(),]+') | sort }}

@@ -1,11 +1,14 @@
 ---
-- name: Stop its guard, its Pgpool-II, its HAProxy, its backups and its monitoring
+- name: Stop its guard, its cluster manager, its HAProxy, its backups and its monitoring
   ansible.builtin.systemd:
     name: "{{ item }}"
     state: stopped
     enabled: false
   loop: >-
-    {{ ([membership_layout.guard_service, membership_layout.pgpool_service]
+    {{ ([membership_layout.guard_service,
+    membership_layout.arbiter_service | default(membership_layout.pgpool_service)]
+    | select | list
+    + [membership_layout.postgresql_service] | select('search', 'patroni') | list
     + ([membership_layout.proxy_service] if membership_manifest | selectattr('stage', 'equalto', 'proxy') | list
     else [])
     + ([membership_layout.archive_service] if __membership_has_backups | bool else []))

@@ -1,5 +1,6 @@
 ---
 packages_repository: pgdg
+packages_stack: pgpool
 packages_further: []
 packages_installed: {}
 packages_needs: ""

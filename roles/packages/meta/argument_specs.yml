@@ -30,6 +30,11 @@ argument_specs:
         default: pgdg
         choices: [pgdg, distribution, none]
         description: Where the packages come from; C(none) when the repositories are configured already.
+      packages_stack:
+        type: str
+        choices: [pgpool, patroni]
+        default: pgpool
+        description: The cluster manager whose packages are installed.
       packages_further:
         type: list
         elements: str
@@ -62,6 +67,11 @@ argument_specs:
         default: pgdg
         choices: [pgdg, distribution, none]
         description: Where the packages come from; C(none) when the repositories are configured already.
+      packages_stack:
+        type: str
+        choices: [pgpool, patroni]
+        default: pgpool
+        description: The cluster manager whose packages are installed.
       packages_further:
         type: list
         elements: str

@@ -51,7 +51,7 @@
     # At the next boot they would start with the packages' configuration, and take the ports of our own services.
     - name: Leave the services out that we run under names of our own
       ansible.builtin.systemd:
-        name: "{{ item }}.service"
+        name: "{{ item | regex_replace('-server$', '') }}.service"
         enabled: false
       loop: "{{ __packages_missing | intersect(__packages_replaced) }}"
 

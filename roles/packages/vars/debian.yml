@@ -21,6 +21,7 @@ __packages_extensions: "postgresql-{{ packages_postgresql_version }}-pgpool2"
 # Debian has those for PostgreSQL 13 of Pgpool-II 4.1 only.
 __packages_of_any_branch: >-
   {{ [__packages_extensions] if packages_repository != 'pgdg' and packages_postgresql_version | int == 13 else [] }}
+__packages_patroni: [patroni, python3-etcd, etcd-server, etcd-client]
 __packages_tools:
   - iproute2
   - iputils-arping
@@ -29,22 +30,29 @@ __packages_tools:
   - openssh-client
   - python3-psycopg2
   - sudo
-# Their services have the packages' names.
+# Their services have the packages' names, without "-server".
 __packages_replaced:
+  - etcd-server
+  - patroni
   - haproxy
   - prometheus
   - prometheus-alertmanager
   - prometheus-node-exporter
   - prometheus-postgres-exporter
+__packages_of_manager:
+  pgpool: >-
+    {{ __packages_of_any_branch + (__packages_pgpool | reject('in', __packages_of_any_branch)
+    | map('regex_replace', '$', '=' ~ __packages_branch ~ '.*') | list) }}
+  # Patroni 3 has no quorum commit, and up to 3.0.2 a leader that wakes up takes the key back from its successor.
+  patroni: "{{ __packages_patroni | map('regex_replace', '^patroni$', 'patroni=4.*') | list }}"
 __packages_specs: >-
-  {{ __packages_postgresql + __packages_tools + packages_further + __packages_of_any_branch + (__packages_pgpool |
-  reject('in', __packages_of_any_branch) | map('regex_replace', '$', '=' ~ __packages_branch ~ '.*') | list) }}
+  {{ __packages_postgresql + __packages_tools + packages_further + __packages_of_manager[packages_stack] }}
 __packages_pgdg_line: >-
   deb [trusted=yes] {{ packages_apt_url }} {{ ansible_facts['distribution_release'] }}-pgdg main
 __packages_advice: >-
   Wanted: {{ __packages_specs | join(' ') }} (pgmahout_repository is {{ packages_repository }}). Look what there is with
   "apt-cache policy pgpool2 {{ __packages_postgresql_package }}" on the node; then set pgmahout_pgpool_version,
   pgmahout_postgresql_version, pgmahout_packages or pgmahout_repository to match, or see to the node's way to its
-  repositories.
+  repositories.{{ ' Debian 12 has Patroni 4 from pgdg only.' if packages_stack == 'patroni' else '' }}
 __packages_pgpool_package: pgpool2
 __packages_postgresql_package: "postgresql-{{ packages_postgresql_version }}"

@@ -1,7 +1,9 @@
 ---
 __packages_family: "{{ 'debian' if ansible_facts['os_family'] == 'Debian' else 'el' }}"
 __packages_branch: "{{ packages_pgpool_version | regex_search('^[0-9]+[.][0-9]+') }}"
-__packages_names: "{{ __packages_postgresql + __packages_pgpool + __packages_tools }}"
+__packages_names: >-
+  {{ __packages_postgresql + (__packages_patroni if packages_stack == 'patroni' else __packages_pgpool)
+  + __packages_tools }}
 __packages_missing: "{{ (__packages_names + packages_further) | difference(packages_installed.keys() | list) }}"
 __packages_needed: >-
   {{ __packages_missing | length > 0 or __packages_wrong_postgresql | bool or __packages_wrong_pgpool | bool }}
@@ -19,7 +21,7 @@ __packages_wrong_postgresql: >-
 __packages_wrong_pgpool: >-
   {{ (__packages_version_of_pgpool | regex_replace('^[0-9]+:', '') | regex_search('^[0-9]+[.][0-9]+') | default('',
   true))
-  != __packages_branch }}
+  != __packages_branch and packages_stack == 'pgpool' }}
 # Services of packages start as this script says. One with these words is ours, or a cut run of the apt module left it.
 __packages_policy_content: "#!/bin/sh\nexit 101\n"
 __packages_policy_is_ours: >-

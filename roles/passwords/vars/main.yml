@@ -17,4 +17,4 @@ __passwords_files: >-
   {{ passwords_manifest | selectattr('destination', 'search', '/([.]pgpass|[.]pcppass|pool_passwd|pcp[.]conf)$')
   | list }}
 __passwords_checks: "{{ passwords_manifest | selectattr('destination', 'search', '/pgpool[.]conf$')
-  | map(attribute='content') | first | regex_findall('(?m)^(?:health|sr)_check_password = .*$') | join('\n') }}\n"
+  | map(attribute='content') | join | regex_findall('(?m)^(?:health|sr)_check_password = .*$') | join('\n') }}\n"

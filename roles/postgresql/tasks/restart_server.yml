@@ -5,6 +5,18 @@
     state: restarted
   register: __postgresql_restarted
   failed_when: false # it gets its old files back then
+  when: postgresql_cluster.patroni is not defined
+
+# A Patroni that stops gives the leader's key away.
+- name: Have Patroni restart PostgreSQL
+  ansible.builtin.command:
+    argv: ["{{ postgresql_layout.libexec }}/guard", restart]
+    chdir: /
+  become: true
+  become_user: "{{ postgresql_os_user }}"
+  changed_when: true
+  failed_when: false # it gets its old files back then
+  when: postgresql_cluster.patroni is defined
 
 - name: Wait until the server is back, a standby streaming again
   ansible.builtin.command:

@@ -32,13 +32,19 @@ __preflight_proxy_ports: >-
 __preflight_monitoring_ports: >-
   {{ preflight_cluster.monitoring | default({}) | dict2items | selectattr('key', 'search', '_port$')
   | map(attribute='value') | list }}
+__preflight_patroni_ports: "{{ (preflight_cluster.patroni | default({})).values() | list }}"
 __preflight_tcp_ports: >-
-  {{ [preflight_cluster.postgresql.port, preflight_cluster.pgpool.port, preflight_cluster.pgpool.pcp_port,
-  preflight_cluster.pgpool.watchdog_port] + __preflight_proxy_ports + __preflight_monitoring_ports }}
+  {{ [preflight_cluster.postgresql.port] + (__preflight_patroni_ports or [preflight_cluster.pgpool.port,
+  preflight_cluster.pgpool.pcp_port, preflight_cluster.pgpool.watchdog_port]) + __preflight_proxy_ports
+  + __preflight_monitoring_ports }}
 __preflight_ports: >-
   {{ __preflight_tcp_ports | map('string') | map('regex_replace', '$', '/tcp') | list
-  + [preflight_cluster.pgpool.heartbeat_port ~ '/udp'] }}
-__preflight_ours: [postgres, postmaster, pgpool]
+  + ([] if __preflight_patroni_ports else [preflight_cluster.pgpool.heartbeat_port ~ '/udp']) }}
+# The host may have an etcd or a Patroni of its own.
+__preflight_ours: >-
+  {{ ['postgres', 'postmaster', 'pgpool'] + preflight_probe.units | default({}) | dict2items
+  | selectattr('key', 'in', ['pgmahout-etcd', 'pgmahout-patroni']) | selectattr('value.active', 'match', 'activ')
+  | map(attribute='key') | map('replace', 'pgmahout-', '') | list }}
 # The host may have an HAProxy of its own.
 __preflight_proxy_runs: >-
   {{ ((preflight_probe.units | default({}))['pgmahout-proxy'] | default({})).active | default('') == 'active' }}

@@ -9,7 +9,7 @@ argument_specs:
       rendered_files_stage:
         type: str
         required: true
-        choices: [system, node, postgresql, pgpool, recovery, proxy, backup, monitoring]
+        choices: [system, node, postgresql, pgpool, recovery, proxy, backup, monitoring, etcd]
         description: Which of the files.
       rendered_files_manifest:
         type: list

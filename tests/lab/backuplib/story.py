@@ -30,7 +30,7 @@ class Story:
         self.cluster = cluster
         self.place = place
         self.home = SYSTEM.home
-        self.unit = health.UNIT
+        self.unit = cluster.unit
         self.told: list[int] = []
 
     def sql(self, statement: str) -> str:

@@ -14,6 +14,7 @@ from failoverlib import (
     surroundings,
     ways,
 )
+from failoverlib.cluster import STACK
 from failoverlib.trial import Scenario
 
 
@@ -107,7 +108,13 @@ EACH_COMMIT = ("postmaster_killed", "switchover", "power_loss_primary_not_leader
                "power_loss_primary_and_leader", "partition_primary", "f06_standby_promoted_by_hand",
                "lost_rows_are_seen", "two_writers_are_seen")
 
-# Those that are told in a file.
-CASES = (*SCENARIOS, *(
+# Scenarios that begin so break or use what only the stack pgpool has.
+OF_PGPOOL = ("planned_detach", "failover_killed", "failover_by_two", "old_primary_returns_during", "services_killed",
+             "escalation", "five_changes", "vip_left", "online_recovery", "attached_by_hand", "page_of_operations",
+             "diagnosed", "two_writers_are_seen")
+
+# With those that are told in a file.
+CASES = (*(case for case in SCENARIOS if STACK == "pgpool" or not case.name.startswith(OF_PGPOOL)), *(
     Case(fault.play, fault.leader, settings=fault.settings, row=fault.row, called=fault.name)
-    for fault in faultfile.all_faults()))
+    for fault in faultfile.all_faults() if fault.stack in ("", STACK)))
+assert STACK != "pgpool" or set(EACH_COMMIT) <= {case.name for case in CASES}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -23,6 +24,8 @@ REFERENCE = ROOT / "inventories/lab"
 LEDGER_PASSWORD = "Ledger-of-the-lab-1"
 # Seconds for which a condition is waited for: on any machine only what hangs takes so long.
 HANGS = 300.0
+STACK = os.environ.get("PGMAHOUT_LAB_STACK", "pgpool")
+TLS = "/etc/pgmahout/tls"
 AS_POSTGRES = ("sudo", "-u", "postgres", "-H", "--")
 
 
@@ -78,10 +81,21 @@ class Cluster:
         self.name = name
         self.inventory = inventory
         self.hosts_file: Path | None = None  # the controller's own /etc/hosts
+        self.stack = STACK
         self.snapshot = "healthy"
         self.hurt = False  # and not yet put back from the snapshot
         self.nodes = tuple(Node(f"postgres{n + 1}", f"10.0.0.{181 + n}", n) for n in range(hosts))
         self.names = tuple(node.name for node in self.nodes)
+
+    @property
+    def unit(self) -> str:
+        """The service that runs PostgreSQL."""
+        return "pgmahout-patroni" if self.stack == "patroni" else SYSTEM.unit
+
+    @property
+    def port(self) -> int:
+        """Of the ledger's first client. The second one always writes through HAProxy."""
+        return 5432 if self.stack == "patroni" else 9999
 
     def node(self, name: str) -> Node:
         return next(node for node in self.nodes if node.name == name)
@@ -131,6 +145,9 @@ class Cluster:
         """What site.yml is to make of it: the inventory with these settings besides."""
         text = ZZ_VARIANT.format(name=self.name, password=LEDGER_PASSWORD, system=SYSTEM,
                                  confirmations=len(self.nodes) // 2) + SYSTEM.settings + more
+        manager = "pgmahout_stack: patroni" if self.stack == "patroni" else f'pgmahout_pgpool_version: "{SYSTEM.pgpool}"'
+        (self.inventory / "group_vars/postgres/versions.yml").write_text(
+            f"---\npgmahout_repository: none\n{manager}\n", encoding="utf-8")
         (self.inventory / "group_vars/postgres/zz_variant.yml").write_text(text, encoding="utf-8")
         hosts = {node.name: {"ansible_host": node.address} for node in self.nodes}
         hosts[self.names[0]]["pgmahout_role"] = "primary"
@@ -171,8 +188,17 @@ class Cluster:
                        "PCPPASSFILE=/var/lib/postgresql/.pcppass", tool, "-h", "localhost", "-w",
                        "-U", "pgpool", *words)
 
+    def etcdctl(self, host: str, *words: str) -> str:
+        return self.on(host, "etcdctl", f"--endpoints=https://{self.node(host).address}:2379",
+                       f"--cacert={TLS}/members.crt", f"--cert={TLS}/member.pem", f"--key={TLS}/member.pem", *words)
+
     def leader(self) -> str:
-        """The host of the watchdog's leader; Failed while there is none."""
+        """The host of the watchdog's leader, or of etcd's; Failed while there is none."""
+        if self.stack == "patroni":
+            for host in self.names[:3 if len(self.names) < 5 else 5]:
+                if ", true, " in self.etcdctl(host, "endpoint", "status"):
+                    return host
+            raise Failed("etcd has no leader")
         for host in self.names:
             try:
                 words = self.pcp(host, "pcp_watchdog_info").split()
@@ -185,6 +211,9 @@ class Cluster:
 
     def move_leader(self, host: str) -> None:
         """Restarts Pgpool-II where the leader is until it is on that host."""
+        if self.stack == "patroni":
+            self.etcdctl(self.leader(), "move-leader", self.etcdctl(host, "endpoint", "status").split(", ")[1])
+            return
         for _ in range(10):
             present = self.leader()
             if present == host:
@@ -204,7 +233,6 @@ ZZ_VARIANT = """---
 ansible_ssh_private_key_file: /var/lib/pgmahout-lab/{name}/id_ed25519
 pgmahout_known_hosts_file: /var/lib/pgmahout-lab/{name}/known_hosts
 pgmahout_postgresql_version: {system.postgresql}
-pgmahout_pgpool_version: "{system.pgpool}"
 pgmahout_failover_profile: fast
 pgmahout_synchronous_confirmations: {confirmations}
 pgmahout_users: [{{name: ledger, password: {password}}}]

@@ -21,15 +21,21 @@ from failoverlib.trial import Trial, calls_of_failover
 from lablib.systems import SYSTEM
 
 FOLDER = ROOT / "tests/lab/faults"
-PRELUDE = f"unit={SYSTEM.unit} archive={SYSTEM.home}/archive\n" + """set -e
+PRELUDE = f"archive={SYSTEM.home}/archive\n" + """set -e
 export PCPPASSFILE=/var/lib/postgresql/.pcppass
 sql() { timeout 20 sudo -u postgres -H psql -XAtq -v ON_ERROR_STOP=1 -d postgres -c "$1"; }
 data() { sql 'SHOW data_directory'; }
 postmaster() { head -n 1 "$(data)/postmaster.pid"; }
 pcp() { tool=$1; shift; timeout 20 sudo -u postgres -E "$tool" -h localhost -w -U pgpool "$@"; }
+etcd() { tls=/etc/pgmahout/tls; . /etc/pgmahout/etcd.env; env -i etcdctl --endpoints "$ETCD_ADVERTISE_CLIENT_URLS" \\
+  --cacert $tls/members.crt --cert $tls/member.pem --key $tls/member.pem "$@"; }
+replace_primary() { case $unit in
+  *patroni) patronictl -c /etc/pgmahout/patroni.yml switchover --force ;;
+  *) pcp pcp_detach_node -n "$1" ;;
+  esac; }
 """
 ROLES = ("primary", "standby", "other", "leader", "standbys", "all")
-KEYS = {"row", "fault", "leader", "settings", "set_up", "break", "hold", "heal", "expect"}
+KEYS = {"row", "fault", "leader", "stack", "settings", "set_up", "break", "hold", "heal", "expect"}
 EXPECTATIONS = {"writes", "promoted", "calm", "within"}
 TO_SETTLE = 20.0  # seconds, after which who is primary does not change any more
 WORD = re.compile(r"<(primary|standby|other|leader)(\.address|\.number)?>")
@@ -59,6 +65,7 @@ class Fault:
     promoted: bool | None = None
     calm: bool = False
     within: float = 0
+    stack: str = ""  # the only one that it is played on
 
     def play(self, trial: Trial) -> None:
         roles = roles_of(trial)
@@ -132,7 +139,7 @@ def perform(trial: Trial, roles: dict[str, list[str]], verb: str, what: object) 
         trial.cluster.lab(*shlex.split(text))
     else:
         trial.cluster.everywhere(lambda host: trial.cluster.on(
-            host, "sh", "-c", PRELUDE + text, seconds=90), roles[verb])
+            host, "sh", "-c", f"unit={trial.cluster.unit} {PRELUDE}{text}", seconds=90), roles[verb])
     return None
 
 
@@ -157,7 +164,8 @@ def load(path: Path) -> Fault:
     return Fault(path.stem, said["row"], said["fault"], said.get("leader", ""),
                  said.get("settings", ""), said.get("set_up", []), said["break"],
                  said.get("hold", 8), said.get("heal", []), expect.get("writes", True),
-                 expect.get("promoted"), expect.get("calm", False), expect.get("within", 0))
+                 expect.get("promoted"), expect.get("calm", False), expect.get("within", 0),
+                 said.get("stack", ""))
 
 
 def all_faults() -> list[Fault]:

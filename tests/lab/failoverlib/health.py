@@ -30,6 +30,15 @@ echo
 ip -o -4 addr | grep -c ' {Cluster.vip}/'
 systemctl is-active {UNIT}
 """
+# The third line counts standbys that are no voters yet, the last one is "active" when all three services are.
+PATRONI_SCRIPT = f"""
+timeout 10 psql -XAtq -d postgres -c "{' '.join(SERVER.split())}" || echo
+echo
+timeout 10 psql -XAtq -d postgres -c "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'async'
+  AND current_setting('synchronous_standby_names') <> ''" || echo
+ip -o -4 addr | grep -c ' {Cluster.vip}/'
+systemctl is-active pgmahout-patroni pgmahout-guard pgmahout-proxy | sort -u | xargs
+"""
 
 
 @dataclass
@@ -46,7 +55,7 @@ class View:
 def _view(cluster: Cluster, host: str) -> View:
     try:
         said = cluster.on(host, "sudo", "-u", "postgres", "-H", "--", "sh", "-c",
-                          f"({SCRIPT}) 2>/dev/null; :", seconds=40)
+                          f"({PATRONI_SCRIPT if cluster.stack == 'patroni' else SCRIPT}) 2>/dev/null; :", seconds=40)
     except Failed:
         return View()
     lines = said.splitlines() + [""] * 5
@@ -62,6 +71,8 @@ def complaints(cluster: Cluster) -> list[str]:
             if not view.server]
     outside = [f"PostgreSQL's service on {host} is {view.service}" for host, view in views.items()
                if view.service != "active"]
+    if cluster.stack == "patroni":
+        return mute or [*outside, *_replication(cluster, views), *_patroni(views)]
     return mute or [*outside, *_replication(cluster, views), *_pools(views), *_watchdogs(views)]
 
 
@@ -78,13 +89,20 @@ def _replication(cluster: Cluster, views: dict[str, View]) -> list[str]:
     if len(server["senders"]) != len(views) - 1:
         found.append(f"{primary} streams to {server['senders']}")
     return found + [f"{host} has the orphan slot {slot}" for host, view in views.items()
-                    for slot, active in view.server["slots"].items() if not active]
+                    for slot, active in view.server["slots"].items() if not active
+                    and (host == primary or cluster.stack != "patroni")]
 
 
 def _follows(cluster: Cluster, view: View, primary: str, timeline: int) -> bool:
     receiver = view.server["receiver"] or {}
     return receiver.get("from") in (primary, cluster.node(primary).address) and \
         receiver.get("timeline") == timeline
+
+
+def _patroni(views: dict[str, View]) -> list[str]:
+    found = [f"{host} has standbys that do not vote" for host, view in views.items() if view.watchdog != "0"]
+    return found + [f"{host} {'has' if view.vip else 'lacks'} the virtual IP" for host, view in views.items()
+                    if view.vip == view.server["standby"]]
 
 
 def _pools(views: dict[str, View]) -> list[str]:

@@ -168,6 +168,8 @@ def _switch_over(trial: Trial, to: str, on: str = "") -> None:
     expect(trial, ended[0].code == OK and cluster.primary() == to,
            f"switchover: {ended[0].code} {ended[0].said}")
     trial.wait_for_writes()
+    if cluster.stack == "patroni":
+        return expect(trial, _rejoins(cluster, before) == rejoins, f"Patroni did not bring {before} back")
     # It streams before the journal says so.
     wait_for(lambda: len(_rejoins(cluster, before)) > len(rejoins), 20)
     now = _rejoins(cluster, before)[len(rejoins):]

@@ -8,7 +8,6 @@ from failoverlib import health
 from failoverlib.cluster import Cluster
 from failoverlib.scenarios import AWAY_SECONDS, kill_postmaster
 from failoverlib.trial import Trial
-from lablib.systems import SYSTEM
 
 
 def crash_without_restart(trial: Trial) -> None:
@@ -23,7 +22,7 @@ def crash_without_restart(trial: Trial) -> None:
 def standbys_stopped(trial: Trial) -> None:
     """pgmahout_standbys_lost: degrade. The primary goes on alone, until they are back."""
     cluster = trial.cluster
-    unit = SYSTEM.unit
+    unit = cluster.unit
     trial.fault("both standbys are stopped", lambda: cluster.everywhere(
         lambda host: cluster.on(host, "systemctl", "stop", unit, seconds=60), trial.standbys))
     trial.wait_for_writes()

@@ -8,9 +8,10 @@ from failoverlib.cluster import Cluster, Failed
 from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
 
-# Of PostgreSQL, Pgpool-II, and HAProxy with its statistics; of watchdog, PCP, HAProxy among the nodes, and the guard.
+# Of PostgreSQL, Pgpool-II, and HAProxy with its statistics; of watchdog, PCP, HAProxy among the nodes, the guard,
+# Patroni and etcd.
 FOR_CLIENTS = (5432, 9999, 5000, 5001, 8404)
-FOR_NODES = (9000, 9898, 5002, 8008)
+FOR_NODES = (9000, 9898, 5002, 8008, 8009, 2379, 2380)
 CHANGED = re.compile(r"^(\S+)\s+: ok=\d+\s+changed=([1-9]\d*)", re.M)
 
 
@@ -32,12 +33,13 @@ def second_run_changes_nothing(cluster: Cluster) -> None:
 
 def strangers_reach_clients_ports_only(cluster: Cluster) -> None:
     """The controller is no node."""
+    for_clients = [port for port in FOR_CLIENTS if port != 9999 or cluster.stack == "pgpool"]
     doors = [(node.address, port) for node in cluster.nodes for port in FOR_CLIENTS + FOR_NODES]
     probe = (f"import socket\nfor door in {doors}:\n"
              "    with socket.socket() as s: s.settimeout(10); print(s.connect_ex(door))")
     answers = cluster.lab("run", "--", "python3", "-c", probe).split()
     wrong = [f"{host}:{port}" for (host, port), answer in zip(doors, answers, strict=True)
-             if (answer == "0") != (port in FOR_CLIENTS)]
+             if (answer == "0") != (port in for_clients)]
     if wrong:
         raise Failed(f"closed to clients, or open to strangers: {', '.join(wrong)}")
 

@@ -77,7 +77,7 @@ class Watch:
 
     def _start(self, verb: str, name: str) -> subprocess.Popen[bytes]:
         words = self.cluster.argv("run", "--", LEDGER, verb, self.directory / name,
-                                  "--host", self.cluster.vip, "--run", self.run_name)
+                                  "--host", self.cluster.vip, "--port", self.cluster.port, "--run", self.run_name)
         with (self.directory / "client.log").open("ab") as log:
             return subprocess.Popen(words, stdin=subprocess.PIPE, stdout=log, stderr=log,
                                     env=dict(os.environ, LEDGER_PASSWORD=LEDGER_PASSWORD))

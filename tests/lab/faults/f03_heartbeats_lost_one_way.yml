@@ -1,5 +1,6 @@
 ---
 row: F3
+stack: pgpool
 fault: the primary's watchdog hears no heartbeats; all else gets through
 leader: standby
 break:

@@ -1,5 +1,6 @@
 ---
 row: F11
+stack: pgpool
 fault: the standbys have old slots of the others already when one of them takes over
 leader: standby
 set_up:

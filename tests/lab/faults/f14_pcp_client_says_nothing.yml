@@ -1,6 +1,7 @@
 ---
 # Pgpool-II waits for it at the end of the first failover, and would wait through the second.
 row: F14
+stack: pgpool
 fault: a PCP client says nothing while one failover ends, and the primary's host loses power
 leader: standby
 set_up:

@@ -1,6 +1,7 @@
 ---
 # Their children mark it as up when it answers, with no new main node: every new session is ended.
 row: F14
+stack: pgpool
 fault: new sessions wait for a standby that nobody reaches, it is detached, and is back
 set_up:
   - leader: pcp pcp_detach_node -n 0

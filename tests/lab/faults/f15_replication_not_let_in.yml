@@ -7,7 +7,7 @@ set_up:
       file=$(sql 'SHOW hba_file'); cp -p "$file" /root/pg_hba.kept;
       { echo 'host replication all all reject'; cat /root/pg_hba.kept; } >"$file"; sql 'SELECT pg_reload_conf()'
 break:
-  - leader: pcp pcp_detach_node -n <primary.number>
+  - leader: replace_primary <primary.number>
 hold: 10
 heal:
   - standbys: file=$(sql 'SHOW hba_file'); cat /root/pg_hba.kept >"$file"; sql 'SELECT pg_reload_conf()'

@@ -5,7 +5,7 @@ leader: standby
 break:
   - standby: sql 'SELECT pg_wal_replay_pause()'
   - wait: 3
-  - leader: pcp pcp_detach_node -n <primary.number>
+  - leader: replace_primary <primary.number>
 heal:
   - standby: sql "SELECT pg_wal_replay_resume() WHERE pg_is_in_recovery()"
 expect:

@@ -22,7 +22,8 @@ Context by_way_of(const Context& context, ports::Sql& sql) {
           .crew = context.crew,
           .deadline = context.deadline,
           .log = context.log,
-          .on_primary = context.on_primary};
+          .on_primary = context.on_primary,
+          .http = context.http};
 }
 
 ports::SqlTarget superuser_at(const Context& context, const model::Node& node) {

@@ -9,6 +9,7 @@
 #include "model/layout.hpp"
 #include "ports/addresses.hpp"
 #include "ports/crew.hpp"
+#include "ports/http.hpp"
 #include "ports/local_pgpool.hpp"
 #include "ports/local_server.hpp"
 #include "ports/shell.hpp"
@@ -37,6 +38,7 @@ struct Context {
   /// Called as soon as the cluster has a primary again: whoever waits for this tool may go on, and
   /// what is left is done meanwhile.
   std::function<void()> on_primary = [] {};
+  ports::Http* http = nullptr;  ///< may be null where the stack is not Patroni
 };
 
 /// The same for a part of the work, which ends after that time at the latest.

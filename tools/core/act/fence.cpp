@@ -54,7 +54,9 @@ model::Result<void> stop(const Context& context, ports::StopMode mode) {
     if (done && !context.server.postmaster()) return {};
     context.log.warn("it is not stopped in order: {}", done ? "it runs on" : done.error().what);
   }
-  return context.server.stop(ports::StopMode::immediate, context.deadline);
+  if (auto done = context.server.stop(ports::StopMode::immediate, context.deadline); !done)
+    return done;
+  return context.server.keep_down(context.deadline);
 }
 
 // Its gate must know what it was when it is let back, and its guard may never have noted it.

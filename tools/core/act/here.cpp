@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "inventory/description.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::act {
 
@@ -24,7 +25,8 @@ ports::local::ServerPlace place_of(const model::Cluster& cluster, const model::N
           .socket = layout.postgresql_socket,
           .binaries = layout.postgresql_bin,
           .systemctl = layout.systemctl_command,
-          .unit = layout.postgresql_service};
+          .unit = layout.postgresql_service,
+          .supervised = model::traits_of(cluster).runs_server};
 }
 
 }  // namespace
@@ -52,7 +54,9 @@ Here::Here(model::Cluster cluster, std::size_t self, spdlog::logger& log)
       server_(shell_, place_of(cluster_, cluster_.nodes.at(self))),
       pgpool_(layout_),
       watchdog_(layout_, cluster_.pgpool.watchdog_port),
-      store_(layout_.state) {}
+      store_(layout_.state),
+      http_(layout_.tls + model::kMembersAuthorityFile,
+            layout_.tls + model::kMemberCertificateFile) {}
 
 model::Result<std::unique_ptr<Here>> Here::open(const HereOptions& options, spdlog::logger& log) {
   auto cluster = inventory::load_description(options.description);
@@ -81,7 +85,8 @@ Context Here::context(const ports::Deadline& deadline) {
           .store = store_,
           .crew = crew_,
           .deadline = deadline,
-          .log = log_};
+          .log = log_,
+          .http = &http_};
 }
 
 }  // namespace pgmahout::act

@@ -7,6 +7,7 @@
 
 #include "act/configured_watchdog.hpp"
 #include "act/context.hpp"
+#include "ports/local/curl_http.hpp"
 #include "ports/local/network_devices.hpp"
 #include "ports/local/pgpool_process.hpp"
 #include "ports/local/systemd_server.hpp"
@@ -48,6 +49,7 @@ class Here {
   ConfiguredWatchdog watchdog_;
   ports::local::NetworkDevices addresses_;
   ports::FileStore store_;
+  ports::local::CurlHttp http_;
   ports::Threads crew_;
 };
 

@@ -4,8 +4,8 @@
 #include <tuple>
 
 #include "act/evidence.hpp"
+#include "act/manager.hpp"
 #include "act/report_self.hpp"
-#include "act/watchdog.hpp"
 #include "decide/failover_now.hpp"
 #include "decide/status/status.hpp"
 #include "observe/report_json.hpp"
@@ -71,7 +71,7 @@ model::NodeMetrics MetricsSource::gather() {
 
 void MetricsSource::look_at_all() {
   const Context context = within(asking_, kForAllNodes);
-  const auto watchdog = ask_watchdog(context);
+  const auto watchdog = manager_of(context).leadership(context);
   std::optional<model::ClusterStatus> status;
   if (watchdog && watchdog->leader) {
     const model::Reports reports{

@@ -2,6 +2,7 @@
 
 #include <fmt/ranges.h>
 
+#include "act/manager.hpp"
 #include "observe/config_errors.hpp"
 
 namespace pgmahout::act {
@@ -50,18 +51,6 @@ model::Result<void> reload_postgresql(const Context& context) {
                                       .hint = "run it again"});
 }
 
-// The same words as in sudoers.
-model::Result<void> reload_pgpool(const Context& context) {
-  if (!context.pgpool.runs()) return {};
-  const ports::Target here{.node = context.self.name};
-  const ports::Command command{.argv = {"sudo", "-n", context.layout.systemctl_command, "reload",
-                                        context.layout.pgpool_service}};
-  const auto done =
-      ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
-  if (!done) return std::unexpected(done.error());
-  return {};
-}
-
 }  // namespace
 
 model::Result<Texts> reload(const Context& context) {
@@ -72,7 +61,7 @@ model::Result<Texts> reload(const Context& context) {
   if (auto done = reload_postgresql(context); !done) return std::unexpected(done.error());
   if (auto well = check_files(context, observe::kConfigErrors, kAtRestart); !well)
     return std::unexpected(well.error());
-  if (auto done = reload_pgpool(context); !done) return std::unexpected(done.error());
+  if (auto done = manager_of(context).reload(context); !done) return std::unexpected(done.error());
   return first_column(context, "SELECT name FROM pg_settings WHERE pending_restart ORDER BY name");
 }
 

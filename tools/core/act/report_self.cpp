@@ -9,10 +9,9 @@
 #include "act/fence.hpp"
 #include "act/go_back/prepare.hpp"
 #include "act/journal.hpp"
+#include "act/manager.hpp"
 #include "act/pause.hpp"
-#include "act/pcp.hpp"
 #include "act/vip.hpp"
-#include "act/watchdog.hpp"
 #include "act/ways.hpp"
 #include "model/deployed.hpp"
 #include "model/json.hpp"
@@ -48,19 +47,6 @@ std::optional<model::Fence> fence_if_known(const Context& context) {
 std::optional<model::Pause> pause_if_known(const Context& context) {
   const auto pause = read_pause(context);
   return pause ? *pause : std::nullopt;
-}
-
-// The conversations with Pgpool-II run side by side, as many as there are nodes.
-model::Result<model::Beliefs> ask_all_beliefs(const Context& context) {
-  const auto answers =
-      ports::at_once(context.crew, context.cluster.nodes,
-                     [&](const model::Node& node) { return ask_belief(context, node); });
-  model::Beliefs beliefs;
-  for (const auto& answer : answers) {
-    if (!answer) return std::unexpected(answer.error());
-    beliefs.push_back(*answer);
-  }
-  return beliefs;
 }
 
 std::optional<std::int64_t> certificate_days(const Context& context) {
@@ -121,7 +107,7 @@ void renew_report(const Context& context, model::NodeReport& report) {
   report.holds_vip = vip_is_here(context);
   report.pool_free = sessions_left(context);
   context.crew.run({[&] { report.server = report_server(bounded); },
-                    [&] { report.watchdog = ask_watchdog(bounded); }});
+                    [&] { report.watchdog = manager_of(context).leadership(bounded); }});
 }
 
 model::NodeReport report_own_side(const Context& context) {
@@ -147,8 +133,8 @@ model::NodeReport report_self(const Context& context) {
   const Context bounded = within(context, kToSay);
   model::NodeReport report;
   model::Result<model::Beliefs> beliefs = std::unexpected(model::not_asked());
-  context.crew.run(
-      {[&] { report = report_own_side(context); }, [&] { beliefs = ask_all_beliefs(bounded); }});
+  context.crew.run({[&] { report = report_own_side(context); },
+                    [&] { beliefs = manager_of(context).members(bounded); }});
   report.beliefs = std::move(beliefs);
   return report;
 }

@@ -3,15 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "act/attach.hpp"
-#include "act/failover/failover.hpp"
 #include "act/journal.hpp"
 #include "act/look_around.hpp"
+#include "act/manager.hpp"
 #include "act/pause.hpp"
-#include "act/pcp.hpp"
-#include "act/watchdog.hpp"
 #include "decide/present_primary.hpp"
 #include "decide/switchover.hpp"
+#include "model/stack.hpp"
 #include "ports/process.hpp"
 
 namespace pgmahout::act {
@@ -35,11 +33,10 @@ class Switchover {
       : context_(context), from_(from), on_step_(on_step) {}
 
   [[nodiscard]] model::Result<void> shorten_stop() const;
-  [[nodiscard]] model::Result<const model::Node*> replace(const model::Node* to);
+  [[nodiscard]] model::Result<const model::Node*> replace(const model::Node* to) const;
   [[nodiscard]] model::Result<void> wait_until_home(const model::Node& primary) const;
 
  private:
-  void tell_pgpool();
   [[nodiscard]] bool is_home(const model::Node& node, const model::Node& primary,
                              const model::Observation& seen, const model::Beliefs& beliefs) const;
   [[nodiscard]] std::string who_is_missing(const model::Node& primary) const;
@@ -51,7 +48,7 @@ class Switchover {
   const Context& context_;
   const model::Node& from_;
   const OnStep& on_step_;
-  bool is_told_ = false;
+  std::string manager_ = model::traits_of(context_.cluster).manager;
 };
 
 // A stopping server first writes what only its memory holds, and clients cannot write meanwhile. So
@@ -75,32 +72,16 @@ model::Result<void> Switchover::shorten_stop() const {
   return {};
 }
 
-void Switchover::tell_pgpool() {
-  if (std::exchange(is_told_, true)) return;
-  tell(detach_replaced(context_, from_) ? "Pgpool-II was told"
-                                        : "Pgpool-II did not answer, its guard tells it");
-}
-
-// Pgpool-II hears of it when somebody is primary again: while it replaces a node itself, it answers
-// nobody, and each client that tries costs it a process that it does not replace meanwhile.
-model::Result<const model::Node*> Switchover::replace(const model::Node* to) {
-  Context bounded = within(context_, kToReplace);
-  bounded.on_primary = [&] {
-    tell(from_.name + " has given its place up");
-    tell_pgpool();
-  };
-  const decide::PgpoolCall call{.node_id = from_.id,
-                                .host = from_.address,
-                                .new_main_id = to == nullptr ? -1 : to->id,
-                                .old_primary_id = from_.id};
-  if (auto done = failover(bounded, call); !done) return std::unexpected(done.error());
+model::Result<const model::Node*> Switchover::replace(const model::Node* to) const {
+  const auto done = manager_of(context_).hand_over(within(context_, kToReplace), from_, to,
+                                                   [&](const std::string& step) { tell(step); });
+  if (!done) return std::unexpected(done.error());
   const auto seen = look_around(context_, kToLookAround);
   const auto* found = decide::present_primary(seen, context_.cluster.replication, from_.id);
   if (found == nullptr || found->id == from_.id)
     return std::unexpected(model::Error{.kind = model::ErrorKind::failed,
                                         .what = "nobody took the place of " + from_.name,
                                         .hint = "see pgmahout status"});
-  tell_pgpool();
   tell(found->name + " is primary");
   return context_.cluster.find(found->name);
 }
@@ -116,8 +97,8 @@ bool Switchover::is_home(const model::Node& node, const model::Node& primary,
 
 std::string Switchover::who_is_missing(const model::Node& primary) const {
   const auto seen = look_around(context_, kToLookAround);
-  const auto beliefs = ask_beliefs(context_);
-  if (!beliefs) return "Pgpool-II";
+  const auto beliefs = manager_of(context_).members(context_);
+  if (!beliefs) return manager_;
   for (const auto& node : context_.cluster.nodes)
     if (!is_home(node, primary, seen, *beliefs)) return node.name;
   return "";
@@ -127,7 +108,7 @@ model::Result<void> Switchover::wait_until_home(const model::Node& primary) cons
   std::string missing;
   const auto all_home = [&] { return (missing = who_is_missing(primary)).empty(); };
   if (ports::wait_until(all_home, context_.deadline.within(kToComeHome), kBetweenLooks)) {
-    tell("all nodes stream from " + primary.name + ", and Pgpool-II knows it");
+    tell("all nodes stream from " + primary.name + ", and " + manager_ + " knows it");
     return {};
   }
   return std::unexpected(
@@ -137,10 +118,12 @@ model::Result<void> Switchover::wait_until_home(const model::Node& primary) cons
 }
 
 model::Result<void> may_begin(const Context& context, const model::Node& from) {
-  if (!leads_quorum(context))
-    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
-                                        .what = "the Pgpool-II here does not lead a quorum",
-                                        .hint = "run it again: another may lead now"});
+  if (const auto view = manager_of(context).leadership(context);
+      !view || !view->quorum || !view->leader)
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::refused,
+        .what = "the " + model::traits_of(context.cluster).manager + " here does not lead a quorum",
+        .hint = "run it again: another may lead now"});
   if (is_paused(context))
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "automatic failover is paused",
@@ -158,7 +141,7 @@ model::Result<const model::Node*> switch_over(const Context& context, const mode
       ports::lock_file(context.layout.postgres_home + "/.pgmahout-switchover.lock", "switchover");
   if (!alone) return std::unexpected(alone.error());
   if (const auto ready = may_begin(context, from); !ready) return std::unexpected(ready.error());
-  Switchover switchover(context, from, on_step);
+  const Switchover switchover(context, from, on_step);
   if (auto done = switchover.shorten_stop(); !done) return std::unexpected(done.error());
   // That may have taken minutes.
   if (const auto ready = may_begin(context, from); !ready) return std::unexpected(ready.error());

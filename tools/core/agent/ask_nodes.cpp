@@ -8,6 +8,7 @@
 #include "agent/today.hpp"
 #include "decide/verify/heartbeat.hpp"
 #include "model/json.hpp"
+#include "model/stack.hpp"
 #include "observe/backup_json.hpp"
 #include "observe/inspect_request.hpp"
 #include "observe/inspection_json.hpp"
@@ -41,15 +42,16 @@ model::Result<nlohmann::json> call(const Questions& questions, const Node& node,
 }
 
 void add_vip_logins(const model::Cluster& cluster, observe::InspectRequest& request) {
+  const auto port = model::traits_of(cluster).login_port;
   const auto add = [&](const std::string& user, const model::Secret& password) {
-    request.logins.push_back({LoginKind::vip, user, cluster.vip, cluster.pgpool.port, password});
+    request.logins.push_back({LoginKind::vip, user, cluster.vip, port, password});
   };
   add(cluster.postgresql.superuser, cluster.postgresql.superuser_password);
   add(cluster.pgpool.user, cluster.pgpool.password);
   for (const model::DatabaseUser& user : cluster.postgresql.users)
     if (!user.password.empty()) add(user.name, user.password);
-  request.logins.push_back({LoginKind::wrong_password, cluster.pgpool.user, cluster.vip,
-                            cluster.pgpool.port, model::Secret("not the password of anybody")});
+  request.logins.push_back({LoginKind::wrong_password, cluster.pgpool.user, cluster.vip, port,
+                            model::Secret("not the password of anybody")});
 }
 
 void add_replication_logins(const model::Cluster& cluster, observe::InspectRequest& request) {
@@ -155,7 +157,8 @@ nlohmann::json inspect_question(const model::Cluster& cluster, const Node& node,
       .files = {},
       .kernel = {},
       .logins = {},
-      .authorities_file = model::authorities_file(cluster, expected.layout)};
+      .authorities_file = model::authorities_file(cluster, expected.layout),
+      .stack = cluster.stack};
   if (cluster.proxy.wanted)
     request.proxy_ports = {cluster.proxy.write_port, cluster.proxy.read_port};
   for (const model::ExpectedFile& file : expected.files) request.files.push_back(file.path);

@@ -4,6 +4,7 @@
 
 #include "decide/preconditions.hpp"
 #include "decide/status/nodes.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -36,7 +37,7 @@ model::Proposal propose_attach(const model::Cluster& cluster, const model::Repor
   proposal.preconditions.push_back(has_its_place(evidence, *node));
   proposal.preconditions.push_back(leader_has_quorum(evidence));
   if (is_up(evidence, *node)) proposal.nothing_to_do = name + " is attached already";
-  proposal.steps = {"tell Pgpool-II to use it again: " + name};
+  proposal.steps = {"tell " + model::traits_of(cluster).manager + " to use it again: " + name};
   return proposal;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "decide/status/nodes.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -140,21 +141,23 @@ Precondition all_are_guarded(const Evidence& evidence) {
 
 Precondition leader_has_quorum(const Evidence& evidence) {
   const auto* report = evidence.leader == nullptr ? nullptr : evidence.report(*evidence.leader);
+  const auto manager = model::traits_of(evidence.cluster).manager;
   const bool leads = report != nullptr && report->watchdog && report->watchdog->leader;
   if (leads && report->watchdog->quorum)
-    return {.what = "a Pgpool-II leads, with a quorum", .holds = true};
-  return {.what = "a Pgpool-II leads, with a quorum",
+    return {.what = "a " + manager + " leads, with a quorum", .holds = true};
+  return {.what = "a " + manager + " leads, with a quorum",
           .evidence = leads ? "the leader has no quorum" : "no node says that it leads",
-          .next = "start Pgpool-II on enough nodes; see pgmahout status"};
+          .next = "start " + manager + " on enough nodes; see pgmahout status"};
 }
 
-Precondition pgpool_agrees(const Evidence& evidence) {
-  const std::string what = "Pgpool-II knows who is what";
+Precondition manager_agrees(const Evidence& evidence) {
+  const auto stack = model::traits_of(evidence.cluster);
+  const std::string what = stack.manager + " knows who is what";
   const auto* beliefs = leading_beliefs(evidence);
   if (beliefs == nullptr)
     return {.what = what,
-            .evidence = "the leading Pgpool-II does not say what it believes",
-            .next = "systemctl status pgpool2 on the leading node"};
+            .evidence = "the leading " + stack.manager + " does not say what it believes",
+            .next = "systemctl status " + stack.failover_log + " on the leading node"};
   return holds_when_empty(what, wrongly_believed(evidence, *beliefs), "are something else for it",
                           "the guards correct it within seconds");
 }

@@ -24,7 +24,7 @@ namespace pgmahout::decide {
 [[nodiscard]] model::Precondition nobody_is_fenced(const Evidence& evidence);
 [[nodiscard]] model::Precondition all_are_guarded(const Evidence& evidence);
 [[nodiscard]] model::Precondition leader_has_quorum(const Evidence& evidence);
-[[nodiscard]] model::Precondition pgpool_agrees(const Evidence& evidence);
+[[nodiscard]] model::Precondition manager_agrees(const Evidence& evidence);
 [[nodiscard]] model::Precondition not_paused(const Evidence& evidence);
 [[nodiscard]] model::Precondition no_failover_at_work(const Evidence& evidence);
 /// That node has just rehearsed being stopped and started.

@@ -1,6 +1,7 @@
 #include "decide/reload_change.hpp"
 
 #include "decide/preconditions.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -29,7 +30,8 @@ model::Proposal propose_reload(const model::Cluster& cluster, const model::Repor
     if (node != nullptr && evidence.report(*node) != nullptr)
       proposal.preconditions.push_back(runs(evidence, *node));
   }
-  proposal.steps = {"read the files of PostgreSQL and Pgpool-II again: " + listed(wanted)};
+  proposal.steps = {"read the files of PostgreSQL and " + model::traits_of(cluster).manager +
+                    " again: " + listed(wanted)};
   return proposal;
 }
 

@@ -4,6 +4,7 @@
 
 #include "decide/preconditions.hpp"
 #include "decide/switchover.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -75,10 +76,11 @@ model::Precondition has_a_successor(const RestartOrder& order) {
   return {.what = what, .evidence = "no standby streams", .next = "see pgmahout status"};
 }
 
-std::vector<std::string> steps_of(const RestartOrder& order) {
+std::vector<std::string> steps_of(const RestartOrder& order, const std::string& manager) {
   std::vector<std::string> steps;
   for (const auto* node : order.standbys)
-    steps.push_back("restart, and wait until it streams and Pgpool-II uses it: " + node->name);
+    steps.push_back("restart, and wait until it streams and " + manager +
+                    " uses it: " + node->name);
   if (order.primary != nullptr && order.successor != nullptr)
     steps.push_back("make " + order.successor->name + " primary, which restarts " +
                     order.primary->name + " as a standby");
@@ -106,7 +108,7 @@ model::Proposal propose_restart(const RestartWish& wish) {
          {has_a_successor(order), leader_has_quorum(evidence), not_paused(evidence)})
       proposal.preconditions.push_back(condition);
   }
-  proposal.steps = steps_of(order);
+  proposal.steps = steps_of(order, model::traits_of(wish.cluster).manager);
   return proposal;
 }
 

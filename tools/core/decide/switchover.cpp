@@ -99,7 +99,7 @@ model::Proposal propose_switchover(const SwitchoverWish& wish) {
                             nobody_is_fenced(evidence),
                             all_are_guarded(evidence),
                             leader_has_quorum(evidence),
-                            pgpool_agrees(evidence),
+                            manager_agrees(evidence),
                             not_paused(evidence),
                             no_failover_at_work(evidence)};
   if (wish.agreed != nullptr)

@@ -134,7 +134,7 @@ class Binder {
     const std::string key(setting.key);
     if (!value) {
       const bool missing = setting.required && !bound_.broken.contains(key) && !hosts_->empty();
-      if (missing) refuse_missing(setting);
+      if (missing && model::applies(setting.only, bound_.cluster)) refuse_missing(setting);
       return settings::apply_default(setting, target);
     }
     bound_.places[{key, node}] = value->place;

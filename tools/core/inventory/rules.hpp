@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "inventory/bind.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::inventory {
 
@@ -32,6 +33,7 @@ struct Rule {
   std::string_view doc;                     ///< what must hold and what goes wrong otherwise
   std::span<const std::string_view> reads;  ///< the settings it looks at; the first is `key`
   void (*check)(const RuleContext&);
+  model::OnlyFor only = std::nullopt;
 };
 
 /// Every rule, in the order in which they are checked.

@@ -141,16 +141,16 @@ class Statements {
 };
 
 // What the keys of a mapping are.
-enum class Keys : std::uint8_t { groups, sections, hosts, variables, other };
+enum class KeysAre : std::uint8_t { groups, sections, hosts, variables, other };
 
-Keys keys_below(Keys keys, const Statement& statement) {
-  if (statement.anchor || statement.item || statement.key == "<<") return Keys::other;
-  if (keys == Keys::groups) return Keys::sections;
-  if (keys == Keys::hosts) return Keys::variables;
-  if (keys != Keys::sections) return Keys::other;
-  if (statement.key == "vars") return Keys::variables;
-  if (statement.key == "hosts") return Keys::hosts;
-  return statement.key == "children" ? Keys::groups : Keys::other;
+KeysAre keys_below(KeysAre keys, const Statement& statement) {
+  if (statement.anchor || statement.item || statement.key == "<<") return KeysAre::other;
+  if (keys == KeysAre::groups) return KeysAre::sections;
+  if (keys == KeysAre::hosts) return KeysAre::variables;
+  if (keys != KeysAre::sections) return KeysAre::other;
+  if (statement.key == "vars") return KeysAre::variables;
+  if (statement.key == "hosts") return KeysAre::hosts;
+  return statement.key == "children" ? KeysAre::groups : KeysAre::other;
 }
 
 bool belongs_to_others(std::string_view name) {
@@ -170,17 +170,17 @@ bool stands_below(const Statement& inner, const Statement& key) {
 
 std::string skimmed(const Document& document, std::set<std::string>& passed_over) {
   const std::string_view text = document.text;
-  const Keys top = document.part == Part::hosts_settings ? Keys::groups : Keys::variables;
-  std::vector<std::pair<std::size_t, Keys>> open;  // the indent of a key, and what is below it
+  const KeysAre top = document.part == Part::hosts_settings ? KeysAre::groups : KeysAre::variables;
+  std::vector<std::pair<std::size_t, KeysAre>> open;  // the indent of a key, and what is below it
   std::string kept;
   std::size_t copied = 0;
   Statements statements(text);
   for (auto next = statements.next(); next;) {
     Statement first = *next;
     while (!open.empty() && open.back().first >= first.indent) open.pop_back();
-    const Keys keys = open.empty() ? top : open.back().second;
+    const KeysAre keys = open.empty() ? top : open.back().second;
     next = statements.next();
-    if (keys != Keys::variables || !belongs_to_others(first.key)) {
+    if (keys != KeysAre::variables || !belongs_to_others(first.key)) {
       open.emplace_back(first.indent, keys_below(keys, first));
       continue;
     }

@@ -20,6 +20,10 @@ using Parameters = std::map<std::string, std::string>;
 /// Which packaging conventions a node follows (paths, service and package names; see layout.hpp).
 enum class OsFamily : std::uint8_t { debian, el };
 
+/// The cluster manager, which decides that a primary is lost. model/stack.hpp has their
+/// differences.
+enum class Stack : std::uint8_t { pgpool, patroni };
+
 /// Where the server's packages come from.
 enum class Repository : std::uint8_t { pgdg, distribution, none };
 
@@ -172,6 +176,13 @@ struct Pgpool {
   std::vector<HbaRule> hba_rules;  ///< the user's own of pool_hba.conf, after ours
 };
 
+/// Patroni on every node, and etcd on the first three or five.
+struct Patroni {
+  std::uint16_t port = 8009;  ///< of its REST API
+  std::uint16_t etcd_port = 2379;
+  std::uint16_t etcd_peer_port = 2380;
+};
+
 /// HAProxy on every node: ports that lead to the right server, whoever that is.
 struct Proxy {
   bool wanted = false;
@@ -255,7 +266,9 @@ struct Cluster {
   GuardTimers guard_timers;
   Tls tls;
   Postgresql postgresql;
+  Stack stack = Stack::pgpool;
   Pgpool pgpool;
+  Patroni patroni;
   Proxy proxy;
   Monitoring monitoring;
   Backup backup;

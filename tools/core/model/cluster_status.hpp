@@ -77,6 +77,8 @@ struct ClusterStatus {
   std::optional<ChangeNote> last_change;
   std::string last_trial;   ///< of a restore: how it ended and when; empty: there was none
   std::string last_backup;  ///< kind and time, "none yet"; empty: there is no place for any
+  std::string manager = "Pgpool-II";  ///< as StackTraits has them
+  std::string arbiter = "watchdog";
 };
 
 /// The worst of the findings; note when there is none.

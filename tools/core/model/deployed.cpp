@@ -13,6 +13,7 @@ namespace {
 
 void for_each_deployed(auto& cluster, const auto& visit) {
   visit("pgmahout_cluster_name", cluster.name);
+  visit("pgmahout_stack", cluster.stack);
   visit("pgmahout_vip", cluster.vip);
   visit("pgmahout_failover_profile", cluster.failover_profile);
   visit("pgmahout_synchronous", cluster.replication.synchronous);

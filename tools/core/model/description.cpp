@@ -105,6 +105,12 @@ json proxy_to_json(const model::Proxy& proxy) {
           {"networks", proxy.networks}};
 }
 
+json patroni_to_json(const model::Patroni& patroni) {
+  return {{"api_port", patroni.port},
+          {"etcd_port", patroni.etcd_port},
+          {"etcd_peer_port", patroni.etcd_peer_port}};
+}
+
 json backup_to_json(const model::Backup& backup) {
   return {{"target", backup.target},
           {"full", to_string(backup.full)},
@@ -246,6 +252,13 @@ model::Proxy proxy_from_json(const json& object) {
           .networks = object.at("networks")};
 }
 
+model::Patroni patroni_from_json(const json& object) {
+  if (object.is_null()) return {};
+  return {.port = number<std::uint16_t>(object, "api_port"),
+          .etcd_port = number<std::uint16_t>(object, "etcd_port"),
+          .etcd_peer_port = number<std::uint16_t>(object, "etcd_peer_port")};
+}
+
 // Not there: nothing watches the cluster, or the description is older than that.
 model::Monitoring monitoring_from_json(const json& object) {
   if (object.is_null()) return {};
@@ -330,7 +343,9 @@ model::Cluster cluster_from_json(const json& object) {
       .guard_timers = guard_timers_from_json(object.at("guard_timers")),
       .tls = {.mode = value_of<model::TlsMode>(object.value("tls", "off"))},
       .postgresql = postgresql_from_json(object.at("postgresql")),
+      .stack = object.contains("patroni") ? model::Stack::patroni : model::Stack::pgpool,
       .pgpool = pgpool_from_json(object.at("pgpool")),
+      .patroni = patroni_from_json(object.value("patroni", json())),
       .proxy = proxy_from_json(object.value("proxy", json())),
       .monitoring = monitoring_from_json(object.value("monitoring", json())),
       .backup = backup_from_json(object.value("backup", json()))};
@@ -369,6 +384,7 @@ json to_json(const model::Cluster& cluster) {
               {"nodes", json::array()}};
   for (const auto& node : cluster.nodes) object["nodes"].push_back(node_to_json(node));
   if (!cluster.adopt.empty()) object["adopt"] = cluster.adopt;
+  if (cluster.stack == model::Stack::patroni) object["patroni"] = patroni_to_json(cluster.patroni);
   if (cluster.backup.wanted()) object["backup"] = backup_to_json(cluster.backup);
   if (cluster.proxy.wanted) object["proxy"] = proxy_to_json(cluster.proxy);
   if (cluster.monitoring.wanted()) object["monitoring"] = monitoring_to_json(cluster.monitoring);

@@ -9,6 +9,7 @@
 #include "model/backup.hpp"
 #include "model/cluster.hpp"
 #include "model/error.hpp"
+#include "model/patroni_state.hpp"
 #include "model/way.hpp"
 
 namespace pgmahout::model {
@@ -193,6 +194,8 @@ struct NodeInspection {
   Result<PostgresqlState> postgresql = std::unexpected(not_asked());
   Result<PgpoolState> pgpool = std::unexpected(not_asked());
   Result<WatchdogState> watchdog = std::unexpected(not_asked());
+  Result<PatroniState> patroni = std::unexpected(not_asked());
+  Result<EtcdState> etcd = std::unexpected(not_asked());
   Result<std::vector<Way>> ways = std::unexpected(not_asked());  ///< a question of its own
 };
 

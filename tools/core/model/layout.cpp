@@ -1,5 +1,7 @@
 #include "model/layout.hpp"
 
+#include "model/stack.hpp"
+
 namespace pgmahout::model {
 
 namespace {
@@ -48,8 +50,15 @@ Layout el(const std::string& major) {
 
 Layout layout_of(const Cluster& cluster, const Node& node) {
   const std::string major = std::to_string(cluster.postgresql.version.major_number);
-  return node.os_family == OsFamily::debian ? debian(major, cluster.postgresql.instance)
-                                            : el(major);
+  Layout layout =
+      node.os_family == OsFamily::debian ? debian(major, cluster.postgresql.instance) : el(major);
+  if (cluster.stack == Stack::pgpool) {
+    layout.arbiter_service = layout.pgpool_service;
+    return layout;
+  }
+  layout.postgresql_service = kPatroniService;
+  if (node.id < std::ssize(traits_of(cluster).arbiters)) layout.arbiter_service = kEtcdService;
+  return layout;
 }
 
 std::string backup_options(const Layout& layout) { return layout.etc + "/pgbackrest.conf"; }

@@ -45,6 +45,8 @@ struct Layout {
   std::string arping_command;                                       ///< absolute path of arping(8)
   std::string ss_command;                                           ///< absolute path of ss(8)
   std::string systemctl_command;  ///< absolute path of systemctl(1)
+  std::string
+      arbiter_service;  ///< the unit that takes part in the quorum; empty: none on this node
 };
 
 /// What pgBackRest is told on the node, secrets in it.
@@ -59,6 +61,14 @@ struct Layout {
 inline constexpr const char* kAuthoritiesFile = "/ca.crt";
 inline constexpr const char* kPostgresqlCertificateFile = "/postgresql.pem";
 inline constexpr const char* kPgpoolCertificateFile = "/pgpool.pem";
+
+/// The authority of the connections between etcd, Patroni and our tools, and the node's
+/// certificate.
+inline constexpr const char* kMembersAuthorityFile = "/members.crt";
+inline constexpr const char* kMemberCertificateFile = "/member.pem";
+
+inline constexpr const char* kPatroniService = "pgmahout-patroni";
+inline constexpr const char* kEtcdService = "pgmahout-etcd";
 
 /// The authorities that must have signed a server before one logs in there; empty: nobody is
 /// verified.

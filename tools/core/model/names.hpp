@@ -42,6 +42,9 @@ inline constexpr std::array<std::string_view, 3> kNames<TlsMode>{"off", "offered
 template <>
 inline constexpr std::array<std::string_view, 3> kNames<Monitors>{"off", "exporters", "prometheus"};
 
+template <>
+inline constexpr std::array<std::string_view, 2> kNames<Stack>{"pgpool", "patroni"};
+
 /// The name of that value.
 template <typename Enumeration>
 [[nodiscard]] std::string_view name_of(Enumeration value) {

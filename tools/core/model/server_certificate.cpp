@@ -5,7 +5,6 @@
 #include <openssl/ec.h>
 #include <openssl/evp.h>
 #include <openssl/pem.h>
-#include <openssl/rand.h>
 #include <openssl/x509v3.h>
 
 #include <algorithm>
@@ -100,7 +99,20 @@ struct Draft {
   std::string name;
   std::int64_t days;
   std::vector<std::pair<int, std::string>> extensions;
+  Secret seed;  // empty: the key is random
 };
+
+// Seeded certificates must not depend on the day of rendering: they last from 2020 for 100 years.
+constexpr std::int64_t kSeededSince = 1'580'428'800;
+constexpr std::int64_t kSeededDays = 100LL * 365;
+
+// Ed25519 needs no random number for a signature either.
+Key key_for(const Draft& draft) {
+  if (draft.seed.empty()) return Key(EVP_EC_gen("P-256"));
+  const std::string& seed = draft.seed.reveal();
+  return Key(EVP_PKEY_new_raw_private_key(
+      EVP_PKEY_ED25519, nullptr, reinterpret_cast<const unsigned char*>(seed.data()), seed.size()));
+}
 
 bool set_name(X509* certificate, const std::string& name) {
   X509_NAME* subject = X509_get_subject_name(certificate);
@@ -112,11 +124,13 @@ bool set_name(X509* certificate, const std::string& name) {
 }
 
 bool set_serial(X509* certificate) {
-  std::array<unsigned char, 16> bytes{};
-  if (RAND_bytes(bytes.data(), static_cast<int>(bytes.size())) != 1) return false;
+  constexpr int kLength = 16;
+  std::array<unsigned char, EVP_MAX_MD_SIZE> bytes{};
+  unsigned int length = 0;
+  // No key is signed twice, so its digest is unique.
+  if (X509_pubkey_digest(certificate, EVP_sha256(), bytes.data(), &length) != 1) return false;
   bytes[0] &= 0x7f;  // a serial number is positive
-  const std::unique_ptr<BIGNUM, Free<BN_free>> number(
-      BN_bin2bn(bytes.data(), static_cast<int>(bytes.size()), nullptr));
+  const std::unique_ptr<BIGNUM, Free<BN_free>> number(BN_bin2bn(bytes.data(), kLength, nullptr));
   return number && BN_to_ASN1_INTEGER(number.get(), X509_get_serialNumber(certificate)) != nullptr;
 }
 
@@ -147,21 +161,42 @@ Result<Certified> as_text(X509* certificate, EVP_PKEY* key) {
 // Signed by the issuer; without one, by itself.
 Result<Certified> signed_draft(const Draft& draft, X509* issuer, EVP_PKEY* issuer_key,
                                std::int64_t now) {
-  const Key key(EVP_EC_gen("P-256"));
+  const Key key = key_for(draft);
   const Certificate certificate(X509_new());
   if (!key || !certificate) return std::unexpected(no_help());
   X509* const signer = issuer == nullptr ? certificate.get() : issuer;
   constexpr long kVersion3 = 2;
-  const bool made = X509_set_version(certificate.get(), kVersion3) == 1 &&
-                    set_serial(certificate.get()) && set_name(certificate.get(), draft.name) &&
-                    set_times(certificate.get(), now, draft.days) &&
-                    X509_set_issuer_name(certificate.get(), X509_get_subject_name(signer)) == 1 &&
-                    X509_set_pubkey(certificate.get(), key.get()) == 1 &&
-                    add_extensions(certificate.get(), signer, draft) &&
-                    X509_sign(certificate.get(), issuer_key == nullptr ? key.get() : issuer_key,
-                              EVP_sha256()) > 0;
+  const bool made =
+      X509_set_version(certificate.get(), kVersion3) == 1 &&
+      set_name(certificate.get(), draft.name) && set_times(certificate.get(), now, draft.days) &&
+      X509_set_issuer_name(certificate.get(), X509_get_subject_name(signer)) == 1 &&
+      X509_set_pubkey(certificate.get(), key.get()) == 1 && set_serial(certificate.get()) &&
+      add_extensions(certificate.get(), signer, draft) &&
+      X509_sign(certificate.get(), issuer_key == nullptr ? key.get() : issuer_key,
+                draft.seed.empty() ? EVP_sha256() : nullptr) > 0;
   if (!made) return std::unexpected(no_help());
   return as_text(certificate.get(), key.get());
+}
+
+Draft authority_draft(std::string name, std::int64_t days, Secret seed = {}) {
+  return {.name = std::move(name),
+          .days = days,
+          .extensions = {{NID_basic_constraints, "critical,CA:TRUE,pathlen:0"},
+                         {NID_key_usage, "critical,keyCertSign,cRLSign"},
+                         {NID_subject_key_identifier, "hash"}},
+          .seed = std::move(seed)};
+}
+
+Draft leaf_draft(const ServerNames& server, const char* uses, std::int64_t days, Secret seed = {}) {
+  return {.name = server.names.empty() ? "postgresql" : server.names.front(),
+          .days = days,
+          .extensions = {{NID_basic_constraints, "critical,CA:FALSE"},
+                         {NID_key_usage, "critical,digitalSignature"},
+                         {NID_ext_key_usage, uses},
+                         {NID_subject_key_identifier, "hash"},
+                         {NID_authority_key_identifier, "keyid"},
+                         {NID_subject_alt_name, alternative_names(server)}},
+          .seed = std::move(seed)};
 }
 
 bool covers(X509* certificate, const std::string& name) {
@@ -190,24 +225,25 @@ ServerNames server_names(const Cluster& cluster, const Node& node) {
 }
 
 Result<Certified> new_authority(const std::string& cluster_name, std::int64_t now) {
-  return signed_draft({.name = "pgmahout cluster " + cluster_name,
-                       .days = kAuthorityDays,
-                       .extensions = {{NID_basic_constraints, "critical,CA:TRUE,pathlen:0"},
-                                      {NID_key_usage, "critical,keyCertSign,cRLSign"},
-                                      {NID_subject_key_identifier, "hash"}}},
-                      nullptr, nullptr, now);
+  return signed_draft(authority_draft("pgmahout cluster " + cluster_name, kAuthorityDays), nullptr,
+                      nullptr, now);
+}
+
+Result<Certified> seeded_authority(const Secret& seed) {
+  return signed_draft(authority_draft("pgmahout members", kSeededDays, seed), nullptr, nullptr,
+                      kSeededSince);
+}
+
+Result<Certified> seeded_member(const Certified& authority, const Secret& seed,
+                                const ServerNames& names) {
+  return signed_draft(leaf_draft(names, "serverAuth,clientAuth", kSeededDays, seed),
+                      first_certificate(authority.certificate).get(), read_key(authority.key).get(),
+                      kSeededSince);
 }
 
 Result<Certified> new_certificate(const Certified* authority, const ServerNames& server,
                                   std::int64_t now) {
-  const Draft draft{.name = server.names.empty() ? "postgresql" : server.names.front(),
-                    .days = kServerDays,
-                    .extensions = {{NID_basic_constraints, "critical,CA:FALSE"},
-                                   {NID_key_usage, "critical,digitalSignature"},
-                                   {NID_ext_key_usage, "serverAuth"},
-                                   {NID_subject_key_identifier, "hash"},
-                                   {NID_authority_key_identifier, "keyid"},
-                                   {NID_subject_alt_name, alternative_names(server)}}};
+  const Draft draft = leaf_draft(server, "serverAuth", kServerDays);
   if (authority == nullptr) return signed_draft(draft, nullptr, nullptr, now);
   const Certificate issuer = first_certificate(authority->certificate);
   const Key key = read_key(authority->key);

@@ -36,6 +36,14 @@ struct ServerNames {
 [[nodiscard]] Result<Certified> new_certificate(const Certified* authority,
                                                 const ServerNames& server, std::int64_t now);
 
+/// An authority that is the same, byte for byte, for the same seed of 32 bytes: so it can be
+/// rendered, and nothing has to be stored. Errors: failed.
+[[nodiscard]] Result<Certified> seeded_authority(const Secret& seed);
+
+/// The same of a certificate that serves as a server's and as a client's.
+[[nodiscard]] Result<Certified> seeded_member(const Certified& authority, const Secret& seed,
+                                              const ServerNames& names);
+
 /// Whether one of these authorities has signed the certificate, or a chain that it brings along.
 [[nodiscard]] bool is_signed_by(const std::string& certificate, const std::string& authorities);
 

@@ -48,16 +48,18 @@ void add_machine(const InspectRequest& request, model::NodeInspection& node) {
 model::NodeInspection inspect(const InspectRequest& request, const InspectPorts& ports,
                               const ports::Deadline& deadline) {
   // Heartbeats are counted while everything else is asked: listening takes the longest.
-  auto heartbeat =
-      std::async(std::launch::async, [&] { return inspect_heartbeat(request, deadline); });
+  const bool has_pgpool = request.stack == model::Stack::pgpool;
+  auto heartbeat = std::async(std::launch::async, [&] {
+    return has_pgpool ? inspect_heartbeat(request, deadline) : model::HeartbeatState{};
+  });
   model::NodeInspection node{.agent_version = PGMAHOUT_VERSION};
   add_machine(request, node);
   node.units = inspect_units(layout_for(request), ports.shell, deadline);
   node.internal_ports_closed = inspect_internal_ports(layout_for(request), ports.shell, deadline);
   node.repaired = inspect_changelogs(request, ports.shell, deadline);
   node.postgresql = inspect_postgresql(request, ports.sql, deadline);
-  node.pgpool = inspect_pgpool(request, ports.sql, deadline);
-  node.watchdog = inspect_watchdog(request, ports.shell, deadline);
+  if (has_pgpool) node.pgpool = inspect_pgpool(request, ports.sql, deadline);
+  if (has_pgpool) node.watchdog = inspect_watchdog(request, ports.shell, deadline);
   node.logins = inspect_logins(request, ports.login, deadline);
   node.ports = inspect_ports(request, ports.sql, deadline);
   node.heartbeat = heartbeat.get();

@@ -4,7 +4,9 @@ namespace pgmahout::observe {
 
 namespace {
 
-constexpr const char* kWho = "SELECT current_setting('cluster_name'), pg_is_in_recovery()";
+constexpr const char* kWho =
+    "SELECT coalesce(current_setting('pgmahout.node', true), current_setting('cluster_name')), "
+    "pg_is_in_recovery()";
 
 }  // namespace
 

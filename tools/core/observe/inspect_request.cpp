@@ -53,6 +53,8 @@ InspectRequest read(const json& document) {
       .logins = {},
       .authorities_file = document.value("authorities_file", ""),
       .proxy_ports = document.value("proxy_ports", std::vector<std::uint16_t>{})};
+  if (document.contains("stack"))
+    request.stack = model::enumerator(document, "stack", model::Stack::patroni);
   for (const json& login : document.at("logins")) request.logins.push_back(login_from_json(login));
   return request;
 }
@@ -87,7 +89,8 @@ json request_to_json(const InspectRequest& request) {
           {"kernel", request.kernel},
           {"logins", logins},
           {"authorities_file", request.authorities_file},
-          {"proxy_ports", request.proxy_ports}};
+          {"proxy_ports", request.proxy_ports},
+          {"stack", request.stack}};
 }
 
 model::Result<InspectRequest> request_from_json(const json& document) {
@@ -104,7 +107,8 @@ model::Layout layout_for(const InspectRequest& request) {
   model::Cluster cluster;
   cluster.postgresql.version.major_number = request.postgresql_major;
   cluster.postgresql.instance = request.instance;
-  model::Node node;
+  cluster.stack = request.stack;
+  model::Node& node = cluster.nodes.emplace_back();
   node.os_family = request.os_family;
   return model::layout_of(cluster, node);
 }

@@ -41,6 +41,7 @@ struct InspectRequest {
   std::vector<LoginRequest> logins;
   std::string authorities_file;            ///< as SqlTarget has it
   std::vector<std::uint16_t> proxy_ports;  ///< of HAProxy, for clients
+  model::Stack stack = model::Stack::pgpool;
 };
 
 /// For the agent's standard input only: it holds the passwords that are tried.

@@ -37,11 +37,11 @@ std::vector<model::UnitState> inspect_units(const model::Layout& layout, ports::
   ports::Command command{.argv = {layout.systemctl_command, "show",
                                   "--property=Id,ActiveState,UnitFileState,ExecStartPre", "--"}};
   for (const auto* service :
-       {&layout.postgresql_service, &layout.pgpool_service, &layout.guard_service,
+       {&layout.postgresql_service, &layout.arbiter_service, &layout.guard_service,
         &layout.heal_service, &layout.proxy_service, &layout.archive_service,
         &layout.metrics_service, &layout.node_exporter_service, &layout.postgres_exporter_service,
         &layout.prometheus_service, &layout.alertmanager_service})
-    command.argv.push_back(*service + ".service");
+    if (!service->empty()) command.argv.push_back(*service + ".service");
   const auto shown = shell.run({}, command, deadline);
   return shown ? parse_units(shown->output) : std::vector<model::UnitState>{};
 }

@@ -26,6 +26,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FileState, path, present, owner, group, mode,
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LoginState, kind, user, target, accepted, password_asked,
                                    failure)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PortState, port, server, writes, failure)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PatroniState, version, leader, members, differing, paused)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(EtcdState, leader, voters, alarms, bytes, syncs, slow_syncs)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BackupState, made, tried, trial_wrong)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(NodeInspection, agent_version, facts, addresses, pgpool_node_id,
                                    fenced, paused, kernel, groups, units, files, pool_passwords,
@@ -43,11 +45,21 @@ model::Result<void> check_family(const model::Facts& facts) {
   return unlike_ours("os_family is out of range");
 }
 
+// Older agents do not report these parts.
+template <typename Part>
+void take_reported(const nlohmann::json& document, const char* name, model::Result<Part>& part) {
+  if (!document.contains(name)) return;
+  auto read = read_part<model::Result<Part>>(document[name]);
+  part = read ? *std::move(read) : std::unexpected(read.error());
+}
+
 }  // namespace
 
 nlohmann::json node_to_json(const model::NodeInspection& state) {
   nlohmann::json document = state;
   document["repaired"] = state.repaired;
+  document["patroni"] = state.patroni;
+  document["etcd"] = state.etcd;
   document["ports"] = state.ports;
   document["backups"] = state.backups;
   document["internal_ports_closed"] = state.internal_ports_closed;
@@ -73,6 +85,8 @@ model::Result<model::NodeInspection> node_from_json(const nlohmann::json& docume
     if (!backups) return std::unexpected(backups.error());
     state->backups = std::move(*backups);
   }
+  take_reported(document, "patroni", state->patroni);
+  take_reported(document, "etcd", state->etcd);
   state->repaired = std::move(*repaired);
   state->ports = std::move(*ports);
   state->internal_ports_closed = *closed;

@@ -23,9 +23,9 @@ model::Error journal_closed(const std::string& why) {
 std::vector<std::string> journal_argv(const model::Layout& layout) {
   std::vector<std::string> argv{"journalctl", "--no-pager", "--quiet", "--output=short-iso",
                                 "--lines=" + std::to_string(kTailLines)};
-  for (const auto& unit : {layout.postgresql_service, layout.pgpool_service, layout.guard_service,
+  for (const auto& unit : {layout.postgresql_service, layout.arbiter_service, layout.guard_service,
                            layout.heal_service})
-    argv.push_back("--unit=" + unit + ".service");
+    if (!unit.empty()) argv.push_back("--unit=" + unit + ".service");
   return argv;
 }
 
@@ -79,9 +79,9 @@ std::vector<model::UnitEnd> parse_unit_ends(const std::string& output) {
 std::vector<model::UnitEnd> unit_ends(const model::Layout& layout, ports::Shell& shell,
                                       const ports::Deadline& deadline) {
   ports::Command command{.argv = {layout.systemctl_command, "show", "--property=Id,Result", "--"}};
-  for (const auto* unit : {&layout.postgresql_service, &layout.pgpool_service,
+  for (const auto* unit : {&layout.postgresql_service, &layout.arbiter_service,
                            &layout.guard_service, &layout.heal_service})
-    command.argv.push_back(*unit + std::string(kServiceSuffix));
+    if (!unit->empty()) command.argv.push_back(*unit + std::string(kServiceSuffix));
   const auto shown = shell.run({}, command, deadline);
   return shown ? parse_unit_ends(shown->output) : std::vector<model::UnitEnd>{};
 }

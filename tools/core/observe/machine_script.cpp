@@ -100,7 +100,7 @@ apt_installed() {
         *) say half "$package ($state)" ;;
       esac
       case $state:$package in
-        ?i:"$1" | ?i:"$1-pgpool2" | ?i:pgpool2 | ?i:libpgpool*) say installed "$package $version" ;;
+        ?i:"$1" | ?i:"$1-pgpool2" | ?i:pgpool2 | ?i:patroni | ?i:etcd-server | ?i:libpgpool*) say installed "$package $version" ;;
       esac
     done
 }
@@ -118,7 +118,7 @@ apt_lock() {
 tell_versions() {
   postgresql=$1
   shift
-  for package in "$postgresql" "$postgresql-pgpool2" pgpool2 libpgpool0 libpgpool2 libpgpoolpcp3; do
+  for package in "$postgresql" "$postgresql-pgpool2" pgpool2 libpgpool0 libpgpool2 libpgpoolpcp3 patroni etcd-server; do
     apt-cache "$@" madison "$package" 2>/dev/null | while IFS='| ' read -r name version _; do
       say available "$name $version"
     done

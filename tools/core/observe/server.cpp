@@ -57,7 +57,7 @@ SELECT in_recovery,
        pg_read_file('/var/run/postgresql/.pgmahout-heard', 0, 100, true) AS heard,
        pg_read_file('/proc/uptime', 0, 100) AS uptime,
        CASE WHEN in_recovery
-            THEN substring(current_setting('primary_conninfo') FROM $$host='([^']*)'$$)
+            THEN substring(current_setting('primary_conninfo') FROM $$host='?([^' ]*)$$)
        END AS follows_host,
        CASE WHEN in_recovery AND current_setting('primary_conninfo') = ''
             THEN current_setting('pgmahout.followed', true)

@@ -45,6 +45,9 @@ class LocalServer {
   /// Tells a server that runs to stop in order, without waiting and without the service manager,
   /// which may call the service failed then: only where nothing may start it again.
   virtual void ask_to_stop() = 0;
+  /// Stops the cluster manager of this node where that starts a stopped server again by itself.
+  [[nodiscard]] virtual model::Result<void> keep_down(const Deadline& /*deadline*/) { return {}; }
+
   [[nodiscard]] virtual bool has_standby_signal() = 0;
   /// The data directory is a copy that has never been started.
   [[nodiscard]] virtual bool is_fresh_copy() = 0;

@@ -25,6 +25,7 @@ json to_json(const model::Layout& layout) {
           {"pgpool_pid_file", layout.pgpool_pid_file},
           {"pgpool_log", layout.pgpool_log},
           {"pgpool_conf_group", layout.pgpool_conf_group},
+          {"arbiter_service", layout.arbiter_service},
           {"libexec", layout.libexec},
           {"etc", layout.etc},
           {"state", layout.state},

@@ -59,6 +59,7 @@ std::vector<std::string> pool_hosts(const model::Cluster& cluster) {
 std::vector<Entry> pgpass_entries(const model::Cluster& cluster) {
   const auto& postgresql = cluster.postgresql;
   const auto& pgpool = cluster.pgpool;
+  const auto client_port = model::traits_of(cluster).client_port;
   std::vector<Entry> entries;
   for (const auto& host : node_hosts(cluster)) {
     entries.push_back(
@@ -69,8 +70,8 @@ std::vector<Entry> pgpass_entries(const model::Cluster& cluster) {
   }
   for (const auto& host : pool_hosts(cluster)) {
     entries.push_back(
-        {host, pgpool.port, "*", postgresql.superuser, postgresql.superuser_password});
-    entries.push_back({host, pgpool.port, "*", pgpool.user, pgpool.password});
+        {host, client_port, "*", postgresql.superuser, postgresql.superuser_password});
+    entries.push_back({host, client_port, "*", pgpool.user, pgpool.password});
   }
   return entries;
 }
@@ -107,15 +108,18 @@ RenderedFile password_file(const Subject& subject, Stage stage, const std::strin
 
 }  // namespace
 
-Files password_files(const Subject& subject) {
+Files pgpass_file(const Subject& subject) {
   const auto pgpass = lines(pgpass_entries(subject.cluster));
   if (!pgpass) return std::unexpected(pgpass.error());
+  return std::vector{password_file(subject, Stage::node, "pgpass", *pgpass)};
+}
+
+Files pcppass_file(const Subject& subject) {
   const auto pcp = pcppass(subject.cluster);
   if (!pcp) return std::unexpected(pcp.error());
   // What Pgpool-II asks for and what its callers say change side by side: it reads pcp.conf at each
   // login, and between the two nobody on this node could order it anything.
-  return std::vector{password_file(subject, Stage::node, "pgpass", *pgpass),
-                     password_file(subject, Stage::pgpool, "pcppass", *pcp)};
+  return std::vector{password_file(subject, Stage::pgpool, "pcppass", *pcp)};
 }
 
 }  // namespace pgmahout::render

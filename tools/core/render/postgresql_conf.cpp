@@ -67,17 +67,18 @@ Section files(const Subject& subject) {
   const int major = cluster.postgresql.version.major_number;
   return {.title = "Files and connections",
           .note = "",
-          .parameters = {{"data_directory", cluster.postgresql.data_directory},
-                         {"hba_file", layout.postgresql_conf + "/pg_hba.conf"},
-                         {"ident_file", layout.postgresql_conf + "/pg_ident.conf"},
-                         {"external_pid_file", fmt::format("{}/{}-{}.pid", layout.postgresql_socket,
-                                                           major, cluster.postgresql.instance)},
-                         {"unix_socket_directories", layout.postgresql_socket},
-                         {"listen_addresses", "*"},
-                         {"port", std::to_string(cluster.postgresql.port)},
-                         {"max_connections", std::to_string(max_connections(cluster))},
-                         {"cluster_name", node.name},
-                         {"password_encryption", "scram-sha-256"}}};
+          .parameters = {
+              {"data_directory", cluster.postgresql.data_directory},
+              {"hba_file", layout.postgresql_conf + "/pg_hba.conf"},
+              {"ident_file", layout.postgresql_conf + "/pg_ident.conf"},
+              {"external_pid_file", fmt::format("{}/{}-{}.pid", layout.postgresql_socket, major,
+                                                cluster.postgresql.instance)},
+              {"unix_socket_directories", layout.postgresql_socket},
+              {"listen_addresses", "*"},
+              {"port", std::to_string(cluster.postgresql.port)},
+              {"max_connections", std::to_string(max_connections(cluster))},
+              {"cluster_name", model::traits_of(cluster).runs_server ? cluster.name : node.name},
+              {"password_encryption", "scram-sha-256"}}};
 }
 
 Section dead_peers(const Subject& subject) {

@@ -9,24 +9,48 @@ namespace pgmahout::render {
 
 namespace {
 
-using Builder = Files (*)(const Subject&);
+struct Builder {
+  Files (*build)(const Subject&);
+  model::OnlyFor only = std::nullopt;
+};
 
-constexpr std::array<Builder, 20> kBuilders{
-    network_conf, certificates, description,        known_hosts,      password_files,  sudoers,
-    systemd,      wal_scripts,  postgresql_service, postgresql_conf,  pg_hba,          pcp_conf,
-    pgpool_conf,  pool_hba,     pool_passwd,        recovery_scripts, apt_preferences, proxy,
-    backup,       monitoring};
+constexpr auto kBuilders = std::to_array<Builder>({
+    {network_conf},
+    {certificates},
+    {description},
+    {known_hosts},
+    {pgpass_file},
+    {pcppass_file, model::Stack::pgpool},
+    {sudoers},
+    {drop_ins, model::Stack::pgpool},
+    {guard_units},
+    {wal_scripts},
+    {postgresql_service},
+    {postgresql_conf},
+    {pg_hba},
+    {pcp_conf, model::Stack::pgpool},
+    {pgpool_conf, model::Stack::pgpool},
+    {pool_hba, model::Stack::pgpool},
+    {pool_passwd, model::Stack::pgpool},
+    {recovery_scripts, model::Stack::pgpool},
+    {patroni, model::Stack::patroni},
+    {apt_preferences},
+    {proxy},
+    {backup},
+    {monitoring},
+});
 
 }  // namespace
 
 std::string_view to_string(Stage stage) {
-  constexpr std::array<std::string_view, 8> names{"system",   "node",  "postgresql", "pgpool",
-                                                  "recovery", "proxy", "backup",     "monitoring"};
+  constexpr std::array<std::string_view, 9> names{"system", "node",       "postgresql",
+                                                  "pgpool", "recovery",   "proxy",
+                                                  "backup", "monitoring", "etcd"};
   return names.at(static_cast<std::size_t>(stage));
 }
 
 std::string_view to_string(OnChange on_change) {
-  constexpr std::array<std::string_view, 11> names{"none",
+  constexpr std::array<std::string_view, 12> names{"none",
                                                    "reload_postgresql",
                                                    "reload_pgpool",
                                                    "restart_pgpool",
@@ -36,7 +60,8 @@ std::string_view to_string(OnChange on_change) {
                                                    "reload_proxy",
                                                    "prepare_backups",
                                                    "restart_monitoring",
-                                                   "reload_monitoring"};
+                                                   "reload_monitoring",
+                                                   "restart_etcd"};
   return names.at(static_cast<std::size_t>(on_change));
 }
 
@@ -48,7 +73,8 @@ Files render_host(const model::Cluster& cluster, const model::Node& node,
                   const model::Layout& layout) {
   const Subject subject{cluster, node, layout};
   std::vector<RenderedFile> all;
-  for (const Builder build : kBuilders) {
+  for (const auto& [build, only] : kBuilders) {
+    if (!model::applies(only, cluster)) continue;
     auto files = build(subject);
     if (!files) {
       if (files.error().node.empty()) files.error().node = node.name;

@@ -22,7 +22,8 @@ enum class Stage : std::uint8_t {
   recovery,
   proxy,
   backup,
-  monitoring
+  monitoring,
+  etcd
 };
 
 /// What must happen on the node after the file has changed.
@@ -38,6 +39,7 @@ enum class OnChange : std::uint8_t {
   prepare_backups,  ///< it is proven that they get there
   restart_monitoring,
   reload_monitoring,  ///< Prometheus and Alertmanager read their configuration again
+  restart_etcd,
 };
 
 /// "system", "node", "postgresql", ...

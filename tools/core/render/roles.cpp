@@ -26,6 +26,7 @@ std::vector<model::Database> databases_of(const model::Cluster& cluster) {
 }
 
 std::vector<model::Extension> extensions_of(const model::Cluster& cluster) {
+  if (cluster.stack != model::Stack::pgpool) return cluster.postgresql.extensions;
   // Pgpool-II before 4.7 logs in to template1 for online recovery, later to recovery_database.
   const bool in_template1 = cluster.pgpool.version < model::Version{4, 7, 0};
   std::vector<model::Extension> extensions{

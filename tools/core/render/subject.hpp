@@ -6,6 +6,7 @@
 #include "model/cluster.hpp"
 #include "model/error.hpp"
 #include "model/layout.hpp"
+#include "model/stack.hpp"
 #include "render/render.hpp"
 
 // What the builders of single files share. Each returns the content or the finished files of one
@@ -47,7 +48,8 @@ using Files = model::Result<std::vector<RenderedFile>>;
 /// What archive_command and restore_command run
 [[nodiscard]] Files wal_scripts(const Subject& subject);
 /// .pgpass and .pcppass of the OS user postgres
-[[nodiscard]] Files password_files(const Subject& subject);
+[[nodiscard]] Files pgpass_file(const Subject& subject);
+[[nodiscard]] Files pcppass_file(const Subject& subject);
 /// known_hosts of the OS user postgres
 [[nodiscard]] Files known_hosts(const Subject& subject);
 /// sudoers.d/pgmahout
@@ -56,8 +58,12 @@ using Files = model::Result<std::vector<RenderedFile>>;
 [[nodiscard]] Files network_conf(const Subject& subject);
 /// Which branch of Pgpool-II apt stays on
 [[nodiscard]] Files apt_preferences(const Subject& subject);
-/// systemd drop-ins, and the units of our own services
-[[nodiscard]] Files systemd(const Subject& subject);
+/// systemd drop-ins for the packages' units of PostgreSQL and Pgpool-II
+[[nodiscard]] Files drop_ins(const Subject& subject);
+/// The units of our own services
+[[nodiscard]] Files guard_units(const Subject& subject);
+/// Configuration, units and certificates of Patroni and etcd
+[[nodiscard]] Files patroni(const Subject& subject);
 /// The nodes' own description of the cluster
 [[nodiscard]] Files description(const Subject& subject);
 /// The authorities that the node trusts, and its own certificate where the inventory has it

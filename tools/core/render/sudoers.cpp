@@ -28,7 +28,9 @@ Result<std::string> command_line(const Words& words) {
 std::vector<Words> root_commands(const Subject& subject, const std::string& device) {
   const auto& [cluster, node, layout] = subject;
   std::vector<Words> all;
-  for (const auto& service : {layout.postgresql_service, layout.pgpool_service})
+  Words services{layout.postgresql_service};
+  if (layout.arbiter_service == layout.pgpool_service) services.push_back(layout.pgpool_service);
+  for (const auto& service : services)
     for (const char* verb : {"start", "stop", "restart", "reload"})
       all.push_back({layout.systemctl_command, verb, service});
   const std::string address = fmt::format("{}/{}", cluster.vip, cluster.network_prefix);

@@ -60,26 +60,31 @@ RenderedFile own_unit(const Subject& subject, const std::string& name,
 
 }  // namespace
 
-Files systemd(const Subject& subject) {
+Files drop_ins(const Subject& subject) {
   const auto pgpool = pgpool_unit(subject);
   if (!pgpool) return std::unexpected(pgpool.error());
   const auto postgresql = postgresql_unit(subject);
   if (!postgresql) return std::unexpected(postgresql.error());
   return std::vector{drop_in(subject.layout.postgresql_service, *postgresql),
-                     drop_in(subject.layout.pgpool_service, *pgpool),
-                     own_unit(subject, subject.layout.guard_service, "guard.service"),
+                     drop_in(subject.layout.pgpool_service, *pgpool)};
+}
+
+Files guard_units(const Subject& subject) {
+  return std::vector{own_unit(subject, subject.layout.guard_service, "guard.service"),
                      own_unit(subject, subject.layout.heal_service, "heal.service")};
 }
 
 Files postgresql_service(const Subject& subject) {
   if (is_el(subject)) return std::vector<RenderedFile>{};
+  TemplateData data;
+  data.set("by_patroni", model::traits_of(subject.cluster).runs_server);
   std::vector<RenderedFile> files;
   for (const char* name : {"start.conf", "environment", "pg_ctl.conf"})
     files.push_back({.stage = Stage::postgresql,
                      .destination = subject.layout.postgresql_conf + "/" + name,
                      .owner = "postgres",
                      .group = "postgres",
-                     .content = fill(name, TemplateData{})});
+                     .content = fill(name, data)});
   return files;
 }
 

@@ -31,7 +31,8 @@ bool postgresql_has_our_certificate(const model::Cluster& cluster) {
 }
 
 bool pgpool_has_our_certificate(const model::Cluster& cluster) {
-  return cluster.tls.mode != model::TlsMode::off && !says_itself(cluster.pgpool.settings);
+  return cluster.stack == model::Stack::pgpool && cluster.tls.mode != model::TlsMode::off &&
+         !says_itself(cluster.pgpool.settings);
 }
 
 Section postgresql_tls(const Subject& subject) {

@@ -78,8 +78,8 @@ Table table_of(const ClusterStatus& status) {
                           {"behind"},
                           {"sync", 2},
                           {"slot", 5},
-                          {"Pgpool-II", 3},
-                          {"watchdog", 6},
+                          {status.manager, 3},
+                          {status.arbiter, 6},
                           {"guard", 7}}};
   for (const NodeStatus& node : status.nodes) {
     const bool has_position = node.timeline.number != 0;

@@ -1,5 +1,6 @@
 #include <array>
 
+#include "model/names.hpp"
 #include "settings/address.hpp"
 #include "settings/table.hpp"
 
@@ -25,6 +26,15 @@ constexpr std::array kRows{
             .default_text = "pgmahout",
             .doc = "Name of the cluster in messages and in the nodes' own description. One cluster "
                    "needs no name of its own."},
+    Setting{.key = "pgmahout_stack",
+            .scope = Scope::cluster,
+            .type = ChoiceType{model::kNames<model::Stack>,
+                               [](Target& t, std::size_t v) {
+                                 t.cluster->stack = static_cast<model::Stack>(v);
+                               }},
+            .default_text = "pgpool",
+            .doc = "The cluster manager: Pgpool-II with its watchdog, or Patroni with etcd and "
+                   "HAProxy. [Two stacks](stacks.md) helps to choose."},
     Setting{.key = "pgmahout_network",
             .scope = Scope::cluster,
             .type = TextType{&form::kNetwork, set_network},

@@ -81,4 +81,10 @@ model::Secret derived_backup_passphrase(const model::Cluster& cluster) {
   return derived_secret(cluster, "pgmahout: the passphrase of the backups");
 }
 
+model::Secret derived_member_seed(const model::Cluster& cluster, const model::Node* node) {
+  return derived_secret(
+      cluster, node == nullptr ? "pgmahout: the members' authority"
+                               : "pgmahout: the member " + node->name + " at " + node->address);
+}
+
 }  // namespace pgmahout::settings

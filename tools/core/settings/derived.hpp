@@ -26,4 +26,9 @@ namespace pgmahout::settings {
 /// What encrypts the backups when the inventory gives nothing, made the same way.
 [[nodiscard]] model::Secret derived_backup_passphrase(const model::Cluster& cluster);
 
+/// The seed of the key of that node among the members of etcd and Patroni; null: of their
+/// authority.
+[[nodiscard]] model::Secret derived_member_seed(const model::Cluster& cluster,
+                                                const model::Node* node);
+
 }  // namespace pgmahout::settings

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "model/names.hpp"
 #include "settings/settings.hpp"
 #include "settings/timers.hpp"
 
@@ -39,13 +40,19 @@ std::string default_of(const Setting& setting) {
   return setting.default_text.empty() ? "(empty)" : fmt::format("`{}`", setting.default_text);
 }
 
+std::string meaning_of(const Setting& setting) {
+  if (!setting.only) return std::string(setting.doc);
+  return fmt::format("{} Stack `{}` only.", setting.doc, model::name_of(*setting.only));
+}
+
 std::string section(Scope scope, std::string_view title) {
   std::string text =
       fmt::format("\n## {}\n\n| setting | type | default | meaning |\n|---|---|---|---|\n", title);
   for (const Setting& setting : settings_table()) {
     if (setting.scope != scope) continue;
-    text += fmt::format("| `{}` | {} | {} | {} |\n", setting.key,
-                        std::visit(Describe{}, setting.type), default_of(setting), setting.doc);
+    text +=
+        fmt::format("| `{}` | {} | {} | {} |\n", setting.key, std::visit(Describe{}, setting.type),
+                    default_of(setting), meaning_of(setting));
   }
   return text;
 }

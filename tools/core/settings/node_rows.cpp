@@ -141,13 +141,15 @@ constexpr std::array kNodeRows{
                              [](Target& t, std::string v) { t.node->slot_name = std::move(v); }},
             .default_text = "the host's name in lower case, other characters as \"_\"",
             .doc = "The node's replication slot on whoever is primary.",
-            .derive = [](Target& t) { t.node->slot_name = slot_name_of(t.node->name); }},
+            .derive = [](Target& t) { t.node->slot_name = slot_name_of(t.node->name); },
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_backend_weight",
             .scope = Scope::node,
             .type = NumberType{0, 1000000, [](Target& t, double v) { t.node->backend_weight = v; }},
             .default_text = "1",
             .doc = "The node's share of balanced reads, in proportion to the others'. Equal "
-                   "machines take equal shares."},
+                   "machines take equal shares.",
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_watchdog_priority",
             .scope = Scope::node,
             .type = IntegerType{1, 1000,
@@ -159,7 +161,8 @@ constexpr std::array kNodeRows{
                    "leads goes on. No two nodes should have the same: when both were started in "
                    "the same second, each refuses the other, and an election takes 12 seconds "
                    "or more instead of 6.",
-            .derive = [](Target& t) { t.node->watchdog_priority = kHighestPriority - t.node->id; }},
+            .derive = [](Target& t) { t.node->watchdog_priority = kHighestPriority - t.node->id; },
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_memory_mb",
             .scope = Scope::node,
             .type = IntegerType{0, std::int64_t{1} << 40,

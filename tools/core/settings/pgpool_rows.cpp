@@ -20,7 +20,8 @@ constexpr std::array kPgpoolServerRows{
             .default_text = "4.3",
             .doc = "Version of Pgpool-II, with the release number when a certain one is meant "
                    "(4.6.7). Parameters differ between versions and unknown ones are ignored "
-                   "silently, so it must be the installed one. 4.3 is what Debian 12 carries."},
+                   "silently, so it must be the installed one. 4.3 is what Debian 12 carries.",
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pgpool_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -29,7 +30,8 @@ constexpr std::array kPgpoolServerRows{
                                 }},
             .default_text = "9999",
             .doc = "Port that clients connect to, on each node and on the virtual address. "
-                   "Pgpool-II's usual one; always written, for some packages compile in another."},
+                   "Pgpool-II's usual one; always written, for some packages compile in another.",
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pcp_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -37,7 +39,8 @@ constexpr std::array kPgpoolServerRows{
                                   t.cluster->pgpool.pcp_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "9898",
-            .doc = "Port of Pgpool-II's control protocol (PCP). Its usual one."},
+            .doc = "Port of Pgpool-II's control protocol (PCP). Its usual one.",
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_watchdog_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -45,7 +48,8 @@ constexpr std::array kPgpoolServerRows{
                                   t.cluster->pgpool.watchdog_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "9000",
-            .doc = "TCP port on which the watchdogs talk to each other. Its usual one."},
+            .doc = "TCP port on which the watchdogs talk to each other. Its usual one.",
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_heartbeat_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -53,7 +57,8 @@ constexpr std::array kPgpoolServerRows{
                                   t.cluster->pgpool.heartbeat_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "9694",
-            .doc = "UDP (not TCP) port of the watchdog's heartbeat. Its usual one."},
+            .doc = "UDP (not TCP) port of the watchdog's heartbeat. Its usual one.",
+            .only = model::Stack::pgpool},
     Setting{
         .key = "pgmahout_pgpool_user",
         .scope = Scope::cluster,
@@ -77,13 +82,15 @@ constexpr std::array kPgpoolServerRows{
             .doc = "Shared key of the watchdogs: letters and digits only, since other characters "
                    "crash some releases. No default: whoever reaches the watchdog port without it "
                    "can join and force a failover.",
-            .required = true},
+            .required = true,
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_password_key",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
               t.cluster->pgpool.password_key = std::move(v);
             }},
-            .doc = "Key in .pgpoolkey that the passwords in pool_passwd are encrypted with. No "
+            .doc = "Key in .pgpoolkey that the passwords in pool_passwd are encrypted with. The "
+                   "certificates of etcd and Patroni are derived from it. No "
                    "default: it would protect nothing.",
             .required = true},
     // Behind the key that it is made from.
@@ -97,7 +104,8 @@ constexpr std::array kPgpoolServerRows{
         .doc = "Password of the PCP user, who may detach nodes and stop Pgpool-II. No role of "
                "PostgreSQL has it.",
         .derive =
-            [](Target& t) { t.cluster->pgpool.pcp_password = derived_pcp_password(*t.cluster); }},
+            [](Target& t) { t.cluster->pgpool.pcp_password = derived_pcp_password(*t.cluster); },
+        .only = model::Stack::pgpool},
 };
 
 constexpr std::array kPoolRows{
@@ -109,7 +117,8 @@ constexpr std::array kPoolRows{
                                 }},
             .default_text = "32",
             .doc = "Clients that one Pgpool-II serves at a time. Its own default; it multiplies "
-                   "with max_pool and the number of nodes into max_connections."},
+                   "with max_pool and the number of nodes into max_connections.",
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_max_pool",
             .scope = Scope::cluster,
             .type = IntegerType{1, 1024,
@@ -119,14 +128,16 @@ constexpr std::array kPoolRows{
             .default_text = "2",
             .doc = "Cached connections (pairs of user and database) of each of those. Half of "
                    "Pgpool-II's own default: few applications use more than two, and every one "
-                   "costs connections of PostgreSQL on every node."},
+                   "costs connections of PostgreSQL on every node.",
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_balance_reads",
             .scope = Scope::cluster,
             .type = BooleanType{[](Target& t, bool v) { t.cluster->pgpool.balance_reads = v; }},
             .default_text = "true",
             .doc = "Whether Pgpool-II sends reads to standbys, too, where a row that was just "
                    "written may be missing. pgmahout init writes false; who wants it asks "
-                   "pgmahout_read_port instead."},
+                   "pgmahout_read_port instead.",
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pgpool_settings",
             .scope = Scope::cluster,
             .type = ParametersType{[](Target& t, model::Parameters v) {
@@ -135,7 +146,8 @@ constexpr std::array kPoolRows{
             .default_text = "{}",
             .doc =
                 "Parameters of pgpool.conf, which win over computed ones; a number, unit or "
-                "word that Pgpool-II would not take is refused. Empty: nothing needs to be said."},
+                "word that Pgpool-II would not take is refused. Empty: nothing needs to be said.",
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pool_hba",
             .scope = Scope::cluster,
             .type = HbaRulesType{[](Target& t, std::vector<model::HbaRule> v) {
@@ -143,7 +155,8 @@ constexpr std::array kPoolRows{
             }},
             .default_text = "[]",
             .doc = "Further lines of pool_hba.conf, with the fields of pgmahout_postgresql_hba. "
-                   "Empty: everybody with a SCRAM password."},
+                   "Empty: everybody with a SCRAM password.",
+            .only = model::Stack::pgpool},
 };
 
 }  // namespace

@@ -8,13 +8,16 @@ namespace pgmahout::settings {
 namespace {
 
 constexpr std::array kProxyRows{
-    Setting{.key = "pgmahout_haproxy",
-            .scope = Scope::cluster,
-            .type = BooleanType{[](Target& t, bool v) { t.cluster->proxy.wanted = v; }},
-            .default_text = "false",
-            .doc = "Whether every node runs HAProxy, with a port that always leads to the primary "
-                   "and one that leads to standbys. pgmahout init writes true; false opens no new "
-                   "port on the hosts of an older inventory."},
+    Setting{
+        .key = "pgmahout_haproxy",
+        .scope = Scope::cluster,
+        .type = BooleanType{[](Target& t, bool v) { t.cluster->proxy.wanted = v; }},
+        .default_text = "`false`; `true` with Patroni",
+        .doc = "Whether every node runs HAProxy, with a port that always leads to the primary "
+               "and one that leads to standbys. pgmahout init writes true; false opens no new "
+               "port on the hosts of an older inventory.",
+        .derive =
+            [](Target& t) { t.cluster->proxy.wanted = t.cluster->stack == model::Stack::patroni; }},
     Setting{.key = "pgmahout_write_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/stack.hpp"
 #include "settings/types.hpp"
 
 namespace pgmahout::settings {
@@ -24,6 +25,7 @@ struct Setting {
   std::string_view doc;               ///< what it is and why the default is as it is
   bool required = false;              ///< there is no default
   void (*derive)(Target&) = nullptr;  ///< computes the default from what was set before this row
+  model::OnlyFor only = std::nullopt;
 };
 
 /// Every setting; a row's default may depend on rows before it.

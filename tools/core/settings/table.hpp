@@ -18,6 +18,7 @@ inline constexpr std::int64_t kMaximumPort = 65535;
 [[nodiscard]] std::span<const Setting> postgresql_content_rows();
 [[nodiscard]] std::span<const Setting> pgpool_server_rows();
 [[nodiscard]] std::span<const Setting> pgpool_pool_rows();
+[[nodiscard]] std::span<const Setting> patroni_rows();
 [[nodiscard]] std::span<const Setting> proxy_rows();
 [[nodiscard]] std::span<const Setting> monitoring_rows();
 [[nodiscard]] std::span<const Setting> backup_rows();

@@ -188,4 +188,9 @@ bool is_timer(std::string_view parameter) {
   return std::ranges::find(kOverrides, parameter, &Override::parameter) != kOverrides.end();
 }
 
+PatroniTimers patroni_timers(model::FailoverProfile profile) {
+  constexpr std::array<PatroniTimers, 3> kByProfile{{{20, 1, 3}, {30, 2, 5}, {60, 5, 10}}};
+  return kByProfile.at(static_cast<std::size_t>(profile));
+}
+
 }  // namespace pgmahout::settings

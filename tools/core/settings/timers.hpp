@@ -112,4 +112,14 @@ constexpr std::chrono::milliseconds kFenceMargin{500};
 /// Whether that parameter of Pgpool-II is one of the timers.
 [[nodiscard]] bool is_timer(std::string_view parameter);
 
+/// Patroni's own timers, in seconds. It wants ttl >= 20, retry_timeout >= 3, and
+/// loop_wait + 2 * retry_timeout <= ttl. The guard ends a dead leader's lease sooner.
+struct PatroniTimers {
+  int ttl;
+  int loop_wait;
+  int retry_timeout;
+};
+
+[[nodiscard]] PatroniTimers patroni_timers(model::FailoverProfile profile);
+
 }  // namespace pgmahout::settings

@@ -90,6 +90,8 @@ model::Result<std::uint64_t> copy(const Context& context, const Request& request
   if (!earlier) return std::unexpected(earlier.error());
   if (action == decide::CloneAction::stop_and_copy)
     return stop_and_copy(context, request, workplace, *earlier);
+  if (auto done = context.server.keep_down(context.deadline); !done)
+    return std::unexpected(done.error());
   return copy_from(context, request, workplace, *earlier);
 }
 

@@ -23,16 +23,20 @@ constexpr ports::Duration kBetweenWays{2000};
 // its host a process.
 struct Ways {
   WayWatch watch;
-  const std::function<std::unique_ptr<ports::Shell>()>& new_shell;
+  const NewShell& new_shell;
   void look() const { watch.look(*new_shell()); }
 };
 
 }  // namespace
 
+void watch_ways(const Context& context, const NewShell& new_shell) {
+  Ways ways{.watch = WayWatch(context), .new_shell = new_shell};
+  look_all_the_time(ways, context.deadline, kBetweenWays);
+}
+
 // Several of them, for copying a node afresh takes hours, and the others may need this one
 // meanwhile.
-model::Result<void> heal(const Context& context,
-                         const std::function<std::unique_ptr<ports::Shell>()>& new_shell) {
+model::Result<void> heal(const Context& context, const NewShell& new_shell) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
   SharedLook around(context);
@@ -42,7 +46,6 @@ model::Result<void> heal(const Context& context,
   SessionWatch sessions(context);
   FailoverHeir heir(context, *timers);
   HealthCall health(context, around, *timers);
-  Ways ways{.watch = WayWatch(context), .new_shell = new_shell};
   context.log.info("looking after {}", context.self.name);
   context.crew.run({[&] { look_all_the_time(mender, context.deadline, kBetweenLooks); },
                     [&] { look_all_the_time(retrier, context.deadline, kBetweenLooks); },
@@ -50,7 +53,7 @@ model::Result<void> heal(const Context& context,
                     [&] { look_all_the_time(sessions, context.deadline, kBetweenSessions); },
                     [&] { look_all_the_time(heir, context.deadline, kBetweenLooksForHeir); },
                     [&] { look_all_the_time(health, context.deadline, kBetweenLooks); },
-                    [&] { look_all_the_time(ways, context.deadline, kBetweenWays); }});
+                    [&] { watch_ways(context, new_shell); }});
   return {};
 }
 

@@ -7,6 +7,7 @@
 #include "act/journal.hpp"
 #include "act/watchdog.hpp"
 #include "model/heard.hpp"
+#include "model/stack.hpp"
 #include "observe/server.hpp"
 
 namespace pgmahout::act {
@@ -37,9 +38,12 @@ struct VitalWatch::Answer {
   bool commits_alone = true;                   ///< it waits for no standby
 };
 
-VitalWatch::VitalWatch(const Context& context, const settings::Timers& timers, LastLook& last_look)
+VitalWatch::VitalWatch(const Context& context, const settings::Timers& timers, LastLook& last_look,
+                       HasQuorum quorum)
     : context_(context),
       last_look_(last_look),
+      has_quorum_(std::move(quorum)),
+      has_own_gate_(!model::traits_of(context.cluster).runs_server),
       sessions_(context.sql),
       patience_{.silence_ms = ports::Duration(settings::tolerated_pause(timers)).count(),
                 .isolation_ms = timers.fence_after.count(),
@@ -137,6 +141,7 @@ void VitalWatch::take_in(const Context& bounded, const Answer& answer) {
                   .standbys_heard = standbys_heard(),
                   .is_accepted = is_accepted_,
                   .when = answered_});
+  if (!has_own_gate_) return;
   const auto armed = arm_primary(bounded, {state.system_identifier, state.timeline});
   if (!armed) context_.log.error("not noted as primary: {}", to_string(armed.error()));
 }
@@ -174,7 +179,7 @@ decide::Contact VitalWatch::contact(const Context& bounded) const {
   decide::Contact contact{.standbys_heard = standbys_heard(),
                           .other_nodes = static_cast<int>(peers(bounded).size())};
   if (!decide::standbys_suffice(contact, context_.cluster.replication))
-    contact.quorum = has_quorum(within(context_, kToAnswer));
+    contact.quorum = has_quorum_(within(context_, kToAnswer));
   return contact;
 }
 
@@ -191,7 +196,7 @@ void VitalWatch::act_on(const decide::VitalDecision& decision) {
   const Journal journal(context_, "guard");
   context_.log.error("{}: it is stopped at once", decision.reason);
   model::Result<void> done;
-  if (decision.action == decide::VitalAction::end) {
+  if (decision.action == decide::VitalAction::end || !has_own_gate_) {
     done = bounded.server.stop(ports::StopMode::immediate, bounded.deadline);
   } else {
     const auto fenced =

@@ -6,6 +6,7 @@
 
 #include "act/context.hpp"
 #include "act/guard/last_look.hpp"
+#include "act/watchdog.hpp"
 #include "decide/isolation.hpp"
 #include "model/node_state.hpp"
 #include "ports/kept_sessions.hpp"
@@ -17,7 +18,11 @@ namespace pgmahout::act {
 /// and may be replaced, and when its postmaster lives but answers nothing.
 class VitalWatch {
  public:
-  VitalWatch(const Context& context, const settings::Timers& timers, LastLook& last_look);
+  /// Whether the cluster manager still stands behind this node.
+  using HasQuorum = std::function<bool(const Context&)>;
+
+  VitalWatch(const Context& context, const settings::Timers& timers, LastLook& last_look,
+             HasQuorum quorum = has_quorum);
 
   /// One look; takes a second at most, but for a stop.
   void look();
@@ -43,6 +48,9 @@ class VitalWatch {
 
   const Context& context_;
   LastLook& last_look_;
+  HasQuorum has_quorum_;
+  bool
+      has_own_gate_;  ///< else the manager decides how a stopped server starts, and needs no record
   ports::KeptSessions sessions_;
   ports::TimePoint last_login_;
   decide::Patience patience_;

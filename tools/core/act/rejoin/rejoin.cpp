@@ -14,6 +14,7 @@
 #include "act/rejoin/undone.hpp"
 #include "act/repoint.hpp"
 #include "act/streaming.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::act::rejoin {
 
@@ -38,6 +39,13 @@ bool undoes_something(RejoinAction action) {
 // These work in the data directory, or replace it.
 bool needs_it_stopped(RejoinAction action) {
   return action != RejoinAction::nothing && action != RejoinAction::repoint;
+}
+
+// By a manager that runs it: that one tries again and again, and may recover it meanwhile.
+bool may_be_started(const Context& context) {
+  if (!model::traits_of(context.cluster).runs_server) return false;
+  const auto state = context.server.service_state(context.deadline);
+  return state != model::ServiceState::stopped && state != model::ServiceState::failed;
 }
 
 std::string in_words(const Lost& lost) {
@@ -78,8 +86,9 @@ model::Result<Outcome> Run::go() {
     journal_.note({{"failed", there.error().what}, {"primary", request_.primary.name}});
     return std::unexpected(there.error());
   }
-  if (auto slots = drop_peer_slots(steady_); !slots)
-    context_.log.warn("slots of its own are left: {}", to_string(slots.error()));
+  if (!model::traits_of(context_.cluster).runs_server)
+    if (auto slots = drop_peer_slots(steady_); !slots)
+      context_.log.warn("slots of its own are left: {}", to_string(slots.error()));
   context_.log.info("it streams from {}", request_.primary.name);
   if (outcome_.action != RejoinAction::nothing)
     journal_.note({{"rejoined", to_string(outcome_.action)},
@@ -122,7 +131,8 @@ model::Result<void> Run::choose(const Sight& sight) {
 
 model::Result<bool> Run::step(const Sight& sight) {
   if (auto done = choose(sight); !done) return std::unexpected(done.error());
-  if (needs_it_stopped(outcome_.action) && sight.facts.postmaster_runs) {
+  if (needs_it_stopped(outcome_.action) &&
+      (sight.facts.postmaster_runs || may_be_started(context_))) {
     if (auto done = stop(); !done) return std::unexpected(done.error());
     return false;
   }

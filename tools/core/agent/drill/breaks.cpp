@@ -106,7 +106,7 @@ model::Result<void> break_it(const DrillWorld& world, const Break& plan,
       return without_answer(hand.as_root(kill_service(layout.postgresql_service)));
     case DrillScenario::leader:
       at_the_break();
-      return without_answer(hand.as_root(kill_service(layout.pgpool_service)));
+      return without_answer(hand.as_root(kill_service(layout.arbiter_service)));
     case DrillScenario::power:
       return pull_the_plug(hand, at_the_break);
     case DrillScenario::partition:

@@ -1,13 +1,14 @@
 #include "agent/drill/world.hpp"
 
 #include "agent/ask_status.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::agent {
 
 ports::SqlTarget front_door(const model::Cluster& cluster) {
   return {.node = "the virtual IP",
           .host = cluster.vip,
-          .port = cluster.pgpool.port,
+          .port = model::traits_of(cluster).client_port,
           .user = cluster.postgresql.superuser,
           .passfile = "/dev/null",
           .password = cluster.postgresql.superuser_password};

@@ -1,5 +1,5 @@
-#include "act/attach.hpp"
 
+#include "act/manager.hpp"
 #include "agent/operations/nodes.hpp"
 #include "agent/operations/operations.hpp"
 
@@ -11,7 +11,8 @@ model::Result<nlohmann::json> attach(const Request& request, const Session& sess
   if (*node == nullptr)
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::invalid, .what = "\"node\" must name a node"});
-  if (auto done = act::attach(session.context, **node); !done) return std::unexpected(done.error());
+  if (auto done = act::manager_of(session.context).attach(session.context, **node); !done)
+    return std::unexpected(done.error());
   return nlohmann::json::object();
 }
 

@@ -1,4 +1,5 @@
 #include "act/failover/by_hand.hpp"
+#include "act/manager.hpp"
 #include "agent/operations/nodes.hpp"
 #include "agent/operations/operations.hpp"
 
@@ -14,8 +15,10 @@ model::Result<nlohmann::json> failover(const Request& request, const Session& se
   if (*lost == nullptr || *lost == *to)
     return std::unexpected(model::Error{.kind = model::ErrorKind::invalid,
                                         .what = "\"lost\" must name another node than \"to\""});
-  const auto outcome = act::failover_by_hand(
-      session.context, {.lost = **lost, .to = *to, .allow_data_loss = *allow_data_loss});
+  const auto outcome =
+      act::manager_of(session.context)
+          .fail_over(session.context,
+                     {.lost = **lost, .to = *to, .allow_data_loss = *allow_data_loss});
   if (!outcome) return std::unexpected(outcome.error());
   nlohmann::json answer{{"primary", outcome->primary->name}, {"loss", nullptr}};
   if (outcome->certificate) answer["loss"] = outcome->certificate->loss;

@@ -1,6 +1,8 @@
 #include "observe/inspect.hpp"
 
+#include "act/manager.hpp"
 #include "agent/operations/operations.hpp"
+#include "model/stack.hpp"
 #include "observe/inspect_parts.hpp"
 #include "observe/inspection_json.hpp"
 #include "observe/write_probe.hpp"
@@ -34,8 +36,11 @@ model::Result<nlohmann::json> inspect(const Request& request, const Session& ses
   ports::postgres::LibpqLogin login;
   const observe::InspectPorts ports{
       .shell = session.context.shell, .sql = session.context.sql, .login = login};
-  return observe::node_to_json(
-      observe::inspect(*question, ports, before_the_answer(session.context)));
+  act::Context bounded = session.context;
+  bounded.deadline = before_the_answer(session.context);
+  auto node = observe::inspect(*question, ports, bounded.deadline);
+  act::manager_of(bounded).inspect(bounded, node);
+  return observe::node_to_json(node);
 }
 
 model::Result<nlohmann::json> probe_write(const Request& request, const Session& session) {
@@ -44,7 +49,7 @@ model::Result<nlohmann::json> probe_write(const Request& request, const Session&
   const auto& [cluster, deadline] = std::tie(session.context.cluster, session.context.deadline);
   const ports::SqlTarget target{.node = session.context.self.name,
                                 .host = cluster.vip,
-                                .port = cluster.pgpool.port,
+                                .port = model::traits_of(cluster).login_port,
                                 .user = cluster.postgresql.superuser,
                                 .passfile = "/dev/null",
                                 .password = model::Secret(*password)};

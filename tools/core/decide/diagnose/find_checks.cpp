@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::array<std::string_view, 2> kKernelChecks{"node.tcp_retries", "node.ping_group"};
 // What the status, or another rule, tells by itself. The probes fail with whatever fails.
-constexpr std::array<std::string_view, 24> kToldOtherwise{"node.answers",
+constexpr std::array<std::string_view, 25> kToldOtherwise{"node.answers",
                                                           "node.services",
                                                           "node.fence",
                                                           "node.state",
@@ -22,6 +22,7 @@ constexpr std::array<std::string_view, 24> kToldOtherwise{"node.answers",
                                                           "postgresql.timeline",
                                                           "postgresql.archive",
                                                           "postgresql.write",
+                                                          "patroni.members",
                                                           "pgpool.answers",
                                                           "pgpool.backends",
                                                           "watchdog.answers",

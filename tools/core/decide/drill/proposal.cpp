@@ -52,7 +52,7 @@ model::Proposal propose_drill(const DrillWish& wish) {
       .preconditions = {has_three_nodes(wish.cluster), every_node_answers(evidence),
                         one_primary(evidence), others_stream(evidence), nobody_is_fenced(evidence),
                         all_are_guarded(evidence), leader_has_quorum(evidence),
-                        pgpool_agrees(evidence), not_paused(evidence),
+                        manager_agrees(evidence), not_paused(evidence),
                         no_failover_at_work(evidence), status_is_well(wish)},
       .steps = wish.steps};
   if (const auto* victim = victim_of(wish.scenario, evidence)) proposal.from = victim->name;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "decide/preflight/rules.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -42,6 +43,13 @@ bool is_port_of_monitoring(const model::Monitoring& monitoring, int port) {
          (port == monitoring.node_exporter_port || port == monitoring.postgres_exporter_port);
 }
 
+// The manager's program that is to listen there; empty: none.
+std::string_view manager_at(const model::Cluster& cluster, const model::ListeningSocket& socket) {
+  for (const auto& port : model::traits_of(cluster).ports)
+    if (port.number == socket.port && port.protocol == socket.protocol) return port.program;
+  return {};
+}
+
 // A PostgreSQL of other data keeps ours from its port as any stranger does.
 bool is_ours(const model::Cluster& cluster, const model::ListeningSocket& socket) {
   const auto& postgresql = cluster.postgresql;
@@ -49,7 +57,8 @@ bool is_ours(const model::Cluster& cluster, const model::ListeningSocket& socket
     return socket.process == "haproxy" || socket.process == "guard";
   if (is_port_of_monitoring(cluster.monitoring, socket.port))
     return socket.process.starts_with("prometheus");
-  if (socket.port != postgresql.port || socket.protocol != "tcp") return socket.process == "pgpool";
+  if (const auto program = manager_at(cluster, socket); !program.empty())
+    return socket.process == program;
   return is_postgresql(socket) &&
          (socket.directory.empty() || socket.directory == postgresql.data_directory);
 }
@@ -60,13 +69,10 @@ std::string name_of(const model::ListeningSocket& socket) {
 }
 
 bool is_wanted(const model::Cluster& cluster, const model::ListeningSocket& socket) {
-  const auto& pgpool = cluster.pgpool;
-  if (socket.protocol == "udp") return socket.port == pgpool.heartbeat_port;
-  const std::array ports{cluster.postgresql.port, pgpool.port, pgpool.pcp_port,
-                         pgpool.watchdog_port};
-  return socket.protocol == "tcp" && (std::ranges::find(ports, socket.port) != ports.end() ||
-                                      is_port_of_proxy(cluster.proxy, socket.port) ||
-                                      is_port_of_monitoring(cluster.monitoring, socket.port));
+  if (!manager_at(cluster, socket).empty()) return true;
+  return socket.protocol == "tcp" &&
+         (socket.port == cluster.postgresql.port || is_port_of_proxy(cluster.proxy, socket.port) ||
+          is_port_of_monitoring(cluster.monitoring, socket.port));
 }
 
 std::string addresses_of(const std::vector<MachineAddress>& addresses) {

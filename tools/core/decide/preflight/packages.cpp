@@ -22,6 +22,8 @@ struct Wanted {
 
 std::vector<Wanted> wanted_of(const model::Cluster& cluster, const std::string& manager) {
   const auto major = std::to_string(cluster.postgresql.version.major_number);
+  if (cluster.stack == model::Stack::patroni)
+    return {{"postgresql-" + major, major}, {"patroni", "4"}, {"etcd-server", "3"}};
   const auto& pgpool = cluster.pgpool.version;
   const auto branch =
       std::to_string(pgpool.major_number) + "." + std::to_string(pgpool.minor_number);
@@ -104,7 +106,7 @@ Outcome judge_known_holes_of_packages(const PreflightSituation& situation) {
                     hole + (installed ? "" : "; pgmahout verify reads the package's changelog"));
     };
     tell(Program::postgresql, wanted.at(0));
-    tell(Program::pgpool, wanted.at(1));
+    if (situation.cluster.stack == model::Stack::pgpool) tell(Program::pgpool, wanted.at(1));
     return of_node;
   });
   if (auto age = age_of_holes(situation.seen.day); !age.empty()) outcome.note(std::move(age));

@@ -17,8 +17,14 @@ void find_in_servers(const Evidence& evidence, Findings& findings);
 /// findings_replication.cpp: who streams, how far behind, by which slot, who confirms commits.
 void find_in_replication(const Evidence& evidence, const StatusLimits& limits, Findings& findings);
 
-/// findings_pgpool.cpp: what Pgpool-II believes, its watchdogs, and who has the virtual IP.
+/// findings_pgpool.cpp: what Pgpool-II believes, and its watchdogs.
 void find_in_pgpool(const Evidence& evidence, Findings& findings);
+
+/// findings_patroni.cpp: whether Patroni answers, and etcd has a quorum.
+void find_in_patroni(const Evidence& evidence, Findings& findings);
+
+/// findings_vip.cpp: who has the virtual IP.
+void find_in_vip(const Evidence& evidence, Findings& findings);
 
 /// findings_guard.cpp: whether every node is guarded, by one version of ours.
 void find_in_guard(const Evidence& evidence, Findings& findings);

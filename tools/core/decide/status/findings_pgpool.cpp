@@ -108,30 +108,6 @@ void add_watchdogs(const Evidence& evidence, Findings& findings) {
                                 "one"});
 }
 
-void add_vip_findings(const Evidence& evidence, Findings& findings) {
-  Names holders;
-  for (const model::Node& node : evidence.cluster.nodes)
-    if (const auto* report = evidence.report(node); report != nullptr && report->holds_vip)
-      holders.push_back(node.name);
-  const std::string& vip = evidence.cluster.vip;
-  if (holders.empty())
-    findings.push_back({.id = "vip.nowhere",
-                        .severity = Severity::critical,
-                        .what = "no node that answers has the virtual IP " + vip,
-                        .next = "the leading Pgpool-II takes it when a quorum is there"});
-  if (holders.size() > 1)
-    findings.push_back({.id = "vip.twice",
-                        .severity = Severity::critical,
-                        .what = listed(holders) + " have the virtual IP " + vip,
-                        .next = "the guards drop it in a moment where nobody leads"});
-  if (holders.size() == 1 && evidence.leader != nullptr && holders.front() != evidence.leader->name)
-    findings.push_back({.id = "vip.elsewhere",
-                        .severity = Severity::warning,
-                        .node = holders.front(),
-                        .what = "it has the virtual IP, and " + evidence.leader->name + " leads",
-                        .next = "if this stays: systemctl restart pgpool2 on " + holders.front()});
-}
-
 }  // namespace
 
 void find_in_pgpool(const Evidence& evidence, Findings& findings) {
@@ -141,9 +117,6 @@ void find_in_pgpool(const Evidence& evidence, Findings& findings) {
     add_called_down(evidence, node, findings);
     add_wrong_primary(evidence, node, findings);
   }
-  const bool anybody = std::ranges::any_of(evidence.reports.nodes,
-                                           [](const auto& report) { return report.has_value(); });
-  if (anybody) add_vip_findings(evidence, findings);
 }
 
 }  // namespace pgmahout::decide

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "decide/status/findings.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -54,7 +55,8 @@ void add_primaries(const Evidence& evidence, Findings& findings) {
                         .what = names.empty()
                                     ? "nobody who answers is primary: clients cannot write"
                                     : names.front() + " accepts writes and was left behind",
-                        .next = "journalctl -u pgpool2 -u pgmahout-heal on the leading node says "
+                        .next = "journalctl -u " + model::traits_of(evidence.cluster).failover_log +
+                                " -u pgmahout-heal on the leading node says "
                                 "what a failover waits for"});
 }
 

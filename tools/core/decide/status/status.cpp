@@ -1,9 +1,11 @@
 #include "decide/status/status.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "decide/status/findings.hpp"
 #include "decide/status/nodes.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -51,7 +53,9 @@ Findings all_findings(const Evidence& evidence, const StatusLimits& limits) {
   Findings findings;
   find_in_servers(evidence, findings);
   find_in_replication(evidence, limits, findings);
-  find_in_pgpool(evidence, findings);
+  constexpr std::array kByStack{find_in_pgpool, find_in_patroni};
+  kByStack.at(static_cast<std::size_t>(evidence.cluster.stack))(evidence, findings);
+  find_in_vip(evidence, findings);
   find_in_guard(evidence, findings);
   find_in_ways(evidence, findings);
   find_in_encryption(evidence, findings);
@@ -74,7 +78,9 @@ model::ClusterStatus judge_status(const model::Cluster& cluster, const model::Re
                               .findings = all_findings(evidence, limits),
                               .last_change = last_change(evidence),
                               .last_trial = last_trial(evidence),
-                              .last_backup = last_backup(evidence)};
+                              .last_backup = last_backup(evidence),
+                              .manager = model::traits_of(cluster).manager,
+                              .arbiter = model::traits_of(cluster).arbiter};
   for (const model::Node& node : cluster.nodes) status.nodes.push_back(node_status(evidence, node));
   return status;
 }

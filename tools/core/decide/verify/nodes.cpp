@@ -90,7 +90,7 @@ Outcome judge_services(const Situation& situation) {
   return each_node(situation, [&](const Answered& answered) {
     Outcome outcome;
     const auto& layout = answered.expected.layout;
-    std::vector<const std::string*> services{&layout.postgresql_service, &layout.pgpool_service,
+    std::vector<const std::string*> services{&layout.postgresql_service, &layout.arbiter_service,
                                              &layout.guard_service, &layout.heal_service};
     if (situation.cluster.proxy.wanted) services.push_back(&layout.proxy_service);
     if (situation.cluster.backup.wanted()) services.push_back(&layout.archive_service);
@@ -100,6 +100,7 @@ Outcome judge_services(const Situation& situation) {
     if (situation.cluster.monitoring.has_prometheus())
       services.insert(services.end(), {&layout.prometheus_service, &layout.alertmanager_service});
     for (const auto* name : services) {
+      if (name->empty()) continue;
       const auto* unit = find_unit(answered.state, *name);
       if (unit == nullptr)
         outcome.fail(*name + " was not seen");

@@ -1,4 +1,7 @@
 #include <algorithm>
+#include <iterator>
+#include <set>
+#include <sstream>
 
 #include "decide/verify/rules.hpp"
 #include "model/synchronous.hpp"
@@ -53,6 +56,14 @@ Outcome judge_primary_slots(const Situation& situation, const Answered& primary,
   return outcome;
 }
 
+// Patroni sorts the names, and quotes only those that need it.
+std::set<std::string> words_of_names(std::string names) {
+  std::ranges::replace_if(
+      names, [](char c) { return std::string_view("\"(),").contains(c); }, ' ');
+  std::istringstream words(names);
+  return {std::istream_iterator<std::string>(words), {}};
+}
+
 }  // namespace
 
 Outcome judge_one_primary(const Situation& situation) {
@@ -104,9 +115,12 @@ Outcome judge_slots(const Situation& situation) {
   Outcome outcome = on_primary(situation, [&](const Answered& primary, const PostgresqlState& it) {
     return judge_primary_slots(situation, primary, it);
   });
-  outcome.merge(each_postgresql(situation, [](const Answered&, const PostgresqlState& state) {
+  std::vector<std::string> on_standbys;
+  if (model::traits_of(situation.cluster).runs_server)
+    for (const auto& node : situation.cluster.nodes) on_standbys.push_back(node.slot_name);
+  outcome.merge(each_postgresql(situation, [&](const Answered&, const PostgresqlState& state) {
     Outcome standby;
-    if (state.in_recovery) judge_orphans(state, {}, standby);
+    if (state.in_recovery) judge_orphans(state, on_standbys, standby);
     return standby;
   }));
   return outcome;
@@ -139,7 +153,8 @@ Outcome judge_synchronous(const Situation& situation) {
     const auto live = state.parameters.find("synchronous_standby_names");
     const std::string now = live == state.parameters.end() ? "" : live->second.value;
     const std::string text = "synchronous_standby_names is " + (now.empty() ? "empty" : now);
-    if (now != wanted)
+    if (words_of_names(now) != words_of_names(wanted) ||
+        (now != wanted && wanted.starts_with("FIRST")))
       outcome.fail(text + ", not " + (wanted.empty() ? "empty" : wanted));
     else
       outcome.note(text);

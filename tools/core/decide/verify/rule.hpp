@@ -10,6 +10,7 @@
 #include "model/cluster.hpp"
 #include "model/expectation.hpp"
 #include "model/inspection.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -32,6 +33,7 @@ struct Rule {
   std::string_view title;
   std::string_view remedy;
   Outcome (*judge)(const Situation&);
+  model::OnlyFor only = std::nullopt;
 };
 
 /// A node of the cluster that answered, with all that is known of it.

@@ -83,4 +83,12 @@ Outcome judge_write_port(const Situation& situation);
 Outcome judge_read_port(const Situation& situation);
 Outcome judge_internal_ports(const Situation& situation);
 
+// patroni_checks.cpp
+[[nodiscard]] Outcome judge_patroni_answers(const Situation& situation);
+[[nodiscard]] Outcome judge_patroni_members(const Situation& situation);
+[[nodiscard]] Outcome judge_patroni_leader(const Situation& situation);
+[[nodiscard]] Outcome judge_patroni_settings(const Situation& situation);
+[[nodiscard]] Outcome judge_etcd_members(const Situation& situation);
+[[nodiscard]] Outcome judge_etcd_disk(const Situation& situation);
+
 }  // namespace pgmahout::decide

@@ -23,7 +23,10 @@ constexpr std::string_view kKernel =
 constexpr std::string_view kPorts =
     "look at the journals of pgmahout-proxy and pgmahout-guard on that node; run site.yml";
 
-constexpr std::array<Rule, 54> kRules{{
+constexpr std::string_view kPatroni =
+    "journalctl -u pgmahout-patroni -u pgmahout-guard on that node";
+
+constexpr std::array<Rule, 60> kRules{{
     {"node.answers", "every node answers over SSH",
      "check that the host is up and that the SSH key and host key are right", judge_answers},
     {"node.services", "the services run now and after a reboot",
@@ -42,7 +45,8 @@ constexpr std::array<Rule, 54> kRules{{
     {"node.tcp_retries", "the kernel gives up connections with dark hosts in time", kKernel,
      judge_tcp_retries},
     {"node.ping_group", "the guard may call other hosts by ICMP", kKernel, judge_ping_groups},
-    {"node.keepalive", "Pgpool-II notices clients that are gone", kKernel, judge_keepalive},
+    {"node.keepalive", "Pgpool-II notices clients that are gone", kKernel, judge_keepalive,
+     model::Stack::pgpool},
     {"node.linger", "the services of user postgres stay up between two questions",
      "loginctl enable-linger postgres on that node", judge_linger},
     {"node.internal_ports", "watchdog, heartbeat and PCP answer the cluster's nodes only",
@@ -92,33 +96,58 @@ constexpr std::array<Rule, 54> kRules{{
      "run site.yml: it sets the passwords again", judge_role_passwords},
     {"postgresql.replication_login", "replication may log in from every node to every node", kHba,
      judge_replication_logins},
-    {"pgpool.answers", "Pgpool-II answers on every node", kStartPgpool, judge_pgpool_answers},
+    {"pgpool.answers", "Pgpool-II answers on every node", kStartPgpool, judge_pgpool_answers,
+     model::Stack::pgpool},
     {"pgpool.version", "Pgpool-II is the configured version, the same everywhere",
-     "install the same packages on every node", judge_pgpool_version},
-    {"pgpool.node_id", "every Pgpool-II knows which node it is", kRunSite, judge_pgpool_node_id},
+     "install the same packages on every node", judge_pgpool_version, model::Stack::pgpool},
+    {"pgpool.node_id", "every Pgpool-II knows which node it is", kRunSite, judge_pgpool_node_id,
+     model::Stack::pgpool},
     {"pgpool.settings", "pgpool.conf as rendered is what runs",
-     "reload or restart Pgpool-II on that node; run site.yml", judge_pgpool_settings},
+     "reload or restart Pgpool-II on that node; run site.yml", judge_pgpool_settings,
+     model::Stack::pgpool},
     {"pgpool.passwords", "pool_passwd has an entry fit for SCRAM for every user", kRunSite,
-     judge_pool_passwords},
+     judge_pool_passwords, model::Stack::pgpool},
     {"pgpool.backends", "every backend is up and its role is true",
-     "attach it with pcp_attach_node once its PostgreSQL streams", judge_backends},
+     "attach it with pcp_attach_node once its PostgreSQL streams", judge_backends,
+     model::Stack::pgpool},
     {"watchdog.answers", "every watchdog tells its state",
-     "check pcp.conf and ~postgres/.pcppass; run site.yml", judge_watchdog_answers},
+     "check pcp.conf and ~postgres/.pcppass; run site.yml", judge_watchdog_answers,
+     model::Stack::pgpool},
     {"watchdog.members", "every node is a member of the watchdog cluster",
-     "start Pgpool-II on the missing node; check the watchdog port in the firewall", judge_members},
-    {"watchdog.quorum", "the quorum exists", "start Pgpool-II on enough nodes", judge_quorum},
+     "start Pgpool-II on the missing node; check the watchdog port in the firewall", judge_members,
+     model::Stack::pgpool},
+    {"watchdog.quorum", "the quorum exists", "start Pgpool-II on enough nodes", judge_quorum,
+     model::Stack::pgpool},
     {"watchdog.leader", "every node sees the same one leader",
-     "check the network between the nodes; restart Pgpool-II on the odd one", judge_leader},
+     "check the network between the nodes; restart Pgpool-II on the odd one", judge_leader,
+     model::Stack::pgpool},
     {"watchdog.heartbeat", "every node hears the heartbeats of the others",
-     "open the heartbeat port for udp, not tcp, between the nodes", judge_heartbeat},
+     "open the heartbeat port for udp, not tcp, between the nodes", judge_heartbeat,
+     model::Stack::pgpool},
+    {"patroni.answers", "Patroni 4 or later answers on every node", kPatroni, judge_patroni_answers,
+     model::Stack::patroni},
+    {"patroni.members", "every Patroni counts all nodes as members", kPatroni,
+     judge_patroni_members, model::Stack::patroni},
+    {"patroni.leader", "the node with the leader's key is the primary and has the virtual IP",
+     kPatroni, judge_patroni_leader, model::Stack::patroni},
+    {"patroni.settings", "the settings in etcd are the inventory's",
+     "pgmahout-heal on the leader sets them: see its journal", judge_patroni_settings,
+     model::Stack::patroni},
+    {"etcd.members", "every member of etcd answers, votes, and sees the same leader",
+     "journalctl -u pgmahout-etcd on that node; check the ports of etcd in the firewall",
+     judge_etcd_members, model::Stack::patroni},
+    {"etcd.disk", "etcd has room, no alarm and a quick disk",
+     "mount a disk of its own at /var/lib/pgmahout-etcd; after an alarm: etcdctl defrag, then "
+     "etcdctl alarm disarm",
+     judge_etcd_disk, model::Stack::patroni},
     {"failover.paused", "every node replaces a lost primary by itself",
      "pgmahout resume, once whoever paused it is done", judge_pauses},
     {"failover.ways", "every node can order every other one over SSH, and ask its PostgreSQL",
      "pgmahout status says what to do about each; site.yml writes keys, passwords and sudoers",
      judge_ways},
     {"failover.timers", "a primary that is cut off has ended before another is promoted",
-     "run site.yml, which renders timers that fit and restarts what runs with others",
-     judge_timers},
+     "run site.yml, which renders timers that fit and restarts what runs with others", judge_timers,
+     model::Stack::pgpool},
     {"vip.holder", "the virtual IP is on one host, and that is the leader",
      "remove it with ip addr del from the host that is not the leader", judge_vip},
     {"vip.logins", "every user logs in through the virtual IP by SCRAM", kHba, judge_vip_logins},
@@ -143,7 +172,9 @@ std::span<const Rule> verification_rules() { return kRules; }
 
 model::Verification verify(const Situation& situation) {
   model::Verification verification{.cluster = situation.cluster.name, .checks = {}};
-  for (const Rule& rule : kRules) verification.checks.push_back(judged(rule, situation));
+  for (const Rule& rule : kRules)
+    if (model::applies(rule.only, situation.cluster))
+      verification.checks.push_back(judged(rule, situation));
   return verification;
 }
 

@@ -83,7 +83,7 @@ constexpr std::array<Rule, 3> kCapacityRules{{
      "nodes x num_init_children x max_pool fits into max_connections less "
      "the reserved ones: otherwise full pools lock the health checks out, "
      "and a busy primary looks dead.",
-     kConnections, enough_connections},
+     kConnections, enough_connections, model::Stack::pgpool},
     {"enough-senders",
      "max_wal_senders is twice the number of standbys, as many as they take "
      "while all are cloned.",

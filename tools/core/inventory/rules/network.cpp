@@ -99,13 +99,10 @@ using Port = std::pair<std::string_view, std::uint16_t>;
 
 // Not every cluster has all that could listen.
 std::vector<Port> ports_in_use(const model::Cluster& cluster) {
-  const auto& [pgpool, proxy, monitoring] =
-      std::tie(cluster.pgpool, cluster.proxy, cluster.monitoring);
-  std::vector<Port> ports{{"pgmahout_postgresql_port", cluster.postgresql.port},
-                          {"pgmahout_pgpool_port", pgpool.port},
-                          {"pgmahout_pcp_port", pgpool.pcp_port},
-                          {"pgmahout_watchdog_port", pgpool.watchdog_port},
-                          {"pgmahout_heartbeat_port", pgpool.heartbeat_port}};
+  const auto& [proxy, monitoring] = std::tie(cluster.proxy, cluster.monitoring);
+  std::vector<Port> ports{{"pgmahout_postgresql_port", cluster.postgresql.port}};
+  for (const auto& port : model::traits_of(cluster).ports)
+    ports.emplace_back(port.setting, port.number);
   if (proxy.wanted)
     ports.insert(ports.end(), {{"pgmahout_write_port", proxy.write_port},
                                {"pgmahout_read_port", proxy.read_port},

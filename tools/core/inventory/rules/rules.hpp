@@ -22,5 +22,6 @@ namespace pgmahout::inventory::rules {
 [[nodiscard]] std::span<const Rule> tls_rules();
 [[nodiscard]] std::span<const Rule> backup_rules();
 [[nodiscard]] std::span<const Rule> monitoring_rules();
+[[nodiscard]] std::span<const Rule> stack_rules();
 
 }  // namespace pgmahout::inventory::rules

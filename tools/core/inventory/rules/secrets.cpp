@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "inventory/rules/rules.hpp"
+#include "settings/settings.hpp"
 
 namespace pgmahout::inventory::rules {
 
@@ -48,6 +49,9 @@ std::vector<Named> all_secrets(const model::Cluster& cluster) {
       {kSecrets[3], pgpool.user, &pgpool.pcp_password},
       {kSecrets[4], "", &pgpool.watchdog_key},
       {kSecrets[5], "", &pgpool.password_key}};
+  std::erase_if(secrets, [&](const Named& secret) {
+    return !model::applies(settings::find_setting(secret.key)->only, cluster);
+  });
   for (const auto& user : postgresql.users)
     if (user.password_hash.empty()) secrets.push_back({kSecrets[6], user.name, &user.password});
   return secrets;

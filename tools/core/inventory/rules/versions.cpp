@@ -52,7 +52,7 @@ constexpr std::array<Rule, 3> kVersionRules{{
     {"ipv6-works",
      "Nodes have IPv6 addresses only with Pgpool-II 4.7, whose watchdog is the first "
      "to speak it.",
-     kIpv6, ipv6_works},
+     kIpv6, ipv6_works, model::Stack::pgpool},
     {"maintained", "Warned about: a Pgpool-II that nobody mends.", kVersion, maintained},
 }};
 

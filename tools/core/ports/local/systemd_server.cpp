@@ -178,6 +178,10 @@ model::Result<void> SystemdServer::stop(StopMode mode, const Deadline& deadline)
   return stop_at_once(deadline);
 }
 
+model::Result<void> SystemdServer::keep_down(const Deadline& deadline) {
+  return place_.supervised ? stop_orderly(deadline) : model::Result<void>{};
+}
+
 bool SystemdServer::has_standby_signal() {
   std::error_code failure;
   return fs::exists(fs::path(place_.data_directory) / "standby.signal", failure);

@@ -17,6 +17,7 @@ struct ServerPlace {
   std::string binaries;   ///< directory of pg_controldata
   std::string systemctl;  ///< absolute path, as sudoers names it
   std::string unit;
+  bool supervised = false;  ///< the unit runs a cluster manager, and that runs the server
 };
 
 /// A server that systemd starts. Works as the OS user postgres: sudoers allows exactly the start
@@ -34,6 +35,7 @@ class SystemdServer : public LocalServer {
   [[nodiscard]] model::Result<void> start(const Deadline& deadline) override;
   [[nodiscard]] model::Result<void> stop(StopMode mode, const Deadline& deadline) override;
   void ask_to_stop() override;
+  [[nodiscard]] model::Result<void> keep_down(const Deadline& deadline) override;
   [[nodiscard]] bool has_standby_signal() override;
   [[nodiscard]] bool is_fresh_copy() override;
   [[nodiscard]] std::optional<std::uint64_t> free_bytes() override;

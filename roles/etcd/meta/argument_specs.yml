@@ -1,0 +1,27 @@
+---
+argument_specs:
+  main:
+    short_description: The etcd that holds the key of Patroni's leader
+    options:
+      etcd_cluster:
+        type: dict
+        required: true
+        description: The cluster's description.
+      etcd_members:
+        type: list
+        elements: dict
+        required: true
+        description: The nodes that run etcd, each with name, address and slot_name.
+      etcd_manifest:
+        type: list
+        elements: dict
+        required: true
+        description: The node's rendered files.
+      etcd_files_known:
+        type: dict
+        required: true
+        description: Owner, group, mode and checksum of what is there, as the probe reports it.
+      etcd_units:
+        type: dict
+        required: true
+        description: State of the systemd units by name, as the probe reports it.

@@ -1,0 +1,257 @@
+#include "act/patroni/key_watch.hpp"
+
+#include <map>
+
+#include "act/connections.hpp"
+#include "act/guard/back_off.hpp"
+#include "act/guard/look_all_the_time.hpp"
+#include "act/guard/vital_watch.hpp"
+#include "act/journal.hpp"
+#include "act/look_around.hpp"
+#include "act/lost_hosts.hpp"
+#include "act/patroni/api.hpp"
+#include "act/pause.hpp"
+#include "act/vip.hpp"
+#include "decide/patroni.hpp"
+#include "observe/server.hpp"
+
+namespace pgmahout::act::patroni {
+
+namespace {
+
+constexpr ports::Duration kBetweenReads{250};
+constexpr ports::Duration kBetweenCalls{100};
+constexpr ports::Duration kToMoveAddress{3000};
+constexpr ports::Duration kToAskEtcd{1500};
+// Patroni's race asks the lost leader once more, and would wait this long.
+constexpr ports::Duration kRace{2000};
+
+// Reads the leader's key for the other watchers.
+class KeyWatch {
+ public:
+  struct Reading {
+    Key key;
+    ports::TimePoint asked;
+  };
+
+  KeyWatch(const Context& context, const settings::Timers& timers, const LastLook& last_look)
+      : context_(context),
+        timers_(timers),
+        last_look_(last_look),
+        reading_{{}, now()},
+        held_(now()) {}
+
+  // The server was primary before the key was read: so a promotion in between is not mistaken.
+  void look() {
+    const bool wrote = writes();
+    const auto asked = now();
+    const auto key = read_key(context_, "leader");
+    if (!key) return;
+    {
+      const std::scoped_lock lock(mutex_);
+      reading_ = {*key, asked};
+      if (key->value == context_.self.name) held_ = asked;
+    }
+    if (wrote && writes() && !key->value.empty() && key->value != context_.self.name)
+      stop_beside(key->value);
+  }
+
+  [[nodiscard]] Reading reading() const {
+    const std::scoped_lock lock(mutex_);
+    return reading_;
+  }
+
+  // In the place of the watchdog's quorum, with the same time: see settings::slowest_fence().
+  [[nodiscard]] bool holds_key() const {
+    const std::scoped_lock lock(mutex_);
+    return is_fresh(held_);
+  }
+
+  [[nodiscard]] bool is_fresh(ports::TimePoint asked) const {
+    return now() - asked < settings::quorum_loss_noticed(timers_);
+  }
+
+  [[nodiscard]] bool writes() const {
+    const auto look = last_look_.get();
+    return look.is_primary && context_.server.postmaster() == look.postmaster;
+  }
+
+ private:
+  [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
+
+  void stop_beside(const std::string& leader) const {
+    const std::string reason = "it accepts writes, and " + leader + " holds the leader's key";
+    context_.log.error("{}: it is stopped at once", reason);
+    const auto done = context_.server.stop(ports::StopMode::immediate,
+                                           context_.deadline.within(timers_.stop_bound));
+    if (!done) context_.log.critical("it may still run: {}", to_string(done.error()));
+    Journal(context_, "guard").note({{"stopped", reason}, {"done", done.has_value()}});
+  }
+
+  const Context& context_;
+  const settings::Timers& timers_;
+  const LastLook& last_look_;
+  mutable std::mutex mutex_;
+  Reading reading_;
+  ports::TimePoint held_;
+};
+
+// Calls the other hosts, and ends the lease of a leader that has fallen silent.
+class LeaseWatch {
+ public:
+  LeaseWatch(const Context& context, const settings::Timers& timers, const KeyWatch& keys,
+             ports::Echo& echo)
+      : context_(context), timers_(timers), keys_(keys), echo_(echo), lost_(lost_hosts(context)) {}
+
+  void look() {
+    const auto reading = keys_.reading();
+    const auto before = lost_;
+    for (const auto* node : peers(context_)) call(*node, reading.key);
+    if (lost_ != before)
+      if (const auto done = note_lost_hosts(context_, lost_); !done)
+        context_.log.warn("{}", to_string(done.error()));
+    const auto* leader = context_.cluster.find(reading.key.value);
+    if (leader == nullptr || !lost_.contains(leader->id) || !keys_.is_fresh(reading.asked) ||
+        now() < next_try_)
+      return;
+    next_try_ = now() + kForTheSilent;
+    if (is_gone(*leader, reading.key)) end_lease(*leader, reading.key);
+  }
+
+ private:
+  struct Heard {
+    ports::TimePoint when;
+    std::string term;  // of etcd, then
+  };
+
+  [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
+
+  // A host that never answered may sit behind a firewall that drops these calls.
+  void call(const model::Node& node, const Key& key) {
+    if (echo_.heard(node.address)) heard_[node.id] = {now(), key.term};
+    (void)echo_.call(node.address);
+    const auto heard = heard_.find(node.id);
+    if (heard == heard_.end() ||
+        now() - heard->second.when < settings::tolerated_pause(timers_) - 2 * kForTheSilent) {
+      lost_.erase(node.id);
+    } else if (!lost_.contains(node.id)) {
+      if (echo_.answers(node.address, context_.cluster.patroni.port,
+                        context_.deadline.within(kForTheSilent))) {
+        heard->second.when = now();
+        return;
+      }
+      context_.log.warn("{} does not answer", node.name);
+      lost_.insert(node.id);
+      // Patroni may wait for news from the etcd there.
+      hang_up(node);
+    }
+  }
+
+  [[nodiscard]] bool is_gone(const model::Node& leader, const Key& key) const {
+    const auto seen = look_around(context_, kToAskEtcd, lost_);
+    const auto& silence = seen.nodes.at(static_cast<std::size_t>(leader.id)).silence;
+    const auto lease =
+        ask_etcd(within(context_, kToAskEtcd), "lease/timetolive", {{"ID", key.lease}});
+    if (!lease) return false;
+    // etcd rounds the age up, and each of its elections gives all leases their full time again.
+    const auto age = etcd_number(*lease, "grantedTTL") - etcd_number(*lease, "TTL");
+    const bool renewed =
+        etcd_number(*lease, "TTL") > 0 && key.term == heard_.at(leader.id).term &&
+        age <= settings::patroni_timers(context_.cluster.failover_profile).loop_wait + 1;
+    return decide::lease_ends_early(
+        {.seen = seen,
+         .leader = leader.name,
+         .host_answers = !silence || !observe::is_out_of_reach(*silence),
+         .paused = is_paused(context_),
+         .renewed = renewed,
+         .witness_ms = settings::witness_age(timers_).count()});
+  }
+
+  // By its id, and never by deleting the key: a leader whose lease lives would not notice that.
+  void end_lease(const model::Node& leader, const Key& key) const {
+    if (ask_etcd(within(context_, kToAskEtcd), "lease/revoke", {{"ID", key.lease}})) {
+      context_.log.warn("the host of the leader {} is gone: its lease is ended", leader.name);
+      Journal(context_, "guard").note({{"lease_ended", leader.name}});
+    }
+    const auto has_successor = [&] {
+      hang_up(leader);
+      const auto holder = keys_.reading().key.value;
+      return !holder.empty() && holder != leader.name;
+    };
+    (void)ports::wait_until(has_successor, context_.deadline.within(kRace), kBetweenCalls / 2);
+  }
+
+  void hang_up(const model::Node& node) const {
+    if (const auto done = end_connections(within(context_, kToAskEtcd), node); !done)
+      context_.log.warn("{}", to_string(done.error()));
+  }
+
+  const Context& context_;
+  const settings::Timers& timers_;
+  const KeyWatch& keys_;
+  ports::Echo& echo_;
+  std::map<int, Heard> heard_;
+  std::set<int> lost_;
+  ports::TimePoint next_try_;
+};
+
+// While nobody holds the key the address stays where it is, for readers go on.
+class AddressKeeper {
+ public:
+  AddressKeeper(const Context& context, const KeyWatch& keys) : context_(context), keys_(keys) {}
+
+  void look() {
+    const auto [key, asked] = keys_.reading();
+    const auto now = context_.deadline.clock().now();
+    const bool here = vip_is_here(context_);
+    bool wanted = here && keys_.writes();
+    if (keys_.is_fresh(asked)) wanted = key.value.empty() ? here : key.value == context_.self.name;
+    if (wanted != here && retry_.is_due(now)) move(wanted, now);
+    // Again and again, with growing pauses: a switch may miss one, and the old holder may wake up.
+    if (!wanted || !keys_.holds_key() || !announcement_.is_due(now) || !vip_is_here(context_))
+      return;
+    announcement_.failed(now);
+    if (const auto told = announce_vip(within(context_, kToMoveAddress)); !told)
+      context_.log.warn("{}", to_string(told.error()));
+  }
+
+ private:
+  void move(bool wanted, ports::TimePoint now) {
+    const Context bounded = within(context_, kToMoveAddress);
+    model::Result<void> done = wanted ? take_vip(bounded) : model::Result<void>{};
+    if (!wanted)
+      if (const auto dropped = drop_vip(bounded); !dropped) done = std::unexpected(dropped.error());
+    if (!done) {
+      retry_.failed(now);
+      return context_.log.error("{}", to_string(done.error()));
+    }
+    context_.log.info("{} {}", context_.cluster.vip, wanted ? "is here" : "is given up");
+    retry_.reset();
+    announcement_.reset();
+  }
+
+  const Context& context_;
+  const KeyWatch& keys_;
+  BackOff retry_{ports::Duration{500}, ports::Duration{10000}};
+  BackOff announcement_{ports::Duration{1000}, ports::Duration{300000}};
+};
+
+}  // namespace
+
+model::Result<void> watch(const Context& context, ports::Echo& echo, LastLook& last_look) {
+  const auto timers = settings::effective_timers(context.cluster);
+  if (!timers) return std::unexpected(timers.error());
+  KeyWatch keys(context, *timers, last_look);
+  VitalWatch vital(context, *timers, last_look,
+                   [&](const Context& /*bounded*/) { return keys.holds_key(); });
+  LeaseWatch lease(context, *timers, keys, echo);
+  AddressKeeper address(context, keys);
+  context.log.info("watching {}", context.layout.postgresql_service);
+  context.crew.run({[&] { look_all_the_time(keys, context.deadline, kBetweenReads); },
+                    [&] { look_all_the_time(vital, context.deadline, kBetweenReads); },
+                    [&] { look_all_the_time(lease, context.deadline, kBetweenCalls); },
+                    [&] { look_all_the_time(address, context.deadline, kBetweenCalls); }});
+  return {};
+}
+
+}  // namespace pgmahout::act::patroni

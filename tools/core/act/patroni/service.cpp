@@ -1,0 +1,164 @@
+#include "act/patroni/service.hpp"
+
+#include "act/fence.hpp"
+#include "act/patroni/api.hpp"
+#include "model/json.hpp"
+#include "observe/server.hpp"
+#include "ports/files.hpp"
+#include "render/patroni.hpp"
+
+namespace pgmahout::act::patroni {
+
+namespace {
+
+using nlohmann::json;
+
+constexpr ports::Duration kToComeUp{60000};
+constexpr ports::Duration kToReadFiles{30000};
+constexpr ports::Duration kForOneQuestion{3000};
+constexpr ports::Duration kBeforeNextQuestion{200};
+constexpr const char* kStrict = "synchronous_mode_strict";
+
+// Settings that we do not render are other people's, and stay.
+std::vector<std::string> differing_settings(const json& wanted, const json& live) {
+  const json there = live.flatten();
+  const json ours = wanted.flatten();
+  std::vector<std::string> names;
+  for (const auto& [path, value] : ours.items())
+    if (!there.contains(path) || there[path] != value) names.push_back(path.substr(1));
+  return names;
+}
+
+model::Result<json> live_settings(const Context& context) {
+  const auto key = read_key(context, "config");
+  if (!key) return std::unexpected(key.error());
+  auto live = model::parse_json(key->value);
+  if (live.is_object()) return live;
+  return std::unexpected(model::Error{.what = "etcd has no settings of this cluster yet"});
+}
+
+// Several nodes may patch at once, and Patroni refuses all but one of them.
+model::Result<json> patch_settings(const Context& context, const json& patch) {
+  model::Result<json> live;
+  const auto is_patched = [&] {
+    live = live_settings(context);
+    if (live && !differing_settings(patch, *live).empty())
+      live = ask_patroni(context, "PATCH", "/config", patch);
+    return live.has_value();
+  };
+  (void)ports::wait_until(is_patched, context.deadline.within(kForOneQuestion),
+                          kBeforeNextQuestion);
+  return live;
+}
+
+bool server_answers(const Context& context) {
+  return observe::ask_server(context.sql, local_superuser(context),
+                             context.deadline.within(kForOneQuestion))
+      .has_value();
+}
+
+std::optional<std::string> files_read_at(const Context& context) {
+  const auto rows =
+      ports::query(context.sql, local_superuser(context), {.text = "SELECT pg_conf_load_time()"},
+                   context.deadline.within(kForOneQuestion));
+  return rows ? rows->rows.at(0).at(0) : std::nullopt;
+}
+
+model::Result<model::PatroniState> inspect_patroni(const Context& context) {
+  const auto own = ask_patroni(context, "GET", "/patroni");
+  if (!own) return std::unexpected(own.error());
+  const auto members = ask_members(context);
+  if (!members) return std::unexpected(members.error());
+  const auto live = live_settings(context);
+  if (!live) return std::unexpected(live.error());
+  model::PatroniState state{
+      .version = model::field<std::string>(own->flatten(), "/patroni/version", ""),
+      .differing = differing_settings(render::patroni_settings(context.cluster), *live),
+      .paused = model::field(*live, "pause", false)};
+  for (const auto& member : *members) {
+    const auto& name = context.cluster.nodes.at(static_cast<std::size_t>(member.id)).name;
+    if (member.up) state.members.push_back(name);
+    if (member.primary) state.leader = name;
+  }
+  return state;
+}
+
+}  // namespace
+
+// Without data and without keys in etcd Patroni would make a new, empty cluster.
+model::Result<void> pass_start_gate(const Context& context) {
+  const auto fence = read_fence(context);
+  if (!fence) return std::unexpected(fence.error());
+  if (*fence)
+    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                        .what = "Patroni may not start: " + (*fence)->reason,
+                                        .hint = "see pgmahout status"});
+  const auto control = context.server.control_data(context.deadline);
+  if (!control) return std::unexpected(control.error());
+  return {};
+}
+
+// A paused Patroni starts nothing. It is asked to for a standby only: a primary may have a
+// successor.
+model::Result<void> await_server(const Context& context) {
+  const Context bounded = within(context, kToComeUp);
+  const auto is_up = [&] {
+    const auto own = ask_patroni(within(bounded, kForOneQuestion), "GET", "/patroni");
+    if (!own) return false;
+    if (context.server.postmaster()) return server_answers(bounded);
+    if (!model::field(*own, "pause", false)) return false;
+    return !context.server.has_standby_signal() || restart_server(bounded).has_value();
+  };
+  if (ports::wait_until(is_up, bounded.deadline, kBeforeNextQuestion)) return {};
+  return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
+                                      .what = "PostgreSQL does not answer yet",
+                                      .hint = "Patroni goes on trying; it needs a quorum of etcd"});
+}
+
+model::Result<void> restart_server(const Context& context) {
+  const auto done = ask_patroni(within(context, std::chrono::hours{1}), "POST", "/restart",
+                                json{{"timeout", "1h"}});
+  if (!done) return std::unexpected(done.error());
+  return {};
+}
+
+// Patroni does both in its next loop. It keeps a copy of the settings that it has applied.
+model::Result<void> reload_service(const Context& context) {
+  const Context bounded = within(context, kToReadFiles);
+  const auto live = bring_settings(bounded, false);
+  if (!live) return std::unexpected(live.error());
+  const auto before = files_read_at(bounded);
+  if (const auto asked = ask_patroni(bounded, "POST", "/reload", json::object()); !asked)
+    return std::unexpected(asked.error());
+  const json parameters{{"postgresql", render::patroni_settings(context.cluster).at("postgresql")}};
+  const auto has_read = [&] {
+    return differing_settings(parameters,
+                              model::parse_json(context.server.data_file("patroni.dynamic.json")))
+               .empty() &&
+           files_read_at(bounded) != before;
+  };
+  if (!before || ports::wait_until(has_read, bounded.deadline, kBeforeNextQuestion)) return {};
+  return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
+                                      .what = "Patroni has not read its files again yet",
+                                      .hint = "run it again"});
+}
+
+model::Result<json> bring_settings(const Context& context, bool standbys_stream) {
+  json wanted = render::patroni_settings(context.cluster);
+  if (!standbys_stream && wanted[kStrict] == true) wanted.erase(kStrict);
+  return patch_settings(context, wanted);
+}
+
+model::Result<void> set_paused(const Context& context, bool paused) {
+  const auto live = patch_settings(context, {{"pause", paused}});
+  if (!live) return std::unexpected(live.error());
+  return {};
+}
+
+void inspect(const Context& context, model::NodeInspection& node) {
+  node.patroni = inspect_patroni(within(context, kForOneQuestion));
+  if (!context.layout.arbiter_service.empty())
+    node.etcd = inspect_etcd(within(context, kForOneQuestion));
+}
+
+}  // namespace pgmahout::act::patroni

@@ -1,0 +1,135 @@
+#include "act/patroni/upkeep.hpp"
+
+#include "act/fence.hpp"
+#include "act/guard/back_off.hpp"
+#include "act/guard/look_all_the_time.hpp"
+#include "act/look_around.hpp"
+#include "act/patroni/api.hpp"
+#include "act/patroni/promotion.hpp"
+#include "act/patroni/service.hpp"
+#include "act/pause.hpp"
+#include "act/rejoin/rejoin.hpp"
+#include "act/stopwatch.hpp"
+#include "model/json.hpp"
+#include "model/synchronous.hpp"
+#include "ports/kept_sessions.hpp"
+#include "render/patroni.hpp"
+#include "render/quote.hpp"
+
+namespace pgmahout::act::patroni {
+
+namespace {
+
+constexpr ports::Duration kBetweenUpkeep{1000};
+constexpr ports::Duration kForUpkeep{10000};
+// Patroni gets this long to make a standby follow, and to start a stopped one.
+constexpr ports::Duration kLeftToFollow{5000};
+constexpr ports::Duration kLeftToStart{15000};
+
+class Upkeep {
+ public:
+  explicit Upkeep(const Context& context) : context_(context), sessions_(context.sql) {}
+
+  void look() {
+    const Context bounded = within(context_, kForUpkeep);
+    const auto key = read_key(bounded, "leader");
+    if (!key) return astray_.restart();
+    if (const auto config = read_key(bounded, "config"); config && !config->value.empty()) {
+      const auto settings = model::parse_json(config->value);
+      report(mirror_pause(model::field(settings, "pause", false)));
+      report(name_standbys(model::field(settings, "synchronous_mode_strict", false)));
+    }
+    const auto* leader = context_.cluster.find(key->value);
+    const auto seen = look_around(by_way_of(bounded, sessions_), kBetweenUpkeep);
+    if (leader == nullptr || !seen.nodes.at(static_cast<std::size_t>(leader->id)).accepts_writes())
+      return astray_.restart();
+    const auto streams = [&](const model::NodeState& node) {
+      return node.is_standby() && node.server->receiving && node.server->sender == leader->name;
+    };
+    const auto& self = seen.nodes.at(static_cast<std::size_t>(context_.self.id));
+    const bool leads = leader->id == self.id;
+    const auto astray = astray_.look(!leads && !streams(self), now());
+    if (leads) {
+      report(certify_promotion(bounded));
+      report(bring_settings(bounded, std::ranges::count_if(seen.nodes, streams) >=
+                                         context_.cluster.replication.confirmations));
+    } else if (needs_rejoin(self, astray)) {
+      rejoin(*leader);
+    }
+  }
+
+ private:
+  [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
+
+  template <typename Value>
+  void report(const model::Result<Value>& done) {
+    if (!done && std::exchange(reported_, done.error().what) != done.error().what)
+      context_.log.warn("{}", to_string(done.error()));
+  }
+
+  // For patronictl, and for a node that was away. Our own command writes both within a moment.
+  [[nodiscard]] model::Result<bool> mirror_pause(bool paused) {
+    if (pause_differs_.look(paused != is_paused(context_), now()) < kLeftToFollow) return false;
+    return paused ? pause(context_, "Patroni is paused") : resume(context_);
+  }
+
+  [[nodiscard]] model::Result<void> name_standbys(bool strict) const {
+    const auto names = render::quote_postgresql(
+        strict ? model::synchronous_names(context_.cluster, context_.self) : "");
+    if (!names) return std::unexpected(names.error());
+    const std::string line = "synchronous_standby_names = " + *names + "\n";
+    if (const auto there = context_.store.read(render::kStandbyNamesRecord);
+        there && *there == line)
+      return {};
+    if (auto done = context_.store.write(render::kStandbyNamesRecord, line); !done) return done;
+    // A server that does not answer reads the file when it starts.
+    (void)ports::query(context_.sql, local_superuser(context_), {.text = "SELECT pg_reload_conf()"},
+                       context_.deadline.within(kForUpkeep));
+    return {};
+  }
+
+  // A node that somebody has stopped stays down, and one that starts or is copied gets its time.
+  [[nodiscard]] bool needs_rejoin(const model::NodeState& self, ports::Duration astray) const {
+    const auto fence = read_fence(context_);
+    if (!fence || context_.cluster.rejoin == model::Rejoin::manual || !retry_.is_due(now()))
+      return false;
+    if (*fence) return !(*fence)->held;
+    if (self.server) return astray >= kLeftToFollow;
+    if (astray < kLeftToStart || context_.server.postmaster() || is_paused(context_)) return false;
+    const Context bounded = within(context_, kForUpkeep);
+    const auto own = ask_patroni(bounded, "GET", "/patroni");
+    if (own) return model::field<std::string>(*own, "state", "") != "creating replica";
+    return context_.server.service_state(bounded.deadline) == model::ServiceState::changing;
+  }
+
+  // etcd names the leader: a newer timeline here was a promotion by hand.
+  void rejoin(const model::Node& leader) {
+    const auto outcome = rejoin::run(within(context_, std::chrono::hours{24}),
+                                     {.primary = leader,
+                                      .it_keeps_its_standbys = true,
+                                      .on_progress = [](const clone::Progress&) {}});
+    astray_.restart();
+    if (outcome) return retry_.reset();
+    context_.log.error("not a standby of {} yet, tried again in {} ms: {}", leader.name,
+                       retry_.failed(now()).count(), to_string(outcome.error()));
+  }
+
+  const Context& context_;
+  ports::KeptSessions sessions_;
+  Stopwatch astray_;
+  Stopwatch pause_differs_;
+  BackOff retry_{ports::Duration{2000}, ports::Duration{60000}};
+  std::string reported_;
+};
+
+}  // namespace
+
+model::Result<void> heal(const Context& context, const NewShell& new_shell) {
+  Upkeep upkeep(context);
+  context.log.info("looking after {}", context.self.name);
+  context.crew.run({[&] { look_all_the_time(upkeep, context.deadline, kBetweenUpkeep); },
+                    [&] { watch_ways(context, new_shell); }});
+  return {};
+}
+
+}  // namespace pgmahout::act::patroni

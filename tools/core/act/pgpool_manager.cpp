@@ -1,0 +1,87 @@
+#include "act/attach.hpp"
+#include "act/failover/failover.hpp"
+#include "act/guard/gate.hpp"
+#include "act/guard/watch.hpp"
+#include "act/look_around.hpp"
+#include "act/manager.hpp"
+#include "act/pcp.hpp"
+#include "act/watchdog.hpp"
+#include "decide/present_primary.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+// The conversations with Pgpool-II run side by side, as many as there are nodes.
+model::Result<model::Beliefs> ask_all_beliefs(const Context& context) {
+  const auto answers =
+      ports::at_once(context.crew, context.cluster.nodes,
+                     [&](const model::Node& node) { return ask_belief(context, node); });
+  model::Beliefs beliefs;
+  for (const auto& answer : answers) {
+    if (!answer) return std::unexpected(answer.error());
+    beliefs.push_back(*answer);
+  }
+  return beliefs;
+}
+
+// The same words as in sudoers.
+model::Result<void> reload_pgpool(const Context& context) {
+  if (!context.pgpool.runs()) return {};
+  const ports::Target here{.node = context.self.name};
+  const ports::Command command{.argv = {"sudo", "-n", context.layout.systemctl_command, "reload",
+                                        context.layout.pgpool_service}};
+  const auto done =
+      ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
+  if (!done) return std::unexpected(done.error());
+  return {};
+}
+
+// Pgpool-II hears of it when somebody is primary again: while it replaces a node itself, it answers
+// nobody, and each client that tries costs it a process that it does not replace meanwhile.
+model::Result<void> replace_and_tell(const Context& context, const model::Node& from,
+                                     const model::Node* to, const OnStep& tell) {
+  bool is_told = false;
+  const auto tell_pgpool = [&] {
+    if (std::exchange(is_told, true)) return;
+    tell(detach_replaced(context, from) ? "Pgpool-II was told"
+                                        : "Pgpool-II did not answer, its guard tells it");
+  };
+  Context telling = context;
+  telling.on_primary = [&] {
+    tell(from.name + " has given its place up");
+    tell_pgpool();
+  };
+  const decide::PgpoolCall call{.node_id = from.id,
+                                .host = from.address,
+                                .new_main_id = to == nullptr ? -1 : to->id,
+                                .old_primary_id = from.id};
+  if (auto done = failover(telling, call); !done) return done;
+  if (!is_told && decide::present_primary(look_around(context), context.cluster.replication,
+                                          from.id) != nullptr)
+    tell_pgpool();
+  return {};
+}
+
+}  // namespace
+
+const Manager& pgpool_manager() {
+  static constexpr Manager kManager{
+      .pass_gate = pass_gate,
+      .watch = watch,
+      .heal = heal,
+      .leadership = ask_watchdog,
+      .members = ask_all_beliefs,
+      .hand_over = replace_and_tell,
+      .fail_over = failover_by_hand,
+      .attach = [](const Context& context,
+                   const model::Node& node) { return attach(context, node); },
+      // Our failover reads the record itself.
+      .set_paused = [](const Context& /*context*/, bool /*paused*/) { return Manager::Done{}; },
+      .reload = reload_pgpool,
+      // observe::inspect() asks Pgpool-II, by the ports and passwords of the controller's request.
+      .inspect = [](const Context& /*context*/, model::NodeInspection& /*node*/) {}};
+  return kManager;
+}
+
+}  // namespace pgmahout::act

@@ -1,0 +1,60 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/loss.hpp"
+#include "model/node_state.hpp"
+
+namespace pgmahout::decide {
+
+// The guard's rules beside Patroni. Patroni elects; these give it a hint and ask it for a proof.
+
+/// What a node knows of the leader's host, which has stopped answering it.
+struct LeaseQuestion {
+  const model::Observation& seen;
+  std::string leader;
+  bool host_answers = false;  ///< a connection was accepted or refused there
+  bool paused = false;
+  bool renewed = false;         ///< the leader has renewed its lease in its last loop
+  std::int64_t witness_ms = 0;  ///< a living primary is heard at least this often
+};
+
+/// Whether the leader's lease ends before its time. A mistake costs nothing: a living leader takes
+/// the key again, and a successor must pass decide_promotion().
+[[nodiscard]] bool lease_ends_early(const LeaseQuestion& question);
+
+/// Patroni's promise: among any `needed` of these nodes one has every acknowledged commit.
+struct Voters {
+  std::vector<std::string> names;
+  int needed = 0;
+};
+
+/// The state in which a node that has won the leader's key asks to be promoted.
+struct PromotionQuestion {
+  const model::Observation& seen;
+  const model::Observation& before;  ///< a quarter of a second or more earlier; no nodes: none yet
+  int self = 0;
+  std::optional<Voters> voters;  ///< nothing: the primary acknowledged commits by itself
+  bool may_lose = false;         ///< the inventory or a person allows a promotion without proof
+  bool all_known = false;        ///< every server answers, or its host says that it is stopped
+  bool waited = false;           ///< a primary that is cut off has stopped itself by now
+};
+
+enum class Promotion : std::uint8_t { open, wait, give_way };
+
+struct PromotionDecision {
+  Promotion action = Promotion::wait;
+  model::LossVerdict verdict;  ///< its reason also explains the other two actions
+};
+
+/// Opens when enough voters have left the old primary and none of them has more WAL than this node.
+/// The old primary can then acknowledge nothing more, and nothing acknowledged is missing here.
+/// Patroni's own votes do not prove that: its standbys go on confirming commits after they voted.
+[[nodiscard]] PromotionDecision decide_promotion(const PromotionQuestion& question);
+
+/// Whether this standby receives from that node or from nobody, and is told to stay so.
+[[nodiscard]] bool has_left_for(const model::ServerState& standby, const std::string& successor);
+
+}  // namespace pgmahout::decide
