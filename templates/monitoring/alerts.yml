@@ -177,6 +177,7 @@ groups:
         expr: >-
           pgmahout_finding{severity=~"warning|critical", id=~"(backup|certificate|way)[.].*"}
           or pgmahout_finding{severity=~"warning|critical", id=~"pgpool[.](silent|calls_down|wrong_primary)"}
+          or pgmahout_finding{id="etcd.stopped"}
           or pgmahout_finding{severity=~"warning|critical", id=~"(node[.]versions|slot[.]missing|synchronous[.]off)"}
           or pgmahout_finding{severity=~"warning|critical", id=~"(standby[.]replay_paused|vip[.]elsewhere)"}
           or pgmahout_finding{severity=~"warning|critical", id="watchdog.two_leaders"}

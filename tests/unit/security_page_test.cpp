@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "agent/operation.hpp"
+#include "model/stack.hpp"
 #include "ports/files.hpp"
 #include "render/render.hpp"
 #include "render/sample_cluster.hpp"
@@ -79,6 +80,10 @@ TEST_CASE("the security page has every port, and where it listens") {
     for (const auto& port : matches(rendered(std::string("pgmahout-") + unit + ".service"),
                                     "--(?:web|cluster).listen-address=[^\" ]*:([0-9]+)"))
       ports[port + "/tcp"] = "*";
+  auto other = test::sample_cluster();
+  other.stack = model::Stack::patroni;
+  for (const auto& [setting, number, program, protocol] : model::traits_of(other).ports)
+    ports[std::to_string(number) + "/tcp"] = "ADDRESS";
   std::map<std::string, std::string> told;
   for (const auto& row : table("port"))
     told[matches(row.at(0), "`(.*)`").at(0)] = matches(row.at(2), "`(.*)`").at(0);

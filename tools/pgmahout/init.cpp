@@ -112,6 +112,8 @@ void add_init(CLI::App& app, Action& action) {
   auto& adopt = options->adopt;
   command->add_option("--adopt", adopt.host,
                       "Node whose PostgreSQL is in use and becomes the cluster's primary");
+  command->add_option("--stack", said.stack, "Cluster manager: pgpool or patroni; else pgpool")
+      ->excludes("--adopt");
   command->add_option("--instance", adopt.instance, "Which of several servers there, as 15/main")
       ->needs("--adopt");
   command

@@ -64,7 +64,7 @@
     path: "{{ update_layout.pgpool_conf }}/pool_passwd"
     state: file
     mode: "0600"
-  when: __update_packages | length > 0
+  when: __update_packages | length > 0 and update_cluster.patroni is not defined
 
 - name: Restart PostgreSQL, and wait until it streams and Pgpool-II uses it
   ansible.builtin.include_role:

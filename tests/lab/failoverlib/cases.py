@@ -11,6 +11,7 @@ from failoverlib import (
     operations,
     policies,
     scenarios,
+    stacks,
     surroundings,
     ways,
 )
@@ -31,6 +32,7 @@ class Case:
     row: str = ""
     fresh: bool = False
     called: str = ""
+    port: int = 0  # of the first client, where it is not the usual one
 
     @property
     def name(self) -> str:
@@ -100,7 +102,9 @@ SCENARIOS = (
 )
 
 # Those that are played only when they are named.
-ON_REQUEST = (Case(operations.twenty_switchovers),)
+ON_REQUEST = (Case(operations.twenty_switchovers), Case(stacks.parameters_changed), Case(stacks.machine_replaced),
+              Case(stacks.converted, called="converted_there", port=5000),
+              Case(stacks.converted, called="converted_back", port=5000))
 
 # Those that judge each commit, by name and in this order: a lab that the judges' own tests have hurt is
 # not needed any more. Each costs about a minute of all runs of ./test.

@@ -82,6 +82,7 @@ class Cluster:
         self.inventory = inventory
         self.hosts_file: Path | None = None  # the controller's own /etc/hosts
         self.stack = STACK
+        self.other_port = 0
         self.snapshot = "healthy"
         self.hurt = False  # and not yet put back from the snapshot
         self.nodes = tuple(Node(f"postgres{n + 1}", f"10.0.0.{181 + n}", n) for n in range(hosts))
@@ -95,7 +96,7 @@ class Cluster:
     @property
     def port(self) -> int:
         """Of the ledger's first client. The second one always writes through HAProxy."""
-        return 5432 if self.stack == "patroni" else 9999
+        return self.other_port or (5432 if self.stack == "patroni" else 9999)
 
     def node(self, name: str) -> Node:
         return next(node for node in self.nodes if node.name == name)

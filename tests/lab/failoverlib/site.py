@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from failoverlib.cluster import Cluster, Failed
+from failoverlib.cluster import ROOT, STACK, Cluster, Failed
 from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
 
@@ -44,4 +44,14 @@ def strangers_reach_clients_ports_only(cluster: Cluster) -> None:
         raise Failed(f"closed to clients, or open to strangers: {', '.join(wrong)}")
 
 
-CHECKS = (verified, strangers_reach_clients_ports_only, second_run_changes_nothing)
+def model_races_as_patroni_does(cluster: Cluster) -> None:
+    """The unit tests prove the gate against that model."""
+    rows = (ROOT / "tests/unit/decide/patroni/golden/race.txt").read_text(encoding="utf-8").splitlines()[1:]
+    program = (ROOT / "tests/lab/failoverlib/real_race.py").read_text(encoding="utf-8")
+    real = cluster.on(cluster.names[0], "python3", "-c", program, *rows).splitlines()
+    if not rows or real != rows:
+        raise Failed(f"Patroni decides otherwise: {sorted(set(real) - set(rows))}")
+
+
+CHECKS = (verified, strangers_reach_clients_ports_only, second_run_changes_nothing,
+          *([model_races_as_patroni_does] if STACK == "patroni" else []))

@@ -34,6 +34,8 @@ std::string hosts(int count) {
   return text;
 }
 
+const std::string kPatroni = "    pgmahout_stack: patroni\n";
+
 const std::string kTwo =
     "    postgres1: {ansible_host: 10.0.0.181}\n    postgres2: {ansible_host: 10.0.0.182}\n";
 
@@ -45,6 +47,14 @@ std::vector<Violation> about_nodes() {
         .variables = "    pgmahout_max_wal_senders: 40\n"
                      "    pgmahout_max_replication_slots: 40\n"},
        "there are 16 hosts"},
+      {"rows-of-own-stack", with("    pgmahout_etcd_port: 2479\n"),
+       "pgmahout_etcd_port belongs to the stack patroni"},
+      {"rows-of-own-stack", with(kPatroni + "    pgmahout_pcp_port: 9797\n"),
+       "pgmahout_pcp_port belongs to the stack pgpool"},
+      {"patroni-can-serve", {.hosts = kTwo, .variables = kPatroni}, "etcd needs three nodes"},
+      {"patroni-can-serve", with(kPatroni + "    pgmahout_haproxy: false\n"), "needs HAProxy"},
+      {"patroni-can-serve", with(kPatroni + "    pgmahout_synchronous: priority\n"),
+       "no fixed order"},
       {"dense-ids", with_hosts(kTwo + "    n3: {ansible_host: 10.0.0.3, pgmahout_node_id: 7}\n"),
        "7 leaves a gap"},
       {"dense-ids", with_hosts(kTwo + "    n3: {ansible_host: 10.0.0.3, pgmahout_node_id: 1}\n"),

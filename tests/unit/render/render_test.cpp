@@ -25,6 +25,25 @@ TEST_CASE("the same cluster gives the same bytes") {
   CHECK(files_of(test::sample_cluster()) == files_of(test::sample_cluster()));
 }
 
+TEST_CASE("Patroni's keys follow from the vault, differ by node, and lie in secret files only") {
+  auto cluster = test::sample_cluster();
+  cluster.stack = model::Stack::patroni;
+  const auto content = [&](std::size_t node, const char* name) {
+    for (const auto& file : files_of(cluster, node))
+      if (file.destination.ends_with(name)) return file.content;
+    return std::string();
+  };
+  CHECK(files_of(cluster) == files_of(cluster));
+  CHECK(content(0, "/member.pem") != content(1, "/member.pem"));
+  CHECK(content(0, "/members.crt") == content(1, "/members.crt"));
+  CHECK(content(0, "/pgpool.conf").empty());
+  for (const auto& file : files_of(cluster))
+    if (file.content.contains("PRIVATE KEY")) CHECK((file.secret && file.mode.ends_with("0")));
+  const auto before = content(0, "/members.crt");
+  cluster.secrets.password_key = model::Secret("another key");
+  CHECK(content(0, "/members.crt") != before);
+}
+
 TEST_CASE("the kernel is told what the nodes are held to, by the profile") {
   auto cluster = test::sample_cluster();
   for (const auto profile : {model::FailoverProfile::fast, model::FailoverProfile::safe}) {

@@ -31,6 +31,9 @@ struct Manager {
   Done (*attach)(const Context&, const model::Node&);
   /// Beside the node's own record of a pause.
   Done (*set_paused)(const Context&, bool);
+  /// A restore is about to promote older data, while the manager is paused and all servers are
+  /// down.
+  Done (*forget_leaders)(const Context&);
   /// Has it read its files again.
   Done (*reload)(const Context&);
   /// Adds its own part to what verify asks of a node.

@@ -78,6 +78,8 @@ const Manager& pgpool_manager() {
                    const model::Node& node) { return attach(context, node); },
       // Our failover reads the record itself.
       .set_paused = [](const Context& /*context*/, bool /*paused*/) { return Manager::Done{}; },
+      // Pgpool-II asks the servers who is primary.
+      .forget_leaders = [](const Context& /*context*/) { return Manager::Done{}; },
       .reload = reload_pgpool,
       // observe::inspect() asks Pgpool-II, by the ports and passwords of the controller's request.
       .inspect = [](const Context& /*context*/, model::NodeInspection& /*node*/) {}};

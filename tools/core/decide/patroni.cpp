@@ -6,13 +6,38 @@ namespace pgmahout::decide {
 
 namespace {
 
-// WAL behind the fork of an older timeline was never acknowledged, or an earlier gate gave it up.
-bool has_more_wal(const model::ServerState& other, const model::ServerState& self) {
-  const auto lineage = lineage_of(other.position(), other.history, self.history);
-  if (lineage == model::Lineage::unknown) return true;
-  const auto fork = fork_of(other.history, self.history);
-  return (lineage == model::Lineage::diverged && fork ? fork->lsn : other.position().lsn) >
-         self.position().lsn;
+// Cuts off what a forsaken primary has written, or one that somebody promoted by hand.
+model::ServerState on_line(const std::optional<Line>& line, model::ServerState server) {
+  if (!line) return server;
+  auto& own = server.history.ancestors;
+  auto [left, right] = std::ranges::mismatch(own, line->history.ancestors);
+  auto end = server.position();
+  if (right != line->history.ancestors.end())
+    end.lsn = std::min(end.lsn, right->at);
+  else if (left != own.end() && left->from == line->history.timeline && line->opened_at &&
+           left->at >= *line->opened_at)
+    ++left;
+  if (left != own.end()) end = {left->from, std::min(end.lsn, left->at)};
+  own.erase(left, own.end());
+  server.timeline = server.history.timeline = end.timeline;
+  server.receive = server.replay = end.lsn;
+  return server;
+}
+
+// WAL that only an older timeline has was never acknowledged, or an earlier gate gave it up.
+bool has_more_wal(const PromotionQuestion& question, const model::ServerState& other,
+                  const model::ServerState& self) {
+  // This holds also where the line is out of date.
+  if (other.history == self.history) return other.position().lsn > self.position().lsn;
+  const auto theirs = on_line(question.line, other);
+  const auto ours = on_line(question.line, self);
+  auto end = theirs.position().lsn;
+  if (const auto fork = fork_of(theirs.history, ours.history);
+      fork && theirs.timeline < ours.timeline)
+    end = std::min(end, fork->lsn);
+  else if (lineage_of(theirs.position(), theirs.history, ours.history) != model::Lineage::ancestor)
+    return true;
+  return end > ours.position().lsn;
 }
 
 const model::ServerState* earlier_state(const PromotionQuestion& question, int id) {
@@ -34,7 +59,7 @@ bool is_witness(const PromotionQuestion& question, const model::NodeState& node,
   if (node.id == self.id) return true;
   return node.is_standby() && node.server->system_identifier == self.server->system_identifier &&
          has_left_for(*node.server, self.name) && knows_its_end(question, node) &&
-         !has_more_wal(*node.server, *self.server);
+         !has_more_wal(question, *node.server, *self.server);
 }
 
 // By the other's earlier position: the answers of one round are not of one moment.
@@ -43,7 +68,7 @@ bool stays_ahead(const PromotionQuestion& question, const model::NodeState& node
   const auto* earlier = earlier_state(question, node.id);
   return node.id != self.id && node.is_standby() && earlier != nullptr &&
          earlier->system_identifier == self.server->system_identifier &&
-         knows_its_end(question, self) && has_more_wal(*earlier, *self.server);
+         knows_its_end(question, self) && has_more_wal(question, *earlier, *self.server);
 }
 
 PromotionDecision unproven(Promotion action, std::string reason) {
@@ -85,7 +110,7 @@ PromotionDecision decide_promotion(const PromotionQuestion& question) {
   }
   for (const auto& node : nodes)
     if (stays_ahead(question, node, self))
-      return unproven(Promotion::give_way, node.name + " has more WAL");
+      return {Promotion::give_way, {model::Loss::unknown, node.name + " has more WAL"}, node.name};
   // Where a proof may still come, it gets the time to.
   const bool harmless = question.waited || (question.all_known && !question.voters);
   const bool opens = question.may_lose && harmless && !question.before.nodes.empty();

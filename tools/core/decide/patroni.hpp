@@ -31,6 +31,13 @@ struct Voters {
   int needed = 0;
 };
 
+/// The timelines of the last leader. Only WAL on them can have been acknowledged and not given up.
+struct Line {
+  model::TimelineHistory history;
+  /// Its gate has opened: one more timeline may begin here or later.
+  std::optional<model::Lsn> opened_at;
+};
+
 /// The state in which a node that has won the leader's key asks to be promoted.
 struct PromotionQuestion {
   const model::Observation& seen;
@@ -40,6 +47,7 @@ struct PromotionQuestion {
   bool may_lose = false;         ///< the inventory or a person allows a promotion without proof
   bool all_known = false;        ///< every server answers, or its host says that it is stopped
   bool waited = false;           ///< a primary that is cut off has stopped itself by now
+  std::optional<Line> line;      ///< nothing: every timeline counts
 };
 
 enum class Promotion : std::uint8_t { open, wait, give_way };
@@ -47,6 +55,7 @@ enum class Promotion : std::uint8_t { open, wait, give_way };
 struct PromotionDecision {
   Promotion action = Promotion::wait;
   model::LossVerdict verdict;  ///< its reason also explains the other two actions
+  std::string better;          ///< the standby to which it gives way
 };
 
 /// Opens when enough voters have left the old primary and none of them has more WAL than this node.

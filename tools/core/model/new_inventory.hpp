@@ -40,6 +40,7 @@ struct NewInventory {
   std::string postgresql_version;
   std::string profile;
   std::string synchronous;
+  std::string stack;
   std::string ssh_user;
   std::optional<AdoptedServer> adopted;  ///< nothing: a new server is made
 };

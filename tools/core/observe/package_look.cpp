@@ -41,6 +41,9 @@ installed() {
 # were replaced since. Of PostgreSQL these are the preloaded extensions, too.
 service() {
   pid=$(systemctl show -P MainPID "$2.service")
+  # Patroni's unit runs the postmaster, which Debian's pid file names.
+  case $2 in *patroni) pid=$(cat /var/run/postgresql/"$major"-*.pid | while read -r each; do
+    grep -qs "$2" "/proc/$each/cgroup" && echo "$each"; done) ;; esac
   [ "${pid:-0}" -gt 0 ] || return
   say runs "$1"
   files=$({

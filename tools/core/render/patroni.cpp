@@ -41,7 +41,7 @@ json shared_parameters(const model::Cluster& cluster) {
 // Seconds that a crashed primary gets to come up again before a standby takes its place.
 int start_timeout(model::Restart restart) {
   if (restart == model::Restart::never) return 0;
-  return restart == model::Restart::quickest ? 5 : 300;
+  return restart == model::Restart::quickest ? 2 : 300;
 }
 
 json patroni_server(const Subject& subject) {

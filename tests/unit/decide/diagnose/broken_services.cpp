@@ -10,6 +10,11 @@ model::BackupNote& backup_note(Diagnosed& told) {
   return told.node(2).backup.emplace(model::BackupNote{.now = "2026-12-21T01:00:00Z"});
 }
 
+auto& with_patroni(Diagnosed& told) {
+  told.cluster.stack = model::Stack::patroni;
+  return told.node(2);
+}
+
 }  // namespace
 
 std::vector<Broken> broken_services() {
@@ -17,6 +22,15 @@ std::vector<Broken> broken_services() {
       {"watchdog.two_leaders", "",
        [](Diagnosed& told) { told.node(2).watchdog->leader_host = "192.0.2.3"; }},
       {"watchdog.no_quorum", "", [](Diagnosed& told) { told.node(2).watchdog->quorum = false; }},
+      {"etcd.no_quorum", "", [](Diagnosed& told) { with_patroni(told).watchdog->quorum = false; }},
+      {"etcd.stopped", "n2",
+       [](Diagnosed& told) {
+         with_patroni(told).units.push_back({"pgmahout-etcd", "failed", "enabled", ""});
+       }},
+      {"patroni.silent", "n2",
+       [](Diagnosed& told) {
+         with_patroni(told).beliefs = std::unexpected(model::Error{.what = "connection refused"});
+       }},
       {"failover.paused", "",
        [](Diagnosed& told) { told.node(1).pause = model::Pause{.reason = "a new switch"}; }},
       {"pgpool.hangs", "n2",

@@ -13,6 +13,7 @@ struct Break {
   std::string what;
   std::function<void(World&)> act;
   std::vector<std::string> seen;
+  model::Stack stack = model::Stack::pgpool;
 };
 
 inline model::Error refused() { return {.what = "connection refused"}; }
@@ -22,6 +23,7 @@ inline model::Error refused() { return {.what = "connection refused"}; }
 [[nodiscard]] std::vector<Break> postgresql_breaks();
 [[nodiscard]] std::vector<Break> replication_breaks();
 [[nodiscard]] std::vector<Break> pgpool_breaks();
+[[nodiscard]] std::vector<Break> patroni_breaks();
 [[nodiscard]] std::vector<Break> watchdog_breaks();
 
 }  // namespace pgmahout::test

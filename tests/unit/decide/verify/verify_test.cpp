@@ -18,9 +18,9 @@ namespace {
 
 std::vector<Break> all_breaks() {
   std::vector<Break> all;
-  for (const auto& some :
-       {test::node_breaks(), test::kernel_breaks(), test::postgresql_breaks(),
-        test::replication_breaks(), test::pgpool_breaks(), test::watchdog_breaks()})
+  for (const auto& some : {test::node_breaks(), test::kernel_breaks(), test::postgresql_breaks(),
+                           test::replication_breaks(), test::pgpool_breaks(),
+                           test::watchdog_breaks(), test::patroni_breaks()})
     all.insert(all.end(), some.begin(), some.end());
   return all;
 }
@@ -28,16 +28,20 @@ std::vector<Break> all_breaks() {
 }  // namespace
 
 TEST_CASE("a healthy cluster passes every check") {
-  const World world;
-  CHECK(test::not_ok(world) == std::vector<std::string>{});
-  CHECK(exit_code(world.verify()) == model::ExitCode::ok);
-  CHECK(world.verify().checks.size() == decide::verification_rules().size());
+  std::set<std::string> made;
+  for (const auto stack : {model::Stack::pgpool, model::Stack::patroni}) {
+    const World world(stack);
+    CHECK(test::not_ok(world) == std::vector<std::string>{});
+    CHECK(exit_code(world.verify()) == model::ExitCode::ok);
+    for (const auto& check : world.verify().checks) made.insert(check.id);
+  }
+  CHECK(made.size() == decide::verification_rules().size());
 }
 
 TEST_CASE("each broken thing is seen by its check and by no other") {
   for (const Break& one : all_breaks()) {
     CAPTURE(one.what);
-    World world;
+    World world(one.stack);
     one.act(world);
     std::vector<std::string> seen = test::not_ok(world);
     // A node that did not answer is "no answer" for all the others; its own test says so.

@@ -138,12 +138,22 @@ model::NodeInspection make_node_state(const model::Cluster& cluster, const model
   state.pgpool = make_pgpool(cluster);
   state.watchdog = make_watchdog(cluster, node);
   state.ways = std::vector<model::Way>{{.to = node.name, .by = "ssh"}};
+  if (cluster.stack == model::Stack::patroni) {
+    const std::vector<std::string> all{"postgres1", "postgres2", "postgres3"};
+    state.units[0].name = "pgmahout-patroni";
+    state.units[1].name = "pgmahout-etcd";
+    state.patroni = model::PatroniState{.version = "4.0.7", .leader = all[0], .members = all};
+    state.etcd = model::EtcdState{.leader = "7", .voters = all, .syncs = 1000, .slow_syncs = 10};
+    state.pgpool = std::unexpected(model::not_asked());
+    state.watchdog = std::unexpected(model::not_asked());
+  }
   return state;
 }
 
 }  // namespace
 
-World::World() : cluster(make_cluster()) {
+World::World(model::Stack stack) : cluster(make_cluster()) {
+  cluster.stack = stack;
   expectation.version = "0.1.0";
   expectation.fence_margin_ms = 500;
   for (const model::Node& member : cluster.nodes) {

@@ -14,7 +14,7 @@ struct World {
   model::Inspection inspection;
   decide::VerifyLimits limits;
 
-  World();
+  explicit World(model::Stack stack = model::Stack::pgpool);
 
   model::NodeInspection& node(int id);
   model::PostgresqlState& postgresql(int id) { return *node(id).postgresql; }

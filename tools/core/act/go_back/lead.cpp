@@ -9,6 +9,7 @@
 #include "act/fence.hpp"
 #include "act/go_back/prepare.hpp"
 #include "act/journal.hpp"
+#include "act/manager.hpp"
 #include "act/pause.hpp"
 #include "act/repoint.hpp"
 #include "act/synchronous.hpp"
@@ -45,6 +46,7 @@ class Lead {
   [[nodiscard]] model::Result<void> go() {
     auto done = stop_others();
     if (done) done = name_what_is_left();
+    if (done) done = manager_of(context_).forget_leaders(context_);
     if (done) done = start_and_promote();
     if (!leads_) {
       put_back();

@@ -26,6 +26,10 @@ std::string recoded(const std::string& text,
   return result.substr(0, result.find('\0'));
 }
 
+std::string path_of(const Context& context, const std::string& name) {
+  return recoded(render::kEtcdNamespace + context.cluster.name + "/" + name, EVP_EncodeBlock);
+}
+
 std::string url_of(const model::Node& node, std::uint16_t port, const std::string& path) {
   return "https://" + render::place(node.address, port) + path;
 }
@@ -80,15 +84,44 @@ model::Result<json> ask_etcd(const Context& context, const std::string& path, co
 }
 
 model::Result<Key> read_key(const Context& context, const std::string& name) {
-  const std::string path = render::kEtcdNamespace + context.cluster.name + "/" + name;
-  const auto answer = ask_etcd(context, "kv/range", {{"key", recoded(path, EVP_EncodeBlock)}});
+  const auto answer = ask_etcd(context, "kv/range", {{"key", path_of(context, name)}});
   if (!answer) return std::unexpected(answer.error());
   Key key{.term = model::field<std::string>(part_of_answer(*answer, "header"), "raft_term", "")};
   for (const auto& entry : part_of_answer(*answer, "kvs")) {
     key.value = recoded(model::field<std::string>(entry, "value", ""), EVP_DecodeBlock);
+    key.revision = model::field<std::string>(entry, "mod_revision", "");
     key.lease = model::field<std::string>(entry, "lease", "");
   }
   return key;
+}
+
+model::Result<void> replace_key(const Context& context, const std::string& name, const Key& read,
+                                const std::string& value) {
+  const json unchanged{
+      {"key", path_of(context, name)}, {"target", "MOD"}, {"mod_revision", read.revision}};
+  const json put{{"request_put",
+                  {{"key", path_of(context, name)}, {"value", recoded(value, EVP_EncodeBlock)}}}};
+  const auto answer = ask_etcd(
+      context, "kv/txn", {{"compare", json::array({unchanged})}, {"success", json::array({put})}});
+  if (!answer) return std::unexpected(answer.error());
+  if (model::field(*answer, "succeeded", false)) return {};
+  return std::unexpected(
+      model::Error{.what = "somebody else has just changed the key " + name + " in etcd"});
+}
+
+model::Result<void> write_key(const Context& context, const std::string& name,
+                              const std::string& value) {
+  const auto answer =
+      ask_etcd(context, "kv/put",
+               {{"key", path_of(context, name)}, {"value", recoded(value, EVP_EncodeBlock)}});
+  if (!answer) return std::unexpected(answer.error());
+  return {};
+}
+
+model::Result<void> delete_key(const Context& context, const std::string& name) {
+  const auto answer = ask_etcd(context, "kv/deleterange", {{"key", path_of(context, name)}});
+  if (!answer) return std::unexpected(answer.error());
+  return {};
 }
 
 std::int64_t etcd_number(const json& object, const char* name) {

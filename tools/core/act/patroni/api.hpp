@@ -12,7 +12,8 @@ namespace pgmahout::act::patroni {
 struct Key {
   std::string value;  ///< empty: there is no such key
   std::string lease;
-  std::string term;  ///< of etcd's own leader
+  std::string term;            ///< of etcd's own leader
+  std::string revision = "0";  ///< of its last change
 };
 
 /// Posts to that path of etcd's JSON API. Tries this node's member first, then the others.
@@ -22,6 +23,18 @@ struct Key {
 
 /// Reads "leader", "sync" or "config". Errors: this node reaches no quorum.
 [[nodiscard]] model::Result<Key> read_key(const Context& context, const std::string& name);
+
+/// Our own key beside Patroni's: a decide::Line.
+inline constexpr const char* kLineKey = "pgmahout_line";
+
+/// Replaces the value. Errors: also when somebody has changed the key since it was read.
+[[nodiscard]] model::Result<void> replace_key(const Context& context, const std::string& name,
+                                              const Key& read, const std::string& value);
+
+[[nodiscard]] model::Result<void> write_key(const Context& context, const std::string& name,
+                                            const std::string& value);
+
+[[nodiscard]] model::Result<void> delete_key(const Context& context, const std::string& name);
 
 /// A whole number of etcd's, which writes them as texts; 0 where there is none.
 [[nodiscard]] std::int64_t etcd_number(const nlohmann::json& object, const char* name);

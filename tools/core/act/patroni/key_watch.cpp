@@ -11,6 +11,7 @@
 #include "act/lost_hosts.hpp"
 #include "act/patroni/api.hpp"
 #include "act/pause.hpp"
+#include "act/stopwatch.hpp"
 #include "act/vip.hpp"
 #include "decide/patroni.hpp"
 #include "observe/server.hpp"
@@ -22,6 +23,7 @@ namespace {
 constexpr ports::Duration kBetweenReads{250};
 constexpr ports::Duration kBetweenCalls{100};
 constexpr ports::Duration kToMoveAddress{3000};
+constexpr ports::Duration kOverlap{1200};
 constexpr ports::Duration kToAskEtcd{1500};
 // Patroni's race asks the lost leader once more, and would wait this long.
 constexpr ports::Duration kRace{2000};
@@ -206,7 +208,9 @@ class AddressKeeper {
     const bool here = vip_is_here(context_);
     bool wanted = here && keys_.writes();
     if (keys_.is_fresh(asked)) wanted = key.value.empty() ? here : key.value == context_.self.name;
-    if (wanted != here && retry_.is_due(now)) move(wanted, now);
+    // Until the successor has announced it, clients would send into nothing, and wait a second.
+    const bool lingers = unwanted_.look(here && !wanted, now) < kOverlap && !wanted;
+    if (wanted != here && !lingers && retry_.is_due(now)) move(wanted, now);
     // Again and again, with growing pauses: a switch may miss one, and the old holder may wake up.
     if (!wanted || !keys_.holds_key() || !announcement_.is_due(now) || !vip_is_here(context_))
       return;
@@ -232,6 +236,7 @@ class AddressKeeper {
 
   const Context& context_;
   const KeyWatch& keys_;
+  Stopwatch unwanted_;
   BackOff retry_{ports::Duration{500}, ports::Duration{10000}};
   BackOff announcement_{ports::Duration{1000}, ports::Duration{300000}};
 };

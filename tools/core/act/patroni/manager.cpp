@@ -124,6 +124,7 @@ const Manager& patroni_manager() {
                                     .fail_over = order_failover,
                                     .attach = await_member,
                                     .set_paused = patroni::set_paused,
+                                    .forget_leaders = patroni::forget_leaders,
                                     .reload = patroni::reload_service,
                                     .inspect = patroni::inspect};
   return kManager;

@@ -9,6 +9,7 @@
 #include "act/look_around.hpp"
 #include "act/lost_hosts.hpp"
 #include "act/patroni/api.hpp"
+#include "act/patroni/line.hpp"
 #include "act/repoint.hpp"
 #include "act/stopped_server.hpp"
 #include "decide/patroni.hpp"
@@ -59,10 +60,12 @@ bool others_have_no_data(const Context& context) {
 
 class PromotionGate {
  public:
-  PromotionGate(const Context& context, const settings::Timers& timers, const nlohmann::json& sync)
+  PromotionGate(const Context& context, const settings::Timers& timers, const nlohmann::json& sync,
+                std::optional<decide::Line> line)
       : context_(context),
         timers_(timers),
         voters_(voters_of(context, sync)),
+        line_(std::move(line)),
         certificate_{.from = model::field<std::string>(sync, "leader", ""),
                      .to = context.self.name,
                      .why = "Patroni elected it",
@@ -79,8 +82,10 @@ class PromotionGate {
       if (decision.verdict != certificate_.verdict)
         context_.log.info("promotion: {}", decision.verdict.reason);
       certificate_.verdict = decision.verdict;
+      if (!decision.better.empty()) recommend(decision.better);
       if (decision.action == decide::Promotion::give_way) break;
-      if (decision.action == decide::Promotion::open) return leave_certificate();
+      if (decision.action == decide::Promotion::open && open_line(context_, *self().server))
+        return leave_certificate();
       call_standbys();
     }
     return std::unexpected(
@@ -133,7 +138,8 @@ class PromotionGate {
                                      .voters = voters_,
                                      .may_lose = !voters_ || loss_is_allowed(context_),
                                      .all_known = std::ranges::all_of(seen_.nodes, is_known),
-                                     .waited = now() - fed_ >= timers_.promotion_wait});
+                                     .waited = now() - fed_ >= timers_.promotion_wait,
+                                     .line = line_});
   }
 
   // Their own Patroni would do this up to two seconds later, or never if it hangs. It takes our
@@ -146,6 +152,14 @@ class PromotionGate {
       if (const auto done = repoint(within(context_, kForOneRound), *node, context_.self); !done)
         context_.log.warn("{} does not follow yet: {}", node->name, done.error().what);
     }
+  }
+
+  // Patroni compares bare positions. The longer WAL of a forsaken timeline would win each of its
+  // races.
+  void recommend(const std::string& better) const {
+    if (const auto done = write_key(context_, "failover", model::to_line({{"member", better}}));
+        !done)
+      context_.log.warn("{}", to_string(done.error()));
   }
 
   // A full disk must not stop a failover.
@@ -162,6 +176,7 @@ class PromotionGate {
   const Context& context_;
   settings::Timers timers_;
   std::optional<decide::Voters> voters_;
+  std::optional<decide::Line> line_;
   Certificate certificate_;
   std::set<int> silent_;
   ports::TimePoint fed_;  ///< the last moment at which the old primary may have felt safe
@@ -177,10 +192,13 @@ model::Result<void> pass_promotion_gate(const Context& context) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
   model::Result<Key> sync;
-  if (!ports::wait_until([&] { return (sync = read_key(context, "sync")).has_value(); },
-                         context.deadline, kReplayQuiet))
-    return std::unexpected(sync.error());
-  return PromotionGate(context, *timers, model::parse_json(sync->value)).pass();
+  model::Result<std::optional<decide::Line>> line;
+  const auto has_read = [&] {
+    return (sync = read_key(context, "sync")) && (line = read_line(context));
+  };
+  if (!ports::wait_until(has_read, context.deadline, kReplayQuiet))
+    return std::unexpected(sync ? line.error() : sync.error());
+  return PromotionGate(context, *timers, model::parse_json(sync->value), *line).pass();
 }
 
 model::Result<void> allow_loss(const Context& context) {

@@ -17,7 +17,6 @@ constexpr ports::Duration kToComeUp{60000};
 constexpr ports::Duration kToReadFiles{30000};
 constexpr ports::Duration kForOneQuestion{3000};
 constexpr ports::Duration kBeforeNextQuestion{200};
-constexpr const char* kStrict = "synchronous_mode_strict";
 
 // Settings that we do not render are other people's, and stay.
 std::vector<std::string> differing_settings(const json& wanted, const json& live) {
@@ -29,23 +28,25 @@ std::vector<std::string> differing_settings(const json& wanted, const json& live
   return names;
 }
 
-model::Result<json> live_settings(const Context& context) {
+// Straight in etcd, as patronictl does it: Patroni is stopped on a node that is fenced.
+model::Result<json> patch_once(const Context& context, const json& patch) {
   const auto key = read_key(context, "config");
   if (!key) return std::unexpected(key.error());
-  auto live = model::parse_json(key->value);
-  if (live.is_object()) return live;
-  return std::unexpected(model::Error{.what = "etcd has no settings of this cluster yet"});
+  const auto live = model::parse_json(key->value);
+  if (!live.is_object())
+    return std::unexpected(model::Error{.what = "etcd has no settings of this cluster yet"});
+  json patched = live;
+  patched.merge_patch(patch);
+  if (patched == live) return live;
+  if (auto done = replace_key(context, "config", *key, model::to_line(patched)); !done)
+    return std::unexpected(done.error());
+  return patched;
 }
 
-// Several nodes may patch at once, and Patroni refuses all but one of them.
+// Several nodes may patch at once, and etcd refuses all but one of them.
 model::Result<json> patch_settings(const Context& context, const json& patch) {
   model::Result<json> live;
-  const auto is_patched = [&] {
-    live = live_settings(context);
-    if (live && !differing_settings(patch, *live).empty())
-      live = ask_patroni(context, "PATCH", "/config", patch);
-    return live.has_value();
-  };
+  const auto is_patched = [&] { return (live = patch_once(context, patch)).has_value(); };
   (void)ports::wait_until(is_patched, context.deadline.within(kForOneQuestion),
                           kBeforeNextQuestion);
   return live;
@@ -69,7 +70,7 @@ model::Result<model::PatroniState> inspect_patroni(const Context& context) {
   if (!own) return std::unexpected(own.error());
   const auto members = ask_members(context);
   if (!members) return std::unexpected(members.error());
-  const auto live = live_settings(context);
+  const auto live = patch_once(context, json::object());
   if (!live) return std::unexpected(live.error());
   model::PatroniState state{
       .version = model::field<std::string>(own->flatten(), "/patroni/version", ""),
@@ -145,13 +146,28 @@ model::Result<void> reload_service(const Context& context) {
 
 model::Result<json> bring_settings(const Context& context, bool standbys_stream) {
   json wanted = render::patroni_settings(context.cluster);
-  if (!standbys_stream && wanted[kStrict] == true) wanted.erase(kStrict);
+  if (!standbys_stream && wanted[kStrictSetting] == true) wanted.erase(kStrictSetting);
   return patch_settings(context, wanted);
 }
 
 model::Result<void> set_paused(const Context& context, bool paused) {
   const auto live = patch_settings(context, {{"pause", paused}});
   if (!live) return std::unexpected(live.error());
+  // Until its next loop the Patroni here acts as before. One that does not answer has none.
+  const auto has_heard = [&] {
+    const auto own = ask_patroni(within(context, kForOneQuestion / 3), "GET", "/patroni");
+    return !own || !own->contains("role") ||
+           model::field(model::parse_json(context.server.data_file("patroni.dynamic.json")),
+                        "pause", false) == paused;
+  };
+  (void)ports::wait_until(has_heard, context.deadline.within(kForOneQuestion), kBeforeNextQuestion);
+  return {};
+}
+
+model::Result<void> forget_leaders(const Context& context) {
+  for (const char* name :
+       {"leader", "failover", "sync", "history", "status", "initialize", kLineKey})
+    if (auto done = delete_key(context, name); !done) return done;
   return {};
 }
 

@@ -9,6 +9,8 @@ namespace pgmahout::act::patroni {
 
 // What Patroni's unit runs, so that start, restart and reload mean what they mean for PostgreSQL's.
 
+inline constexpr const char* kStrictSetting = "synchronous_mode_strict";
+
 /// Before Patroni starts. Kind refused: the node is fenced. Other errors: it has no data.
 [[nodiscard]] model::Result<void> pass_start_gate(const Context& context);
 
@@ -28,6 +30,9 @@ namespace pgmahout::act::patroni {
 
 /// Pauses Patroni on all nodes, or ends that.
 [[nodiscard]] model::Result<void> set_paused(const Context& context, bool paused);
+
+/// Removes what etcd knows of earlier primaries. Every Patroni is stopped meanwhile.
+[[nodiscard]] model::Result<void> forget_leaders(const Context& context);
 
 /// Adds what Patroni and etcd report, for verify.
 void inspect(const Context& context, model::NodeInspection& node);

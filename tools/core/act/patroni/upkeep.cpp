@@ -5,6 +5,7 @@
 #include "act/guard/look_all_the_time.hpp"
 #include "act/look_around.hpp"
 #include "act/patroni/api.hpp"
+#include "act/patroni/line.hpp"
 #include "act/patroni/promotion.hpp"
 #include "act/patroni/service.hpp"
 #include "act/pause.hpp"
@@ -37,7 +38,11 @@ class Upkeep {
     if (const auto config = read_key(bounded, "config"); config && !config->value.empty()) {
       const auto settings = model::parse_json(config->value);
       report(mirror_pause(model::field(settings, "pause", false)));
-      report(name_standbys(model::field(settings, "synchronous_mode_strict", false)));
+      const bool strict = model::field(settings, kStrictSetting, false);
+      const auto named = name_standbys(strict);
+      is_as_strict_as_wanted_ =
+          named && render::patroni_settings(context_.cluster).at(kStrictSetting) == strict;
+      report(named);
     }
     const auto* leader = context_.cluster.find(key->value);
     const auto seen = look_around(by_way_of(bounded, sessions_), kBetweenUpkeep);
@@ -49,7 +54,9 @@ class Upkeep {
     const auto& self = seen.nodes.at(static_cast<std::size_t>(context_.self.id));
     const bool leads = leader->id == self.id;
     const auto astray = astray_.look(!leads && !streams(self), now());
+    if (self.server) report(leave_names_to_patroni());
     if (leads) {
+      report(keep_line(bounded, *self.server));
       report(certify_promotion(bounded));
       report(bring_settings(bounded, std::ranges::count_if(seen.nodes, streams) >=
                                          context_.cluster.replication.confirmations));
@@ -88,6 +95,22 @@ class Upkeep {
     return {};
   }
 
+  // A conversion or a restore has set them by ALTER SYSTEM, which would win over Patroni's. A
+  // server from before the conversion needs them until it restarts.
+  [[nodiscard]] model::Result<void> leave_names_to_patroni() const {
+    if (!is_as_strict_as_wanted_ ||
+        !context_.server.data_file("postgresql.auto.conf").contains("synchronous_standby_names") ||
+        !context_.server.data_file("postmaster.opts").contains("patroni.conf"))
+      return {};
+    const std::array<ports::Query, 2> queries{
+        {{.text = "ALTER SYSTEM RESET synchronous_standby_names"},
+         {.text = "SELECT pg_reload_conf()"}}};
+    const auto done =
+        context_.sql.run(local_superuser(context_), queries, context_.deadline.within(kForUpkeep));
+    if (!done) return std::unexpected(done.error());
+    return {};
+  }
+
   // A node that somebody has stopped stays down, and one that starts or is copied gets its time.
   [[nodiscard]] bool needs_rejoin(const model::NodeState& self, ports::Duration astray) const {
     const auto fence = read_fence(context_);
@@ -120,6 +143,7 @@ class Upkeep {
   Stopwatch pause_differs_;
   BackOff retry_{ports::Duration{2000}, ports::Duration{60000}};
   std::string reported_;
+  bool is_as_strict_as_wanted_ = false;
 };
 
 }  // namespace

@@ -29,8 +29,11 @@ std::vector<std::string> beginnings(const model::TimelineHistory& own,
                                     const model::TimelineHistory& primary) {
   std::vector<model::Timeline> undone{own.timeline};
   for (const auto& each : own.ancestors) undone.push_back(each.from);
+  const auto parted = std::ranges::mismatch(own.ancestors, primary.ancestors).in1;
+  // Behind the fork a number that the primary has used too names another timeline here.
   std::erase_if(undone, [&](model::Timeline timeline) {
-    return timeline <= primary.timeline || went(primary, timeline);
+    if (went(primary, timeline)) return parted == own.ancestors.end() || timeline <= parted->from;
+    return timeline <= primary.timeline;
   });
   std::vector<std::string> names;
   for (const auto timeline : undone)

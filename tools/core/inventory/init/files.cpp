@@ -84,6 +84,15 @@ std::string network_text(const model::NewInventory& inventory) {
 }
 
 std::string versions_text(const model::NewInventory& inventory) {
+  if (inventory.stack == "patroni")
+    return fmt::format(
+        "---\n"
+        "# Packages of the PostgreSQL project.\n"
+        "pgmahout_repository: pgdg\n"
+        "pgmahout_postgresql_version: {}\n"
+        "# The cluster manager. playbooks/convert.yml changes it later.\n"
+        "pgmahout_stack: patroni\n",
+        inventory.postgresql_version);
   if (inventory.adopted)
     return fmt::format(
         "---\n"
@@ -146,18 +155,20 @@ std::string tls_text(const model::NewInventory& inventory) {
 
 // A server that is taken over may have rules that HAProxy would hide clients from.
 std::string ports_text(const model::NewInventory& inventory) {
-  return fmt::format(
+  std::string proxy = fmt::format(
       "---\n"
       "# HAProxy on every node: port 5000 leads to the primary, wherever it is, and\n"
       "# port 5001 to a standby.\n"
-      "pgmahout_haproxy: {}\n"
-      "# Pgpool-II at port 9999 asks the primary alone, so that whoever has written a\n"
-      "# row reads it.\n"
-      "pgmahout_balance_reads: false\n"
-      "# A client too many is refused at once, who would wait else.\n"
-      "pgmahout_pgpool_settings:\n"
-      "  reserved_connections: 1\n",
+      "pgmahout_haproxy: {}\n",
       !inventory.adopted);
+  if (inventory.stack == "patroni") return proxy;
+  return proxy +
+         "# Pgpool-II at port 9999 asks the primary alone, so that whoever has written a\n"
+         "# row reads it.\n"
+         "pgmahout_balance_reads: false\n"
+         "# A client too many is refused at once, who would wait else.\n"
+         "pgmahout_pgpool_settings:\n"
+         "  reserved_connections: 1\n";
 }
 
 // A server that is taken over is often watched already.

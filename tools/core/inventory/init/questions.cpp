@@ -133,6 +133,9 @@ constexpr std::array kQuestions{
     Question{"--synchronous", "pgmahout_synchronous", "", "quorum", &Said::synchronous,
              [](const Said&) { return default_of_table("pgmahout_synchronous"); },
              objection_to_synchronous},
+    Question{"--stack", "pgmahout_stack", "", "patroni", &Said::stack,
+             [](const Said&) { return default_of_table("pgmahout_stack"); },
+             [](const Said& said) { return objection_of_table("pgmahout_stack", said.stack); }},
     Question{"--ssh-user", "ansible_user", "", "debian", &Said::ssh_user,
              [](const Said&) { return std::string("root"); }, objection_to_ssh_user},
 };
@@ -162,6 +165,7 @@ model::NewInventory new_inventory(const Said& said) {
           .postgresql_version = said.postgresql_version,
           .profile = said.profile,
           .synchronous = said.synchronous,
+          .stack = said.stack,
           .ssh_user = said.ssh_user};
 }
 

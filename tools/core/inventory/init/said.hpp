@@ -20,6 +20,7 @@ struct Said {
   std::string postgresql_version;
   std::string profile;
   std::string synchronous;
+  std::string stack;
   std::string ssh_user;
 };
 

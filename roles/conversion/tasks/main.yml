@@ -1,0 +1,36 @@
+---
+- name: Check that there is something to convert
+  ansible.builtin.assert:
+    that:
+      - conversion_probe.deployed | length > 0
+      - __conversion_from != __conversion_to or __conversion_begun | bool
+    fail_msg: >-
+      Nothing was changed. {{ inventory_hostname }} runs no other stack than {{ __conversion_to }}. Set pgmahout_stack
+      to the one that you want.
+    quiet: true
+
+- name: Check that clients can stay
+  ansible.builtin.assert:
+    that:
+      - conversion_probe.deployed.proxy | default(none) == conversion_cluster.proxy | default({})
+      - conversion_probe.deployed.name == conversion_cluster.name
+    fail_msg: >-
+      Nothing was changed. Clients need HAProxy's ports before and after. Set pgmahout_haproxy to true, run site.yml
+      with the old stack, move the clients there, and change nothing but the stack in this run.
+    quiet: true
+
+- name: Check that the cluster is whole
+  ansible.builtin.assert:
+    that:
+      - not conversion_probe.server.in_recovery | default(true) or conversion_probe.server.receiving | default(false)
+      - conversion_probe.paused | length == 0
+    fail_msg: >-
+      Nothing was changed. {{ inventory_hostname }} is paused, or neither leads nor streams. See pgmahout status.
+    quiet: true
+  when: __conversion_is_primary | bool and not conversion_probe.server or not __conversion_begun | bool
+
+- name: Show the steps
+  ansible.builtin.debug:
+    msg: "{{ __conversion_plan[__conversion_to] }}"
+  changed_when: ansible_check_mode
+  run_once: true

@@ -1,0 +1,11 @@
+---
+- name: Restart the primary by a switchover
+  ansible.builtin.command:
+    argv: "{{ __conversion_step + ['move_primary'] }}"
+  changed_when: true
+  when: __conversion_is_primary | bool
+
+- name: Remove what the old stack has left
+  ansible.builtin.command:
+    argv: "{{ __conversion_step + ['finish'] }}"
+  changed_when: true

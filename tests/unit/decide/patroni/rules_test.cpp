@@ -1,0 +1,50 @@
+#include <doctest/doctest.h>
+
+#include "decide/observed.hpp"
+#include "decide/patroni.hpp"
+
+using namespace pgmahout;
+using decide::Promotion;
+
+TEST_CASE("any sign of life keeps the leader's lease") {
+  const model::Observation seen{{observed::silent(0), observed::hearing(1, 100, 0, 2500)}};
+  decide::LeaseQuestion question{.seen = seen, .leader = "n0", .witness_ms = 2300};
+  CHECK(decide::lease_ends_early(question));
+  SUBCASE("its host answers") { question.host_answers = true; }
+  SUBCASE("it has renewed the lease") { question.renewed = true; }
+  SUBCASE("a standby hears it") { question.witness_ms = 2600; }
+  SUBCASE("failover is paused") { question.paused = true; }
+  CHECK_FALSE(decide::lease_ends_early(question));
+}
+
+TEST_CASE("the gate before Patroni's promotion") {
+  model::Observation seen{
+      {observed::silent(0), observed::standby(1, 100), observed::standby(2, 100)}};
+  auto& other = seen.nodes[2].server;
+  other->follows = "n1";
+  decide::PromotionQuestion question{
+      .seen = seen, .before = seen, .self = 1, .voters = decide::Voters{{"n0", "n1", "n2"}, 2}};
+  CHECK(decide::decide_promotion(question).action == Promotion::open);
+  CHECK(decide::decide_promotion(question).verdict.loss == model::Loss::none);
+  auto expected = Promotion::wait;
+  SUBCASE("the witness may return to the old primary") { other->follows = "n0"; }
+  SUBCASE("its receiver is on its way to somebody") { other->heard_ms_ago = 0; }
+  SUBCASE("it has no vote") { question.voters->names.pop_back(); }
+  SUBCASE("it is of another cluster") { other->system_identifier = {7}; }
+  SUBCASE("the old primary answers") { seen.nodes[0] = observed::primary(0); }
+  SUBCASE("the witness has more WAL") {
+    other->receive = {101};
+    expected = Promotion::give_way;
+  }
+  SUBCASE("no witness answers") {
+    other.reset();
+    SUBCASE("for long") { question.waited = true; }
+    SUBCASE("and the old primary may still write") { question.may_lose = true; }
+    SUBCASE("for long, and a loss is allowed") {
+      question.waited = question.may_lose = true;
+      expected = Promotion::open;
+    }
+  }
+  CHECK(decide::decide_promotion(question).action == expected);
+  CHECK(decide::decide_promotion(question).verdict.loss == model::Loss::unknown);
+}
