@@ -103,7 +103,7 @@ SCENARIOS = (
 
 # Those that are played only when they are named.
 ON_REQUEST = (Case(operations.twenty_switchovers), Case(stacks.parameters_changed), Case(stacks.machine_replaced),
-              Case(stacks.converted, called="converted_there", port=5000),
+              Case(stacks.member_left), Case(stacks.converted, called="converted_there", port=5000),
               Case(stacks.converted, called="converted_back", port=5000))
 
 # Those that judge each commit, by name and in this order: a lab that the judges' own tests have hurt is

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import time
+
 from failoverlib import site, watch
-from failoverlib.cluster import Cluster, Failed, run
+from failoverlib.cluster import Cluster, Failed, run, wait_for
 from failoverlib.lab import FATAL, play_site
 from failoverlib.operations import expect
 from failoverlib.trial import Trial
@@ -43,6 +45,26 @@ def parameters_changed(trial: Trial) -> None:
             expect(trial, live == shown, f"{host} runs with {live}, not {shown}")
     expect(trial, cluster.primary() == trial.primary, "the primary has changed")
     cluster.sql(trial.primary, "SELECT pg_drop_replication_slot('of_others')")
+
+
+def member_left(trial: Trial) -> None:
+    """Its slots would keep WAL on every node."""
+    cluster = trial.cluster
+
+    def etcdctl(*words: str) -> None:
+        tls = "/etc/pgmahout/tls"
+        cluster.on(trial.primary, "etcdctl", f"--endpoints=https://{cluster.node(trial.primary).address}:2379",
+                   f"--cacert={tls}/members.crt", f"--cert={tls}/member.pem", f"--key={tls}/member.pem", *words)
+
+    def slots() -> set[str]:
+        return {cluster.sql(host, "SELECT count(*) FROM pg_replication_slots WHERE slot_name = 'gone'")
+                for host in cluster.names}
+
+    etcdctl("put", "/service/pgmahout/members/gone", '{"state": "running", "role": "replica"}')
+    expect(trial, wait_for(lambda: slots() == {"1"}, 30), "Patroni made no slots")
+    time.sleep(3)
+    trial.fault("a member leaves", lambda: etcdctl("del", "/service/pgmahout/members/gone"))
+    expect(trial, wait_for(lambda: slots() == {"0"}, 30), "a slot is left")
 
 
 def machine_replaced(trial: Trial) -> None:

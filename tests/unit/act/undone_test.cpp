@@ -53,6 +53,19 @@ TEST_CASE("what is archived of an undone promotion is renamed, the common way is
                                           "+000000030000000000000005.partial"});
 }
 
+TEST_CASE("a timeline that only shares its number with the primary's is renamed too") {
+  const pgmahout::test::TemporaryDirectory archive;
+  fill(archive.path(), {"00000002.history", "00000003.history"});
+  FakeNode node;
+  node.cluster.postgresql.archive_directory = archive.path();
+  auto own = way(3, {1, 2});
+  REQUIRE(act::rejoin::undo_archived(node.context(), own, way(4, {1, 2, 3})));
+  CHECK(names_in(archive.path()) == Names{"00000002.history", "00000003.history"});
+  own.ancestors.back().at = {1500};
+  REQUIRE(act::rejoin::undo_archived(node.context(), own, way(3, {1, 2})));
+  CHECK(names_in(archive.path()) == Names{"00000002.history", "+00000003.history"});
+}
+
 TEST_CASE("an old primary has archived nothing that is to be undone") {
   const pgmahout::test::TemporaryDirectory archive;
   fill(archive.path(), {"000000010000000000000004", "00000002.history"});

@@ -150,6 +150,10 @@ model::Result<json> bring_settings(const Context& context, bool standbys_stream)
   return patch_settings(context, wanted);
 }
 
+model::Result<json> expire_absent_members(const Context& context) {
+  return patch_settings(context, {{"member_slots_ttl", 1}});
+}
+
 model::Result<void> set_paused(const Context& context, bool paused) {
   const auto live = patch_settings(context, {{"pause", paused}});
   if (!live) return std::unexpected(live.error());

@@ -31,6 +31,9 @@ inline constexpr const char* kStrictSetting = "synchronous_mode_strict";
 /// Pauses Patroni on all nodes, or ends that.
 [[nodiscard]] model::Result<void> set_paused(const Context& context, bool paused);
 
+/// Patroni stops making slots for members that are away. bring_settings() ends that.
+[[nodiscard]] model::Result<nlohmann::json> expire_absent_members(const Context& context);
+
 /// Removes what etcd knows of earlier primaries. Every Patroni is stopped meanwhile.
 [[nodiscard]] model::Result<void> forget_leaders(const Context& context);
 

@@ -1,5 +1,7 @@
 #include "act/patroni/upkeep.hpp"
 
+#include <set>
+
 #include "act/fence.hpp"
 #include "act/guard/back_off.hpp"
 #include "act/guard/look_all_the_time.hpp"
@@ -55,11 +57,14 @@ class Upkeep {
     const bool leads = leader->id == self.id;
     const auto astray = astray_.look(!leads && !streams(self), now());
     if (self.server) report(leave_names_to_patroni());
+    const bool keeps_removed = drop_slots_of_removed(bounded);
     if (leads) {
       report(keep_line(bounded, *self.server));
       report(certify_promotion(bounded));
-      report(bring_settings(bounded, std::ranges::count_if(seen.nodes, streams) >=
-                                         context_.cluster.replication.confirmations));
+      report(keeps_removed
+                 ? expire_absent_members(bounded)
+                 : bring_settings(bounded, std::ranges::count_if(seen.nodes, streams) >=
+                                               context_.cluster.replication.confirmations));
     } else if (needs_rejoin(self, astray)) {
       rejoin(*leader);
     }
@@ -111,6 +116,29 @@ class Upkeep {
     return {};
   }
 
+  // Patroni makes each member's slot on every node, and drops none. Returns whether it still would
+  // make that of a node which has left the inventory.
+  bool drop_slots_of_removed(const Context& bounded) {
+    const auto status = read_key(bounded, "status");
+    if (!status) return false;
+    std::set<std::string> retained;
+    auto said = model::parse_json(status->value);
+    if (said.is_object())
+      for (const auto& name : said["retain_slots"])
+        if (name.is_string()) retained.insert(name.get<std::string>());
+    for (const auto& node : context_.cluster.nodes) retained.erase(node.slot_name);
+    std::erase_if(removed_, [&](const std::string& slot) {
+      return !retained.contains(slot) &&
+             ports::query(context_.sql, local_superuser(context_),
+                          {"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots "
+                           "WHERE slot_name = $1",
+                           {slot}},
+                          bounded.deadline);
+    });
+    removed_.insert(retained.begin(), retained.end());
+    return !retained.empty();
+  }
+
   // A node that somebody has stopped stays down, and one that starts or is copied gets its time.
   [[nodiscard]] bool needs_rejoin(const model::NodeState& self, ports::Duration astray) const {
     const auto fence = read_fence(context_);
@@ -142,6 +170,7 @@ class Upkeep {
   Stopwatch astray_;
   Stopwatch pause_differs_;
   BackOff retry_{ports::Duration{2000}, ports::Duration{60000}};
+  std::set<std::string> removed_;
   std::string reported_;
   bool is_as_strict_as_wanted_ = false;
 };

@@ -6,11 +6,12 @@
 namespace pgmahout::act::rejoin {
 
 /// Renames what lies in this node's archive of timelines that are about to be undone: those of the
-/// node's own way that the primary never went, and that are newer than the primary's. A server
-/// follows the newest timeline that its restore_command finds a history of, and ends when that one
-/// is not on its way (rescanLatestTimeLine(), readRecoverySignalFile() and what follows in
-/// xlogrecovery.c); and what the next promotion archives under these names would be refused. The
-/// files stay where they are, as NAME.<time>.undone.
+/// node's own way that the primary never went, and that are newer than the primary's or share a
+/// number with one of them. A server follows the newest timeline that its restore_command finds a
+/// history of, and ends when that one is not on its way (rescanLatestTimeLine(),
+/// readRecoverySignalFile() and what follows in xlogrecovery.c); and what the next promotion
+/// archives under these names would be refused. The files stay where they are, as
+/// NAME.<time>.undone.
 [[nodiscard]] model::Result<void> undo_archived(const Context& context,
                                                 const model::TimelineHistory& own,
                                                 const model::TimelineHistory& primary);
