@@ -40,7 +40,7 @@ TEST_CASE("Patroni's keys follow from the vault, differ by node, and lie in secr
   for (const auto& file : files_of(cluster))
     if (file.content.contains("PRIVATE KEY")) CHECK((file.secret && file.mode.ends_with("0")));
   const auto before = content(0, "/members.crt");
-  cluster.secrets.password_key = model::Secret("another key");
+  cluster.pgpool.password_key = model::Secret("another key");
   CHECK(content(0, "/members.crt") != before);
 }
 

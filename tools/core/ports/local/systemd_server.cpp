@@ -159,11 +159,15 @@ model::Result<void> SystemdServer::stop_orderly(const Deadline& deadline) {
 }
 
 // SIGQUIT makes a postmaster end its children at once and leave; one that does not within half of
-// the time is killed, and its children notice that within moments.
+// the time is killed. So are its children: frozen ones would keep Patroni waiting for an answer.
 model::Result<void> SystemdServer::stop_at_once(const Deadline& deadline) {
   if (const auto pid = postmaster()) {
     kill(*pid, SIGQUIT);
-    if (!gone_within(deadline.within(deadline.remaining() / 2))) kill(*pid, SIGKILL);
+    if (!gone_within(deadline.within(deadline.remaining() / 2))) {
+      std::ifstream children(fmt::format("/proc/{0}/task/{0}/children", *pid));
+      for (int child = 0; children >> child;) kill(child, SIGKILL);
+      kill(*pid, SIGKILL);
+    }
   }
   if (gone_within(deadline)) return {};
   return std::unexpected(
