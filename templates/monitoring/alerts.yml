@@ -42,14 +42,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.cluster }}: no quorum is seen, so no failover would happen"
-          next: systemctl start pgpool2 on more nodes
+          next: systemctl start pgpool2 on more nodes; with Patroni, pgmahout-etcd
       - alert: VirtualAddress
         expr: sum by (cluster) (pgmahout_node_vip) != 1
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.cluster }}: {{ $value }} nodes have the virtual IP, and one should"
-          next: systemctl status pgpool2 on every node
+          next: systemctl status pgpool2 on every node; with Patroni, pgmahout-guard
       - alert: DiskFull
         expr: pgmahout_disk_free_ratio < 0.03
         for: 15s

@@ -131,7 +131,8 @@ class LeaseWatch {
   // A host that never answered may sit behind a firewall that drops these calls.
   void call(const model::Node& node, const Key& key) {
     if (echo_.heard(node.address)) heard_[node.id] = {now(), key.term};
-    (void)echo_.call(node.address);
+    if (const auto sent = echo_.call(node.address); !sent)
+      context_.log.debug("{}", sent.error().what);
     const auto heard = heard_.find(node.id);
     if (heard == heard_.end() ||
         now() - heard->second.when < settings::tolerated_pause(timers_) - 2 * kForTheSilent) {

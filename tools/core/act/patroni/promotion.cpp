@@ -215,7 +215,8 @@ model::Result<void> certify_promotion(const Context& context) {
   auto certificate = to_json(Certificate{.way = *way});
   if (const auto left = model::parse_json(**record); left.is_object()) certificate.update(left);
   Journal(context, "failover").note(certificate);
-  (void)context.server.leave_note(kLossNote, "");
+  if (const auto done = context.server.leave_note(kLossNote, ""); !done)
+    context.log.warn("{}", to_string(done.error()));
   return context.store.remove(kPromotionRecord);
 }
 

@@ -32,7 +32,7 @@ std::vector<std::string> differing_settings(const json& wanted, const json& live
 model::Result<json> patch_once(const Context& context, const json& patch) {
   const auto key = read_key(context, "config");
   if (!key) return std::unexpected(key.error());
-  const auto live = model::parse_json(key->value);
+  auto live = model::parse_json(key->value);
   if (!live.is_object())
     return std::unexpected(model::Error{.what = "etcd has no settings of this cluster yet"});
   json patched = live;

@@ -95,8 +95,10 @@ class Upkeep {
       return {};
     if (auto done = context_.store.write(render::kStandbyNamesRecord, line); !done) return done;
     // A server that does not answer reads the file when it starts.
-    (void)ports::query(context_.sql, local_superuser(context_), {.text = "SELECT pg_reload_conf()"},
-                       context_.deadline.within(kForUpkeep));
+    const auto told =
+        ports::query(context_.sql, local_superuser(context_), {.text = "SELECT pg_reload_conf()"},
+                     context_.deadline.within(kForUpkeep));
+    if (!told) context_.log.debug("{}", told.error().what);
     return {};
   }
 
