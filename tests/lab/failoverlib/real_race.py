@@ -2,6 +2,7 @@
 
 import importlib
 import itertools
+import logging
 import sys
 from unittest.mock import Mock
 
@@ -25,6 +26,7 @@ def takes_key(answers, last_leader, quorum):
     return Ha._is_healthiest_node(ha, [])
 
 
+logging.disable()
 for row in sys.argv[1:]:
     said = [int(word) for word in row.split()[:3]]
     print(*said, "".join("ny"[takes_key(said, *each)] for each in itertools.product(range(3), repeat=2)))
