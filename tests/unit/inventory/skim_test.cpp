@@ -11,7 +11,7 @@ using namespace pgmahout;
 
 namespace {
 
-// What may follow "name:". Many of them look as if they held a setting, or never ended.
+// These values follow "name:". Many look as if they held a setting, or never ended.
 constexpr auto kSkimmedValues = std::to_array<std::string_view>({
     "\n",
     " it's plain # and \"a comment\n",

@@ -11,7 +11,7 @@ namespace pgmahout::decide {
 
 // The guard's rules beside Patroni. Patroni elects; these give it a hint and ask it for a proof.
 
-/// What a node knows of the leader's host, which has stopped answering it.
+/// The guard gathers these facts when the leader's host stops answering.
 struct LeaseQuestion {
   const model::Observation& seen;
   std::string leader;

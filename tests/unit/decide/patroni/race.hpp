@@ -10,7 +10,7 @@
 
 namespace pgmahout::test {
 
-/// What a member answers in Patroni's race: its WAL position, or one of these.
+/// In Patroni's race a member answers with its WAL position, or with one of these constants.
 inline constexpr int kSaysNothing = 0;
 inline constexpr int kSaysPrimary = -1;
 

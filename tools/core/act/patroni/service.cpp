@@ -157,7 +157,7 @@ model::Result<json> expire_absent_members(const Context& context) {
 model::Result<void> set_paused(const Context& context, bool paused) {
   const auto live = patch_settings(context, {{"pause", paused}});
   if (!live) return std::unexpected(live.error());
-  // Until its next loop the Patroni here acts as before. One that does not answer has none.
+  // Patroni learns of the pause in its next loop. The wait skips a Patroni that is silent.
   const auto has_heard = [&] {
     const auto own = ask_patroni(within(context, kForOneQuestion / 3), "GET", "/patroni");
     return !own || !own->contains("role") ||

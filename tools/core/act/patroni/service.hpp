@@ -7,7 +7,7 @@
 
 namespace pgmahout::act::patroni {
 
-// What Patroni's unit runs, so that start, restart and reload mean what they mean for PostgreSQL's.
+// These functions make Patroni's unit start, restart and reload as PostgreSQL's own unit does.
 
 inline constexpr const char* kStrictSetting = "synchronous_mode_strict";
 
