@@ -34,8 +34,7 @@ struct Archiver::Server {
   bool accepted = false;
 };
 
-// The cluster accepts a server that somebody has promoted by hand as soon as another node follows
-// it.
+// A manually promoted server counts as accepted as soon as another node streams from it.
 bool Archiver::is_accepted(const model::ServerState& state) const {
   if (state.in_recovery) return state.receiving;
   if (state.elected) return true;
@@ -70,7 +69,7 @@ void Archiver::look() {
   tell_dropped();
 }
 
-// Only the primary can make what must be there first, and a standby finds it there.
+// Only the primary can initialize the repository. A standby relies on it having done so.
 bool Archiver::prepared(const Server& server) {
   if (is_prepared_ || server.state.in_recovery) return true;
   const auto done =
@@ -80,8 +79,8 @@ bool Archiver::prepared(const Server& server) {
   return is_prepared_;
 }
 
-// It was archived when its timeline began, which may have been before there was a place for
-// backups. Nobody restores along a timeline without it.
+// The history file was archived when its timeline began, possibly before a repository was
+// configured. A restore cannot follow the timeline without it.
 bool Archiver::bring_history(const Server& server) {
   const fs::path file = fs::path(context_.cluster.postgresql.data_directory) / "pg_wal" /
                         history_file_name(server.state.timeline);
@@ -92,9 +91,9 @@ bool Archiver::bring_history(const Server& server) {
   return done.has_value();
 }
 
-// The last primary may have died with WAL that it had archived and not yet brought: without it no
-// restore gets over the failover. This node has received the same. A history that waits says that
-// its timeline has just begun.
+// The old primary may have died with WAL that it had archived locally but not pushed. Without that
+// WAL no restore gets past the failover, so archive this node's copy. A queued history file shows
+// that the timeline has just begun.
 void Archiver::fetch_what_the_last_primary_left(const Server& server) {
   constexpr std::size_t kMost = 4;
   const auto& way = server.state.history;
@@ -129,13 +128,13 @@ bool Archiver::bring(const std::string& file, const Server& server) {
       decide::fate_of(file, server.state, server.accepted, server.control.wal_segment_bytes);
   if (fate == decide::WalFate::wait) return false;
   if (fate == decide::WalFate::discard)
-    context_.log.warn("{} is of a way that the cluster did not go: it does not come to the backups",
+    context_.log.warn("{} belongs to an abandoned timeline branch: it is not sent to the backups",
                       file);
   if (fate == decide::WalFate::push) {
     const auto done =
         backups_.push(server.state.system_identifier, path, context_.deadline.within(kToBring));
-    // A missing file is no failure when a restore has brought it, but it is when archive_wal drops
-    // WAL.
+    // A missing file is fine if a restore has pushed it, but is a failure if archive_wal is
+    // dropping WAL.
     if (!done && (fs::exists(path) || fs::exists(path.parent_path() / kDroppedWal)))
       failed(done.error());
     if (!done) return false;
@@ -152,17 +151,18 @@ void Archiver::failed(const model::Error& error) {
   note_waiting_wal(context_, failing_since_, error.what, measure_queue(context_));
   if (error.what == failure_) return;
   failure_ = error.what;
-  context_.log.error("WAL does not get to the backups, and waits here: {}", to_string(error));
+  context_.log.error("cannot send WAL to the backups, it is queued on this node: {}",
+                     to_string(error));
 }
 
 void Archiver::works() {
-  if (!failure_.empty()) context_.log.info("WAL gets to the backups again");
+  if (!failure_.empty()) context_.log.info("WAL reaches the backups again");
   failure_.clear();
   failing_since_.clear();
   note_waiting_wal(context_, "", "", {});
 }
 
-// The hole shows only when WAL behind it has come.
+// A survey finds the gap only after later WAL has been pushed.
 void Archiver::tell_dropped() {
   const fs::path file = fs::path(waiting_directory(context_)) / kDroppedWal;
   std::error_code failure;

@@ -10,15 +10,14 @@
 
 namespace pgmahout::act {
 
-/// Brings the WAL that PostgreSQL has finished to the backups, one file after the other. PostgreSQL
-/// itself archives on this node only: it would not stop before a place that hangs has answered, and
-/// a failover would wait for it.
+/// Pushes finished WAL files to the backup repository, one at a time. PostgreSQL itself only
+/// archives locally: a hanging repository would block its shutdown, and so delay a failover.
 class Archiver {
  public:
   Archiver(const Context& context, ports::Backups& backups)
       : context_(context), backups_(backups) {}
 
-  /// Brings what waits at the moment.
+  /// Pushes the files that are queued now.
   void look();
 
  private:
@@ -36,9 +35,9 @@ class Archiver {
   const Context& context_;
   ports::Backups& backups_;
   bool is_prepared_ = false;
-  std::string failure_;        // the last, told once
-  std::string failing_since_;  // a timestamp; empty: it works
-  ports::TimePoint again_;     // not before
+  std::string failure_;        // the last error, so that it is logged once
+  std::string failing_since_;  // a timestamp; empty while pushing works
+  ports::TimePoint again_;     // earliest time of the next attempt
 };
 
 }  // namespace pgmahout::act

@@ -25,24 +25,24 @@ model::Error refused(const Context& context, std::string what, std::string hint)
           .hint = std::move(hint)};
 }
 
-// Made before anything takes time.
+// Runs before the slow steps, so that a bad directory fails early.
 model::Result<void> take_directory(const Context& context, const fs::path& directory) {
   const fs::path data = context.cluster.postgresql.data_directory;
   const auto beside = data.parent_path() / "before";
   std::error_code failure;
   if ((directory.lexically_normal().string() + "/").starts_with(data.string() + "/"))
-    return std::unexpected(refused(context, directory.string() + " lies in the cluster's own data",
-                                   "name one beside them, such as " + beside.string()));
+    return std::unexpected(refused(context, directory.string() + " is inside the data directory",
+                                   "name a directory outside it, such as " + beside.string()));
   if (fs::exists(directory, failure) && !fs::is_empty(directory, failure))
-    return std::unexpected(refused(context, "something is in " + directory.string(),
-                                   "name a directory that is empty or not there yet"));
+    return std::unexpected(refused(context, "there are files in " + directory.string(),
+                                   "name a directory that is empty or does not exist"));
   if (directory.is_absolute() && ports::make_directories(directory)) return {};
   return std::unexpected(
-      refused(context, directory.string() + " cannot be made",
-              "name one with its whole path where postgres may write, such as " + beside.string()));
+      refused(context, directory.string() + " cannot be created",
+              "give an absolute path that postgres can write to, such as " + beside.string()));
 }
 
-// archive_wal throws WAL away when 2 GiB are left: more than that stays free.
+// archive_wal drops WAL when only 2 GiB are free, so keep more than that free.
 model::Result<void> check_room(const Context& context, const fs::path& directory,
                                const model::KeptBackup& backup) {
   constexpr std::uint64_t kSpare = std::uint64_t{4} << 30U;
@@ -57,7 +57,7 @@ model::Result<void> check_room(const Context& context, const fs::path& directory
               "name a directory on another disk"));
 }
 
-// The last WAL tells whether the cluster has begun another timeline.
+// Waits for the latest WAL first: it shows whether the cluster has started a new timeline.
 model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
                                 const model::SystemIdentifier& cluster, const AsideOrder& order) {
   bool came = false;
@@ -65,7 +65,8 @@ model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
     order.on_step("waiting for the last WAL to get to the backups");
     const auto done = await_wal_of(context, backups, *order.primary);
     came = done && order.target.by == model::RestoreTarget::By::time;
-    if (!done) order.on_step("it does not get there, so older WAL must do: " + done.error().what);
+    if (!done)
+      order.on_step("the last WAL did not arrive, continuing without it: " + done.error().what);
   }
   const auto source = find_source(context, backups, cluster, order.target, order.timeline);
   if (!source) return std::unexpected(source.error());
@@ -90,7 +91,7 @@ model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
 
 void clear(const Context& context, const std::string& directory) {
   ports::SystemClock clock;
-  const ports::Deadline to_stop(clock, kToStop);  // also when ours is over
+  const ports::Deadline to_stop(clock, kToStop);  // the caller's deadline may have expired
   PrivateServer server(context, directory);
   if (const auto done = server.stop(ports::StopMode::immediate, to_stop); !done)
     context.log.warn("{}", to_string(done.error()));

@@ -9,25 +9,25 @@
 
 namespace pgmahout::act {
 
-/// Data of an earlier moment that are to be looked at on this node, beside its own server.
+/// A request to restore an earlier state into a separate directory, next to this node's own server.
 struct AsideOrder {
-  const model::Node* primary = nullptr;         ///< null: nobody is it, and what is there must do
-  std::optional<model::SystemIdentifier> lost;  ///< of a cluster that is no more; none: this one's
-  std::optional<model::Timeline> timeline;      ///< to go along; none: the newest way
+  const model::Node* primary = nullptr;         ///< null: no primary; use the WAL already pushed
+  std::optional<model::SystemIdentifier> lost;  ///< a lost cluster's backups; none: this cluster's
+  std::optional<model::Timeline> timeline;      ///< timeline to follow; none: the newest
   std::string directory;
   model::RestoreTarget target;
   std::function<void(const std::string& step)> on_step = [](const std::string&) {};
   std::function<void(int percent)> on_progress = [](int) {};
 };
 
-/// Such data, and a server that runs with them.
+/// The restored data, with a private server running on them.
 struct Aside {
-  std::string directory;    ///< its socket is in there, too
-  std::string last_commit;  ///< as its log says it; empty: it had none to replay
+  std::string directory;    ///< also holds the server's socket
+  std::string last_commit;  ///< time from the server log; empty: no commit was replayed
 };
 
-/// Brings them back and starts a server that nobody reaches over the network. Kind refused: there
-/// is no room, or something is in that directory. Whatever fails, nothing of it is left.
+/// Restores the data and starts a server without network access. Kind refused: there is not enough
+/// disk space, or the directory is not empty. A failure leaves nothing behind.
 [[nodiscard]] model::Result<Aside> restore_aside(const Context& context, ports::Backups& backups,
                                                  const AsideOrder& order);
 

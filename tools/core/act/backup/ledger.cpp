@@ -10,8 +10,8 @@ namespace {
 
 constexpr ports::Duration kForLedger{30000};
 
-// An idle cluster gets no row, for each would cost a WAL file. It waits for no standby: without
-// them a session would be left behind each minute.
+// An idle cluster gets no row, because each row would cost a WAL file. The commit is local: with
+// the standbys down, a synchronous commit would leave one hanging session a minute.
 constexpr const char* kEnterMoment = R"(DO $$ BEGIN
   IF current_setting('transaction_read_only')::bool THEN RETURN; END IF;
   SET LOCAL synchronous_commit = local;
@@ -27,7 +27,7 @@ constexpr const char* kEnterMoment = R"(DO $$ BEGIN
     ON CONFLICT DO NOTHING;
 END $$)";
 
-// 0: there is none.
+// Time of the last row up to `until`, in seconds since 1970; 0 if there is none.
 model::Result<std::int64_t> last_entry(const Context& context, const ports::SqlTarget& server,
                                        const std::string& until) {
   const auto deadline = context.deadline.within(kForLedger);
@@ -46,7 +46,7 @@ model::Result<std::int64_t> last_entry(const Context& context, const ports::SqlT
 }  // namespace
 
 model::Result<void> write_ledger(const Context& context) {
-  // The oldest backup is up to a week older than the days that are kept.
+  // The oldest backup can be up to a week older than keep_days.
   const int days = context.cluster.backup.keep_days + 8;
   const auto done =
       ports::query(context.sql, local_superuser(context), {.text = fmt::format(kEnterMoment, days)},
@@ -57,7 +57,7 @@ model::Result<void> write_ledger(const Context& context) {
 
 model::Result<void> check_ledger(const Context& context, const ports::SqlTarget& restored,
                                  std::int64_t moment) {
-  // A row is committed a little after the time that it holds.
+  // A row commits slightly later than its timestamp.
   constexpr std::int64_t kToCommit = 5;
   const auto due =
       last_entry(context, local_superuser(context), model::moment_in_words(moment - kToCommit));

@@ -4,14 +4,15 @@
 
 #include "act/context.hpp"
 
-// The ledger is a table of moments in the database postgres. Restored data show by it that they
-// are of the moment that was asked for.
+// The ledger is a table of timestamps in the database postgres. It shows whether restored data are
+// from the requested moment.
 namespace pgmahout::act {
 
-/// Enters the present moment, if this node is primary and anything was written since the last.
+/// Adds a row for the current time, if this node is primary and anything was written since the last
+/// row.
 [[nodiscard]] model::Result<void> write_ledger(const Context& context);
 
-/// Fails unless that server's ledger has what the cluster's had at that moment, and nothing later.
+/// Fails unless the restored ledger has the cluster's last row before `moment`, and no later row.
 [[nodiscard]] model::Result<void> check_ledger(const Context& context,
                                                const ports::SqlTarget& restored,
                                                std::int64_t moment);

@@ -40,14 +40,15 @@ model::Result<model::KeptBackup> make_backup(const Context& context, ports::Back
   if (!kept) return std::unexpected(kept.error());
   note_last_backup(context, kept->backups);
   if (!kept->backups.empty()) return kept->backups.back();
-  return std::unexpected(model::Error{.kind = model::ErrorKind::internal,
-                                      .what = "the backup was made, and is not among the backups",
-                                      .node = context.self.name});
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::internal,
+                   .what = "the backup finished, but the repository does not list it",
+                   .node = context.self.name});
 }
 
 namespace {
 
-// After the cluster went back to an earlier moment, only those from before it count.
+// Backups on a branch that a restore has abandoned do not count.
 model::Result<void> make_due_backup(const Context& context, ports::Backups& backups,
                                     const model::Node& primary, const model::TimelineHistory& way) {
   const auto there = survey_own(context, backups);
@@ -61,7 +62,7 @@ model::Result<void> make_due_backup(const Context& context, ports::Backups& back
   }
   const auto made = make_backup(context, backups, primary, {.kind = *kind});
   if (!made) return std::unexpected(made.error());
-  context.log.info("made the backup {}, which takes {} MiB there", made->label,
+  context.log.info("made the backup {}, which takes {} MiB in the repository", made->label,
                    made->stored_bytes >> 20U);
   return {};
 }

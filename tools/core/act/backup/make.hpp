@@ -5,18 +5,17 @@
 
 namespace pgmahout::act {
 
-/// Makes that backup on this node, of the data of the cluster's primary, and returns it. Kind
-/// refused: this node neither is that primary nor follows it.
+/// Backs up the primary's data from this node, and returns the new backup. Kind refused: this node
+/// is neither that primary nor its standby.
 [[nodiscard]] model::Result<model::KeptBackup> make_backup(const Context& context,
                                                            ports::Backups& backups,
                                                            const model::Node& primary,
                                                            ports::BackupOrder order);
 
-/// Makes the backup that is due, if one is and this node is the one to make it.
+/// Makes a backup if one is due and this node is the chosen backup node.
 [[nodiscard]] model::Result<void> make_due_backup(const Context& context, ports::Backups& backups);
 
-/// Minutes since 1970 as the clock on the wall has them at that time: people write days and times
-/// by it.
+/// Converts a Unix time to minutes since 1970 in local time, in which schedules are written.
 [[nodiscard]] std::int64_t minutes_on_the_wall(std::int64_t time);
 
 }  // namespace pgmahout::act

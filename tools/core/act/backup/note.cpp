@@ -8,7 +8,7 @@ namespace pgmahout::act {
 
 namespace {
 
-// Several programs write them, each its own.
+// Separate records, because different programs write them.
 constexpr const char* kWaitingRecord = "waiting_wal.json";
 constexpr const char* kWindowRecord = "backup_window.json";
 

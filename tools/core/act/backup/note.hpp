@@ -10,27 +10,27 @@
 
 namespace pgmahout::act {
 
-/// Reads what the functions below have noted, for the status.
+/// Reads the records that the functions below write, for the status.
 [[nodiscard]] model::BackupNote noted_backups(const Context& context);
 
-/// Notes which backup is the last, and that none is missing.
+/// Records the latest backup and clears any failure.
 void note_last_backup(const Context& context, const model::KeptBackups& there);
 
-/// Notes why the backup that is due cannot be made; since when stays as it was.
+/// Records why the due backup failed. Keeps the time of the first failure.
 void note_missing_backup(const Context& context, const std::string& why);
 
-/// Notes that this node has nothing to do with backups at the moment.
+/// Clears any failure, because another node makes the backups now.
 void note_no_backup_here(const Context& context);
 
-/// The last trial of this node, or nothing.
+/// This node's last test restore, if any.
 [[nodiscard]] std::optional<model::TrialNote> noted_trial(const Context& context);
 
 void note_trial(const Context& context, const model::TrialNote& trial);
 
-/// Notes since when one can restore, and the last hole.
+/// Records the earliest restorable moment and the latest WAL gap.
 void note_window(const Context& context, const model::BackupSurvey& survey);
 
-/// Notes since when and why WAL does not get to the backups; both empty: it does.
+/// Records since when and why pushing WAL fails. Both are empty while it works.
 void note_waiting_wal(const Context& context, const std::string& since, const std::string& why,
                       const WalQueue& queue);
 

@@ -22,11 +22,11 @@ std::vector<std::string> OldWal::names_on(const model::TimelineHistory& way, std
   return names;
 }
 
-// A server may be looking for it: under its name it is whole.
+// A server may be waiting for the file, so it gets its final name only when complete.
 model::Result<void> OldWal::fetch_one(const std::string& name) const {
   constexpr ports::Duration kForOneFile{20000};
   const fs::path wal = fs::path(data_) / "pg_wal";
-  // PostgreSQL clears such names away after a crash.
+  // PostgreSQL removes files with this prefix after a crash.
   const fs::path draft = wal / ("xlogtemp." + name);
   const fs::path own = fs::path(context_.cluster.postgresql.archive_directory) / name;
   model::Result<bool> found;
@@ -93,7 +93,7 @@ model::Result<void> OldWal::fetch_absent(const model::TimelineHistory& way, std:
 
 model::Result<void> OldWal::reach(const model::Node& primary, const model::TimelineHistory& way,
                                   model::Lsn from) {
-  // Its checkpoints remove more meanwhile, up to this node's slot.
+  // Loop, because the primary's checkpoints keep removing WAL, up to this node's slot.
   for (auto next = from.bytes / segment_bytes_;;) {
     const auto oldest = oldest_wal_of(context_, primary, way, segment_bytes_);
     if (!oldest || next >= *oldest) return {};
@@ -102,7 +102,7 @@ model::Result<void> OldWal::reach(const model::Node& primary, const model::Timel
   }
 }
 
-// Not simply its oldest file: single ones of earlier timelines may stay for long.
+// The oldest file is not the answer: stray files of earlier timelines can remain for a long time.
 std::optional<std::uint64_t> oldest_wal_of(const Context& context, const model::Node& primary,
                                            const model::TimelineHistory& way,
                                            std::uint64_t segment_bytes) {

@@ -10,11 +10,11 @@
 
 namespace pgmahout::act {
 
-/// Puts WAL from the backups into pg_wal of a data directory. PostgreSQL and pg_rewind find it
-/// there and never ask the backups themselves, so no promotion waits for a place that hangs.
+/// Fetches WAL from the backups into a data directory's pg_wal. PostgreSQL and pg_rewind read it
+/// there and never contact the repository, so a hanging repository cannot delay a promotion.
 class OldWal {
  public:
-  /// `most`: bytes beyond which it is not worth it.
+  /// `most`: the limit in bytes for all fetches together; beyond it a full copy is cheaper.
   OldWal(const Context& context, ports::Backups& backups, std::string data,
          const model::SystemIdentifier& cluster, std::uint64_t segment_bytes, std::uint64_t most)
       : context_(context),
@@ -24,14 +24,14 @@ class OldWal {
         segment_bytes_(segment_bytes),
         most_(most) {}
 
-  /// The files of that way from number `first` up to, and without, `end`. They replace those of the
-  /// same name, which may be half written or recycled.
+  /// Fetches the segments [first, end) of that timeline history. They replace files of the same
+  /// name, which may be half written or recycled.
   [[nodiscard]] model::Result<void> fetch(const model::TimelineHistory& way, std::uint64_t first,
                                           std::uint64_t end);
-  /// The same for those that are not there, the newest first.
+  /// Like fetch(), but only the missing segments, newest first.
   [[nodiscard]] model::Result<void> fetch_absent(const model::TimelineHistory& way,
                                                  std::uint64_t first, std::uint64_t end);
-  /// Fetches from that position on what the primary does not have any more.
+  /// Fetches the WAL from that position on that the primary has already removed.
   [[nodiscard]] model::Result<void> reach(const model::Node& primary,
                                           const model::TimelineHistory& way, model::Lsn from);
 
@@ -49,8 +49,8 @@ class OldWal {
   std::uint64_t most_;
 };
 
-/// The number of the file from which on the primary has all WAL of its way; nothing when it does
-/// not tell.
+/// The first segment number from which the primary has all WAL of its timeline history. Empty if
+/// the primary does not answer.
 [[nodiscard]] std::optional<std::uint64_t> oldest_wal_of(const Context& context,
                                                          const model::Node& primary,
                                                          const model::TimelineHistory& way,

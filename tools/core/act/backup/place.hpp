@@ -6,10 +6,10 @@
 
 namespace pgmahout::act {
 
-/// The cluster's backups, as this node reaches them.
+/// This node's client for the backup repository.
 [[nodiscard]] ports::local::PgBackRest backups_of(const Context& context);
 
-/// Whose they are: by the data of this node's server, whether it runs or not.
+/// The system identifier of this node's data, which selects its backups. The server need not run.
 [[nodiscard]] model::Result<model::SystemIdentifier> data_identifier(const Context& context);
 
 }  // namespace pgmahout::act

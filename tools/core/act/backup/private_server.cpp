@@ -22,7 +22,7 @@ constexpr const char* kPidFile = "/postmaster.pid";
 constexpr const char* kJudge = "pgmahout_judge_wal";
 constexpr const char* kJudgeSays = "the restore ends: ";
 
-// The rest of the last line with that mark; empty: there is none.
+// The text after the last `mark` up to the end of its line; empty if the mark is absent.
 std::string behind(std::string_view mark, const std::string& log) {
   const auto at = log.rfind(mark);
   if (at == std::string::npos) return "";
@@ -35,8 +35,8 @@ std::string last_commit_in(const std::string& log) {
 
 }  // namespace
 
-// The node's own configuration without the parameters that make a server part of the cluster. The
-// data hold a file of ALTER SYSTEM, which PostgreSQL reads last.
+// The node's configuration, minus the parameters that make a server part of the cluster. The
+// restored postgresql.auto.conf needs overrides too, because PostgreSQL reads it last.
 model::Result<void> PrivateServer::write_configuration() const {
   const std::array<std::pair<const char*, std::string>, 11> own{
       {{"data_directory", data_},
@@ -46,12 +46,12 @@ model::Result<void> PrivateServer::write_configuration() const {
        {"unix_socket_directories", home_},
        {"unix_socket_permissions", "0700"},
        {"shared_buffers", "128MB"},
-       // Nobody asks it before it has replayed all, and then it takes data of a time when the
-       // primary had more max_connections, too.
+       // No query runs during replay. With hot_standby off, the server also accepts data from a
+       // time when the primary had a higher max_connections.
        {"hot_standby", "off"},
        // pg_rewind would copy each recycled file to the other nodes.
        {"wal_recycle", "off"},
-       // log() reads the file that pg_ctl gives it.
+       // log() reads the file given to pg_ctl.
        {"logging_collector", "off"},
        {"cluster_name", "restored"}}};
   std::string text;
@@ -70,7 +70,7 @@ model::Result<void> PrivateServer::write_configuration() const {
       "synchronous_standby_names = ''\nprimary_conninfo = ''\nprimary_slot_name = ''\n";
   return ports::replace_files({{home_ + "/postgresql.conf", text},
                                {data_ + "/postgresql.auto.conf", alone},
-                               // Nobody but postgres and root may use the socket.
+                               // Only postgres and root can use the socket.
                                {home_ + "/pg_hba.conf", "local all all trust\n"}});
 }
 
@@ -108,7 +108,7 @@ model::Result<void> PrivateServer::order(std::vector<std::string> words,
   return {};
 }
 
-// After a reboot the number in the file may be any other process's.
+// After a reboot the PID in the file may belong to another process.
 bool PrivateServer::runs() const {
   const std::string text = ports::read_file(data_ + kPidFile).value_or("");
   std::error_code failure;
@@ -118,7 +118,7 @@ bool PrivateServer::runs() const {
 
 std::string PrivateServer::log() const { return ports::read_file(home_ + kLog).value_or(""); }
 
-// A server whose target lies behind the end of the WAL starts, replays all of it, and ends.
+// If the target is past the end of the WAL, the server starts, replays everything and exits.
 model::Error PrivateServer::why_it_ended() const {
   const std::string text = log();
   const std::string judged = behind(kJudgeSays, text);
@@ -126,20 +126,20 @@ model::Error PrivateServer::why_it_ended() const {
     return {.kind = model::ErrorKind::refused,
             .what = judged,
             .node = context_.self.name,
-            .hint = "name a moment before that, or behind the next backup"};
+            .hint = "name a moment before the tablespace was created, or after the next backup"};
   if (!judged.empty())
     return {.what = judged + ": " + ports::local::explain_failure(text).what,
             .node = context_.self.name};
   const std::string fatal = behind("FATAL:  ", text);
   const std::string last = last_commit_in(text);
-  return {.what = "the server with the restored data ended: " +
+  return {.what = "the server with the restored data exited: " +
                   (fatal.empty() ? "its log does not say why" : fatal),
           .node = context_.self.name,
-          .hint = last.empty() ? "" : "the last transaction in the backups is of " + last};
+          .hint = last.empty() ? "" : "the last transaction in the backups is from " + last};
 }
 
 model::Result<void> PrivateServer::start_and_replay() {
-  // An earlier server's words would be taken for this one's.
+  // An earlier run's log lines would be mistaken for this run's.
   if (auto done = ports::remove_tree(home_ + kLog); !done) return done;
   if (auto done = order({"start"}, context_.deadline); !done)
     return std::unexpected(why_it_ended());
@@ -167,16 +167,17 @@ model::Result<void> PrivateServer::forget_target() const {
   return ports::write_file(conf, clone::without_parameters(*text, names_target));
 }
 
-// More WAL may come to the backups between the two starts.
+// New WAL may reach the backups between the two starts, with commits past the target.
 model::Result<void> PrivateServer::replay_to_the_end() {
   const std::string before = last_commit_in(log());
   if (auto done = forget_target(); !done) return done;
   if (auto done = start_and_replay(); !done) return done;
   const std::string after = last_commit_in(log());
   if (after.empty() || after == before) return {};
-  return std::unexpected(model::Error{.what = "later commits came to the backups just then",
-                                      .node = context_.self.name,
-                                      .hint = "run it again"});
+  return std::unexpected(
+      model::Error{.what = "later commits reached the backups during the restore",
+                   .node = context_.self.name,
+                   .hint = "run it again"});
 }
 
 model::Result<std::string> PrivateServer::replay(bool has_all) {

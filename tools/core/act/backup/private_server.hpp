@@ -6,29 +6,28 @@
 
 namespace pgmahout::act {
 
-/// Why a server beside the node's own does not replay up to its target.
+/// The error of a private server that stops before its target to protect the node's tablespaces.
 inline constexpr const char* kNewTablespace =
     "a tablespace was made since that backup, and its files would replace those of the node";
 
-/// A server for data that were brought back. Nobody reaches it over the network, and it archives
-/// nothing.
+/// A server for restored data. It does not listen on the network and does not archive WAL.
 class PrivateServer {
  public:
-  /// `home`: a directory for its own files; its socket is there.
+  /// `home`: the directory for its configuration, log and socket.
   PrivateServer(const Context& context, std::string home, std::string data)
       : context_(context), home_(std::move(home)), data_(std::move(data)) {}
 
-  /// One beside the node's own, which has all its files in that directory.
+  /// A server next to the node's own, with its data under `home` too.
   PrivateServer(const Context& context, const std::string& home)
       : PrivateServer(context, home, home + "/data") {}
 
   [[nodiscard]] const std::string& data() const { return data_; }
 
-  /// Starts it, and returns when it has replayed up to its target and accepts writes: the time of
-  /// the last commit, as its log says it; empty when there was none to replay. `has_all`: no WAL is
-  /// missing, so where it ends before the target no commit came after that.
+  /// Starts the server and waits until it has reached its target and accepts writes. Returns the
+  /// time of the last commit from its log, or "" if it replayed none. `has_all`: no WAL is missing,
+  /// so WAL that ends before the target only means that nothing was committed later.
   [[nodiscard]] model::Result<std::string> replay(bool has_all);
-  /// Does nothing when it does not run.
+  /// Does nothing if the server is not running.
   [[nodiscard]] model::Result<void> stop(ports::StopMode mode, const ports::Deadline& deadline);
 
  private:

@@ -26,7 +26,7 @@ Pile pile_in(const std::filesystem::path& directory) {
   return pile;
 }
 
-// As archive_wal has it: a tenth of the disk stays free, or 2 GiB.
+// Same rule as archive_wal: keep a tenth of the disk or 2 GiB free, whichever is less.
 double room_of_archive(const model::Postgresql& postgresql) {
   constexpr std::uintmax_t kStaysFree = std::uintmax_t{2} << 30U;
   std::error_code failure;

@@ -14,7 +14,7 @@ std::string scratch_directory(const Context& context) {
   return context.cluster.postgresql.data_directory + ".pgmahout-restored";
 }
 
-// Also when the time for the rest is over.
+// Has its own deadline, because the caller's may have expired.
 model::Result<void> throw_away(const Context& context, const std::string& directory) {
   ports::SystemClock clock;
   PrivateServer server(context, directory);

@@ -7,17 +7,17 @@
 
 namespace pgmahout::act {
 
-/// Takes our directory beside the node's data for as long as the result lives, and removes what a
-/// run that was cut off has left there. Kind refused: another run has it.
+/// Locks the scratch directory next to the data directory while the result lives, and removes the
+/// leftovers of an interrupted run. Kind refused: another run holds the lock.
 [[nodiscard]] model::Result<ports::FileDescriptor> take_scratch(const Context& context);
 
-/// Brings the data of a moment back in that directory, which the caller has taken, has `use` look
-/// at the server that runs with them, and throws all of it away again.
+/// Restores into the scratch directory, calls `use` while a server runs on the data, then removes
+/// everything. The caller must hold the lock from take_scratch().
 [[nodiscard]] model::Result<void> with_earlier_data(
     const Context& context, ports::Backups& backups, AsideOrder order,
     const std::function<model::Result<void>(const Aside& aside)>& use);
 
-/// The server of such data, for who asks it.
+/// The superuser connection to the server on the restored data.
 [[nodiscard]] ports::SqlTarget superuser_of(const Context& context, const Aside& aside);
 
 }  // namespace pgmahout::act

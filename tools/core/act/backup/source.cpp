@@ -13,7 +13,7 @@ namespace {
 constexpr ports::Duration kToListBackups{45000};
 constexpr ports::Duration kToSurvey{300000};
 
-// The node may have no data, or those of another cluster.
+// The node may have no data, or another cluster's.
 std::uint64_t segment_bytes_of(const Context& context, const model::SystemIdentifier& cluster,
                                const model::KeptBackups& there) {
   const auto control = context.server.control_data(context.deadline);

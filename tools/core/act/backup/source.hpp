@@ -8,21 +8,21 @@
 
 namespace pgmahout::act {
 
-/// Lists that cluster's backups and holes along a timeline; without one, along the newest.
+/// Lists that cluster's backups, and the WAL gaps along a timeline (default: the newest).
 [[nodiscard]] model::Result<model::BackupSurvey> survey(
     const Context& context, ports::Backups& backups, const model::SystemIdentifier& cluster,
     std::optional<model::Timeline> timeline = {});
 
-/// The same of this node's cluster; the result is noted for the status.
+/// survey() for this node's cluster. Records the result for the status.
 [[nodiscard]] model::Result<model::BackupSurvey> survey_own(const Context& context,
                                                             ports::Backups& backups);
 
-/// Where a restore to that moment begins. Kind refused: the backups do not reach it.
+/// The backup and timeline for a restore to `target`. Kind refused: the backups do not cover it.
 [[nodiscard]] model::Result<decide::RestoreSource> find_source(
     const Context& context, ports::Backups& backups, const model::SystemIdentifier& cluster,
     const model::RestoreTarget& target, std::optional<model::Timeline> timeline);
 
-/// That timeline's history file among the backups; the first timeline's is empty.
+/// The content of that timeline's history file in the repository; empty for timeline 1.
 [[nodiscard]] model::Result<std::string> kept_history(const Context& context,
                                                       ports::Backups& backups,
                                                       const model::SystemIdentifier& cluster,

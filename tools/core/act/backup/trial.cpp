@@ -38,7 +38,7 @@ model::Result<void> run_here(const Context& context, std::vector<std::string> ar
   return {};
 }
 
-// The extension that it needs comes with a package of its own on some systems.
+// On some systems the amcheck extension is in a separate package.
 bool can_check_tables(const Context& context, const Aside& aside) {
   if (context.cluster.postgresql.version.major_number < kFirstWithAmcheck) return false;
   const auto rows =
@@ -48,7 +48,7 @@ bool can_check_tables(const Context& context, const Aside& aside) {
   return rows && !rows->rows.empty();
 }
 
-// Every table and index, and then every page, for which the server has to be stopped.
+// Checks every table and index, then the page checksums, which needs the server stopped.
 model::Result<void> check_all(const Context& context, const Aside& aside) {
   const auto& postgresql = context.cluster.postgresql;
   const std::string& programs = context.layout.postgresql_bin;
@@ -83,13 +83,13 @@ model::Result<void> try_some_moment(const Context& context, ports::Backups& back
   };
   auto done =
       try_moment(decide::moment_to_try(*there, seconds_now(context), std::random_device()()));
-  // That says nothing of the backups.
+  // A new tablespace is not a defect of the backups. Try just after the last backup instead.
   if (!done && done.error().what == kNewTablespace)
     return try_moment(decide::on_the_way(there->backups, there->way).back().ended + 1);
   return done;
 }
 
-// Another node may have made the last one.
+// Another node may have run the last test restore.
 std::string last_trial_of_all(const Context& context) {
   const auto own = noted_trial(context);
   const auto others = ports::at_once(context.crew, peers(context), [&](const model::Node* node) {
@@ -121,7 +121,7 @@ model::Result<model::TrialNote> try_restore(
   AsideOrder order{.primary = &primary, .on_step = on_step};
   const auto done = try_some_moment(context, backups, order);
   model::TrialNote trial{.moment = order.target.text};
-  // Ctrl-C and a shutdown say nothing of the backups.
+  // Ctrl-C or a shutdown is not a failed test.
   if (!done && context.deadline.stopped()) return std::unexpected(done.error());
   if (!done) trial.wrong = done.error().what;
   trial.seconds = static_cast<int>(
@@ -138,11 +138,11 @@ void make_due_trial(const Context& context, ports::Backups& backups) {
   const auto trial = try_restore(context, backups, *context.cluster.find(pair->primary),
                                  [&](const std::string& step) { context.log.info("{}", step); });
   if (!trial)
-    context.log.warn("no trial now: {}", to_string(trial.error()));
+    context.log.warn("the test restore did not run: {}", to_string(trial.error()));
   else if (trial->wrong.empty())
-    context.log.info("the backups hold the data of {}, whole", trial->moment);
+    context.log.info("the test restore to {} succeeded", trial->moment);
   else
-    context.log.error("the data of {} could not be brought back: {}", trial->moment, trial->wrong);
+    context.log.error("the test restore to {} failed: {}", trial->moment, trial->wrong);
 }
 
 }  // namespace pgmahout::act

@@ -8,14 +8,14 @@
 
 namespace pgmahout::act {
 
-/// Proves the backups: brings the data of some moment back beside this node's own, holds them to
-/// the ledger, has PostgreSQL check every table, index and page, and throws them away again. How it
-/// ended is noted. An error: the trial did not begin, or was told to stop.
+/// Runs a test restore: restores a random moment next to this node's data, compares it with the
+/// ledger, checks every table, index and page, and removes it. Records the outcome. Returns an
+/// error only if the test could not start or was interrupted.
 [[nodiscard]] model::Result<model::TrialNote> try_restore(
     const Context& context, ports::Backups& backups, const model::Node& primary,
     const std::function<void(const std::string&)>& on_step);
 
-/// The same when it is due: no node has made one since the last moment that the inventory names.
+/// Runs a test restore if no node has run one since the last time scheduled in the inventory.
 void make_due_trial(const Context& context, ports::Backups& backups);
 
 }  // namespace pgmahout::act
