@@ -30,8 +30,8 @@ bool lies_in(const model::BackupHole& hole, const model::RestoreTarget& target) 
 
 std::string nearest_to(const model::BackupHole& hole) {
   const std::string before = "the last moment before it is --to-lsn " + to_string(hole.begin);
-  if (hole.is_open()) return before + "; pgmahout backup ends the hole";
-  return before + ", the first behind it --to-time '" + model::moment_in_words(hole.to + 1) + "'";
+  if (hole.is_open()) return before + "; pgmahout backup closes the gap";
+  return before + ", the first after it --to-time '" + model::moment_in_words(hole.to + 1) + "'";
 }
 
 bool is_before(const model::KeptBackup& backup, const model::RestoreTarget& target) {
@@ -65,7 +65,7 @@ model::Result<model::KeptBackup> choose_backup(const model::KeptBackups& there,
   if (found != usable.rend()) return *found;
   const auto& first = usable.front();
   return refuse(target.text + " is before the oldest backup",
-                "one can go back to any moment since " + model::moment_in_words(first.ended) +
+                "you can restore to any moment since " + model::moment_in_words(first.ended) +
                     ", which is " + to_string(first.end.lsn) + " in the WAL");
 }
 
@@ -80,7 +80,7 @@ model::Result<RestoreSource> choose_source(const model::BackupSurvey& survey,
   for (const auto& hole : survey.holes) {
     if (lies_in(hole, target)) return refuse(hole_in_words(hole), nearest_to(hole));
     if (hole.begin >= backup->end.lsn) source.has_all_since = false;
-    // PostgreSQL knows a target by the record behind it, and that one is missing.
+    // PostgreSQL recognizes a target by the record after it, and that record is missing.
     if (position_of(target) == hole.begin) {
       source.target = {};
       source.timeline = model::timeline_at(survey.way, {hole.begin.bytes - 1});
@@ -94,7 +94,7 @@ std::int64_t moment_to_try(const model::BackupSurvey& survey, std::int64_t now,
   constexpr std::uint64_t kEvery = 4;
   const auto usable = on_the_way(survey.backups, survey.way);
   if (usable.empty() || has_open_hole(survey.holes)) return now;
-  // When a hole begins is known only roughly.
+  // The start of a gap is only known roughly, so choose a moment after the last gap.
   const auto first = 1 + (survey.holes.empty() ? usable.front().ended : survey.holes.back().to);
   if (first >= now || chance % kEvery == 0) return std::max(first, now);
   return first +

@@ -11,11 +11,11 @@ namespace {
 constexpr std::size_t kTimelineDigits = 8;
 constexpr std::size_t kWalName = 24;
 
-// The file that a timeline was left in is whole on the next one, which has a copy of it.
+// The segment with the timeline switch is complete only on the next timeline, which has a copy.
 bool was_written_before(const model::TimelineSwitch& left, std::string_view name,
                         std::uint64_t segment_bytes) {
   const auto file = model::parse_wal_name(name.substr(0, kWalName), segment_bytes);
-  if (!file) return true;  // a history
+  if (!file) return true;  // a history file
   const bool is_whole = name.size() == kWalName;
   const auto last = left.at.bytes / segment_bytes;
   return file->number < last || (!is_whole && file->number == last);

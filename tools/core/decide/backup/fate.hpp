@@ -7,16 +7,16 @@
 
 namespace pgmahout::decide {
 
-/// What becomes of a finished WAL file that waits to be brought to the backups.
+/// What to do with a finished WAL file that is queued for the backups.
 enum class WalFate : std::uint8_t {
   push,
-  wait,     ///< nobody knows yet whether the cluster goes the way that it belongs to
-  discard,  ///< the cluster went another way
+  wait,     ///< not yet known whether the file is part of the cluster's history
+  discard,  ///< the file is on an abandoned branch
 };
 
-/// Decides by what this node's server is now. A file that the cluster did not write must not come
-/// among the backups: a restore would follow it. `is_accepted`: whether the server is the cluster's
-/// primary or follows it, and not one that somebody has promoted beside it.
+/// Decides from the current state of this node's server. WAL from outside the cluster's history
+/// must not reach the backups, because a restore would follow it. `is_accepted`: the server is the
+/// cluster's primary or its standby, not a second primary promoted by hand.
 [[nodiscard]] WalFate fate_of(std::string_view file, const model::ServerState& server,
                               bool is_accepted, std::uint64_t segment_bytes);
 

@@ -12,7 +12,7 @@ namespace pgmahout::decide {
 
 namespace {
 
-// When the file of each number came.
+// Segment number -> arrival time, for the files on that timeline history.
 std::map<std::uint64_t, std::int64_t> on_way(const std::vector<model::KeptWal>& wal,
                                              const model::TimelineHistory& way,
                                              std::uint64_t segment_bytes) {

@@ -8,17 +8,17 @@
 
 namespace pgmahout::decide {
 
-/// The times since the first backup that no restore gets to, along the way to that timeline: from
-/// the last WAL before a file that is missing to the next backup behind it.
+/// The periods since the first backup that cannot be restored along that timeline history. Each
+/// runs from the last WAL before a missing file to the next backup after it.
 [[nodiscard]] model::BackupHoles holes_in(const model::KeptBackups& there,
                                           const std::vector<model::KeptWal>& wal,
                                           const model::TimelineHistory& way,
                                           std::uint64_t segment_bytes);
 
-/// Whether the present is out of reach until the next backup.
+/// Whether the present cannot be restored until the next backup.
 [[nodiscard]] bool has_open_hole(const model::BackupHoles& holes);
 
-/// A hole as a sentence. `to` is empty where it lasts still.
+/// Describes a WAL gap in a sentence. `to` is empty if the gap is still open.
 [[nodiscard]] std::string hole_in_words(const std::string& from, const std::string& to);
 [[nodiscard]] std::string hole_in_words(const model::BackupHole& hole);
 

@@ -22,8 +22,8 @@ model::Result<std::string> made_before(const std::vector<std::string>& clusters,
   }
   if (last) return to_string(*last);
   return refuse(
-      "there are no backups of a cluster from before this one",
-      "are pgmahout_backup_target, the cluster's name and the passphrase the same as then?");
+      "there are no backups of an earlier cluster",
+      "are pgmahout_backup_target, the cluster's name and the passphrase the same as before?");
 }
 
 }  // namespace pgmahout::decide

@@ -9,10 +9,11 @@
 
 namespace pgmahout::decide {
 
-/// When that cluster's data were made, in seconds since 1970: initdb writes it into the upper half.
+/// When the cluster was created, in seconds since 1970. initdb stores that in the upper half of the
+/// system identifier.
 [[nodiscard]] std::int64_t made_at(const model::SystemIdentifier& cluster);
 
-/// The last of these clusters that was made before that one; kind refused: there is none.
+/// The newest of these clusters that was created before `present`. Kind refused: there is none.
 [[nodiscard]] model::Result<std::string> made_before(const std::vector<std::string>& clusters,
                                                      const std::string& present);
 

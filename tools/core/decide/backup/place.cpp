@@ -9,14 +9,15 @@ namespace pgmahout::decide {
 model::Result<BackupPair> choose_for_backup(const model::Observation& seen) {
   const auto primary = std::ranges::find_if(
       seen.nodes, [](const model::NodeState& node) { return node.accepts_writes(); });
-  // Named, it is believed although another node is silent: backups go on without that one.
+  // Naming the primary makes live_primary() accept it while another node is silent, so that backups
+  // continue.
   const auto agreed = live_primary(seen, primary == seen.nodes.end() ? "" : primary->name);
   if (!agreed) return std::unexpected(agreed.error());
   const model::NodeState* maker = &*primary;
   for (const model::NodeState& node : seen.nodes)
     if (node.is_standby() && node.server->receiving &&
         node.server->system_identifier == primary->server->system_identifier)
-      maker = &node;  // they are in the order of their numbers
+      maker = &node;  // nodes are sorted by id
   return BackupPair{.maker = maker->name, .primary = primary->name};
 }
 

@@ -7,7 +7,7 @@
 
 namespace pgmahout::decide {
 
-/// Who makes a backup, and whose data it is.
+/// The node that makes a backup, and the primary that it backs up.
 struct BackupPair {
   std::string maker;
   std::string primary;
@@ -15,9 +15,9 @@ struct BackupPair {
   bool operator==(const BackupPair&) const = default;
 };
 
-/// A standby spares the primary; of those that stream the one with the highest number, which is the
-/// last to lead Pgpool-II. Without any the primary does it. Every node that sees the same chooses
-/// the same. Refused when nobody or more than one is primary.
+/// Chooses a standby, to spare the primary: the streaming standby with the highest id, which is the
+/// last in line to lead Pgpool-II. Without one, chooses the primary. Nodes with the same
+/// observation make the same choice. Refused unless there is exactly one primary.
 [[nodiscard]] model::Result<BackupPair> choose_for_backup(const model::Observation& seen);
 
 }  // namespace pgmahout::decide
