@@ -13,7 +13,7 @@ constexpr std::string_view kHash = "SHA256:";
 // Base64 of 32 bytes, without padding.
 constexpr std::size_t kHashLength = 43;
 
-// The host as it stands in the file: what ssh-keygen -R wants.
+// The host as written in known_hosts, which is the form that ssh-keygen -R needs.
 std::string host_of(const HostKey& key) { return key.line.substr(0, key.line.find(' ')); }
 
 std::string how_to_compare(const HostKey& key) {
@@ -26,9 +26,9 @@ model::Error changed(const HostKey& key, const std::string& file) {
           .what = "the host key is not the one pinned in " + file + " (it shows " + key.type + " " +
                   key.fingerprint + ")",
           .node = key.node,
-          .hint = how_to_compare(key) + "; if the machine was installed anew: ssh-keygen -f " +
-                  file + " -R '" + host_of(key) +
-                  "', then run it again. Otherwise somebody may stand in between"};
+          .hint = how_to_compare(key) + "; if the machine was reinstalled: ssh-keygen -f " + file +
+                  " -R '" + host_of(key) +
+                  "', then run it again. Otherwise this may be a man-in-the-middle attack"};
 }
 
 model::Error other_than_given(const HostKey& key, const std::string& given) {
@@ -66,7 +66,7 @@ HostKeyChoice choose_host_keys(const std::vector<HostKey>& shown, const HostKeyT
       choice.refusals.push_back(
           {.kind = model::ErrorKind::refused,
            .what = "a fingerprint is given for " + node + ", which the inventory does not name",
-           .hint = "look at the spelling of --fingerprint"});
+           .hint = "check the spelling of --fingerprint"});
   return choice;
 }
 
@@ -79,7 +79,7 @@ model::Result<std::pair<std::string, std::string>> read_fingerprint(const std::s
   if (good) return std::pair{text.substr(0, equals), hash};
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::usage,
-      .what = "\"" + text + "\" is no fingerprint",
+      .what = "\"" + text + "\" is not a fingerprint",
       .hint = "write NODE=SHA256:..., as ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub shows it "
               "at the machine's console"});
 }

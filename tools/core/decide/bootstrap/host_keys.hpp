@@ -8,26 +8,26 @@
 
 namespace pgmahout::decide {
 
-/// What the person said of host keys on the command line.
+/// The host key options from the command line.
 struct HostKeyTrust {
   std::map<std::string, std::string> fingerprints;  ///< "SHA256:..." by node
-  bool accept_new = false;                          ///< whatever an unknown machine shows
+  bool accept_new = false;                          ///< trust any key of an unknown machine
 };
 
-/// What follows for the keys that the machines show.
+/// What to do with the keys that the machines present.
 struct HostKeyChoice {
-  std::vector<model::HostKey> to_pin;  ///< that the person has vouched for already
-  std::vector<model::HostKey> to_ask;  ///< unknown, and nobody has vouched for them
-  model::Errors refusals;              ///< kind refused: nothing may be pinned then
+  std::vector<model::HostKey> to_pin;  ///< already approved by the user
+  std::vector<model::HostKey> to_ask;  ///< unknown; the user must confirm them
+  model::Errors refusals;              ///< kind refused; if there are any, pin nothing
 };
 
-/// A pinned key is left alone, a changed one is refused whatever was said, and so is one whose
-/// fingerprint is not the given one. `known_hosts_file` is for the hints.
+/// Leaves a pinned key alone. Always refuses a changed key, and a key that differs from the given
+/// fingerprint. `known_hosts_file` is only used in messages.
 [[nodiscard]] HostKeyChoice choose_host_keys(const std::vector<model::HostKey>& shown,
                                              const HostKeyTrust& trust,
                                              const std::string& known_hosts_file);
 
-/// Reads "NODE=SHA256:..."; an error of kind usage otherwise.
+/// Parses "NODE=SHA256:...". Anything else is an error of kind usage.
 [[nodiscard]] model::Result<std::pair<std::string, std::string>> read_fingerprint(
     const std::string& text);
 
