@@ -53,7 +53,8 @@ std::vector<std::string> remarks_of(const DrillRecord& record, const Audit& audi
   }
   if (std::ranges::none_of(record.commits,
                            [&](const auto& each) { return each.node == record.primary; }))
-    remarks.push_back("no commit of the primary was seen: two writers would not have been either");
+    remarks.push_back(
+        "no commit of the primary was seen, so two writers would have gone unnoticed");
   return remarks;
 }
 
@@ -61,7 +62,7 @@ std::vector<std::string> remarks_of(const DrillRecord& record, const Audit& audi
 
 DrillRound judge_round(const DrillRecord& record, const Audit& audit) {
   const auto name_of = [&](int id) { return record.nodes.at(static_cast<std::size_t>(id)); };
-  // Without the rows of a node nobody knows what it has lost.
+  // Without a node's rows, its losses are unknown.
   const bool audited = std::ranges::all_of(
       record.nodes, [&](const std::string& node) { return audit.contains(node); });
   return {.broken = name_of(record.broken),

@@ -4,13 +4,14 @@
 
 #include "model/drill.hpp"
 
-// What the entries of a ledger say; pure, as all that decides.
+// Pure functions that evaluate a drill's ledger.
 namespace pgmahout::decide {
 
 using Ledger = std::vector<model::LedgerEntry>;
 
-/// The longest time between two acknowledgements of which the later came after the break; open when
-/// none came after it, or when the time since the last one is longer than any and half a second.
+/// The longest interval between two acknowledgements that ends after the fault. The gap is open if
+/// no acknowledgement follows the fault, or if the time since the last one exceeds both every other
+/// interval and half a second.
 [[nodiscard]] model::DrillGap longest_gap(const Ledger& ledger, std::int64_t broke_ms,
                                           std::int64_t ended_ms);
 
@@ -18,11 +19,11 @@ using Ledger = std::vector<model::LedgerEntry>;
 /// than half a second between two.
 [[nodiscard]] bool writes_flow(const Ledger& ledger, std::int64_t now_ms, std::int64_t steady_ms);
 
-/// The acknowledged numbers that are not among the rows.
+/// The acknowledged numbers that are missing from the rows.
 [[nodiscard]] std::vector<std::int64_t> missing_in(const model::LedgerRows& rows,
                                                    const Ledger& ledger);
 
-/// How many were acknowledged in each tenth of a second.
+/// The number of acknowledged writes in each tenth of a second.
 [[nodiscard]] std::vector<std::int64_t> writes_by_tenth(const Ledger& ledger,
                                                         std::int64_t ended_ms);
 

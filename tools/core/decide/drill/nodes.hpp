@@ -4,18 +4,17 @@
 
 #include "model/drill.hpp"
 
-// What the samples of the nodes say.
+// Evaluates the samples that a drill took of the nodes.
 namespace pgmahout::decide {
 
-/// How many commits were made beside another writer: begun when another node had already committed
-/// something on the same or a newer timeline. A commit that was begun before and answered late
-/// proves nothing, so it does not count; neither does one that follows the other's first by less
-/// than `slack_ms`, which is what the two arrivals may be apart.
+/// Counts the commits that prove two writers: they began after another node had committed on the
+/// same or a newer timeline. A commit that began earlier and was answered late proves nothing. Nor
+/// does a commit within `slack_ms` of the other node's first, because the two reports can be
+/// delayed by that much.
 [[nodiscard]] std::int64_t commits_beside(const std::vector<model::NodeCommit>& commits,
                                           std::int64_t slack_ms = 50);
 
-/// What each node was, over time. Between two samples that are further apart than half a second
-/// nothing is known.
+/// Each node's role over time. A sample counts for at most half a second; then the role is unknown.
 [[nodiscard]] std::vector<model::DrillLane> lanes_of(const model::DrillRecord& record);
 
 }  // namespace pgmahout::decide

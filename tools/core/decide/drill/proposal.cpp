@@ -15,15 +15,16 @@ constexpr std::size_t kFewestNodes = 3;
 
 Precondition has_three_nodes(const model::Cluster& cluster) {
   const bool holds = cluster.nodes.size() >= kFewestNodes;
-  return {.what = "the cluster has three nodes or more",
-          .holds = holds,
-          .evidence = holds ? "" : "it has " + std::to_string(cluster.nodes.size()),
-          .next = holds ? "" : "a smaller one has no quorum without the node that is hurt"};
+  return {
+      .what = "the cluster has three nodes or more",
+      .holds = holds,
+      .evidence = holds ? "" : "it has " + std::to_string(cluster.nodes.size()),
+      .next = holds ? "" : "a smaller cluster loses its quorum when the drill takes a node down"};
 }
 
 Precondition status_is_well(const DrillWish& wish) {
   const auto complaints = complaints_of(wish.cluster, wish.reports);
-  return {.what = "pgmahout status finds nothing that is not as it should be",
+  return {.what = "pgmahout status finds no problem",
           .holds = complaints.empty(),
           .evidence = complaints.empty() ? "" : complaints.front(),
           .next = complaints.empty() ? "" : "see pgmahout status"};

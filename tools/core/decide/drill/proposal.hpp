@@ -7,7 +7,7 @@
 
 namespace pgmahout::decide {
 
-/// A drill that somebody asks for.
+/// A requested drill.
 struct DrillWish {
   const model::Cluster& cluster;
   const model::Reports& reports;
@@ -15,11 +15,11 @@ struct DrillWish {
   std::vector<std::string> steps;  ///< what will be done
 };
 
-/// Whom it hurts (`from`), and whether all holds that it needs: the cluster is well by the same
-/// judgement as that of the status, has three nodes or more, and a switchover could be made now.
+/// Chooses the target node (`from`) and checks the preconditions: the status finds the cluster
+/// healthy, it has at least three nodes, and a switchover is possible now.
 [[nodiscard]] model::Proposal propose_drill(const DrillWish& wish);
 
-/// What the status finds that is worse than a note, a sentence each; empty: the cluster is well.
+/// The status findings worse than a note, one sentence each. Empty if the cluster is healthy.
 [[nodiscard]] std::vector<std::string> complaints_of(const model::Cluster& cluster,
                                                      const model::Reports& reports);
 

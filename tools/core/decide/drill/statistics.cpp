@@ -9,7 +9,7 @@ namespace {
 using model::DrillRound;
 using Times = std::vector<std::int64_t>;
 
-// Of an even number the mean of the two in the middle.
+// For an even count, the mean of the two middle values.
 std::int64_t median_of(const Times& sorted) {
   const auto middle = sorted.size() / 2;
   if (sorted.size() % 2 == 1) return sorted[middle];

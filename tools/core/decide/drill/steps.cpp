@@ -12,7 +12,7 @@ using model::NodeSample;
 using model::SeenRole;
 using Moment = std::optional<std::int64_t>;
 
-// The first sample since then of which that is true.
+// The time of the first sample after `since` that satisfies `is`.
 template <typename Is>
 Moment first_seen(const DrillRecord& record, std::int64_t since, const Is& is) {
   Moment first;
@@ -56,12 +56,12 @@ std::vector<model::DrillStep> steps_of(const DrillRecord& record) {
   const auto gap = longest_gap(record.ledger, record.broke_ms, record.ended_ms);
   std::vector<model::DrillStep> steps{
       {"last_acknowledged", "last acknowledged write", gap.from_ms},
-      {"refused", "first write without success", first_refusal(record)},
+      {"refused", "first failed write", first_refusal(record)},
       {"vip_moved", "virtual IP on another node", vip_elsewhere(record)},
       {"new_primary", "new primary seen", new_primary(record)},
       {"first_acknowledged", "first acknowledged write",
        gap.open ? std::nullopt : Moment(gap.to_ms)},
-      {"mended", "what was set up is gone", record.mended_ms},
+      {"mended", "fault removed", record.mended_ms},
       {"old_primary_back", "old primary back as standby", back_as_standby(record)},
       {"healthy", "all is well", record.healthy_ms}};
   for (auto& step : steps)
