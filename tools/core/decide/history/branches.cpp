@@ -16,12 +16,12 @@ using model::TimelineSwitch;
 std::string in_words(const Branch& branch) {
   std::string text;
   for (const auto& node : branch.nodes) text += (text.empty() ? "" : ", ") + node;
-  if (!branch.parent) return text + ": from nowhere";
+  if (!branch.parent) return text + ": parent unknown";
   return fmt::format("{}: from {} at {}", text, branch.parent->from.number,
                      to_string(branch.parent->at));
 }
 
-// The branches while they are found.
+// Collects the branches from the nodes' histories.
 class Collection {
  public:
   void add(const NodeHistory& history, const std::string& node) {
@@ -41,7 +41,7 @@ class Collection {
   }
 
  private:
-  // A file that was renamed says nothing of the timelines before its own.
+  // A renamed file is no evidence for the timelines before its own.
   void add_file(const model::HistoryFile& file, const std::string& node) {
     const auto& ancestors = file.history.ancestors;
     if (ancestors.empty()) return add_roots(file.history.timeline, node);
@@ -53,13 +53,13 @@ class Collection {
     if (branch.written.empty() || file.written < branch.written) branch.written = file.written;
   }
 
-  // One that nobody knows a way to, so far.
+  // Adds a timeline without a parent, unless it is already known.
   void add_roots(Timeline timeline, const std::string& node) {
     if (std::ranges::find(found_, timeline, &Branch::timeline) == found_.end())
       at(timeline, std::nullopt, node);
   }
 
-  // Who knows the way takes the place of who does not.
+  // Finds or adds the branch. A known parent fills in an entry that has none.
   Branch& at(Timeline timeline, const std::optional<TimelineSwitch>& parent,
              const std::string& node) {
     const auto same = [&](const Branch& each) {
@@ -76,7 +76,7 @@ class Collection {
   std::vector<Branch> found_;
 };
 
-// Of several of one number the best comes first.
+// Sorts branches with the same number, most credible first.
 void put_the_true_one_first(std::vector<Branch>& rivals,
                             const std::optional<PresentServer>& present) {
   const auto rank = [&](const Branch& branch) {

@@ -8,31 +8,32 @@
 
 namespace pgmahout::decide {
 
-/// The node that writes, or of those in recovery the one on the newest timeline.
+/// The primary or, if there is none, the standby on the newest timeline.
 struct PresentServer {
   std::string node;
   model::ServerTimeline server;
 };
 
-/// Nothing when no server answers. Of two that write the one on the newer timeline is taken, and a
-/// remark tells it.
+/// Empty if no server answers. With two primaries, takes the one on the newer timeline and adds a
+/// remark.
 [[nodiscard]] std::optional<PresentServer> present_server(const model::NodeHistories& histories,
                                                           std::vector<std::string>& remarks);
 
-/// A way from one timeline to the next, as .history files and certificates tell it, and who says
-/// so. Two of one number are two promotions that knew nothing of each other.
+/// A timeline switch according to .history files and certificates, and the nodes that report it.
+/// Two branches with the same number come from two independent promotions.
 struct Branch {
   model::Timeline timeline;
-  std::optional<model::TimelineSwitch> parent;  ///< nothing: none is known, as of timeline 1
-  std::string written;                          ///< the first file of it; empty: nobody knows
+  std::optional<model::TimelineSwitch> parent;  ///< empty: none known, as for timeline 1
+  std::string written;                          ///< time of its earliest file; empty: unknown
   std::vector<std::string> nodes;
   bool certified = false;
-  bool stands = false;  ///< a file of it is there
-  bool undone = false;  ///< its files are there, and all of them renamed
+  bool stands = false;  ///< a history file that was not renamed lists it
+  bool undone = false;  ///< it has history files, but all were renamed
 };
 
-/// All of them, by number. Of several of one number that were not undone only one is taken: that of
-/// the present primary, else a certified one, else that of most nodes; a remark tells the others.
+/// All branches, sorted by timeline. If several with the same number were not undone, keeps one and
+/// adds a remark for the others. It prefers the current primary's, then a certified one, then the
+/// one that most nodes report.
 [[nodiscard]] std::vector<Branch> branches_of(const model::NodeHistories& histories,
                                               const std::optional<PresentServer>& present,
                                               std::vector<std::string>& remarks);

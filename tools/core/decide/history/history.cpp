@@ -18,7 +18,7 @@ using model::NodeHistories;
 using model::TimelineChange;
 using model::TimelineOrigin;
 
-// Of what several journals hold, or one holds twice, the first; by time.
+// The lines of all journals, sorted by time and without duplicates.
 template <typename Line>
 std::vector<Line> lines_of(const NodeHistories& histories,
                            std::vector<Line> model::NodeHistory::*lines) {
@@ -32,7 +32,7 @@ std::vector<Line> lines_of(const NodeHistories& histories,
   return once;
 }
 
-// Whether what happened then would stand in a journal that was read.
+// Whether the journals of all nodes were read back to that time.
 bool is_covered(const NodeHistories& histories, const std::string& time) {
   return !time.empty() && std::ranges::all_of(histories, [&](const auto& each) {
     const auto& history = each.second;
@@ -75,8 +75,8 @@ class Merge {
     }
   }
 
-  // The one that certificate is of: the number and the fork; where it knows no number, the last
-  // one that had begun by then and that no other is of.
+  // The timeline that this failover started, matched by number and switch point. For a certificate
+  // without a number, the last timeline of unknown origin that had begun by then.
   TimelineChange* begun_by(const CertifiedFailover& failover) {
     if (!failover.timeline) return last_unknown_before(failover.place.at);
     for (auto& each : timelines())
@@ -95,7 +95,7 @@ class Merge {
     return last;
   }
 
-  // Those with a number first: what is left then is for those without.
+  // Certificates with a timeline number go first. The others get the remaining timelines.
   void take_certificates() {
     const auto all = lines_of(histories_, &model::NodeHistory::failovers);
     for (const bool numbered : {true, false})
@@ -103,7 +103,7 @@ class Merge {
         if (failover.timeline.has_value() == numbered) take(failover);
   }
 
-  // One of which no file is left stands for itself, and so does one that others contradict.
+  // A failover gets its own entry if its history file is gone or other evidence contradicts it.
   void take(const CertifiedFailover& failover) {
     auto* change = begun_by(failover);
     if (change == nullptr || change->loss) {
@@ -131,12 +131,12 @@ class Merge {
 
   void remark_on(const CertifiedFailover& failover) {
     result_.remarks.push_back(fmt::format(
-        "{} certifies a failover from {} to {} that began timeline {}, and others tell of another",
+        "{} certifies a failover from {} to {} that began timeline {}, but other records disagree",
         failover.place.node, failover.from, failover.to, failover.timeline->number));
   }
 
-  // Data that the cluster goes back to are tried before, on a timeline of their own that no client
-  // has seen.
+  // A restore first tests its data on a timeline of their own. No client has seen that timeline, so
+  // fold it into the next.
   void fold_trials() {
     for (const auto& failover : lines_of(histories_, &model::NodeHistory::failovers)) {
       auto* change = failover.gave_up ? begun_by(failover) : nullptr;
@@ -149,7 +149,7 @@ class Merge {
     }
   }
 
-  // A failover that ended before it certified what it did.
+  // Covers failovers that stopped before writing their certificate.
   void take_promotions() {
     for (const auto& promotion : lines_of(histories_, &model::NodeHistory::promotions)) {
       const auto is_its = [&](const TimelineChange& each) {
@@ -164,7 +164,7 @@ class Merge {
     }
   }
 
-  // By number; one without a number before the first that began later.
+  // Sorts by number. An entry without a number goes before the first that began later.
   void in_order() {
     std::vector<TimelineChange> unnumbered;
     std::erase_if(timelines(), [&](const TimelineChange& each) {
@@ -181,7 +181,7 @@ class Merge {
           std::move(each));
   }
 
-  // Without a certificate somebody's hand did it, unless one may be where nobody could look.
+  // No certificate means a manual promotion, unless it could be in a journal that was not read.
   void judge_origins() {
     for (auto& each : timelines()) {
       if (each.origin != TimelineOrigin::unknown) continue;
@@ -196,7 +196,7 @@ class Merge {
     return present_ && !change.abandoned && change.timeline == present_->server.timeline;
   }
 
-  // Who was primary before stays it on the timeline that the next one left.
+  // Fills in missing primaries: a change's `from` is the primary of its parent timeline.
   void name_primaries() {
     for (auto& each : timelines()) {
       if (each.to.empty() && is_of_present_server(each) && !present_->server.in_recovery)
@@ -210,7 +210,7 @@ class Merge {
     }
   }
 
-  // What the present timeline does not descend from was left behind.
+  // A timeline that is not an ancestor of the current one is abandoned.
   void mark_present() {
     if (!present_) return;
     std::set<model::Timeline> way{present_->server.timeline};
@@ -222,20 +222,21 @@ class Merge {
     }
   }
 
-  // WAL of the timeline that was left, past the fork; or of one that is undone as a whole.
+  // The change that explains discarded WAL: the WAL is on its parent timeline past the switch
+  // point, or on a timeline that was abandoned entirely.
   TimelineChange* undone_by(const model::UndoneWal& wal) {
     for (const bool abandoned : {false, true})
       for (auto& each : timelines())
         if (each.abandoned == abandoned && each.parent && each.parent->at == wal.from &&
             (abandoned ? each.timeline : std::optional(each.parent->from)) == wal.timeline)
           return &each;
-    // The cluster went back, and that was undone since.
+    // The WAL was abandoned by a restore that was itself undone later.
     for (auto& each : timelines())
       if (each.parent == model::TimelineSwitch{wal.timeline, wal.from}) return &each;
     return nullptr;
   }
 
-  // A rejoin that was cut off says it again.
+  // An interrupted rejoin records the same WAL again, so keep only the last record.
   void take_undone_wal() {
     std::map<std::tuple<std::string, model::Timeline, model::Lsn, model::Lsn>, model::UndoneWal>
         last;
@@ -251,7 +252,7 @@ class Merge {
     }
   }
 
-  // Each run of a failover refuses once.
+  // Each failover run records at most one refusal.
   void count_refusals() {
     for (const auto& refusal : lines_of(histories_, &model::NodeHistory::refusals)) {
       TimelineChange* next = nullptr;

@@ -6,9 +6,8 @@
 
 namespace pgmahout::decide {
 
-/// Merges what all nodes say into the cluster's timelines, oldest first. What several of them say
-/// is told once; where they contradict each other, what the present primary says is taken, and a
-/// remark tells it.
+/// Merges the reports of all nodes into the cluster's timelines, oldest first and without
+/// duplicates. Where nodes disagree, takes the current primary's version and adds a remark.
 [[nodiscard]] model::ClusterHistory merge_history(const std::string& cluster,
                                                   const model::NodeHistories& histories);
 
