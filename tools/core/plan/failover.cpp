@@ -12,8 +12,8 @@ void for_standbys(const model::Observation& observation, int lost, StepKind kind
 
 }  // namespace
 
-// A standby that cannot be frozen is not counted afterwards, so freezing is no need; whether an
-// unreachable node counts as fenced is for the fence itself to say.
+// Freezing is optional, because a standby that cannot be frozen is not counted afterwards. The
+// fence step itself decides whether an unreachable node counts as fenced.
 Plan secure(int lost, bool lost_answers, const model::Observation& observation) {
   Plan plan;
   if (lost_answers) plan.steps.push_back({StepKind::fence, lost, Weight::needed});
@@ -41,7 +41,7 @@ Plan follow_other(int primary, int lost, const model::Observation& frozen) {
   return plan;
 }
 
-// The gate asks the standbys, and waits as long as they are frozen.
+// Unfreeze first: the old primary's gate asks the standbys, and waits while they are frozen.
 Plan give_up(int lost, bool let_back, const model::Observation& observation) {
   Plan plan;
   for_standbys(observation, lost, StepKind::unfreeze, Weight::helpful, plan);

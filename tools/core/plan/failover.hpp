@@ -5,19 +5,19 @@
 
 namespace pgmahout::plan {
 
-/// Makes sure that the lost node is no primary any more, and that nobody receives from it. One that
-/// still answers is stopped while the standbys receive, so that they get its last WAL; of one that
-/// does not answer they are cut off first, because it may go on writing.
+/// Ensures that the lost node stops being primary and that no standby streams from it. If it still
+/// answers, it is stopped first, so that the standbys get its last WAL. Otherwise the standbys are
+/// frozen first, because it may still be writing.
 [[nodiscard]] Plan secure(int lost, bool lost_answers, const model::Observation& observation);
 
-/// Makes this standby primary, and the others its standbys.
+/// Promotes the winner and points the other standbys to it.
 [[nodiscard]] Plan promote(int winner, int lost, const model::Observation& frozen);
 
-/// Somebody else is primary after all: whoever was frozen follows that one.
+/// Another node turned out to be primary: points the frozen standbys to it.
 [[nodiscard]] Plan follow_other(int primary, int lost, const model::Observation& frozen);
 
-/// Undoes what was secured, when nobody is promoted. An old primary that was fenced for it may be
-/// let back: nobody else has all the WAL.
+/// Undoes secure() when no standby is promoted. `let_back` also releases the fenced old primary,
+/// because no other node has all the WAL.
 [[nodiscard]] Plan give_up(int lost, bool let_back, const model::Observation& observation);
 
 }  // namespace pgmahout::plan

@@ -6,44 +6,44 @@
 
 namespace pgmahout::plan {
 
-/// One thing that is done to one node.
+/// An action on one node.
 enum class StepKind : std::uint8_t {
-  fence,        ///< its server is stopped and does not start again until it rejoins
-  freeze,       ///< it receives no WAL any more
-  unfreeze,     ///< it receives from its old primary again
-  release,      ///< its fence is taken away, and its server starts again as its gate lets it
-  slots,        ///< it has a slot for every other node
-  synchronous,  ///< it knows whose confirmation its commits will need
-  promote,      ///< it leaves recovery and accepts writes
-  repoint,      ///< it follows the new primary
-  settle,       ///< nothing of its time as a standby is left, and a checkpoint is made
+  fence,        ///< stop its server and keep it down until it rejoins
+  freeze,       ///< stop receiving WAL
+  unfreeze,     ///< stream from the old primary again
+  release,      ///< lift its fence; its server starts when its gate allows
+  slots,        ///< create a replication slot for every other node
+  synchronous,  ///< set the standbys that must confirm its commits
+  promote,      ///< leave recovery and accept writes
+  repoint,      ///< follow the new primary
+  settle,       ///< remove its standby settings and run a checkpoint
 };
 
-/// How a step that fails is taken.
+/// What happens when a step fails.
 enum class Weight : std::uint8_t {
-  needed,   ///< the steps behind it are not done
-  helpful,  ///< it is told, and the plan goes on
+  needed,   ///< the plan stops
+  helpful,  ///< the failure is reported and the plan continues
 };
 
 struct Step {
   StepKind kind = StepKind::fence;
-  int node = -1;  ///< id of the node that it is done to
+  int node = -1;  ///< id of the target node
   Weight weight = Weight::needed;
 
   bool operator==(const Step&) const = default;
 };
 
-/// What will be done, in order; neighbouring steps of one kind are done at once.
+/// The steps in order. Adjacent steps of the same kind run in parallel.
 struct Plan {
   std::vector<Step> steps;
 
   bool operator==(const Plan&) const = default;
 };
 
-/// The name of a kind, as it stands in journals: "fence", "freeze" ...
+/// The kind's name in journals: "fence", "freeze" ...
 [[nodiscard]] std::string to_string(StepKind kind);
 
-/// The steps in runs of one kind, each run to be done at once.
+/// Groups adjacent steps of the same kind. Each group runs in parallel.
 [[nodiscard]] std::vector<std::vector<Step>> stages(const Plan& plan);
 
 }  // namespace pgmahout::plan

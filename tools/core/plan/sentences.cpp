@@ -9,15 +9,15 @@ std::string action_of(StepKind kind) {
     case StepKind::fence:
       return "stop, and keep down until it is a standby: ";
     case StepKind::freeze:
-      return "receive nothing more: ";
+      return "stop receiving WAL: ";
     case StepKind::unfreeze:
-      return "receive again: ";
+      return "resume receiving WAL: ";
     case StepKind::release:
       return "may start again: ";
     case StepKind::slots:
       return "make slots for the others: ";
     case StepKind::synchronous:
-      return "set who confirms commits: ";
+      return "set the synchronous standbys: ";
     case StepKind::promote:
       return "promote: ";
     case StepKind::repoint:

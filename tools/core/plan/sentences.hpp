@@ -8,8 +8,7 @@
 
 namespace pgmahout::plan {
 
-/// What each step does, for a person, in order; the nodes of one run of steps stand in one
-/// sentence.
+/// Describes the plan for the user, one sentence per stage.
 [[nodiscard]] std::vector<std::string> sentences(const Plan& plan, const model::Cluster& cluster);
 
 }  // namespace pgmahout::plan
