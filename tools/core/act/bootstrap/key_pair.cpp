@@ -20,7 +20,7 @@ model::Result<std::string> ssh_keygen(ports::Shell& shell, std::vector<std::stri
   return done->output.substr(0, done->output.find('\n'));
 }
 
-// Under another name, which becomes the key's when both halves are whole.
+// Generates the pair under a temporary name, and renames it when both files are complete.
 model::Result<void> make_key(ports::Shell& shell, const fs::path& file,
                              const ports::Deadline& deadline) {
   if (const auto made = ports::make_directories(file.parent_path()); !made) return made;
@@ -41,7 +41,7 @@ model::Result<void> make_key(ports::Shell& shell, const fs::path& file,
 
 }  // namespace
 
-// The private half is asked, for a public one beside it may be another key's.
+// Derives the public key from the private one, because the .pub file may belong to another key.
 model::Result<std::string> ensure_key_pair(ports::Shell& shell, const fs::path& file,
                                            const ports::Deadline& deadline) {
   std::error_code failure;
@@ -51,8 +51,8 @@ model::Result<std::string> ensure_key_pair(ports::Shell& shell, const fs::path& 
   auto line = ssh_keygen(shell, {"-y", "-P", "", "-f", file.string()}, deadline);
   if (!line && line.error().kind == model::ErrorKind::failed)
     line.error().hint =
-        "the key must be yours alone (mode 0600) and have no passphrase; with an "
-        "SSH agent put its public half into ~/.ssh/authorized_keys there yourself";
+        "the key must have mode 0600 and no passphrase; if you use an SSH agent, add the public "
+        "key to ~/.ssh/authorized_keys on the machines yourself";
   return line;
 }
 

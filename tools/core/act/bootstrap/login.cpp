@@ -9,7 +9,7 @@ namespace {
 
 constexpr ports::Duration kToSetUp{20000};
 
-// As the user whose key it is. Prints "added", or nothing where the key was there.
+// Runs as the login user. Prints "added", or nothing if the key was already there.
 constexpr std::string_view kAuthorize = R"sh(
 set -eu
 umask 077
@@ -28,7 +28,7 @@ chmod go-w "$home/.ssh" "$file"
 if command -v restorecon >/dev/null 2>&1; then restorecon -R "$home/.ssh" >/dev/null 2>&1 || :; fi
 )sh";
 
-// As root. sudo reads no file with a dot in its name, so a half-written one is never in force.
+// Runs as root. sudo ignores files with a dot in the name, so a half-written file never applies.
 constexpr std::string_view kLetBecomeRoot = R"sh(
 set -eu
 umask 077
@@ -51,7 +51,7 @@ model::Result<std::string> run_at(const LoginMeans& means, const ports::Target& 
       ports::expect_success(means.shell.run(target, command, deadline), target, command);
   if (done) return done->output;
   auto error = done.error();
-  error.command = doing;  // the script itself nobody can read in a message
+  error.command = doing;  // the script itself would be unreadable in a message
   return std::unexpected(std::move(error));
 }
 
@@ -86,10 +86,10 @@ model::Result<void> expect_user(const LoginMeans& means, const LoginTask& task,
   if (done->exit_status == 0) return {};
   return not_possible(
       first, "there is no user " + user,
-      "make that user there, or write ansible_user: " + first.ssh->user + " into the inventory");
+      "create that user there, or write ansible_user: " + first.ssh->user + " into the inventory");
 }
 
-// Root acts as the user, so that what the user's folder holds cannot lead it elsewhere.
+// Root switches to the user first, so that links in the home directory cannot redirect its writes.
 model::Result<bool> authorize(const LoginMeans& means, const LoginTask& task,
                               const ports::Target& first) {
   ports::Command command{.argv = {"sh", "-s", "--", task.public_key},
@@ -115,8 +115,8 @@ model::Result<void> set_up_key(const LoginMeans& means, const LoginTask& task,
   if (!let_in) return std::unexpected(let_in.error());
   if (!*let_in)
     return not_possible(first, "neither key nor password let " + first.ssh->user + " in",
-                        "is it the right password, and does sshd there take passwords of that "
-                        "user (PasswordAuthentication, PermitRootLogin)? --login names another");
+                        "check the password, and that sshd there accepts passwords for that user "
+                        "(PasswordAuthentication, PermitRootLogin); --login names another user");
   const auto added = authorize(means, task, first);
   if (!added) return std::unexpected(added.error());
   outcome.key_added = *added;
@@ -126,11 +126,11 @@ model::Result<void> set_up_key(const LoginMeans& means, const LoginTask& task,
   if (*works) return {};
   return not_possible(
       task.target,
-      "the key is in authorized_keys of " + outcome.user + ", and sshd does not take it",
-      "look at PubkeyAuthentication and AuthorizedKeysFile in sshd_config there");
+      "the key is in authorized_keys of " + outcome.user + ", but sshd does not accept it",
+      "check PubkeyAuthentication and AuthorizedKeysFile in sshd_config there");
 }
 
-// What stands in a file of sudo must be a name and nothing else.
+// The name goes into a sudoers file, so it must not contain any sudoers syntax.
 bool is_plain(const std::string& user) {
   return !user.empty() && std::ranges::all_of(user, [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||

@@ -8,30 +8,29 @@
 
 namespace pgmahout::act {
 
-/// With what a login is looked at and set up.
+/// The ports and the deadline for checking and setting up a login.
 struct LoginMeans {
   ports::Door& door;
   ports::Shell& shell;
   ports::Deadline deadline;
 };
 
-/// What is to be set up on one machine.
+/// The login to set up on one machine.
 struct LoginTask {
   ports::Target target;    ///< as Ansible will log in: by key
-  std::string first_user;  ///< whom the password lets in; empty: the target's own user
+  std::string first_user;  ///< the user for the password login; empty: the target's user
   model::Secret password;
   std::string public_key;  ///< the line to add; needed only where the key does not work yet
 };
 
-/// How the login is now: does the key let the user in, does the user become root. Errors: no
+/// Checks whether the key logs the user in, and whether the user can become root. Errors: no
 /// answer, or a host key that is not pinned.
 [[nodiscard]] model::Result<model::LoginOutcome> look_at_login(const LoginMeans& means,
                                                                const ports::Target& target);
 
-/// Adds the key to the user's authorized_keys and lets the user become root by sudo without a
-/// password, each only where it is missing. Again it changes nothing. The password goes over
-/// standard input or the SSH login only. Errors of kind refused: the password is wrong, there is
-/// none, or the user does not exist there; the message says what to do.
+/// Adds the key to the user's authorized_keys and grants sudo without a password, each only if
+/// missing. The password travels only over standard input or the SSH login. Kind refused: the
+/// password is wrong or missing, or the user does not exist on the machine.
 [[nodiscard]] model::Result<model::LoginOutcome> set_up_login(const LoginMeans& means,
                                                               const LoginTask& task,
                                                               model::LoginOutcome found);

@@ -14,7 +14,7 @@ namespace fs = std::filesystem;
 
 constexpr const char* kCarried = "/usr/lib/pgmahout";
 
-// The one whose name is the last in order, as the role does it.
+// Takes the last file in sort order, as the role does.
 fs::path last_in(const fs::path& folder, const std::string& begin) {
   fs::path last;
   std::error_code failure;
@@ -32,7 +32,7 @@ fs::path search_package(const fs::path& root) {
   return {};
 }
 
-// NAME_VERSION_ARCHITECTURE.deb; a file with another name has some version, too.
+// Parses NAME_VERSION_ARCHITECTURE.deb. Any other name gets a placeholder version.
 std::string version_in(const fs::path& file) {
   const std::string name = file.stem().string();
   const auto begin = name.find('_');

@@ -6,9 +6,9 @@
 
 namespace pgmahout::act {
 
-/// pgmahout's package for Debian's nodes: the given file, else the one that the role "tools" takes,
-/// where `root` is the directory of site.yml. Without a version: there is none. Errors of kind
-/// usage say that the given file cannot be read.
+/// pgmahout's package for Debian nodes: the given file, or else the one that the role "tools" would
+/// install. `root` is the directory of site.yml. An empty version means that there is no package.
+/// Kind usage: the file cannot be read.
 [[nodiscard]] model::Result<model::NodePackage> find_node_package(
     const std::filesystem::path& given, const std::filesystem::path& root);
 

@@ -7,12 +7,11 @@
 
 namespace pgmahout::act {
 
-/// A file that its owner alone may read. Errors: others may read it (refused), it cannot be read
-/// (invalid).
+/// Reads a file that only its owner may access. Errors: others have access (refused), it cannot be
+/// read (invalid).
 [[nodiscard]] model::Result<model::Secret> read_private_file(const std::filesystem::path& file);
 
-/// The first line of a file that its owner alone may read. Errors: others may read it (refused), it
-/// cannot be read, or its first line is empty (invalid).
+/// The first line of such a file. Same errors; an empty first line is invalid too.
 [[nodiscard]] model::Result<model::Secret> read_password_file(const std::filesystem::path& file);
 
 }  // namespace pgmahout::act

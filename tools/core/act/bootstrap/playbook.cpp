@@ -23,7 +23,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kCollection = "ansible/collections/ansible_collections/pgmahout/cluster";
-// Longer than the last task of a run may take after it was told to stop.
+// Longer than the current task may take to finish after a stop request.
 constexpr ports::Duration kToEnd{60000};
 
 std::string variable(const char* name) {
@@ -43,26 +43,26 @@ PlayTimes read_times(const PlaybookTask& task) {
   return times;
 }
 
-// They only serve a guess: where they cannot be kept there is none next time.
+// The timings only feed an estimate, so a failed write is ignored.
 void keep_times(const PlaybookTask& task, const PlayTimes& times) {
   [[maybe_unused]] const auto kept =
       ports::write_file(times_file(task), model::to_line(nlohmann::json(times)));
 }
 
-// One of Ansible's words: it splits the variable as a shell would, and ssh takes a file's name with
-// blanks in double quotes.
+// Quoted twice: Ansible splits the variable like a shell, and ssh needs double quotes around a file
+// name with spaces.
 std::string trust_option(const std::string& known_hosts_file) {
   const std::vector<std::string> words{"-o", "UserKnownHostsFile=\"" + known_hosts_file + "\""};
   return ports::quote(words);
 }
 
-// Progress comes from a callback plugin of our own, not from the text of the default one: a task's
-// name, a message with line breaks or another version of Ansible cannot be mistaken for an event,
-// and the default callback's text stays whole for the log.
+// Progress comes from our own callback plugin instead of the default output. So a task name, a
+// multi-line message or another Ansible version cannot be mistaken for an event, and the log gets
+// the default output intact.
 std::map<std::string, std::string> environment_for(const PlaybookTask& task) {
   const fs::path root = task.playbook.parent_path();
   std::map<std::string, std::string> set{
-      // Not left to ansible.cfg, for the user may have one of his own.
+      // Not left to ansible.cfg, because the user may have their own.
       {"ANSIBLE_ROLES_PATH", (root / "roles").string()},
       {"ANSIBLE_CALLBACK_PLUGINS", (root / "callback_plugins").string()},
       {"ANSIBLE_CALLBACKS_ENABLED", "pgmahout_progress"},
@@ -76,8 +76,8 @@ std::map<std::string, std::string> environment_for(const PlaybookTask& task) {
   // Tasks on this machine run in the playbook's directory.
   if (task.vault_password_file)
     set["ANSIBLE_VAULT_PASSWORD_FILE"] = fs::absolute(*task.vault_password_file).string();
-  // Behind what the user has said, for ssh takes the first value that it is given. The inventory's
-  // ansible_ssh_common_args takes the place of the first, and leaves the others.
+  // Our option goes after the user's, because ssh uses the first value. ansible_ssh_common_args in
+  // the inventory overrides the first variable only, so set all four.
   for (const auto& [name, key] : {std::pair("ANSIBLE_SSH_COMMON_ARGS", "ssh_common_args"),
                                   std::pair("ANSIBLE_SSH_EXTRA_ARGS", "ssh_extra_args"),
                                   std::pair("ANSIBLE_SFTP_EXTRA_ARGS", "sftp_extra_args"),
@@ -103,8 +103,8 @@ ports::Command ansible_playbook(const PlaybookTask& task) {
   return command;
 }
 
-/// Follows one run: its log, how far it is, and what each play took. It tells so at each event, and
-/// once a second, for a task may take minutes.
+/// Tracks one run: its log, its progress and each play's duration. Reports progress at each event,
+/// and once a second because a task may take minutes.
 class Follower {
  public:
   Follower(RunLog& log, PlayTimes before, const ports::Clock& clock,
@@ -126,7 +126,7 @@ class Follower {
     if (progress_.begun != plays) end_play(play);
     tell();
   }
-  /// Tells nothing any more.
+  /// Stops the progress reports.
   void finish() {
     ticking_.request_stop();
     ticking_.join();
@@ -164,20 +164,20 @@ class Follower {
   ports::TimePoint play_begun_;
   PlayTimes took_;
   model::PlaybookProgress progress_;
-  std::mutex mutex_;  // of all that changes
+  std::mutex mutex_;  // guards all mutable state
   std::condition_variable_any ending_;
-  std::jthread ticking_;  // the last, for it uses the others
+  std::jthread ticking_;  // declared last, because it uses the other members
 };
 
-// People have a site.yml and roles of their own, which are not to be run in the place of ours.
+// Users may have their own site.yml and roles, which must not be run instead of ours.
 bool is_ours(const fs::path& playbook) {
   std::error_code failure;
   return fs::is_regular_file(playbook, failure) &&
          fs::is_directory(playbook.parent_path() / "roles/cluster_facts", failure);
 }
 
-// Where the playbook of this very program is: in its checkout, or where "cmake --install" and the
-// packages bring it, which is beside bin.
+// This program's own playbook: in its checkout, or next to bin, where "cmake --install" and the
+// packages put it.
 std::vector<fs::path> own_playbooks() {
   std::error_code failure;
   const fs::path folder = fs::read_symlink("/proc/self/exe", failure).parent_path();
@@ -243,7 +243,7 @@ std::optional<std::int64_t> time_left(const model::PlaybookProgress& progress,
 model::Result<model::PlaybookRun> run_playbook(ports::Shell& shell, const PlaybookTask& task,
                                                const ports::Deadline& deadline,
                                                const OnPlaybookProgress& on_progress) {
-  // Two at once would undo each other's work.
+  // Two concurrent runs would undo each other's work.
   if (const auto made = ports::make_directories(task.state); !made)
     return std::unexpected(made.error());
   const auto alone =

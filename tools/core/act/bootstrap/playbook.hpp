@@ -15,41 +15,40 @@ namespace pgmahout::act {
 /// Which playbook runs, and how.
 struct PlaybookTask {
   std::filesystem::path playbook;  ///< site.yml
-  std::string instead;             ///< another of ours, by its path from there; empty: site.yml
+  std::string instead;             ///< another of our playbooks, relative to site.yml; or empty
   std::filesystem::path inventory;
-  std::filesystem::path state;  ///< folder for logs and times; made if need be
+  std::filesystem::path state;  ///< directory for logs and timings; created if needed
   std::optional<std::filesystem::path> vault_password_file;
   std::string known_hosts_file;
   bool check = false;                ///< --check --diff: changes nothing
-  bool may_restart_adopted = false;  ///< the server that the cluster is made from
-  std::vector<std::string> words;    ///< more of ansible-playbook's options
+  bool may_restart_adopted = false;  ///< allows a restart of the adopted server
+  std::vector<std::string> words;    ///< extra options for ansible-playbook
 };
 
-/// Milliseconds that each play took when it last ran to its end, by name.
+/// Milliseconds that each play took in the last complete run, by play name.
 using PlayTimes = std::map<std::string, std::int64_t>;
 
-/// Who hears how far it is, with how long it has run and how long it may still take
-/// (milliseconds; nothing: it never ran before).
+/// Progress callback. `left_ms` is an estimate, and empty if there is no earlier run.
 using OnPlaybookProgress = std::function<void(const model::PlaybookProgress&, std::int64_t took_ms,
                                               std::optional<std::int64_t> left_ms)>;
 
-/// The site.yml of the command line, else ours beside the inventory or in a folder above it, in the
-/// working directory, or where this program comes from. Errors of kind usage name these places.
+/// The playbook given on the command line. Otherwise pgmahout's site.yml, searched next to and
+/// above the inventory, in the working directory, then relative to this program. Errors: usage.
 [[nodiscard]] model::Result<std::filesystem::path> find_playbook(
     const std::filesystem::path& given, const std::filesystem::path& inventory);
 
-/// The folder for what is kept of an inventory: below $XDG_STATE_HOME, else ~/.local/state.
+/// The state directory for an inventory, under $XDG_STATE_HOME or ~/.local/state.
 [[nodiscard]] std::filesystem::path state_folder(const std::filesystem::path& inventory);
 
-/// Runs it to its end. What it says goes into a log of its own (mode 0600, the last ten are kept).
-/// Told to stop, it passes SIGINT on and waits until Ansible has ended. Errors: another one is at
-/// work for that inventory (refused), Ansible could not be started, or the log not be written.
+/// Runs the playbook. Its output goes to a new log (mode 0600; the last ten are kept). On a stop
+/// request, forwards SIGINT and waits for Ansible to exit. Errors: another run is active for that
+/// inventory (refused), Ansible cannot be started, or the log cannot be created.
 [[nodiscard]] model::Result<model::PlaybookRun> run_playbook(ports::Shell& shell,
                                                              const PlaybookTask& task,
                                                              const ports::Deadline& deadline,
                                                              const OnPlaybookProgress& on_progress);
 
-/// What is left of a run, by what each play took before; nothing when too little is known.
+/// Estimates the remaining milliseconds from earlier timings. Empty if a play has no timing.
 [[nodiscard]] std::optional<std::int64_t> time_left(const model::PlaybookProgress& progress,
                                                     const PlayTimes& before,
                                                     std::int64_t play_took_ms);

@@ -24,7 +24,7 @@ constexpr std::string_view kLogBefore = "run-";
 constexpr std::string_view kLogBehind = ".log";
 constexpr std::size_t kLogsKept = 10;
 
-// The number in a log's name; nothing for other files.
+// The number in a log's name; empty for other files.
 std::optional<int> log_number(const fs::path& file) {
   const std::string name = file.filename().string();
   if (!name.starts_with(kLogBefore) || !name.ends_with(kLogBehind)) return std::nullopt;
@@ -61,8 +61,8 @@ model::Result<RunLog> RunLog::make(const fs::path& folder) {
   if (!file.is_open())
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::failed,
-                     .what = "cannot make the log " + path.string() + ": " + std::strerror(errno),
-                     .hint = "XDG_STATE_HOME names another folder for it"});
+                     .what = "cannot create the log " + path.string() + ": " + std::strerror(errno),
+                     .hint = "set XDG_STATE_HOME to use another directory"});
   std::error_code ignored;
   for (std::size_t index = 0; index + kLogsKept <= numbers.size(); ++index)
     fs::remove(log_path(folder, numbers[index]), ignored);

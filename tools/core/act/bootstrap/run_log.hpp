@@ -8,13 +8,13 @@
 
 namespace pgmahout::act {
 
-/// The log of one run: for its owner alone, numbered, the newest ten are kept.
+/// The numbered log of one run, readable by its owner only. The newest ten are kept.
 class RunLog {
  public:
-  /// Makes the next one in that folder, which is made if need be.
+  /// Creates the next log in that directory, and the directory if needed.
   [[nodiscard]] static model::Result<RunLog> make(const std::filesystem::path& folder);
 
-  /// Adds a line. What cannot be written (a full disk) is left out: the run is worth more.
+  /// Appends a line. Ignores write errors (a full disk), because the run matters more than its log.
   void add(std::string_view line);
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
 
