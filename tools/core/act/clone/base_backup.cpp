@@ -28,16 +28,16 @@ bool read_number(std::string_view& rest, std::uint64_t& number) {
 }  // namespace
 
 std::vector<std::string> base_backup_argv(const Context& context, const BaseBackup& backup) {
-  // The disk here may stall for longer than a standby may be silent; a host that is gone ends the
-  // connection all the same.
+  // The local disk may stall for longer than wal_sender_timeout. A dead host still ends the
+  // connection.
   const std::string patiently = " options='-c wal_sender_timeout=0'";
   std::vector<std::string> argv{context.layout.postgresql_bin + "/pg_basebackup",
                                 "--dbname=" + primary_conninfo(context, backup.primary) + patiently,
                                 "--pgdata=" + backup.directory, "--wal-method=stream",
                                 "--slot=" + context.self.slot_name, "--checkpoint=fast",
                                 "--no-password", "--progress",
-                                // The process that streams WAL looks each time whether the other
-                                // one still lives: so a killed copy frees its slot within a second.
+                                // At this interval the WAL streamer checks that its parent lives,
+                                // so a killed copy frees its slot within a second.
                                 "--status-interval=1"};
   if (!backup.max_rate.empty()) argv.push_back("--max-rate=" + backup.max_rate);
   for (const auto& [from, to] : backup.tablespaces)
@@ -69,7 +69,7 @@ model::Result<std::uint64_t> run_base_backup(const Context& context, const BaseB
   std::uint64_t copied = 0;
   ports::Command command{.argv = base_backup_argv(context, backup),
                          .environment = {{"LC_ALL", "C"}}};
-  std::string words;  // the progress would drown them in what is kept of the stream
+  std::string words;  // kept apart, or progress lines would crowd them out of stderr
   command.on_error_line = [&](std::string_view line) {
     if (const auto progress = parse_progress(line)) {
       copied = progress->bytes;

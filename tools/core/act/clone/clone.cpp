@@ -69,7 +69,7 @@ model::Result<void> start_and_watch(const Context& context, const Request& reque
   return done;
 }
 
-// What ran before shall run again when nothing has taken its place.
+// If the copy fails, the old standby is started again.
 model::Result<std::uint64_t> stop_and_copy(const Context& context, const Request& request,
                                            const Workplace& workplace, const Journal& earlier) {
   if (auto done = context.server.stop(ports::StopMode::orderly, context.deadline); !done)
@@ -104,7 +104,7 @@ model::Result<Outcome> carry_out(const Context& context, const Request& request,
     const auto copied = copy(context, request, decision.action);
     if (!copied) return std::unexpected(copied.error());
     outcome.bytes = *copied;
-    // What a fence was about is gone: this is the primary's data now.
+    // The data that a fence applied to have been replaced by the primary's.
     if (auto done = forget_primary(context); !done) return std::unexpected(done.error());
     if (auto done = unfence(context); !done) return std::unexpected(done.error());
   } else if (auto done = workplace_of(context).remove_journal(); !done) {

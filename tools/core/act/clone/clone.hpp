@@ -10,39 +10,36 @@
 
 namespace pgmahout::act::clone {
 
-/// What is asked for; everything else is configuration.
+/// The options of a clone. Everything else comes from the configuration.
 struct Request {
   const model::Node& primary;
   bool replace = false;       ///< a data directory of the same cluster may be thrown away
   bool start = false;         ///< start PostgreSQL and wait until it streams
-  std::string max_rate;       ///< of pg_basebackup, e.g. "10M"; empty: as fast as it goes
-  bool from_backups = false;  ///< the data come from there, and spare the primary
+  std::string max_rate;       ///< for pg_basebackup, e.g. "10M"; empty: unlimited
+  bool from_backups = false;  ///< copy from the backups, to spare the primary
   OnProgress on_progress;
 };
 
-/// What was done.
 struct Outcome {
   bool changed = false;
   std::string reason;
   std::uint64_t bytes = 0;  ///< copied
 };
 
-/// Makes this node a standby of that primary, by a base backup into a directory beside the data
-/// directory that takes its place only when it is whole and on disk. Whatever ends it earlier
-/// leaves what was there before, and the next run cleans up behind it. Runs as the OS user
-/// postgres on the standby itself.
+/// Makes this node a standby of that primary. The base backup goes into a sibling directory, which
+/// replaces the data directory only when it is complete and on disk. An interruption leaves the old
+/// data intact, and the next run cleans up. Runs on the standby as the OS user postgres.
 [[nodiscard]] model::Result<Outcome> run(const Context& context, const Request& request);
 
-/// What run() would do, by what is there now; nothing is changed. Whether a copy finds room is not
-/// foreseen: run() first removes what an earlier one left. Errors: as run() has them where it
-/// refuses.
+/// What run() would do now; changes nothing. Does not check disk space, because run() first removes
+/// the leftovers of an earlier run. Refuses where run() would.
 [[nodiscard]] model::Result<decide::CloneDecision> foresee(const Context& context,
                                                            const Request& request);
 
-/// The places of a clone on this node.
+/// The paths that a clone uses on this node.
 [[nodiscard]] Workplace workplace_of(const Context& context);
 
-/// The same for a caller that holds the workplace's lock.
+/// run() for a caller that already holds the workplace's lock.
 [[nodiscard]] model::Result<Outcome> run_locked(const Context& context, const Workplace& workplace,
                                                 const Request& request);
 

@@ -12,7 +12,7 @@ namespace pgmahout::act::clone {
 
 namespace {
 
-// Cleaning up goes on when time is up or somebody said stop, but not for ever.
+// Cleanup gets its own short deadline, so that it still runs after a timeout or a stop request.
 Context with_time_to_clean(const Context& context) {
   constexpr ports::Duration kEnough{10000};
   Context fresh = context;
@@ -32,7 +32,7 @@ model::Result<TablespaceMap> find_room(const Context& context, const Request& re
   return map;
 }
 
-// A slot that an earlier run made on another primary, and did not live to drop.
+// Drops a slot that an interrupted run left on another primary.
 void forget_elsewhere(const Context& context, const Request& request, const Journal& earlier) {
   const model::Node* node = context.cluster.find(earlier.slot_node);
   if (node == nullptr || node->name == request.primary.name || earlier.slot.empty()) return;
@@ -43,8 +43,8 @@ void forget_elsewhere(const Context& context, const Request& request, const Jour
                      to_string(done.error()));
 }
 
-// The intent is on disk before the slot is made: killed between the two, the next run still knows
-// that the slot is its own to drop.
+// Writes the journal before creating the slot, so that after a kill the next run knows that it may
+// drop the slot.
 model::Result<void> claim_slot(const Context& context, const Request& request,
                                const Workplace& workplace, Journal& journal) {
   const auto primary = superuser_at(context, request.primary);
@@ -88,7 +88,7 @@ model::Result<void> drop_ours(const Context& context, const Journal& journal) {
   return dropped;
 }
 
-// The journal stays when something could not be undone: the next run has it from there.
+// If a step fails, the journal stays for the next run.
 model::Result<void> undo(const Context& context, const Workplace& workplace,
                          const Journal& journal) {
   const auto cleaned = clean_up(context, workplace, journal);
@@ -137,9 +137,10 @@ model::Result<std::uint64_t> copy_from(const Context& context, const Request& re
       context.log.warn("could not clean up, the next run will: {}", to_string(undone.error()));
     return copied;
   }
-  // The new data directory is in place: what is left of the old one harms nobody but the disk.
+  // The new data directory is in place. Remains of the old one only waste disk space.
   if (auto done = clean_up(context, workplace, {}); !done)
-    context.log.warn("the replaced data directory is not all gone: {}", to_string(done.error()));
+    context.log.warn("the replaced data directory was not fully removed: {}",
+                     to_string(done.error()));
   if (auto done = workplace.remove_journal(); !done) return std::unexpected(done.error());
   return copied;
 }

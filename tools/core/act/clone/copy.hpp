@@ -5,14 +5,13 @@
 
 namespace pgmahout::act::clone {
 
-/// Removes what earlier runs left on this node. A killed pg_basebackup may write for a moment more,
-/// so this tries again for some seconds.
+/// Removes the leftovers of earlier runs on this node. Retries for a few seconds, because a killed
+/// pg_basebackup may still be writing.
 [[nodiscard]] model::Result<void> clean_up(const Context& context, const Workplace& workplace,
                                            const Journal& journal);
 
-/// Makes the slot, copies, and puts the copy in place; returns the bytes copied. On any failure
-/// the slot (when it was made here, or by the earlier run of that journal), the copy and its
-/// tablespaces are gone again.
+/// Creates the slot, copies, and swaps the copy in. Returns the bytes copied. On failure, removes
+/// the copy and its tablespaces, and drops the slot if this run or the `earlier` run created it.
 [[nodiscard]] model::Result<std::uint64_t> copy_from(const Context& context, const Request& request,
                                                      const Workplace& workplace,
                                                      const Journal& earlier);

@@ -15,7 +15,7 @@ namespace {
 
 constexpr ports::Duration kToAskPrimary{10000};
 
-/// The facts that a copy takes from its primary.
+/// What a copy from the backups needs from the primary.
 struct Original {
   model::ServerState state;
   std::uint64_t segment_bytes = 0;
@@ -23,8 +23,8 @@ struct Original {
   std::map<std::string, std::string> tablespaces;  ///< oid -> location in the copy
 };
 
-// The primary's own histories: so the copy goes no way but the cluster's. Its ALTER SYSTEM takes
-// the place of the backup's, in which pgBackRest has entered itself as restore_command.
+// The primary's history files keep the copy on the cluster's timelines. Its postgresql.auto.conf
+// replaces the restored one, in which pgBackRest has set restore_command.
 model::Result<Original> ask_original(const Context& context, const BaseBackup& copy) {
   const auto deadline = context.deadline.within(kToAskPrimary);
   const auto primary = superuser_at(context, copy.primary);

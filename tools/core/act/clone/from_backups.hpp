@@ -4,8 +4,8 @@
 
 namespace pgmahout::act::clone {
 
-/// As run_base_backup(), but the data come from the last backup, with the WAL since that the
-/// primary does not have any more. The primary is asked a few questions only.
+/// Like run_base_backup(), but restores the last backup and fetches the later WAL that the primary
+/// has already removed. The primary only answers a few queries.
 [[nodiscard]] model::Result<std::uint64_t> copy_from_backups(const Context& context,
                                                              const BaseBackup& copy,
                                                              const OnProgress& on_progress);

@@ -44,8 +44,8 @@ model::Result<void> check_space(const std::vector<Tablespace>& tablespaces,
         .kind = model::ErrorKind::failed,
         .what = fmt::format("the copy needs {} MiB on the filesystem of {}, and {} MiB are free",
                             demand.bytes >> 20U, demand.path.string(), space.available >> 20U),
-        .hint = "a replaced data directory is kept until the copy is whole; make room, or remove "
-                "it by hand first if it is worth nothing"});
+        .hint = "the old data directory is kept until the copy is complete; free some space, or "
+                "remove it by hand first if you do not need it"});
   }
   return {};
 }

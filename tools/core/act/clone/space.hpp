@@ -7,9 +7,9 @@
 
 namespace pgmahout::act::clone {
 
-/// Refuses (kind failed) a copy that cannot fit: adds up what goes to each filesystem and compares
-/// it with what is free there. The WAL that is written meanwhile comes on top, so a copy that just
-/// fits may still fill the disk; that then ends it like any other failure.
+/// Fails (kind failed) if the copy needs more space than is free on any filesystem. WAL written
+/// during the copy is not counted, so a copy that barely fits may still fill the disk. It is then
+/// cleaned up like any other failure.
 [[nodiscard]] model::Result<void> check_space(const std::vector<Tablespace>& tablespaces,
                                               const TablespaceMap& map,
                                               const std::string& data_parent);

@@ -21,7 +21,7 @@ std::string name_of(std::string_view line) {
   return name;
 }
 
-// A recovery target left by somebody's point-in-time recovery would end replication there.
+// A recovery target left by an earlier point-in-time recovery would stop replication there.
 bool is_about_replication(const std::string& name) {
   return name == "primary_conninfo" || name == "primary_slot_name" ||
          name.starts_with("recovery_target");

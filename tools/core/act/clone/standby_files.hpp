@@ -8,18 +8,18 @@
 
 namespace pgmahout::act::clone {
 
-/// How a standby replicates: the state that lives in postgresql.auto.conf and nowhere else.
+/// A standby's replication settings, which are stored only in postgresql.auto.conf.
 struct StandbyState {
   std::string primary_conninfo;
   std::string primary_slot_name;
 };
 
-/// A configuration file without the lines that set such a parameter, its name in small letters.
+/// Removes the lines that set an unwanted parameter. `unwanted` gets the name in lower case.
 [[nodiscard]] std::string without_parameters(
     std::string_view conf, const std::function<bool(const std::string& name)>& unwanted);
 
-/// postgresql.auto.conf of a standby, made of the one that was copied: every line about
-/// replication and recovery targets out, ours in once; all other lines stay.
+/// A standby's postgresql.auto.conf: the copied file, with all replication and recovery target
+/// settings replaced by ours. Other lines are kept.
 [[nodiscard]] std::string standby_auto_conf(std::string_view copied, const StandbyState& state);
 
 /// Writes postgresql.auto.conf and standby.signal into that data directory, durably.

@@ -18,25 +18,24 @@ struct Tablespace {
   std::uint64_t bytes = 0;  ///< its size
 };
 
-/// Every tablespace of the primary; those within the data directory as one, the first.
+/// The primary's tablespaces. Those inside the data directory are summed up in the first entry.
 [[nodiscard]] model::Result<std::vector<Tablespace>> ask_tablespaces(
     const Context& context, const ports::SqlTarget& primary);
 
-/// Where the copy of a tablespace goes: to the same path when that is free (absent or empty), else
-/// to the first free one of "pgmahout-a" and "pgmahout-b" below it: the data directory that is to
-/// be replaced still uses the other. A location that ends so itself counts as the path above it.
+/// Where the copy of a tablespace goes: to the same path if it is absent or empty. Otherwise to the
+/// first free one of "pgmahout-a" and "pgmahout-b" under it; the old data directory may still use
+/// the other. A location that already ends in one of these names stands for its parent.
 [[nodiscard]] model::Result<std::string> free_location(const std::string& location);
 
-/// The same for all.
+/// free_location() for every tablespace.
 [[nodiscard]] model::Result<TablespaceMap> map_tablespaces(
     const std::vector<Tablespace>& tablespaces);
 
-/// The locations that the data directory at that path uses.
+/// The tablespace locations that this data directory uses.
 [[nodiscard]] std::vector<std::string> used_locations(const std::string& data_directory);
 
-/// Empties a location of what PostgreSQL of that version keeps there (PG_<version>_*; another
-/// version's cluster may share the location) and removes it when it is one of our names. A path
-/// that is not there is no error.
+/// Removes only PG_<version>_* from a location, because a cluster of another version may share it.
+/// Also removes the directory if it is pgmahout-a or pgmahout-b. A missing path is not an error.
 [[nodiscard]] model::Result<void> clear_location(const std::string& location, int major_version);
 
 }  // namespace pgmahout::act::clone

@@ -69,7 +69,7 @@ model::Result<Journal> Workplace::read_journal() const {
   if (!text) return std::unexpected(text.error());
   if (auto journal = parse_journal(*text)) return std::move(*journal);
   return std::unexpected(model::Error{.what = "the journal " + journal_ + " is damaged",
-                                      .hint = "look at it, then remove it"});
+                                      .hint = "inspect it, then remove it"});
 }
 
 model::Result<void> Workplace::write_journal(const Journal& journal) const {

@@ -9,26 +9,25 @@
 
 namespace pgmahout::act::clone {
 
-/// What a run has made elsewhere than in its own directories, so that a later run can undo it.
+/// What a run has created outside its own directories, so that a later run can undo it.
 struct Journal {
-  std::string slot;                      ///< name of a slot that was made; empty: none
-  std::string slot_node;                 ///< the node it was made on
+  std::string slot;                      ///< the slot that it created; empty: none
+  std::string slot_node;                 ///< the node with that slot
   std::vector<std::string> tablespaces;  ///< locations that are being filled
 };
 
-/// The journal's text.
 [[nodiscard]] std::string to_text(const Journal& journal);
 
-/// What to_text() wrote; nothing when it is damaged. A guess could leave a slot that keeps WAL for
-/// ever.
+/// Parses the output of to_text(). Empty if it is damaged: a guess could leave behind a slot that
+/// retains WAL forever.
 [[nodiscard]] std::optional<Journal> parse_journal(const std::string& text);
 
-/// The places of a clone: the data directory and what lies beside it while one is at work. All
-/// are on one filesystem, so that a finished copy is renamed into place.
+/// The paths of a clone: the data directory and its temporary siblings. They share a filesystem, so
+/// that a finished copy can be renamed into place.
 class Workplace {
  public:
-  /// Follows symbolic links to where the data directory really is; PostgreSQL's major version
-  /// tells which files in a tablespace's location are ours to remove.
+  /// Resolves symbolic links in `data_directory`. The major version selects the files that may be
+  /// removed from a tablespace location.
   Workplace(const std::string& data_directory, int major_version);
 
   [[nodiscard]] const std::string& data() const { return data_; }
@@ -36,14 +35,14 @@ class Workplace {
 
   /// Only one clone or rejoin at a time.
   [[nodiscard]] model::Result<ports::FileDescriptor> lock() const;
-  /// What an earlier run wrote down and did not live to undo; empty when it ended well.
+  /// What an interrupted run left to undo; empty after a clean run.
   [[nodiscard]] model::Result<Journal> read_journal() const;
   [[nodiscard]] model::Result<void> write_journal(const Journal& journal) const;
   [[nodiscard]] model::Result<void> remove_journal() const;
-  /// Puts the old data directory back if a run ended between the two renames, and removes every
-  /// unfinished or replaced copy, with the tablespaces that only they use.
+  /// Restores the old data directory if a run stopped between the two renames. Removes every
+  /// unfinished or replaced copy, and the tablespaces that only they use.
   [[nodiscard]] model::Result<void> clean(const Journal& journal) const;
-  /// The finished copy becomes the data directory. When this succeeds there is no way back.
+  /// Makes the finished copy the data directory. This cannot be undone.
   [[nodiscard]] model::Result<void> swap_in() const;
 
  private:
