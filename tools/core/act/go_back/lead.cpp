@@ -30,7 +30,7 @@ constexpr ports::Duration kToStart{120000};
 constexpr ports::Duration kBetweenTries{1000};
 constexpr ports::Duration kBetweenKnocks{100};
 
-/// One such change, and what it has to undo when it fails.
+/// One switch to the restored data, and the state needed to undo it on failure.
 class Lead {
  public:
   Lead(const Context& context, const model::Node* from, const model::GoingBack& data,
@@ -56,7 +56,7 @@ class Lead {
     return done ? ended : done;
   }
 
-  /// After a run that was cut off behind the promotion.
+  /// Completes a run that was interrupted after the promotion.
   [[nodiscard]] model::Result<void> tidy_up() {
     leads_ = true;
     if (auto done = settle(within(context_, kToStart)); !done) return done;
@@ -64,14 +64,14 @@ class Lead {
     return end();
   }
 
-  /// The answer to a pause tells whose the one is that stands.
+  /// Pauses first, because the answer shows whether an existing pause is ours.
   void end_own_pauses() {
     if (const auto done = pause_all(); !done) context_.log.warn("{}", to_string(done.error()));
     resume_all();
   }
 
  private:
-  // The record goes last: by it the next command knows that something is left to do.
+  // The record is removed last: it shows the next command that work remains.
   [[nodiscard]] model::Result<void> end() const {
     certify();
     resume_all();
@@ -85,15 +85,15 @@ class Lead {
     return client.call(agent_of(context_, node), request, context_.deadline.within(time));
   }
 
-  // The primary first: the standbys then have all that it has.
+  // The primary comes first, so that the standbys receive all of its WAL.
   [[nodiscard]] std::vector<const model::Node*> others() const {
     auto nodes = peers(context_);
     std::ranges::stable_partition(nodes, [&](const model::Node* node) { return node == from_; });
     return nodes;
   }
 
-  // Nobody may be promoted in its place meanwhile. A pause of ours that stands is of a run that was
-  // cut off, and ends with this one.
+  // No failover may promote a node meanwhile. An existing pause of ours comes from an interrupted
+  // run, and ends with this run.
   [[nodiscard]] model::Result<void> pause_all() {
     const auto here = pause(context_, kReason + moment_);
     if (!here) return std::unexpected(here.error());
@@ -103,7 +103,7 @@ class Lead {
       const auto paused =
           order(*node, {{"operation", "pause"}, {"reason", kReason + moment_}}, kToTell);
       if (!paused && may_be_left_out(*node, paused.error())) {
-        on_step_(node->name + " is silent, and left out");
+        on_step_(node->name + " does not answer, and is left out");
         left_out_.push_back(node);
         continue;
       }
@@ -115,7 +115,7 @@ class Lead {
     return {};
   }
 
-  // A dark standby cannot become primary without most of the other nodes.
+  // An unreachable standby cannot become primary without a majority of the nodes.
   [[nodiscard]] bool may_be_left_out(const model::Node& node, const model::Error& error) const {
     return error.kind == model::ErrorKind::no_answer && (from_ != nullptr || leads_) &&
            &node != from_ && 2 * (left_out_.size() + 1) < context_.cluster.nodes.size();
@@ -145,7 +145,7 @@ class Lead {
     return {};
   }
 
-  // Only a primary ends so. It brings its last WAL to the backups, for an undo needs that.
+  // Only a primary reports an end position. It pushes its last WAL, which an undo needs.
   [[nodiscard]] model::Result<void> keep_way_of(const model::Node& node, model::Timeline timeline) {
     const auto brought = order(node, {{"operation", "last-wal"}}, kToBringWal);
     if (!brought) return std::unexpected(brought.error());
@@ -164,9 +164,10 @@ class Lead {
                          {{.at = now + 1, .timeline = {left_.left}, .cluster = left_.of}});
   }
 
-  // Debian's unit counts as started two seconds after its server answers, and clients wait.
+  // Debian's unit reports "started" two seconds after the server answers. Clients are waiting, so
+  // promote as soon as it answers.
   [[nodiscard]] model::Result<void> start_and_promote() {
-    on_step_("starting with the data of before");
+    on_step_("starting with the restored data");
     may_run_ = true;
     if (auto done = unfence(context_); !done) return done;
     const auto deadline = context_.deadline.within(kToStart);
@@ -198,7 +199,7 @@ class Lead {
     return settle(bounded);
   }
 
-  // From here on clients write, and there is no way back.
+  // Clients are writing by now, so this cannot be undone.
   [[nodiscard]] model::Result<void> settle(const Context& bounded) {
     model::Result<model::TimelineHistory> way;
     const auto settled = [&] {
@@ -213,11 +214,11 @@ class Lead {
     return {};
   }
 
-  // Two may not write: the others stay down where this node cannot be stopped.
+  // If this node cannot be stopped, the others stay down, to avoid two primaries.
   [[nodiscard]] bool is_down_again() const {
     if (!may_run_) return true;
     const auto stopped = fence(within(context_, kToStop),
-                               {.reason = "it was to lead with the data of before, and could not",
+                               {.reason = "it could not become primary with the restored data",
                                 .operation = journal_.id(),
                                 .held = true},
                                ports::StopMode::immediate);
@@ -250,8 +251,7 @@ class Lead {
         .to = context_.self.name,
         .why = "the cluster went back to " + moment_,
         .verdict = {.loss = model::Loss::certain,
-                    .reason = "what was written since is given up on purpose, and still among the "
-                              "backups"},
+                    .reason = "later writes were given up on purpose, and remain in the backups"},
         .way = way_,
         .began = began_,
         .ended = context_.deadline.clock().now()});
@@ -267,19 +267,19 @@ class Lead {
   const model::Node* from_;
   const OnStep& on_step_;
   std::string moment_;
-  model::GoingBack left_;  // the way that the cluster leaves
+  model::GoingBack left_;  // the timeline that the cluster abandons
   Journal journal_;
   ports::TimePoint began_;
   bool paused_here_ = false;
-  bool may_run_ = false;  // the server here
-  bool leads_ = false;    // it does
+  bool may_run_ = false;  // this node's server may have been started
+  bool leads_ = false;    // this node has been promoted
   std::vector<const model::Node*> paused_;
   std::vector<const model::Node*> left_out_;
   std::vector<const model::Node*> stopped_;
   std::optional<model::TimelineHistory> way_;
 };
 
-// A failover meanwhile has taken the number of the timeline that the data here are on.
+// A failover during the restore would have taken the timeline number of the restored data.
 model::Result<void> check_nobody_was_promoted(const Context& context, const model::Node* from) {
   if (from == nullptr || from == &context.self) return {};
   const auto primary = observe::ask_server(context.sql, superuser_at(context, *from),
@@ -292,7 +292,7 @@ model::Result<void> check_nobody_was_promoted(const Context& context, const mode
     return {};
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::refused,
-                   .what = "another node was promoted while the data were brought back",
+                   .what = "another node was promoted while the data were being restored",
                    .node = context.self.name,
                    .hint = "run the restore again: it is quick now"});
 }
@@ -306,7 +306,7 @@ bool leads_already(const Context& context) {
 
 }  // namespace
 
-// It goes on when the command that asked has ended: half of it would leave the cluster down.
+// Continues even if the calling command exits: stopping halfway would leave the cluster down.
 model::Result<void> lead(const Context& asked, const model::Node* from, const std::string& moment,
                          const OnStep& on_step) {
   Context context = asked;

@@ -28,8 +28,8 @@ constexpr ports::Duration kToBeLetIn{2000};
 
 std::string home(const Context& context) { return context.layout.state + "/going_back"; }
 
-// The newest way of the backups is given up, also where no primary ends in order and tells it.
-// Where nobody else is primary, this node may have been it: then its own way is given up.
+// By default the newest timeline in the backups is abandoned, in case no primary shuts down cleanly
+// and reports its own. If this node was the primary, its own timeline is abandoned.
 model::GoingBack what_is_left(const Context& context, const Order& order,
                               const RestoreSource& source) {
   model::GoingBack state{
@@ -59,7 +59,7 @@ model::Result<void> catch_up(const Context& context, ports::Backups& backups, co
   return await_wal_of(context, backups, *order.primary);
 }
 
-// It still says how to restore, and to archive nothing.
+// The restored configuration still sets restore_command and turns archiving off.
 model::Result<void> make_standby(const Context& context) {
   const std::string& data = context.cluster.postgresql.data_directory;
   const std::string conf = data + "/postgresql.auto.conf";
@@ -73,8 +73,8 @@ model::Result<void> make_standby(const Context& context) {
   return clone::write_standby_files(data, {});
 }
 
-// PostgreSQL takes the first number that it finds no history of, here or among the backups. With
-// one that the cluster has gone through it could archive nothing.
+// PostgreSQL picks the first timeline number that has no history file, locally or in the backups.
+// With a number that the cluster has already used, it could not archive anything.
 std::vector<std::string> names_of_taken_timelines(const std::string& data,
                                                   const RestoreSource& source) {
   std::vector<std::string> files;
@@ -105,11 +105,11 @@ model::Result<std::string> replace_data(const Context& context, ports::Backups& 
                                         const RestoreSource& source, const Order& order) {
   const std::string& data = context.cluster.postgresql.data_directory;
   order.on_step("copying the data back, where they differ");
-  // Where there are no data, a fence has left this file alone, and pgBackRest would not write
-  // beside it. The record of the fence keeps the server down.
+  // On a node without data, the fence leaves only this file, and pgBackRest refuses to restore next
+  // to it. The fence record keeps the server down.
   if (auto done = context.server.set_standby_signal(false); !done)
     return std::unexpected(done.error());
-  // This node's server is down, and needs no processor.
+  // This node's server is down, so the restore can use every CPU.
   const int processes = std::max(context.cluster.backup.processes,
                                  static_cast<int>(std::thread::hardware_concurrency()));
   if (auto done = backups.restore(order.cluster,
@@ -124,15 +124,15 @@ model::Result<std::string> replace_data(const Context& context, ports::Backups& 
       !done)
     return std::unexpected(done.error());
   order.on_step("replaying what was written after the backup");
-  // The last WAL came before this began.
+  // prepare() has already waited for the last WAL.
   const bool came = order.primary != nullptr && order.target.by == model::RestoreTarget::By::time;
   return replay(context, source, came && source.has_all_since);
 }
 
-// So that the other servers have little to write when they stop: clients wait for that.
+// Checkpoints the other servers, so that they stop quickly later, while clients wait.
 void write_out_others(const Context& context, const Order& order) {
   auto nodes = peers(context);
-  // A standby writes only up to the primary's last checkpoint.
+  // A standby's restartpoint only reaches the primary's last checkpoint.
   std::ranges::stable_partition(nodes,
                                 [&](const model::Node* node) { return node == order.primary; });
   for (const auto* node : nodes) {
@@ -144,7 +144,7 @@ void write_out_others(const Context& context, const Order& order) {
   }
 }
 
-// Later restores than the one that these data come from are not in their history.
+// The restored history file lacks the restores that happened after its timeline began.
 model::Result<void> remember_restores(const Context& context, ports::Backups& backups,
                                       const Order& order, const RestoreSource& source) {
   const auto newest = kept_history(context, backups, order.cluster, source.newest);
@@ -190,7 +190,7 @@ model::Result<std::string> prepare(const Context& context, ports::Backups& backu
   if (auto done = remember_restores(context, backups, order, *source); !done)
     return std::unexpected(done.error());
   if (auto done = make_standby(context); !done) return std::unexpected(done.error());
-  // The record of its own time as primary does not fit these data.
+  // The record of this node's time as primary does not apply to the restored data.
   if (auto done = forget_primary(context); !done) return std::unexpected(done.error());
   state.ready = true;
   if (auto done = note_prepared(context, state); !done) return std::unexpected(done.error());
@@ -210,12 +210,12 @@ model::Result<void> give_up(const Context& context, const model::Node& primary) 
                                            .start = true,
                                            .on_progress = [](const clone::Progress&) {}});
   if (!copied) return std::unexpected(copied.error());
-  // Not before: a copy that was cut off is taken up by the same order.
+  // Removed last, so that repeating the request picks up an interrupted copy.
   return forget_prepared(context);
 }
 
-// While it stands, nothing starts the server here, and what is in the data directory is of nobody's
-// use but ours.
+// While this record exists, nothing starts the server here, and only the restore may use the data
+// directory.
 model::Result<void> note_prepared(const Context& context, const model::GoingBack& state) {
   const nlohmann::json record{
       {"moment", state.moment}, {"ready", state.ready}, {"left", state.left}, {"of", state.of}};
