@@ -44,11 +44,11 @@ model::Result<model::FoundServer> look_at(const model::NewNode& node, const std:
   const auto question = observe::server_question(instance);
   auto answer = ports::expect_success(shell.run(target, question, deadline), target, question);
   if (answer) return observe::read_found_server(answer->output);
-  answer.error().command.clear();  // the whole script: nobody can read it
+  answer.error().command.clear();  // the whole script would be unreadable in a message
   return std::unexpected(answer.error());
 }
 
-// Without the line itself: it holds a password.
+// Does not quote the line, because it holds a password.
 Error wrong_line(const std::filesystem::path& file, int number) {
   return {.kind = ErrorKind::invalid,
           .what = "the line is not ROLE=PASSWORD",
@@ -73,7 +73,7 @@ model::Result<Passwords> read_passwords(const std::filesystem::path& file) {
   return passwords;
 }
 
-// A wrong one would become the role's, and lock its applications out.
+// A wrong password would be set on the role, and lock its applications out.
 model::Errors objections_to_passwords(const model::FoundServer& found, const Passwords& given) {
   model::Errors errors;
   for (const auto& [name, password] : given) {
@@ -89,7 +89,7 @@ model::Errors objections_to_passwords(const model::FoundServer& found, const Pas
 model::Result<void> ask_for_password(const model::FoundRole& role, ports::Terminal& terminal,
                                      Passwords& passwords) {
   const std::string question =
-      "Password of the role " + role.name + ", which Pgpool-II has to know (Enter: without it): ";
+      "Password of the role " + role.name + ", which Pgpool-II has to know (Enter to skip): ";
   for (std::string why;;) {
     const auto typed = terminal.ask_secret(why + question);
     if (!typed) return std::unexpected(typed.error());
@@ -98,7 +98,7 @@ model::Result<void> ask_for_password(const model::FoundRole& role, ports::Termin
       passwords[role.name] = *typed;
       return {};
     }
-    why = "  it is another one\n";
+    why = "  wrong password\n";
   }
 }
 
@@ -120,7 +120,8 @@ std::expected<Passwords, model::Errors> all_passwords(const model::FoundServer& 
   return passwords;
 }
 
-// What is derived serves whoever was served before, mostly.
+// Keeps the server's max_connections only if it exceeds the derived value, which usually covers the
+// existing clients.
 void settle_connections(const model::NewInventory& inventory, model::AdoptedServer& adopted) {
   model::Cluster cluster;
   cluster.nodes.resize(inventory.nodes.size());
@@ -142,7 +143,7 @@ std::expected<void, model::Errors> describe_server(model::NewInventory& inventor
   const auto* node = find_node(inventory, request.host);
   if (node == nullptr)
     return failed({.kind = ErrorKind::usage,
-                   .what = "--adopt: " + request.host + " is none of the nodes",
+                   .what = "--adopt: " + request.host + " is not one of the nodes",
                    .hint = "name the host whose PostgreSQL is in use, as --nodes does"});
   const auto found = look_at(*node, inventory.ssh_user, request.instance, shell, deadline);
   if (!found) return failed(found.error());

@@ -13,18 +13,18 @@
 
 namespace pgmahout::act {
 
-/// Which server in use the new cluster is to be made from.
+/// The existing server that the new cluster is built from.
 struct AdoptServer {
   std::string host;      ///< one of the nodes, by name or address
-  std::string instance;  ///< of several servers there, as 15/main; empty: the only one
+  std::string instance;  ///< selects one of several servers, e.g. 15/main; empty: the only one
   std::vector<std::string> lost_slots;
   bool keeps_trust = false;
-  std::optional<std::filesystem::path> passwords;  ///< ROLE=PASSWORD, one a line
+  std::optional<std::filesystem::path> passwords;  ///< ROLE=PASSWORD, one per line
 };
 
-/// Looks at the server over SSH and puts into the inventory how it is. It changes nothing there.
-/// On a terminal the passwords are asked for that Pgpool-II has to know. Errors: refused (it cannot
-/// be taken over), invalid (a password that is not the role's), usage, and those of SSH.
+/// Inspects the server over SSH, without changing it, and describes it in the inventory. On a
+/// terminal, prompts for the passwords that Pgpool-II needs. Errors: refused (it cannot be
+/// adopted), invalid (a wrong password for a role), usage, and SSH errors.
 [[nodiscard]] std::expected<void, model::Errors> describe_server(model::NewInventory& inventory,
                                                                  const AdoptServer& request,
                                                                  ports::Shell& shell,

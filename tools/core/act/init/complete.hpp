@@ -8,9 +8,9 @@
 
 namespace pgmahout::act {
 
-/// Completes what was said: a person is asked for what is missing, again as long as the answer
-/// cannot be; without a person suggestions are taken. Errors: invalid (what was said already cannot
-/// be), usage (something is missing and nobody can be asked), interrupted.
+/// Fills in the missing options. On a terminal it prompts until each answer is valid; otherwise it
+/// takes the defaults. Errors: invalid (a given option), usage (an option is missing and there is
+/// no terminal), interrupted.
 [[nodiscard]] std::expected<inventory::Said, model::Errors> complete(inventory::Said said,
                                                                      ports::Terminal& terminal);
 

@@ -16,7 +16,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// Without this a person who keeps the inventory in git would publish the key with the vault.
+// Otherwise a user who keeps the inventory in git would publish the password with the vault.
 constexpr const char* kGitIgnore =
     "# The vault's password opens every secret of the cluster.\n"
     "/.vault-password\n";
@@ -50,14 +50,14 @@ model::Result<std::vector<inventory::NewFile>> all_files(const MakeInventory& re
   return files;
 }
 
-// Warnings name the place where the file lay while it was read.
+// Warnings name the temporary directory. Replaces it with the final one.
 std::string in_place(std::string text, const fs::path& written, const std::string& directory) {
   const std::string& away = written.native();
   if (text.starts_with(away)) text.replace(0, away.size(), directory);
   return text;
 }
 
-// Reads what was written as every later command will.
+// Loads the written inventory just as later commands will.
 model::Errors read_back(const MakeInventory& request, const fs::path& written,
                         model::MadeInventory& made) {
   const auto loaded =

@@ -15,25 +15,25 @@ namespace pgmahout::act {
 /// The password of a new vault, and the file that holds it.
 struct VaultKey {
   model::Secret password;
-  std::optional<std::filesystem::path> file;  ///< none: a new one of the inventory's directory
+  std::optional<std::filesystem::path> file;  ///< none: a new file in the inventory's directory
 };
 
-/// The password of that file, or a new one. Errors: invalid (the file), failed.
+/// Reads the password from that file, or generates one. Errors: invalid (the file), failed.
 [[nodiscard]] model::Result<VaultKey> vault_key(
     const std::optional<std::filesystem::path>& password_file);
 
-/// What an inventory is made of.
+/// The input of make_inventory().
 struct MakeInventory {
   model::NewInventory inventory;
-  std::string directory;         ///< as it was given
-  std::filesystem::path target;  ///< the same from free_place()
+  std::string directory;         ///< as the user gave it
+  std::filesystem::path target;  ///< its absolute path, from free_place()
   VaultKey key;
   std::stop_token stop;
 };
 
-/// Writes the inventory with new secrets in a vault, has the loader read it with every rule, and
-/// puts it in place as a whole or not at all. Errors: invalid (what the rules say, told by the
-/// options of the command), and those of place().
+/// Writes the inventory with new secrets in a vault, validates it with the loader, and moves it
+/// into place atomically. Errors: invalid (validation errors, in terms of the command's options),
+/// and those of place().
 [[nodiscard]] std::expected<model::MadeInventory, model::Errors> make_inventory(
     const MakeInventory& request);
 

@@ -31,8 +31,8 @@ std::unexpected<model::Error> cannot_place(const std::string& what, const fs::pa
                   reason == ENOSPC ? "make room and run it again" : "");
 }
 
-// Only its owner may enter it, so nobody looks at secrets that are just being written, and the
-// files can have their final modes from the start. Gone with all that is left in it.
+// A temporary directory that only its owner can enter. It hides secrets while they are written, so
+// the files can have their final modes from the start. The destructor removes it recursively.
 class Workshop {
  public:
   explicit Workshop(const fs::path& parent) {
@@ -99,7 +99,7 @@ model::Result<void> write_all_files(const Placement& placement, const fs::path& 
   return sync_directories(root, placement.files);
 }
 
-// An empty directory that was made for this keeps the mode that it was given.
+// An existing empty directory keeps its mode.
 model::Result<void> rename_into_place(const fs::path& from, const fs::path& target) {
   std::error_code failure;
   if (fs::is_directory(target, failure))
@@ -107,7 +107,7 @@ model::Result<void> rename_into_place(const fs::path& from, const fs::path& targ
   if (::rename(from.c_str(), target.c_str()) == 0) return {};
   if (errno == ENOTEMPTY || errno == EEXIST || errno == ENOTDIR)
     return no_place(ErrorKind::refused,
-                    fmt::format("something else has come to {} meanwhile", target.string()),
+                    fmt::format("something else was created at {} meanwhile", target.string()),
                     "name another directory");
   return cannot_place("rename into place", target, errno);
 }
@@ -121,7 +121,7 @@ model::Result<void> check_name(const fs::path& directory) {
   return {};
 }
 
-// Of a directory that is there.
+// Checks a directory that already exists.
 model::Result<fs::path> empty_place(const fs::path& directory) {
   std::error_code failure;
   const bool empty = fs::is_empty(directory, failure);
@@ -129,7 +129,7 @@ model::Result<fs::path> empty_place(const fs::path& directory) {
   if (!empty)
     return no_place(ErrorKind::refused, directory.string() + " is not empty",
                     "name a directory that is not there yet; nothing is ever overwritten");
-  // It would be replaced, and the shell that called us would stand in a directory that is gone.
+  // Replacing it would leave the calling shell in a deleted directory.
   if (fs::equivalent(directory, ".", failure))
     return no_place(ErrorKind::refused, directory.string() + " is the directory that you are in",
                     "name a directory below it");
@@ -147,7 +147,7 @@ model::Result<fs::path> free_place(const fs::path& directory) {
   if (!plain.has_filename()) plain = plain.parent_path();
   if (fs::is_directory(plain, failure)) return empty_place(plain);
   if (fs::symlink_status(plain, failure).type() != fs::file_type::not_found)
-    return no_place(ErrorKind::refused, plain.string() + " is there and is no directory",
+    return no_place(ErrorKind::refused, plain.string() + " exists and is not a directory",
                     "name a directory that is not there yet; nothing is ever overwritten");
   const fs::path parent = fs::canonical(plain.parent_path(), failure);
   if (failure)

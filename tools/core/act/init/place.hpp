@@ -11,25 +11,24 @@
 
 namespace pgmahout::act {
 
-/// The whole path of a directory that can be made: there is nothing, or a directory without
-/// content. Errors: refused (there is something), usage (a name that Ansible could not be given),
-/// failed.
+/// The absolute path of a directory that is absent or empty. Errors: refused (the path is in use),
+/// usage (Ansible would not accept the name), failed.
 [[nodiscard]] model::Result<std::filesystem::path> free_place(
     const std::filesystem::path& directory);
 
-/// A new directory that is there as a whole or not at all.
+/// A new directory to create atomically.
 struct Placement {
   std::filesystem::path target;  ///< from free_place()
   std::vector<inventory::NewFile> files;
-  /// What is wrong with the written files; they are not put in place then.
+  /// Validates the written files. Any error keeps them from being moved into place.
   std::function<model::Errors(const std::filesystem::path& written)> check;
   std::stop_token stop;
 };
 
-/// Writes the files beside the target, where only their owner can look, has them checked, and
-/// renames them into place. Durable on return. Whatever goes wrong before that, nothing is left.
-/// Errors: those of the check, refused (something came into the place meanwhile), failed,
-/// interrupted; incomplete when all is in place but may not survive a loss of power.
+/// Writes the files to a private directory next to the target, checks them, and renames them into
+/// place durably. A failure before the rename leaves nothing behind. Errors: those of the check,
+/// refused (the target came into use meanwhile), failed, interrupted, and incomplete (the files are
+/// in place but may not survive a power loss).
 [[nodiscard]] std::expected<void, model::Errors> place(const Placement& placement);
 
 }  // namespace pgmahout::act

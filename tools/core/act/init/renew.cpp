@@ -21,12 +21,12 @@ namespace {
 namespace fs = std::filesystem;
 using model::Result;
 
-// Not the key for pool_passwd: it leaves no node, and protects what is new anyway.
+// The key for pool_passwd is not renewed: it never leaves a node, and what it protects is renewed.
 constexpr std::array<const char*, 3> kRenewed{
     "pgmahout_postgres_password", "pgmahout_replication_password", "pgmahout_pgpool_password"};
 constexpr const char* kOfWatchdogs = "pgmahout_watchdog_key";
 
-// A block of lines from "key:" on, with what is indented below it.
+// Replaces the "key:" line and the indented lines below it, or appends the variable.
 void set_variable(std::string& text, const std::string& key, const std::string& value) {
   const std::string line = key + ": " + value + (value.ends_with('\n') ? "" : "\n");
   std::size_t from = text.starts_with(key + ":") ? 0 : text.find("\n" + key + ":");
@@ -45,7 +45,7 @@ void set_variable(std::string& text, const std::string& key, const std::string& 
 struct OpenVault {
   fs::path file;
   model::Secret password;
-  std::string before;  ///< as it was on the disk; empty: there was none
+  std::string before;  ///< the file's original content; empty: it did not exist
   std::string text;
 };
 
@@ -99,8 +99,8 @@ Result<void> renew_passwords(OpenVault& vault, const std::vector<std::string>& n
   return {};
 }
 
-// The one of before stays behind it until the next time: servers that have its certificates still
-// are trusted meanwhile.
+// The previous authority is kept until the next renewal, so that servers that still have its
+// certificates stay trusted.
 Result<void> renew_authority(OpenVault& vault, const model::Cluster& cluster) {
   const auto authority = model::new_authority(cluster.name, std::time(nullptr));
   if (!authority) return std::unexpected(authority.error());
@@ -116,14 +116,14 @@ Result<void> write_vault(const OpenVault& vault) {
   const auto content = inventory::sealed(model::Secret(vault.text), vault.password);
   if (!content) return std::unexpected(content.error());
   if (const auto made = ports::make_directories(vault.file.parent_path()); !made) return made;
-  // Ansible and we read no hidden files.
+  // Neither Ansible nor pgmahout reads hidden files.
   const fs::path kept = vault.file.parent_path() / ".vault.before";
   std::vector<ports::FileContent> files{{vault.file, *content}};
   if (!vault.before.empty()) files.insert(files.begin(), {kept, vault.before});
   return ports::replace_files(files);
 }
 
-// Whether what the vault says is what the inventory says: another file may win over it.
+// The renewed variables that did not take effect, because another file overrides the vault.
 std::vector<std::string> not_taken(const model::Cluster& before, const model::Cluster& after,
                                    const std::vector<std::string>& renewed) {
   std::vector<std::string> names;
@@ -169,11 +169,11 @@ std::expected<RenewedSecrets, model::Errors> renew_secrets(const RenewSecrets& r
   if (!after) return put_back(*vault, after.error());
   const auto ignored = not_taken(*before, *after, names);
   if (!ignored.empty())
-    return put_back(*vault,
-                    {{.kind = model::ErrorKind::refused,
-                      .what = "another file of the inventory says " + ignored.front() +
-                              " and wins over " + vault->file.string(),
-                      .hint = "take it out there, and run this again; nothing was changed"}});
+    return put_back(
+        *vault, {{.kind = model::ErrorKind::refused,
+                  .what = "another file of the inventory sets " + ignored.front() +
+                          " and overrides " + vault->file.string(),
+                  .hint = "remove it from that file, and run this again; nothing was changed"}});
   return RenewedSecrets{vault->file.string(), std::move(names)};
 }
 

@@ -12,20 +12,20 @@ namespace pgmahout::act {
 /// Which secrets of an inventory get new values.
 struct RenewSecrets {
   inventory::LoadOptions load;
-  bool users = false;     ///< those of the applications' roles, too
-  bool watchdog = false;  ///< the watchdogs' key, too
+  bool users = false;     ///< also the passwords of the application roles
+  bool watchdog = false;  ///< also the watchdog key
 };
 
-/// What became new.
+/// The secrets that were renewed.
 struct RenewedSecrets {
   std::string vault;               ///< the file that holds them
-  std::vector<std::string> names;  ///< of its variables
+  std::vector<std::string> names;  ///< the variable names
 };
 
-/// Makes new passwords and a new authority in the inventory's vault, which is made where there is
-/// none. The authority of before stays trusted beside the new one. The vault has its old content
-/// or the new, nothing in between; the old one is kept beside it, hidden. Errors: invalid (the
-/// inventory, the vault's password), refused (another file says the secrets), failed.
+/// Writes new passwords and a new certificate authority to the inventory's vault, creating the
+/// vault if needed. The previous authority stays trusted. The vault is replaced atomically, and the
+/// old one is kept as a hidden file. Errors: invalid (the inventory or the vault password), refused
+/// (another file overrides the secrets), failed.
 [[nodiscard]] std::expected<RenewedSecrets, model::Errors> renew_secrets(
     const RenewSecrets& request);
 
