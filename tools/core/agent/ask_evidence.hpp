@@ -6,8 +6,8 @@
 
 namespace pgmahout::agent {
 
-/// Asks every node at once what explains how it is; `files`: its configuration, too. One that does
-/// not answer costs no more than the deadline.
+/// Collects diagnostic evidence from all nodes in parallel; with `files`, their configuration too.
+/// A node that does not answer delays the result until the deadline at most.
 [[nodiscard]] model::Evidences ask_evidence(const Reach& reach, ports::Crew& crew,
                                             const model::Cluster& cluster, bool files,
                                             const ports::Deadline& deadline);

@@ -6,7 +6,7 @@
 
 namespace pgmahout::agent {
 
-/// Asks the agents of all nodes at once what they know of the past.
+/// Fetches the timeline and failover history from all nodes in parallel.
 [[nodiscard]] model::NodeHistories ask_history(const Reach& reach, ports::Crew& crew,
                                                const model::Cluster& cluster,
                                                const ports::Deadline& deadline);

@@ -7,7 +7,7 @@
 
 namespace pgmahout::agent {
 
-// Ansible is asked while the machines are: it takes seconds to say its version.
+// Ansible is checked in parallel with the machines, because it takes seconds to print its version.
 model::Preflight ask_machines(ports::Shell& shell, ports::Crew& crew, const model::Cluster& cluster,
                               const ports::Deadline& deadline) {
   model::Preflight seen{.day = today()};

@@ -7,8 +7,8 @@
 
 namespace pgmahout::agent {
 
-/// Asks all machines at once over plain SSH, where nothing of ours need be installed, and this one
-/// for its Ansible. Who has not answered by the deadline is silent.
+/// Probes all machines in parallel over plain SSH, so pgmahout need not be installed there, and
+/// checks the local Ansible. A machine that misses the deadline counts as not answering.
 [[nodiscard]] model::Preflight ask_machines(ports::Shell& shell, ports::Crew& crew,
                                             const model::Cluster& cluster,
                                             const ports::Deadline& deadline);

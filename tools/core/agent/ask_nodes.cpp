@@ -20,10 +20,10 @@ namespace {
 using model::LoginKind;
 using model::Node;
 
-// What is left for the write through the virtual IP, after the inspection.
+// Time reserved for the write through the virtual IP, after the inspection.
 constexpr std::chrono::seconds kWriteTime{8};
 
-// Asks every node at once; the answers by name.
+// Asks all nodes in parallel and returns the answers by node name.
 template <typename Answer>
 std::map<std::string, Answer> from_all(const model::Cluster& cluster,
                                        const std::function<Answer(const Node&)>& ask) {
@@ -79,8 +79,9 @@ model::Result<std::string> text_field(const nlohmann::json& answer, const char* 
   return std::unexpected(model::Error{.what = std::string("the agent's answer has no ") + field});
 }
 
-// Any node that answered may write, for the way through the virtual IP is what is tried. The last
-// one is least likely to be the leader, which would reach the address without any network.
+// Any node that answered can do the write, because the test is of the route through the virtual IP.
+// The last node is least likely to be the leader, which would reach the address without the
+// network.
 model::Result<std::string> write_from_one(const Questions& questions,
                                           const model::Inspection& inspection) {
   for (auto node = questions.cluster.nodes.rbegin(); node != questions.cluster.nodes.rend();
@@ -119,7 +120,7 @@ model::Result<model::WriteProbe> write_through_vip(const Questions& questions,
   return model::WriteProbe{.transaction = *transaction, .seen = from_all(questions.cluster, ask)};
 }
 
-// Any node that answered can tell.
+// Any node that answered can list the backups.
 model::Result<model::BackupHoles> ask_holes(const Questions& questions,
                                             const model::Inspection& inspection) {
   for (const Node& node : questions.cluster.nodes) {

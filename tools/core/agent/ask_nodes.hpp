@@ -8,24 +8,24 @@
 
 namespace pgmahout::agent {
 
-/// Who is asked, and how. Several threads use the shell at once, one a node.
+/// The nodes to ask, and how. One thread per node uses the shell concurrently.
 struct Questions {
   const model::Cluster& cluster;
   ports::Shell& shell;
   ports::Deadline deadline;
 };
 
-/// What every machine says of itself; all are asked at once.
+/// Fetches the facts of all machines in parallel.
 [[nodiscard]] std::map<std::string, model::Result<model::Facts>> ask_facts(
     const Questions& questions);
 
-/// Asks every node everything at once, then writes a transaction through the virtual IP and asks
-/// who saw it. A node that does not answer costs no more than the deadline, and the answers of
-/// the others stay.
+/// Inspects all nodes in parallel, then writes a transaction through the virtual IP and checks
+/// which nodes see it. A node that does not answer delays the result until the deadline at most,
+/// and the other answers are kept.
 [[nodiscard]] model::Inspection ask_nodes(const Questions& questions,
                                           const model::Expectation& expectation);
 
-/// What one node is asked: the files it ought to have, the logins it is to try.
+/// The inspect request for one node: the files it should have and the logins to try.
 [[nodiscard]] nlohmann::json inspect_question(const model::Cluster& cluster,
                                               const model::Node& node,
                                               const model::NodeExpectation& expected);

@@ -18,7 +18,7 @@ model::Result<model::PackageLook> ask_one_machine(ports::Shell& shell, const por
       ports::expect_success(shell.run(target, question, deadline), target, question);
   if (answer) return observe::read_package_look(answer->output);
   auto error = answer.error();
-  error.command.clear();  // the whole script: nobody can read it
+  error.command.clear();  // the whole script would be unreadable in a message
   return std::unexpected(std::move(error));
 }
 

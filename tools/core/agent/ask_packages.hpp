@@ -7,8 +7,8 @@
 
 namespace pgmahout::agent {
 
-/// Asks all machines at once over plain SSH. A machine that has not answered by the deadline is
-/// silent.
+/// Queries the packages of all machines in parallel over plain SSH. A machine that misses the
+/// deadline counts as not answering.
 [[nodiscard]] model::PackageLooks ask_packages(ports::Shell& shell, ports::Crew& crew,
                                                const model::Cluster& cluster,
                                                const ports::Deadline& deadline);

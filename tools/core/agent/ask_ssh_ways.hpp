@@ -6,8 +6,8 @@
 
 namespace pgmahout::agent {
 
-/// Enters how the controller reaches each node, as its own ssh resolves what Ansible says. Asked
-/// once a command, before anybody is connected to.
+/// Stores each node's SSH route in `cluster`, as the controller's ssh resolves it from Ansible's
+/// variables. Called once per command, before the first connection.
 [[nodiscard]] model::Result<void> ask_ssh_ways(ports::Shell& shell, ports::Crew& crew,
                                                model::Cluster& cluster,
                                                const ports::Deadline& deadline);

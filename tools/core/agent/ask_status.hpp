@@ -6,8 +6,8 @@
 
 namespace pgmahout::agent {
 
-/// Asks every node at once how it is. A host that nothing comes from costs a second, and one that
-/// answers slowly no more than the deadline; the answers of the others stay.
+/// Fetches the status of all nodes in parallel. An unreachable host costs one second, and a slow
+/// one the deadline at most. The other answers are kept.
 [[nodiscard]] model::Reports ask_status(const Reach& reach, ports::Crew& crew,
                                         const model::Cluster& cluster,
                                         const ports::Deadline& deadline);

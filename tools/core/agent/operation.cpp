@@ -60,8 +60,8 @@ constexpr std::chrono::seconds kSwitchoverTime{150};
 constexpr std::chrono::seconds kWatchTime{60};
 constexpr std::chrono::seconds kWaysTime{7};
 
-// A stolen key of one node must not serve to read files and try passwords on the others: what only
-// `verify` and `drill` ask is the controller's.
+// A stolen node key must not allow reading files or trying passwords on the other nodes. So the
+// operations that only `verify` and `drill` need are reserved for the controller.
 constexpr std::array<Operation, 48> kOperations{{
     {"attach", Asker::node, kAttachFields, kAttachTime, attach},
     {"backup", Asker::node, kBackupFields, kBackupTime, backup},

@@ -11,21 +11,19 @@
 
 namespace pgmahout::agent {
 
-/// What an operation works with: the node's context, and where its progress goes.
+/// An operation's environment: the node's context and the progress callback.
 struct Session {
   const act::Context& context;
   std::function<void(const nlohmann::json&)> progress;
 };
 
-/// Whose order an operation is: of the controller, which logs in with an account of its own and
-/// runs the agent by sudo; or of the other nodes' keys, too, which the controller's commands use as
-/// well when they are run on a node.
+/// The sender of a request. The controller logs in with its own account and runs the agent by sudo.
+/// `node` is a login with another node's key, which commands also use when they run on a node.
 enum class Asker : std::uint8_t { controller, node };
 
-/// One thing that the agent can do: its name on the wire, the least trusted that may order it, the
-/// fields that its request may have besides version, operation and deadline, how long it takes when
-/// the request does not say, and the function that reads the request, does it and returns the
-/// result.
+/// An operation of the agent. `asker` is the least trusted sender that may request it. `fields`
+/// lists the allowed request fields besides version, operation and deadline. `deadline` applies if
+/// the request has none.
 struct Operation {
   std::string_view name;
   Asker asker;
@@ -34,11 +32,11 @@ struct Operation {
   model::Result<nlohmann::json> (*run)(const Request& request, const Session& session);
 };
 
-/// Every operation; the only place to enter a new one.
+/// All operations. This table is the only place to add one.
 [[nodiscard]] std::span<const Operation> operations();
 
-/// The operation of the request, its fields checked; unknown ones are refused, and what this asker
-/// may not order.
+/// Looks up the request's operation. Rejects an unknown operation, an unknown field, and an
+/// operation that this asker may not request.
 [[nodiscard]] model::Result<const Operation*> find_operation(const Request& request, Asker asker);
 
 }  // namespace pgmahout::agent

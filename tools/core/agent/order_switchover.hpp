@@ -7,19 +7,19 @@
 
 namespace pgmahout::agent {
 
-/// How long it may take, with the old primary back as a standby: up to ten minutes until that one
-/// has written its memory to disk, during which clients write on.
+/// The time limit for a switchover, until the old primary is a standby. It includes up to ten
+/// minutes for the old primary to flush its buffers, during which clients keep writing.
 inline constexpr ports::Duration kToSwitchOver{750000};
 
-/// Who leads the watchdogs and is told, whose place is to be filled, and by whom.
+/// The watchdog leader that runs the switchover, the old primary and the new one.
 struct SwitchoverOrder {
   const model::Node& leader;
   std::string from;
   std::string to;
 };
 
-/// Has the node whose Pgpool-II leads switch over, and returns who is primary then. Each step is
-/// told as a sentence.
+/// Has the Pgpool-II leader's node run the switchover, and returns the new primary's name. Reports
+/// each step to `on_step` as a sentence.
 [[nodiscard]] model::Result<std::string> order_switchover(
     const Reach& reach, const SwitchoverOrder& order, const ports::Deadline& deadline,
     const std::function<void(const std::string&)>& on_step);

@@ -12,20 +12,20 @@
 
 namespace pgmahout::agent {
 
-/// How a command reaches the agents of a cluster's nodes: from the controller by what Ansible's
-/// variables say, or from one of the nodes by the key of the OS user postgres.
+/// How a command reaches the nodes' agents: from the controller with Ansible's connection
+/// variables, or from a node with the key of the OS user postgres.
 struct Reach {
   ports::Shell& shell;
   std::function<ports::Target(const model::Node&)> target_of;
   std::vector<std::string> argv;  ///< the command line that runs the agent there
 };
 
-/// The way from the controller.
+/// The route from the controller.
 [[nodiscard]] Reach from_controller(ports::Shell& shell, const model::Cluster& cluster);
 
-/// The same way for who asks all nodes at once and wants no dark host to keep the answers of the
-/// others back: a host in the cluster's own network that takes no connection within a second is
-/// dark.
+/// The same route with a connect timeout of one second, so that an unreachable host does not delay
+/// a query of all nodes. A host in the cluster's own network that takes longer counts as
+/// unreachable.
 [[nodiscard]] Reach impatient(const Reach& reach);
 
 /// Asks the agent of one node.

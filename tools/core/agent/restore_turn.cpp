@@ -19,7 +19,7 @@ model::Result<std::jthread> take_restore_turn(const Reach& reach, const model::N
                             });
     if (!is_told)
       promise.set_value(std::unexpected(
-          ended ? model::Error{.what = "its agent has ended", .node = node.name} : ended.error()));
+          ended ? model::Error{.what = "its agent has exited", .node = node.name} : ended.error()));
   });
   const auto is_answered = [&] {
     return taken.wait_for(ports::Duration{0}) == std::future_status::ready;

@@ -6,8 +6,8 @@
 
 namespace pgmahout::agent {
 
-/// Keeps others from restoring the cluster while the result lives, by a lock on that node. The lock
-/// goes with this process, however it ends. Kind refused: somebody else has it.
+/// Holds the restore lock on that node while the result lives, to prevent concurrent restores. The
+/// lock is released however this process exits. Kind refused: another restore holds it.
 [[nodiscard]] model::Result<std::jthread> take_restore_turn(const Reach& reach,
                                                             const model::Node& node,
                                                             const ports::Deadline& deadline);

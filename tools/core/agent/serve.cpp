@@ -44,11 +44,11 @@ model::Result<std::string> read_request(const ports::Deadline& deadline) {
     text.append(buffer.data(), static_cast<std::size_t>(got));
     if (text.size() > kRequestLimit) return bad_request("the request is longer than 1 MiB");
   }
-  return bad_request("no whole request came on standard input (it ends with the input)");
+  return bad_request("no complete request on standard input (close the input to end the request)");
 }
 
-// At most what a pipe that is ready takes without blocking (PIPE_BUF), so that a reader that
-// stands still cannot hold us beyond the deadline.
+// Writes at most PIPE_BUF bytes at a time, which a ready pipe accepts without blocking. So a
+// stalled reader cannot block us past the deadline.
 bool write_line(const nlohmann::json& json, const ports::Deadline& deadline) {
   constexpr std::size_t kChunk = 4096;
   const std::string line =

@@ -7,10 +7,10 @@
 
 namespace pgmahout::agent {
 
-/// Reads one request (at most 1 MiB, up to the end of standard input), does it, and answers JSON
-/// lines on standard output: {"progress":...} any number of times, then one {"result":...} or
-/// {"error":...}. When nobody reads the answer any more, the operation is stopped and cleans up.
-/// Returns the process's exit code.
+/// Reads one request (at most 1 MiB, until the end of standard input), runs it, and writes JSON
+/// lines to standard output: any number of {"progress":...}, then one {"result":...} or
+/// {"error":...}. If the caller closes standard output, the operation stops and cleans up. Returns
+/// the process's exit code.
 [[nodiscard]] int serve(const act::HereOptions& options, Asker asker, spdlog::logger& log);
 
 }  // namespace pgmahout::agent

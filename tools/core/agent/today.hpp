@@ -5,7 +5,7 @@
 
 namespace pgmahout::agent {
 
-/// The day on this machine, counted from 1970.
+/// Days since 1970, by this machine's clock.
 [[nodiscard]] inline std::int64_t today() {
   return std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now())
       .time_since_epoch()

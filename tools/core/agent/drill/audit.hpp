@@ -8,8 +8,8 @@
 
 namespace pgmahout::agent {
 
-/// What every node has of the ledger. A standby that lacks a promised number is given a few seconds
-/// to replay it; a node that cannot be asked is left out.
+/// Reads the ledger rows of every node. A standby that lacks an acknowledged number gets a few
+/// seconds to replay it. A node that does not answer is left out.
 [[nodiscard]] decide::Audit audit(const DrillWorld& world,
                                   const std::vector<model::LedgerEntry>& ledger);
 

@@ -13,12 +13,12 @@ using model::DrillScenario;
 using Argv = std::vector<std::string>;
 
 constexpr ports::Duration kToDo{10000};
-// What a machine that is gone is waited for.
+// How long to wait for an answer from a machine that is being rebooted.
 constexpr ports::Duration kToVanish{2000};
 constexpr const char* kTimer = "pgmahout-drill";
 constexpr const char* kTable = "pgmahout_drill";
 
-// One command on a node, as root by sudo, as Ansible does.
+// Runs commands on a node. as_root() uses sudo, as Ansible does.
 struct Hand {
   const DrillWorld& world;
   const model::Node& node;
@@ -47,7 +47,7 @@ model::Result<void> without_answer(const model::Result<ports::ShellResult>& resu
   return std::unexpected(result.error());
 }
 
-// A timer of systemd on the machine itself, armed first: whatever becomes of us, the cut ends.
+// Arms a systemd timer on the machine first, so that the partition ends even if this process dies.
 model::Result<void> cut_off(const Hand& hand, const Break& plan,
                             const std::function<void()>& at_the_break) {
   const auto connection = hand.run({"printenv", "SSH_CONNECTION"});
@@ -63,7 +63,7 @@ model::Result<void> cut_off(const Hand& hand, const Break& plan,
   return without_answer(hand.as_root({"nft", "-f", "-"}, *rules));
 }
 
-// The machine is gone before it can answer.
+// The machine reboots before it can answer.
 model::Result<void> pull_the_plug(const Hand& hand, const std::function<void()>& at_the_break) {
   at_the_break();
   const auto result = hand.as_root({"reboot", "--force", "--force", "--no-sync"}, "", kToVanish);
@@ -125,13 +125,13 @@ std::optional<bool> is_set_up(const DrillWorld& world, const Break& plan) {
   return tables->output.contains(kTable);
 }
 
-// Declared first, the table is there to be deleted in any case.
+// Declares the table first, so that the delete succeeds even if it did not exist.
 model::Result<void> clear_up(const DrillWorld& world, const Break& plan) {
   if (plan.scenario != DrillScenario::partition) return {};
   const Hand hand{world, *plan.node, {}};
   const auto gone = hand.as_root(
       {"nft", "-f", "-"}, fmt::format("table inet {0} {{}}\ndelete table inet {0}\n", kTable));
-  // It fails where there is no timer.
+  // Fails harmlessly if there is no timer.
   [[maybe_unused]] const auto stopped =
       hand.as_root({"systemctl", "stop", std::string(kTimer) + ".timer"});
   return without_answer(gone);

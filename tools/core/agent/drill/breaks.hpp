@@ -12,51 +12,48 @@
 
 namespace pgmahout::agent {
 
-/// One way to break a cluster: what is done to whom, who heals it, and how long it takes at the
-/// least until anything can be well again.
+/// One drill scenario: the fault, how the cluster recovers, and the minimum time that takes.
 struct BreakRow {
   model::DrillScenario scenario;
   std::string_view what;   ///< "kill every process of PostgreSQL, as a crash would"
   std::string_view heals;  ///< "its guard starts it again"
-  ports::Duration settle;  ///< before this nobody is asked whether all is well
+  ports::Duration settle;  ///< health checks start only this long after the fault
 };
 
-/// Every way; the only place to enter a new one.
+/// All scenarios. This table is the only place to add one.
 [[nodiscard]] std::span<const BreakRow> break_table();
 
-/// The row of that scenario.
 [[nodiscard]] const BreakRow& break_row(model::DrillScenario scenario);
 
-/// What a drill is going to do, a sentence each.
+/// The steps of a drill, one sentence each.
 [[nodiscard]] std::vector<std::string> drill_steps(model::DrillScenario scenario, int rounds,
                                                    ports::Duration hold);
 
-/// The rules of nftables that cut a machine off from everybody, its own loopback and that one
-/// SSH connection excepted; `ssh_connection` is the variable of that name on the machine. Errors:
-/// failed, when it says nothing that is understood.
+/// The nftables rules that block all traffic of a machine except loopback and our SSH connection.
+/// `ssh_connection` is $SSH_CONNECTION on that machine. Kind failed: it cannot be parsed.
 [[nodiscard]] model::Result<std::string> partition_rules(std::string_view ssh_connection);
 
-/// Who is hurt, and by what.
+/// The fault to inject, and its target.
 struct Break {
   model::DrillScenario scenario = model::DrillScenario::crash;
-  const model::Node* node = nullptr;    ///< the one that is hurt
-  const model::Node* leader = nullptr;  ///< whose Pgpool-II leads
-  model::Proposal proposal;             ///< of the drill: its `to` is the switchover's
+  const model::Node* node = nullptr;    ///< the target
+  const model::Node* leader = nullptr;  ///< the node of the Pgpool-II leader
+  model::Proposal proposal;             ///< the drill's; `to` is the switchover target
   ports::Duration hold{30000};          ///< how long a partition lasts
 };
 
-/// Asks whether it can be done there, and takes away what an earlier drill left. Nothing is hurt.
+/// Checks that the fault can be injected, and removes an earlier drill's leftovers. Breaks nothing.
 [[nodiscard]] model::Result<void> prepare(const DrillWorld& world, const Break& plan);
 
-/// Does it. `at_the_break` is called in the moment before the first thing is hurt. A machine that
-/// is gone gives no answer: that is no error here.
+/// Injects the fault, calling `at_the_break` just before. A missing answer from a machine that is
+/// being rebooted is not an error.
 [[nodiscard]] model::Result<void> break_it(const DrillWorld& world, const Break& plan,
                                            const std::function<void()>& at_the_break);
 
-/// Whether what was set up is still there; nothing: the machine does not say.
+/// Whether the fault is still in place; empty if the machine does not answer.
 [[nodiscard]] std::optional<bool> is_set_up(const DrillWorld& world, const Break& plan);
 
-/// Takes away what was set up, also when the drill was told to stop; well when there is nothing.
+/// Removes the fault, even after a stop request. Succeeds if there is nothing to remove.
 [[nodiscard]] model::Result<void> clear_up(const DrillWorld& world, const Break& plan);
 
 }  // namespace pgmahout::agent

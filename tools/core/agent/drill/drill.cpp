@@ -14,7 +14,7 @@ namespace {
 constexpr ports::Duration kToSettle{60000};
 constexpr ports::Duration kToAskAgain{1000};
 constexpr ports::Duration kToMakeLedger{10000};
-// A drill writes fifty numbers a second. Between its rounds it writes none, for a second or two.
+// A drill writes fifty numbers a second, but pauses for a second or two between rounds.
 constexpr ports::Duration kToSeeItGrow{5000};
 constexpr ports::Duration kToSeeOursGrow{300};
 constexpr ports::Duration kBetweenMarks{100};
@@ -34,13 +34,13 @@ class Drill {
   }
 
  private:
-  // A cluster that did not heal is not broken again.
+  // A cluster that did not recover is not broken again.
   void add_round(model::DrillReport& report) {
     const int number = static_cast<int>(report.rounds.size()) + 1;
     if (number > 1 && !report.rounds.back().healthy) {
       report.error = model::Error{
           .kind = model::ErrorKind::incomplete,
-          .what = fmt::format("round {} was not begun: the cluster has not healed", number),
+          .what = fmt::format("round {} was not started: the cluster has not recovered", number),
           .hint = "see pgmahout status"};
       return;
     }
@@ -67,8 +67,8 @@ class Drill {
     return play_round(world_, *plan, order_.patience);
   }
 
-  // A ledger that stands still was left by a drill that was killed, or by our last round. One that
-  // grows is another drill's: without it that one would tell of losses that there are none.
+  // An idle ledger was left by a killed drill or by our last round. A growing ledger belongs to
+  // another drill, which would report false losses if we dropped it.
   [[nodiscard]] model::Result<void> expect_no_other() {
     const auto look = [&] {
       return observe::ledger_mark(world_.sql, front_door(world_.cluster),
@@ -88,8 +88,8 @@ class Drill {
     made_ledger_ = false;
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::refused,
-                     .what = "another drill of this cluster is at work: its ledger grows",
-                     .hint = "wait until that one has ended"});
+                     .what = "another drill of this cluster is running: its ledger is growing",
+                     .hint = "wait until it has finished"});
   }
 
   [[nodiscard]] model::Result<Break> plan_when_well() {
@@ -120,12 +120,12 @@ class Drill {
     const auto complaints = decide::complaints_of(world_.cluster, reports);
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::refused,
-                     .what = "the cluster is not well, so nothing was broken" +
+                     .what = "the cluster is not healthy, so nothing was broken" +
                              (complaints.empty() ? std::string() : ": " + complaints.front()),
                      .hint = "see pgmahout status"});
   }
 
-  // What cannot be dropped now is dropped by the next drill.
+  // If the drop fails, the next drill drops the schema.
   void clear_ledger(model::DrillReport& report) {
     if (!made_ledger_) return;
     const ports::Deadline deadline(world_.clock, kToMakeLedger);

@@ -4,7 +4,7 @@
 
 namespace pgmahout::agent {
 
-/// What a drill is to do.
+/// The options of a drill.
 struct DrillOrder {
   model::DrillScenario scenario = model::DrillScenario::crash;
   int rounds = 1;
@@ -12,9 +12,9 @@ struct DrillOrder {
   DrillPatience patience;
 };
 
-/// Plays the rounds one after the other; each begins with a cluster that is well. It ends early at
-/// the first that cannot be played or does not heal, with the reason. The ledger's schema is made
-/// before each round and dropped in the end, also when the drill was told to stop.
+/// Runs the rounds in sequence, each on a healthy cluster. Stops with an error at the first round
+/// that cannot run or does not recover. The ledger's schema is created before each round and
+/// dropped at the end, even after a stop request.
 [[nodiscard]] model::DrillReport drill(const DrillWorld& world, const DrillOrder& order);
 
 }  // namespace pgmahout::agent

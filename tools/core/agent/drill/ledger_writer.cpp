@@ -12,7 +12,7 @@ constexpr ports::Duration kInterval{20};
 constexpr ports::Duration kToReconnect{50};
 constexpr ports::Duration kPatienceOfClient{2000};
 
-// A commit that gave up waiting for its standbys says so in a warning only: no promise.
+// A commit that gave up waiting for its standbys only raises a warning, and guarantees nothing.
 WriteOutcome outcome_of(const model::Result<ports::Rows>& answer) {
   if (answer) return answer->warnings.empty() ? WriteOutcome::acknowledged : WriteOutcome::unknown;
   return answer.error().kind == model::ErrorKind::failed ? WriteOutcome::refused
@@ -21,7 +21,8 @@ WriteOutcome outcome_of(const model::Result<ports::Rows>& answer) {
 
 }  // namespace
 
-// The next number is due an interval after this one began; a new connection is not.
+// The interval counts from the start of a write. The delay before a reconnect counts from the
+// failure.
 void LedgerWriter::write(const std::stop_token& stop) {
   auto& clock = clock_.clock();
   while (!stop.stop_requested()) {

@@ -10,15 +10,15 @@
 
 namespace pgmahout::agent {
 
-/// A client that writes increasing numbers, each sent once, and keeps every receipt.
+/// A client that writes increasing numbers, each sent once, and records every outcome.
 class LedgerWriter {
  public:
   LedgerWriter(ports::Sql& sql, ports::SqlTarget target, const Stopclock& clock)
       : sql_(sql), target_(std::move(target)), clock_(clock) {}
 
-  /// Writes until it is told to stop, one number about every 20 ms.
+  /// Writes a number about every 20 ms until a stop request.
   void write(const std::stop_token& stop);
-  /// What became of the numbers so far; may be asked while it writes.
+  /// The outcomes so far. Safe to call while write() runs.
   [[nodiscard]] std::vector<model::LedgerEntry> entries() const;
 
  private:

@@ -58,7 +58,7 @@ Observer::Observer(const DrillWorld& world, const Stopclock& clock)
   });
 }
 
-// All at once, for each takes a moment to notice.
+// Requests all stops before joining, because each thread takes a moment to notice.
 Observer::~Observer() {
   for (auto& thread : threads_) thread.request_stop();
 }
@@ -72,11 +72,11 @@ std::optional<model::Error> Observer::unseen() const {
   const std::lock_guard lock(mutex_);
   const auto talk = std::ranges::find(talks_, false, &Talk::ever_answered);
   if (talk == talks_.end()) return std::nullopt;
-  return model::Error{.kind = model::ErrorKind::no_answer,
-                      .what = "its agent does not tell what it sees" +
-                              (talk->failure.empty() ? "" : ": " + talk->failure),
-                      .node = talk->node.name,
-                      .hint = "is the same version of pgmahout installed on every node?"};
+  return model::Error{
+      .kind = model::ErrorKind::no_answer,
+      .what = "its agent sends no samples" + (talk->failure.empty() ? "" : ": " + talk->failure),
+      .node = talk->node.name,
+      .hint = "is the same version of pgmahout installed on every node?"};
 }
 
 void Observer::watch(Talk& talk, const std::stop_token& stop) {

@@ -12,16 +12,16 @@
 
 namespace pgmahout::agent {
 
-/// What the watching agent of a node said, with the time of its arrival; nothing when the line is
-/// not understood.
+/// The reports of the nodes' agents, stamped with their arrival time. take_sample() adds a report,
+/// and ignores one that it cannot parse.
 struct Seen {
   std::vector<model::NodeSample> samples;
   std::vector<model::NodeCommit> commits;
 };
 void take_sample(Seen& seen, const nlohmann::json& said, int node, std::int64_t at_ms);
 
-/// Watches every node from its making to its end, each over a connection of its own, which is made
-/// anew when it breaks or falls silent: a host that loses power says no word of it.
+/// Watches every node while this object lives, with one connection per node. Reconnects when a
+/// connection breaks or goes silent, because a host that loses power does not close it.
 class Observer {
  public:
   Observer(const DrillWorld& world, const Stopclock& clock);
@@ -29,20 +29,20 @@ class Observer {
   Observer(const Observer&) = delete;
   Observer& operator=(const Observer&) = delete;
 
-  /// What was seen so far.
+  /// The reports so far.
   [[nodiscard]] Seen seen() const;
-  /// Why a node was not seen even once; nothing when each was.
+  /// The error of a node that has never reported; empty if all have.
   [[nodiscard]] std::optional<model::Error> unseen() const;
 
  private:
-  // One conversation with a node's agent, ended by us when nothing is heard any more.
+  // The connection to one node's agent. We close it when it goes silent.
   struct Talk {
     const model::Node& node;
     std::stop_source spell{std::nostopstate};
     std::int64_t heard_ms = 0;
     bool answered = false;
     bool ever_answered = false;
-    std::string failure;  // of the last spell
+    std::string failure;  // of the last connection
   };
 
   void watch(Talk& talk, const std::stop_token& stop);

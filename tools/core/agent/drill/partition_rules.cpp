@@ -22,8 +22,8 @@ bool is_port(const std::string& text) {
   return failure == std::errc() && end == text.data() + text.size() && port != 0;
 }
 
-// Before every other table, so that none lets through what is to be cut. IPv6 finds its neighbours
-// by ICMP, without which not even the excepted connection lives.
+// The priority puts this table before all others, so that none lets blocked traffic through. IPv6
+// needs ICMP neighbour discovery, or even the SSH connection would die.
 constexpr const char* kRules = R"(table inet pgmahout_drill {{
   chain hear {{
     type filter hook input priority -400; policy drop;
@@ -45,7 +45,7 @@ constexpr const char* kRules = R"(table inet pgmahout_drill {{
 
 }  // namespace
 
-// "CLIENT CLIENT_PORT SERVER SERVER_PORT", as sshd sees them, whatever lies between.
+// "CLIENT CLIENT_PORT SERVER SERVER_PORT" as sshd sees them, so NAT or a jump host does not matter.
 model::Result<std::string> partition_rules(std::string_view ssh_connection) {
   std::istringstream words{std::string(ssh_connection)};
   std::string client;
@@ -58,7 +58,7 @@ model::Result<std::string> partition_rules(std::string_view ssh_connection) {
     return std::unexpected(model::Error{
         .what = "sshd does not say where this connection comes from: it would be cut off, too",
         .command = "printenv SSH_CONNECTION",
-        .hint = "reach the machine by sshd itself"});
+        .hint = "connect to the machine through its sshd"});
   return fmt::format(kRules, ipv4 ? "ip" : "ip6", client, port);
 }
 

@@ -16,7 +16,7 @@ constexpr ports::Duration kToBegin{30000};
 constexpr ports::Duration kBetweenLooks{300};
 constexpr ports::Duration kTickOfRound{50};
 
-// The numbers are written by a thread of their own, from its making to its end.
+// Runs a LedgerWriter in its own thread while this object lives.
 struct Pen {
   LedgerWriter writer;
   std::jthread thread;
@@ -42,7 +42,7 @@ class Round {
   }
 
  private:
-  // Writer and observer live as long as this runs.
+  // The writer and the observer run only during this function.
   [[nodiscard]] model::Result<void> break_and_watch() {
     const Observer observer(world_, clock_);
     Pen pen(world_, clock_);
@@ -59,7 +59,7 @@ class Round {
     auto seen = observer.seen();
     record_.samples = std::move(seen.samples);
     record_.commits = std::move(seen.commits);
-    // It is written on meanwhile: another drill drops no ledger that grows.
+    // The writer keeps running during the audit, so that another drill does not drop the ledger.
     audit_ = audit(world_, record_.ledger);
     return {};
   }
@@ -96,7 +96,7 @@ class Round {
       record_.broke_ms = clock_.now_ms();
       broke_at_ = act::timestamp(world_.clock);
     });
-    // The answer may be lost, and the order carried out all the same: what is seen says.
+    // The command may have run although its answer was lost. The samples will show.
     if (!broken && broken.error().kind == model::ErrorKind::no_answer && record_.broke_ms > 0) {
       remarks_.push_back("the order to break it got no answer: " + broken.error().what);
       return {};
@@ -127,7 +127,7 @@ class Round {
     return clock_.now_ms() - record_.broke_ms > kSteadyMs && flows(pen);
   }
 
-  // Only a partition lasts; before its time is over nobody needs to ask.
+  // Only a partition has a duration. Polling starts shortly before it is due to end.
   [[nodiscard]] bool has_ended() {
     if (plan_.scenario != model::DrillScenario::partition || record_.mended_ms) return true;
     if (clock_.now_ms() < record_.broke_ms + plan_.hold.count() - kSteadyMs) return false;
@@ -148,8 +148,8 @@ class Round {
 
   [[nodiscard]] static model::Error interrupted() {
     return {.kind = model::ErrorKind::interrupted,
-            .what = "interrupted; what the drill had set up is gone",
-            .hint = "see pgmahout status: the cluster may still be healing"};
+            .what = "interrupted; the drill has removed its fault",
+            .hint = "see pgmahout status: the cluster may still be recovering"};
   }
 
   const DrillWorld& world_;

@@ -6,12 +6,12 @@ namespace pgmahout::agent {
 
 /// How long a round waits.
 struct DrillPatience {
-  ports::Duration heal{180000};  ///< from the break until all is well
+  ports::Duration heal{180000};  ///< from the fault until the cluster is healthy
 };
 
-/// Breaks the cluster once, under the ledger of the writes and the eyes of every node's agent, and
-/// waits until it has healed. The ledger's table is there. What was set up is gone afterwards,
-/// however it ends. Errors: what kept it from being broken, or interrupted.
+/// Injects the fault once, while writing the ledger and watching every node, and waits for
+/// recovery. The ledger's table must exist. The fault is always removed afterwards. Errors: the
+/// fault could not be injected, or interrupted.
 [[nodiscard]] model::Result<model::DrillRound> play_round(const DrillWorld& world,
                                                           const Break& plan,
                                                           const DrillPatience& patience);

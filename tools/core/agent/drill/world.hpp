@@ -11,7 +11,7 @@
 
 namespace pgmahout::agent {
 
-/// What a drill works with. The parts that it refers to outlive it.
+/// The dependencies of a drill. The referenced objects must outlive it.
 struct DrillWorld {
   const model::Cluster& cluster;
   Reach reach;  ///< from the controller
@@ -19,15 +19,15 @@ struct DrillWorld {
   ports::Clock& clock;
   ports::Crew& crew;
   std::stop_token stop;
-  std::function<void(const std::string&)> tell;  ///< for people who wait, a line at a time
+  std::function<void(const std::string&)> tell;  ///< prints one progress line for the user
 
-  /// By when something must have ended, or sooner when it is told to stop.
+  /// A deadline that also expires on a stop request.
   [[nodiscard]] ports::Deadline within(ports::Duration duration) const {
     return {clock, duration, stop};
   }
 };
 
-/// Milliseconds since a moment, by the machine's own clock.
+/// Milliseconds since construction, by this machine's clock.
 class Stopclock {
  public:
   explicit Stopclock(ports::Clock& clock) : clock_(clock), begun_(clock.now()) {}
@@ -45,7 +45,7 @@ class Stopclock {
 /// Where a client of the cluster writes: the virtual IP and Pgpool-II's port, as the superuser.
 [[nodiscard]] ports::SqlTarget front_door(const model::Cluster& cluster);
 
-/// How every node is now; one that has not answered by then is silent.
+/// The current status of every node. A node that takes over five seconds counts as not answering.
 [[nodiscard]] model::Reports look_around(const DrillWorld& world, std::stop_token stop);
 
 }  // namespace pgmahout::agent

@@ -22,7 +22,7 @@ model::Result<void> expect_backups(const act::Context& context) {
   if (context.cluster.backup.wanted()) return {};
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::refused,
-                   .what = "the cluster has no place for backups",
+                   .what = "the cluster has no backup repository",
                    .node = context.self.name,
                    .hint = "set pgmahout_backup_target in the inventory, then run site.yml"});
 }
@@ -37,7 +37,7 @@ model::Result<model::BackupKind> kind_in(const Request& request) {
       model::Error{.kind = model::ErrorKind::invalid, .what = "a backup is full, diff or incr"});
 }
 
-// A restore begins before it then, also when backups were made since.
+// With the mark's position, a restore can choose a backup before it even if later backups exist.
 model::Result<nlohmann::json> keep_mark(const act::Context& context, const nlohmann::json& line) {
   if (const auto noted = context.store.append(kMarks, model::to_line(line)); !noted)
     return std::unexpected(noted.error());
@@ -53,7 +53,7 @@ model::Result<nlohmann::json> backup(const Request& request, const Session& sess
   if (!kind) return std::unexpected(kind.error());
   const auto primary = node_named(request, "primary", context);
   if (!primary) return std::unexpected(primary.error());
-  // As the timer's backups are: commits may wait for this node's server.
+  // Low priority, as for scheduled backups: commits may be waiting for this node's server.
   constexpr int kNiceness = 10;
   setpriority(PRIO_PROCESS, 0, kNiceness);
   auto place = act::backups_of(context);

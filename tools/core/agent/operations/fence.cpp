@@ -26,8 +26,8 @@ model::Result<nlohmann::json> fence(const Request& request, const Session& sessi
   if (!operation) return std::unexpected(operation.error());
   const auto gives_way = request.boolean("gives_way", false);
   if (!gives_way) return std::unexpected(gives_way.error());
-  // Only a stop in order archives the last WAL, which an undo needs: it goes on when the asker
-  // dies.
+  // Only an orderly stop archives the last WAL, which an undo needs. So the stop continues even if
+  // the caller dies.
   act::Context context = session.context;
   if (*gives_way)
     context.deadline = ports::Deadline(context.deadline.clock(), context.deadline.remaining());

@@ -47,7 +47,7 @@ model::Result<act::go_back::Order> order_in(const Request& request, const Sessio
                                  }};
 }
 
-// The backups learn of a timeline with its first whole WAL file.
+// A timeline appears in the backups only with its first complete WAL file.
 bool has_newer_timeline(const act::Context& context, const model::Node* primary,
                         model::Timeline kept) {
   constexpr ports::Duration kToTellTimeline{3000};
@@ -59,7 +59,7 @@ bool has_newer_timeline(const act::Context& context, const model::Node* primary,
 
 }  // namespace
 
-// A word each second: so this host notices when the controller has gone dark.
+// Reports progress every second, so that this host notices when the controller is unreachable.
 model::Result<nlohmann::json> restore_turn(const Request& /*request*/, const Session& session) {
   constexpr ports::Duration kSecond{1000};
   const auto& context = session.context;
@@ -68,7 +68,7 @@ model::Result<nlohmann::json> restore_turn(const Request& /*request*/, const Ses
     lock = ports::lock_file(context.layout.state + "/restore.lock", "restore");
     return lock.has_value();
   };
-  // The agent of a command that has just ended lives a moment longer.
+  // The agent of a command that has just exited may hold the lock a moment longer.
   if (!ports::wait_until(take, context.deadline.within(2 * kSecond), kSecond / 10))
     return std::unexpected(lock.error());
   for (; !context.deadline.over(); context.deadline.sleep(kSecond))

@@ -8,7 +8,7 @@ namespace pgmahout::agent {
 
 namespace {
 
-// A server that hangs must not keep back what the journal says.
+// A hanging server must not delay the journal's content.
 constexpr ports::Duration kToAskServer{3000};
 
 nlohmann::json server_of(const act::Context& context) {

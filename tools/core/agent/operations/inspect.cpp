@@ -12,8 +12,8 @@ namespace pgmahout::agent {
 
 namespace {
 
-// What is left to bring the answer home: without it a part that waits for its deadline would take
-// the answers of all other parts with it.
+// Reserves time to send the answer. Otherwise one check that runs into the deadline would lose the
+// results of all other checks.
 ports::Deadline before_the_answer(const act::Context& context) {
   constexpr ports::Duration kWayBack{1500};
   return context.deadline.within(
@@ -61,7 +61,7 @@ model::Result<nlohmann::json> probe_write(const Request& request, const Session&
 model::Result<nlohmann::json> probe_read(const Request& request, const Session& session) {
   const auto transaction = request.text("transaction");
   if (!transaction) return std::unexpected(transaction.error());
-  // A standby that has not replayed it by then is told apart from one that is only slow by lag.
+  // A standby that has not replayed it by then may only be slow. Its lag shows whether it is.
   constexpr ports::Duration kPatience{5000};
   const auto seen =
       observe::saw_transaction(session.context.sql, act::local_superuser(session.context),

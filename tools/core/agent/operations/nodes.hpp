@@ -5,12 +5,12 @@
 
 namespace pgmahout::agent {
 
-/// The node that this field of a request names; null when it is left out or empty.
+/// The node named by this request field; null if the field is absent or empty.
 [[nodiscard]] model::Result<const model::Node*> node_named(const Request& request,
                                                            const char* field,
                                                            const act::Context& context);
 
-/// The node that "primary" names: one of the cluster, and not this one.
+/// The node named by "primary", which must be another node of the cluster.
 [[nodiscard]] model::Result<const model::Node*> primary_named(const Request& request,
                                                               const act::Context& context);
 

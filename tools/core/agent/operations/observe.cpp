@@ -21,14 +21,14 @@ nlohmann::json of_server(const model::ServerState& state) {
           {"sender_port", state.sender_port}};
 }
 
-// The newest timeline that a stopped server knows of.
+// Adds the newest timeline that the stopped server knows.
 void add_timeline(const act::Context& context, nlohmann::json& answer) {
   const auto control = context.server.control_data(context.deadline);
   const auto in_wal = observe::newest_timeline_in(context.cluster.postgresql.data_directory);
   if (control) answer["timeline"] = std::max(control->timeline(), in_wal).number;
 }
 
-// Whom a stopped standby will follow: what ALTER SYSTEM left, if anything.
+// The host that a stopped standby will follow, from postgresql.auto.conf; empty if none.
 std::string followed_by_file(ports::LocalServer& server) {
   const auto settings = observe::parse_config(server.data_file("postgresql.auto.conf"));
   if (!settings || !settings->contains("primary_conninfo")) return "";
@@ -56,8 +56,7 @@ model::Result<nlohmann::json> observe_node(const Request& /*request*/, const Ses
   const auto state =
       observe::ask_server(context.sql, act::local_superuser(context), context.deadline);
   if (state) return of_server(*state);
-  // A postmaster that runs and does not answer is no stopped server: who asks must not take it
-  // for one.
+  // A postmaster that runs but does not answer must not be reported as stopped.
   if (context.server.postmaster()) return std::unexpected(state.error());
   const auto seen = observe::look_at_directory(context.shell, directory,
                                                context.layout.postgresql_bin, context.deadline);

@@ -10,7 +10,7 @@ namespace pgmahout::agent {
 
 namespace {
 
-// Then a newer timeline here was somebody's promotion by hand, which the guard undoes, too.
+// If so, a newer timeline on this node comes from a manual promotion, which the guard undoes too.
 bool keeps_its_standbys(const act::Context& context, const model::Node& primary) {
   const auto seen = act::look_around(context);
   return decide::keeps_its_standbys(seen.nodes.at(static_cast<std::size_t>(primary.id)), seen,
@@ -24,7 +24,7 @@ model::Result<nlohmann::json> answer_preview(const act::Context& context,
   return nlohmann::json{{"action", to_string(decision->action)}, {"reason", decision->reason}};
 }
 
-// Without "for" whoever set the fence is meant: a person knows what happened.
+// Without "for", any operation's fence is meant: the user is trusted to know what happened.
 model::Result<nlohmann::json> answer_fence(const Request& request, const Session& session,
                                            model::Result<bool> (*answer)(const act::Context&,
                                                                          const std::string&)) {

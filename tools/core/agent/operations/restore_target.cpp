@@ -23,7 +23,7 @@ model::Result<RestoreTarget> target_in(const Request& request) {
     return RestoreTarget{static_cast<RestoreTarget::By>(way - kWays.begin()), *target,
                          position ? std::optional(*position) : std::nullopt};
   return std::unexpected(model::Error{.kind = model::ErrorKind::invalid,
-                                      .what = "one goes back to latest, time, name or lsn"});
+                                      .what = "\"by\" must be latest, time, name or lsn"});
 }
 
 model::Result<std::optional<model::Timeline>> timeline_in(const Request& request) {

@@ -3,17 +3,17 @@
 #include "act/backup/aside.hpp"
 #include "agent/operation.hpp"
 
-// Reads the fields that all requests to restore have.
+// Parses the fields that all restore requests share.
 namespace pgmahout::agent {
 
 /// "by", "target" and "marked".
 [[nodiscard]] model::Result<model::RestoreTarget> target_in(const Request& request);
 
-/// The same with "primary" and "lost"; the steps are told to who asks.
+/// Those fields plus "primary", "lost" and "timeline". Steps are sent to the caller as progress.
 [[nodiscard]] model::Result<act::AsideOrder> aside_order_in(const Request& request,
                                                             const Session& session);
 
-/// The "timeline" of a request; nothing where it is empty.
+/// The "timeline" of a request; nullopt if the field is empty.
 [[nodiscard]] model::Result<std::optional<model::Timeline>> timeline_in(const Request& request);
 
 }  // namespace pgmahout::agent

@@ -10,7 +10,7 @@ model::Result<nlohmann::json> start(const Request& /*request*/, const Session& s
   return nlohmann::json{{"changed", !before}};
 }
 
-// Also when nothing runs: systemd may be about to start it.
+// Stops the service even if no server runs, because systemd may be about to start it.
 model::Result<nlohmann::json> stop(const Request& /*request*/, const Session& session) {
   const auto& context = session.context;
   const bool before = context.server.postmaster().has_value();

@@ -14,8 +14,8 @@ model::Result<nlohmann::json> switchover(const Request& request, const Session& 
   if (*from == nullptr || *from == *to)
     return std::unexpected(model::Error{.kind = model::ErrorKind::invalid,
                                         .what = "\"from\" must name another node than \"to\""});
-  // Its caller may have waited for a person's answer since it looked. Pgpool-II would stop serving
-  // first, and find out after that.
+  // Check again, because the caller may have waited for confirmation since its own check. Otherwise
+  // Pgpool-II would stop serving clients before the problem shows.
   if (const auto ready = act::check_orders(session.context); !ready)
     return std::unexpected(ready.error());
   const auto primary = act::switch_over(session.context, **from, *to, [&](const std::string& step) {

@@ -5,7 +5,7 @@
 
 namespace pgmahout::agent {
 
-// The one that leads no more says so itself; the watchdog here may hear of it a moment later.
+// The old leader reports its own departure. The local watchdog may learn of it only a moment later.
 model::Result<nlohmann::json> vip_take(const Request& request, const Session& session) {
   const auto from = node_named(request, "from", session.context);
   if (!from) return std::unexpected(from.error());

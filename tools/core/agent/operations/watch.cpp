@@ -19,8 +19,8 @@ constexpr const char* kCommit =
     "current_setting('transaction_read_only'), "
     "pg_logical_emit_message(true, 'pgmahout', 'drill')::text";
 
-// Two questions at once, each over a connection of its own: a commit may wait for standbys as long
-// as it likes, and is never cancelled, for a cancelled one counts as committed.
+// Samples the role and commits in parallel, on separate connections. A commit may wait for standbys
+// indefinitely. It is never cancelled, because a cancelled commit counts as committed.
 class Watch {
  public:
   explicit Watch(const Session& session) : session_(session) {}
@@ -45,7 +45,7 @@ class Watch {
     }
   }
 
-  // A server that does not answer within a second is called down for that moment.
+  // A server that does not answer within a second is reported as down.
   void look(Connection& connection) {
     const auto answer = ask(connection, kAskRole, session_.context.deadline.within(kToAnswer));
     const bool known = answer && !answer->rows.empty();
@@ -69,8 +69,8 @@ class Watch {
            {{"took_us", took.count()}, {"timeline", std::stoll(row.at(0).value_or("0"))}}}});
   }
 
-  // The server itself ends what takes longer than the deadline of the connection, so that of a
-  // commit is the whole watch's.
+  // The server cancels statements that exceed the connection's deadline, so the commit connection
+  // gets the deadline of the whole watch.
   [[nodiscard]] model::Result<ports::Rows> ask(Connection& connection, const char* text,
                                                const ports::Deadline& deadline) {
     if (!connection) {
