@@ -28,7 +28,8 @@ model::Result<void> attach(const Context& context, const model::Node& node,
     return {};
   }
   last.kind = model::ErrorKind::incomplete;
-  last.hint = "it streams; attach it by hand: pcp_attach_node -n " + std::to_string(node.id);
+  last.hint =
+      "the node is streaming; attach it by hand: pcp_attach_node -n " + std::to_string(node.id);
   return std::unexpected(last);
 }
 
@@ -36,7 +37,7 @@ bool detach_replaced(const Context& context, const model::Node& old_primary) {
   const auto belief = ask_belief(context, old_primary);
   if (belief && !belief->up) return true;
   const auto told = pcp(context, "pcp_detach_node", {"-n", std::to_string(old_primary.id)});
-  if (!told) context.log.warn("Pgpool-II is not told: {}", to_string(told.error()));
+  if (!told) context.log.warn("cannot detach the node from Pgpool-II: {}", to_string(told.error()));
   return told.has_value();
 }
 

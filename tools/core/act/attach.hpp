@@ -6,16 +6,16 @@
 
 namespace pgmahout::act {
 
-/// Attaches a node to the Pgpool-II of this machine by PCP, and makes sure that it took: the
-/// command's own success only says that the request was queued. Before each try it is asked whether
-/// the node may be attached still.
+/// Attaches a node to the local Pgpool-II by PCP and verifies that it shows as up: the command's
+/// success only means that the request was queued. Before each attempt `may_be` says whether the
+/// node may still be attached.
 [[nodiscard]] model::Result<void> attach(
     const Context& context, const model::Node& node,
     const std::function<bool()>& may_be = [] { return true; });
 
-/// Tells the Pgpool-II of this machine, if it believes in it still, that another node has taken
-/// this one's place as primary: its failover_command finds the new one, and then it looks for it,
-/// too. A Pgpool-II that cannot be told learns it from its guard. Returns whether it knows.
+/// Detaches a replaced primary from the local Pgpool-II, unless it shows as down already.
+/// failover_command then finds the new primary, and Pgpool-II searches for it afterwards. Returns
+/// false if the detach failed; that Pgpool-II is then informed by its guard.
 [[nodiscard]] bool detach_replaced(const Context& context, const model::Node& old_primary);
 
 }  // namespace pgmahout::act

@@ -25,7 +25,8 @@ model::Error failure_of(const std::string& what, int number) {
   return {.what = what + ": " + std::generic_category().message(number)};
 }
 
-// Beside the archive, so that a rename brings it to its place; mode 0700, gone at the end.
+// A temporary directory (mode 0700) next to the archive, so that the result can be renamed into
+// place.
 class Workplace {
  public:
   explicit Workplace(const fs::path& beside) {
@@ -44,12 +45,12 @@ class Workplace {
   fs::path path_;
 };
 
-// Nodes name some of the paths.
+// Some of the paths come from the nodes.
 bool stays_inside(const fs::path& path) {
   return !path.empty() && path.is_relative() && std::ranges::find(path, "..") == path.end();
 }
 
-// Nodes and servers are quoted in all of it, and the inventory's settings may be anything.
+// Any file may quote output of nodes and servers, and the inventory's settings may hold anything.
 std::string clean(const std::string& content, std::span<const model::Secret> secrets) {
   const auto text = model::without_secrets(content, secrets);
   const auto document = nlohmann::ordered_json::parse(text, nullptr, false);
@@ -72,7 +73,7 @@ model::Result<void> lay_out(const fs::path& root, const std::vector<BundleFile>&
 
 model::Result<void> pack(ports::Shell& shell, const fs::path& directory, const fs::path& archive,
                          const ports::Deadline& deadline) {
-  // Made before, so that nobody else can read it at any moment.
+  // Created first, so that other users can never read it.
   if (auto made = ports::create_file(archive, "", kOwnerOnly); !made) return made;
   const ports::Command command{.argv = {"tar", "--create", "--gzip", "--force-local", "--sort=name",
                                         "--owner=0", "--group=0", "--numeric-owner",
@@ -83,11 +84,11 @@ model::Result<void> pack(ports::Shell& shell, const fs::path& directory, const f
   return {};
 }
 
-// Never in place of something that came there meanwhile.
+// Never overwrites a file that appeared in the meantime.
 model::Result<void> put_in_place(const fs::path& from, const fs::path& to) {
   if (renameat2(AT_FDCWD, from.c_str(), AT_FDCWD, to.c_str(), RENAME_NOREPLACE) == 0)
     return ports::sync_directory(to.parent_path());
-  auto error = failure_of("cannot make " + to.string(), errno);
+  auto error = failure_of("cannot create " + to.string(), errno);
   if (errno == EEXIST) error.kind = model::ErrorKind::refused;
   return std::unexpected(error);
 }

@@ -7,8 +7,8 @@
 
 namespace pgmahout::act {
 
-/// The watchdog of this node by what pgpool.conf says at the moment, key and all: the description
-/// holds no secrets, and the file may be changed, or not be there yet.
+/// The local watchdog, reached with the socket directory and key that pgpool.conf has at each call.
+/// The cluster description holds no secrets, and the file may change or may not exist yet.
 class ConfiguredWatchdog : public ports::Watchdog {
  public:
   ConfiguredWatchdog(const model::Layout& layout, int port) : layout_(layout), port_(port) {}

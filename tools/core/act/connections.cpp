@@ -2,7 +2,7 @@
 
 namespace pgmahout::act {
 
-// The same words as in sudoers.
+// The arguments must match sudoers.
 model::Result<void> end_connections(const Context& context, const model::Node& node) {
   const ports::Target here{.node = context.self.name};
   const ports::Command command{

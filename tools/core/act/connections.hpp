@@ -4,11 +4,11 @@
 
 namespace pgmahout::act {
 
-/// Ends every TCP connection of this machine with that node's address. Pgpool-II reads from its
-/// servers without a limit of time and without keepalives (its connect_inet_domain_socket_by_port):
-/// what waits for an answer from a host that lost power in that moment waits for ever, and its
-/// streaming check holds a lock meanwhile without which no failover ends. Needs a kernel with
-/// CONFIG_INET_DIAG_DESTROY, as distributions build it.
+/// Kills every TCP connection between this machine and that node's address. Pgpool-II reads from
+/// its backends without a timeout or keepalives (connect_inet_domain_socket_by_port), so a read
+/// from a host that has just lost power hangs forever. The streaming replication check holds a lock
+/// meanwhile that every failover needs. Requires CONFIG_INET_DIAG_DESTROY, which distribution
+/// kernels have.
 [[nodiscard]] model::Result<void> end_connections(const Context& context, const model::Node& node);
 
 }  // namespace pgmahout::act

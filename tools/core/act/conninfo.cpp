@@ -10,7 +10,8 @@ constexpr const char* kAlive =
     "connect_timeout=5 keepalives=1 keepalives_idle=5 keepalives_interval=2 keepalives_count=3 "
     "tcp_user_timeout=10000";
 
-// Until each server has a certificate the default serves: encrypted where the other side can.
+// Until every server has a certificate, libpq's default applies: encrypted if the server supports
+// it.
 std::string verified(const Context& context) {
   const std::string file = authorities_file(context);
   return file.empty() ? "" : " sslmode=verify-full sslrootcert=" + conninfo_value(file);

@@ -19,8 +19,8 @@
 
 namespace pgmahout::act {
 
-/// What every operation on a node works with: which cluster, which node it runs on, the ways to
-/// the world, and by when it must have ended. The parts it refers to outlive it.
+/// Everything an operation on a node needs: the cluster, the local node, the ports for I/O, and the
+/// deadline. The referenced objects must outlive it.
 struct Context {
   const model::Cluster& cluster;
   const model::Node& self;
@@ -35,16 +35,16 @@ struct Context {
   ports::Crew& crew;
   ports::Deadline deadline;
   spdlog::logger& log;
-  /// Called as soon as the cluster has a primary again: whoever waits for this tool may go on, and
-  /// what is left is done meanwhile.
+  /// Called as soon as the cluster has a primary again. The process waiting for this tool may then
+  /// continue while the remaining work is finished.
   std::function<void()> on_primary = [] {};
   ports::Http* http = nullptr;  ///< may be null where the stack is not Patroni
 };
 
-/// The same for a part of the work, which ends after that time at the latest.
+/// A copy of the context whose deadline is at most `cap` from now.
 [[nodiscard]] Context within(const Context& context, ports::Duration cap);
 
-/// The same by another way to the servers, which outlives it.
+/// A copy of the context that uses another SQL port. `sql` must outlive it.
 [[nodiscard]] Context by_way_of(const Context& context, ports::Sql& sql);
 
 /// The node's PostgreSQL over the network, as the superuser, with the password from ~/.pgpass.
@@ -53,7 +53,7 @@ struct Context {
 /// This node's PostgreSQL over its Unix-domain socket, as the superuser.
 [[nodiscard]] ports::SqlTarget local_superuser(const Context& context);
 
-/// The node's agent, by the key that is good for nothing else.
+/// The node's agent, over SSH with the key that is restricted to it.
 [[nodiscard]] ports::Target agent_of(const Context& context, const model::Node& node);
 
 /// The same from any machine with that layout.
@@ -65,7 +65,7 @@ struct Context {
 /// The passfile of the OS user postgres.
 [[nodiscard]] std::string passfile(const Context& context);
 
-/// The authorities that must have signed the other nodes' servers; empty: nobody is verified.
+/// The CA file for verifying the other nodes' servers; empty: servers are not verified.
 [[nodiscard]] std::string authorities_file(const Context& context);
 
 }  // namespace pgmahout::act

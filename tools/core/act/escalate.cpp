@@ -9,7 +9,7 @@ namespace pgmahout::act {
 
 namespace {
 
-// A host that is there answers at once, and the address waits for this.
+// A live host answers immediately, and the virtual IP cannot come up until this is over.
 constexpr ports::Duration kToGiveItUp{1500};
 
 model::Result<nlohmann::json> order(const Context& context, const model::Node& node,
@@ -22,7 +22,7 @@ void tell_outcome(const Context& context, const model::Node& node,
                   const model::Result<nlohmann::json>& answer) {
   const auto& vip = context.cluster.vip;
   if (!answer)
-    context.log.warn("node={} not known whether it holds {}: {}", node.name, vip,
+    context.log.warn("node={} unknown whether it holds {}: {}", node.name, vip,
                      to_string(answer.error()));
   else if (model::field(*answer, "changed", false))
     context.log.info("node={} held {} and gave it up", node.name, vip);
@@ -30,11 +30,11 @@ void tell_outcome(const Context& context, const model::Node& node,
     context.log.info("node={} did not hold {}", node.name, vip);
 }
 
-// A machine that answers for the address, but nobody's word: better two announcements than none.
+// Only logs a machine that still answers for the address: two announcements are better than none.
 void look_for_holder(const Context& context) {
   const auto holder = holder_of_vip(context);
   if (!holder)
-    context.log.warn("not known whether {} is held: {}", context.cluster.vip,
+    context.log.warn("cannot tell whether another machine holds {}: {}", context.cluster.vip,
                      to_string(holder.error()));
   else if (*holder)
     context.log.error(
@@ -63,12 +63,14 @@ void drop_vip_elsewhere(const Context& context) {
 void drop_vip_here(const Context& context) {
   const auto dropped = drop_vip(context);
   if (!dropped)
-    context.log.error("{} stays here: {}", context.cluster.vip, to_string(dropped.error()));
+    context.log.error("cannot remove {} from this node: {}", context.cluster.vip,
+                      to_string(dropped.error()));
   else
     context.log.info("{} {}", context.cluster.vip, *dropped ? "taken down" : "is not here");
 }
 
-// Each knows whether it is the one. Nobody answers where this node was cut off, or the others end.
+// Each node knows whether it leads next. There is no answer if this node is cut off or the others
+// are shutting down.
 void hand_vip_on(const Context& context) {
   const auto silent = lost_hosts(context);
   auto others = peers(context);

@@ -4,16 +4,16 @@
 
 namespace pgmahout::act {
 
-/// Takes the virtual IP away from every other node, all at once, before Pgpool-II brings it up
-/// here. It never fails: Pgpool-II brings the address up anyway, and a node that does not answer
-/// is only logged, with the machine that still answers for the address, if there is one.
+/// Removes the virtual IP from all other nodes in parallel, before Pgpool-II brings it up here.
+/// Never fails, because Pgpool-II brings the address up anyway. A node that does not answer is only
+/// logged, as is any machine that still answers for the address.
 void drop_vip_elsewhere(const Context& context);
 
-/// Takes the virtual IP away from this node, also when Pgpool-II's own command for it does not
-/// work. The other nodes are left alone: one of them may be the new leader and hold it rightly.
+/// Removes the virtual IP from this node, even if Pgpool-II's own command for that fails. Other
+/// nodes are left alone: one of them may be the new leader and the rightful holder.
 void drop_vip_here(const Context& context);
 
-/// Has the node that will lead take the virtual IP, as soon as this one has given it up.
+/// Asks the next leader to take the virtual IP. Call it right after this node has dropped it.
 void hand_vip_on(const Context& context);
 
 }  // namespace pgmahout::act

@@ -16,7 +16,7 @@ namespace pgmahout::act {
 
 namespace {
 
-// What is left to bring the answer home.
+// Leaves time for the answer to reach the caller.
 constexpr ports::Duration kToGather{3000};
 
 model::Result<model::LogTail> postgresql_tail(const Context& context) {
@@ -30,7 +30,7 @@ model::Result<model::LogTail> postgresql_tail(const Context& context) {
       .hint = "journalctl -u " + context.layout.postgresql_service + " there, as root"});
 }
 
-// postgres itself reads its files and prints one parameter, and starts nothing.
+// With -C, postgres only parses its configuration and prints one parameter; no server starts.
 std::vector<std::string> config_errors(const Context& context) {
   if (context.server.postmaster()) return {};
   const ports::Command command{
@@ -49,11 +49,11 @@ std::string control_words(const Context& context) {
   const auto control = context.server.control_data(within(context, kToGather).deadline);
   if (!control) return control.error().what;
   const std::string was = control->was_standby ? "a standby" : "a primary";
-  return (control->consistent ? "was stopped in order as " : "was not stopped in order as ") + was +
-         ", on timeline " + std::to_string(control->timeline().number);
+  return (control->consistent ? "was shut down cleanly as " : "was not shut down cleanly as ") +
+         was + ", on timeline " + std::to_string(control->timeline().number);
 }
 
-// The newest word of the journal about a failover; a certificate ends what was refused before it.
+// The latest refused failover in the journal; empty if a failover was certified after it.
 std::string last_refusal(const Context& context) {
   const auto journal = observe::read_journal(
       kJournalRecord, [&](const std::string& part) { return context.store.read(part); });
@@ -61,7 +61,7 @@ std::string last_refusal(const Context& context) {
     if (line.contains("certificate")) return "";
     if (line.contains("refused"))
       return model::field<std::string>(line, "at", "") + ": " +
-             model::field<std::string>(line, "refused", "it does not say why");
+             model::field<std::string>(line, "refused", "no reason was recorded");
   }
   return "";
 }
@@ -75,7 +75,7 @@ std::vector<std::pair<std::string, std::string>> directories(const Context& cont
           {"state", context.layout.state}};
 }
 
-// Only files that are made to be read: none that holds passwords, hashes or keys and nothing else.
+// Configuration files only: no file whose sole purpose is to hold passwords, hashes or keys.
 std::map<std::string, std::string> configuration(const Context& context) {
   const auto& layout = context.layout;
   const auto& data = context.cluster.postgresql.data_directory;
@@ -99,7 +99,7 @@ std::vector<model::Secret> known_secrets(const Context& context) {
   return secrets;
 }
 
-// A whole log is scrubbed at once: what spans lines (a key, a vault) is known by its first one.
+// Scrubs the log as one text: a multi-line secret (a key, a vault) is recognised by its first line.
 void scrub_lines(std::vector<std::string>& lines, std::span<const model::Secret> secrets) {
   std::string text;
   for (const auto& line : lines) text += line + "\n";
@@ -119,7 +119,7 @@ void scrub(model::NodeEvidence& evidence, std::span<const model::Secret> secrets
     text = model::without_secret_shapes(model::without_secrets(std::move(text), secrets));
 }
 
-// What costs no time.
+// The parts that are available immediately.
 model::NodeEvidence of_machine(const Context& context) {
   auto& clock = context.deadline.clock();
   const auto text_of = [](const char* path) { return ports::read_file(path).value_or(""); };

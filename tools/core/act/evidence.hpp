@@ -5,13 +5,13 @@
 
 namespace pgmahout::act {
 
-/// What on this node explains how it is: its disks, the ends of its logs, how its units ended, what
-/// its server says of receiving and archiving; with `files` its configuration, too. Changes
-/// nothing. A part that cannot be had in time holds the reason. Secrets that this node knows, and
-/// whatever looks like one, are taken out of every text before it leaves the node.
+/// Collects diagnostic data of this node: disk space, log tails, how its units exited, and the
+/// server's WAL receiver and archiver state; with `files` also its configuration. Changes nothing.
+/// A part that is not available in time holds the error instead. Known secrets, and anything that
+/// looks like a secret, are removed from all text before it leaves the node.
 [[nodiscard]] model::NodeEvidence gather_evidence(const Context& context, bool files);
 
-/// How full the disks are that the database and our own records are on.
+/// Usage of the disks that hold the database and pgmahout's state.
 [[nodiscard]] std::vector<model::DiskSpace> disks_of(const Context& context);
 
 /// The passwords in the text of a .pgpass or .pcppass: the last fields, unescaped.

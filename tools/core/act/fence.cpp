@@ -19,10 +19,10 @@ bool is_held(const std::optional<std::string>& record) {
   return record && model::parse_fence(*record).held;
 }
 
-// Whether it was fenced already, and not because it was cut off. Of two who fence it at once only
-// one may hear that it was not: where it ended proves that nothing is lost once, not twice. One
-// that fences itself because it is cut off takes no other's fence away: it would be let up again
-// beside the one that took its place.
+// Returns whether the node was already fenced, other than for being cut off. Of two concurrent
+// callers only one may get false: the end of its WAL proves a lossless failover once, not twice. A
+// node that fences itself for being cut off never overwrites a fence that keeps it down, or it
+// could start again beside its successor.
 model::Result<bool> write_record(const Context& context, Fence fence) {
   const auto standing = context.store.read(model::kFenceRecord);
   if (fence.isolated && standing && is_kept_down(*standing)) return true;
@@ -36,7 +36,7 @@ model::Result<bool> write_record(const Context& context, Fence fence) {
   return *before && !model::parse_fence(**before).isolated;
 }
 
-// The record as it stands, if it is that operation's.
+// The current record, if it belongs to that operation (empty: any).
 model::Result<std::optional<std::string>> fence_of(const Context& context,
                                                    const std::string& operation) {
   auto record = context.store.read(model::kFenceRecord);
@@ -45,25 +45,29 @@ model::Result<std::optional<std::string>> fence_of(const Context& context,
   return record;
 }
 
-// sudo, systemctl and what the unit calls take as long as the stop itself: it begins before them.
+// Begins the shutdown directly: sudo, systemctl and the unit's commands take as long as the
+// shutdown itself.
 model::Result<void> stop(const Context& context, ports::StopMode mode) {
   if (mode == ports::StopMode::orderly) {
     context.server.ask_to_stop();
     const auto done =
         context.server.stop(mode, context.deadline.within(context.deadline.remaining() / 2));
     if (done && !context.server.postmaster()) return {};
-    context.log.warn("it is not stopped in order: {}", done ? "it runs on" : done.error().what);
+    context.log.warn("the clean shutdown failed: {}",
+                     done ? "the server is still running" : done.error().what);
   }
   if (auto done = context.server.stop(ports::StopMode::immediate, context.deadline); !done)
     return done;
   return context.server.keep_down(context.deadline);
 }
 
-// Its gate must know what it was when it is let back, and its guard may never have noted it.
+// When the node is let back, its gate must know that it was primary. The guard may never have
+// recorded that.
 void note_former_primary(const Context& context, const model::ControlData& control) {
   if (control.was_standby || context.server.is_fresh_copy()) return;
   const auto armed = arm_primary(context, {control.system_identifier, control.timeline()});
-  if (!armed) context.log.error("not noted as former primary: {}", armed.error().what);
+  if (!armed)
+    context.log.error("cannot record this node as former primary: {}", armed.error().what);
 }
 
 bool accepts_writes(const Context& context, const ports::SqlTarget& target) {
@@ -72,7 +76,8 @@ bool accepts_writes(const Context& context, const ports::SqlTarget& target) {
   return server && !server->in_recovery;
 }
 
-// Whoever was seen to write beside it may have been stopped since, by its guard or another person.
+// The second writable node may have been stopped since the user saw it, by its guard or by another
+// user.
 model::Result<void> check_another_writes(const Context& context, const model::Node* beside) {
   const bool named = beside != nullptr && beside->name != context.self.name;
   if (named && accepts_writes(context, superuser_at(context, *beside))) return {};
@@ -80,7 +85,7 @@ model::Result<void> check_another_writes(const Context& context, const model::No
       .kind = model::ErrorKind::refused,
       .what = "it accepts writes" + (named ? ", and " + beside->name + " does not any more" : ""),
       .node = context.self.name,
-      .hint = named ? "see pgmahout status" : "pgmahout switchover first"});
+      .hint = named ? "see pgmahout status" : "run pgmahout switchover first"});
 }
 
 }  // namespace
@@ -101,8 +106,8 @@ model::Result<FenceOutcome> fence(const Context& context, const Fence& fence,
   if (was_fenced) outcome.was_fenced = *was_fenced;
   if (!was_fenced) {
     context.log.error("the fence is not durable: {}", was_fenced.error().what);
-    // Whoever stops it in order can still leave it what it is. In a hurry a full disk must not
-    // leave a second primary running: it is stopped all the same.
+    // The caller of an orderly stop can still leave the node as it is. An immediate stop goes
+    // ahead: a full disk must not leave a second primary running.
     if (mode == ports::StopMode::orderly) return std::unexpected(was_fenced.error());
     if (auto marked = context.server.set_standby_signal(true); !marked)
       context.log.error("no standby.signal: {}", marked.error().what);
@@ -116,13 +121,14 @@ model::Result<FenceOutcome> fence(const Context& context, const Fence& fence,
   const auto control = context.server.control_data(context.deadline);
   if (!control) return outcome;
   note_former_primary(context, *control);
-  // Only a primary that was shut down in order ends where its last checkpoint record is.
+  // The last checkpoint record is the end of WAL only on a primary that was shut down cleanly.
   if (control->shut_down) outcome.end = control->checkpoint;
   return outcome;
 }
 
-// It was a standby when the person looked, and may have been promoted since. What one of two
-// writers still writes is given up, and in order it would wait for standbys.
+// The node may have been promoted since the user saw it as a standby. One of two writable nodes is
+// stopped immediately: its further writes are discarded anyway, and an orderly stop would wait for
+// standbys.
 model::Result<void> hold(const Context& context, const std::string& reason,
                          const model::Node* beside) {
   const bool writes = accepts_writes(context, local_superuser(context));
@@ -154,7 +160,7 @@ model::Result<void> check_not_held(const Context& context) {
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::refused,
       .what = context.self.name + " is held down: " + model::parse_fence(**record).reason,
-      .hint = "pgmahout unfence " + context.self.name + " lets it go"});
+      .hint = "pgmahout unfence " + context.self.name + " releases it"});
 }
 
 model::Result<std::optional<Fence>> read_fence(const Context& context) {

@@ -10,57 +10,58 @@ namespace pgmahout::act {
 
 using model::Fence;
 
-/// How a fence ended.
+/// The result of fencing a node.
 struct FenceOutcome {
   bool was_running = false;
-  bool was_fenced = false;                ///< by somebody before, and not because it was cut off
-  std::optional<model::WalPosition> end;  ///< where its WAL ends, when it was stopped in order
+  bool was_fenced = false;                ///< already fenced, other than for being cut off
+  std::optional<model::WalPosition> end;  ///< end of its WAL, if it was shut down cleanly
 };
 
-/// What the agent of a node that was fenced answers. What it does not tell, or not in a form that
-/// is understood, proves nothing: then it had been fenced before, and nobody knows where its WAL
-/// ends.
+/// Parses the answer of a fenced node's agent. A missing or malformed field must prove nothing, so
+/// the defaults are: already fenced, end of WAL unknown.
 [[nodiscard]] FenceOutcome outcome_from_json(const nlohmann::json& answer);
 
-/// Fences this node: the record and the standby signal first, so that whatever starts the server
-/// meanwhile does not make it a primary, then the stop. An orderly stop gets half of the time, then
-/// the server is stopped at once. Kind no_answer: it may still run. Where the record cannot be
-/// written an orderly stop does not begin; stopping at once does, and is an error all the same.
+/// Fences this node. Writes the fence record and standby.signal first, so that a start in the
+/// meantime cannot bring up a primary, then stops the server. An orderly stop gets half of the time
+/// and is followed by an immediate stop. Error no_answer: the server may still be running.
+///
+/// If the record cannot be written, an orderly stop is not attempted. An immediate stop is carried
+/// out, and the error is still returned.
 [[nodiscard]] model::Result<FenceOutcome> fence(const Context& context, const Fence& fence,
                                                 ports::StopMode mode);
 
-/// Fences this node by a person's wish: neither a failover nor its guard lifts that fence, and
-/// nothing makes the node a standby before let_go(). One that accepts writes is stopped, at once,
-/// when the person has seen another do so beside it (null: nobody), and that one does still. Kind
-/// refused: else. Others: as fence() has them.
+/// Fences this node at the user's request. Neither a failover nor the guard lifts this fence, and
+/// the node does not become a standby before let_go(). A node that accepts writes is stopped
+/// (immediately) only if `beside`, the second writable node that the user saw (null: none), still
+/// accepts writes too. Errors: refused otherwise; those of fence().
 [[nodiscard]] model::Result<void> hold(const Context& context, const std::string& reason,
                                        const model::Node* beside);
 
-/// Ends what hold() began. The fence itself stays, as after a failover: the node comes back as a
-/// standby. Returns whether it was held.
+/// Ends a hold(). The fence itself stays, as after a failover, so the node returns as a standby.
+/// Returns whether the node was held.
 [[nodiscard]] model::Result<bool> let_go(const Context& context);
 
-/// Kind refused while a person holds this node down.
+/// Error refused while the user holds this node down.
 [[nodiscard]] model::Result<void> check_not_held(const Context& context);
 
 /// The fence of this node, or nothing.
 [[nodiscard]] model::Result<std::optional<Fence>> read_fence(const Context& context);
 
-/// Notes in the record of that operation (empty: of any) that nobody took this node's place.
-/// Returns whether it did: another operation's fence stays what it is, for that one may be
-/// promoting somebody, and one that is not there stays away. What a person holds stays down.
+/// Marks the fence of that operation (empty: any) as released: no node replaced this one. Returns
+/// whether the record changed. Another operation's fence is left alone, because that operation may
+/// be promoting a standby. A missing record is not created. A node that the user holds stays down.
 [[nodiscard]] model::Result<bool> release(const Context& context, const std::string& operation);
 
-/// Takes the record of that operation (empty: of any) away, but none that a person holds. Returns
-/// whether it did.
+/// Removes the fence record of that operation (empty: any), unless the user holds the node. Returns
+/// whether it was removed.
 [[nodiscard]] model::Result<bool> unfence_after(const Context& context,
                                                 const std::string& operation);
 
-/// Takes the record away unless it keeps this node down: it is that of a primary that was cut off,
-/// or nobody took its place. Returns whether there is none now.
+/// Removes the fence record if it does not keep this node down, that is, if it belongs to a primary
+/// that was cut off or was released. Returns whether no record is left.
 [[nodiscard]] model::Result<bool> lift_answered_fence(const Context& context);
 
-/// Takes the record away; the standby signal stays until somebody is promoted on purpose.
+/// Removes the fence record. standby.signal stays until the node is deliberately promoted.
 [[nodiscard]] model::Result<void> unfence(const Context& context);
 
 }  // namespace pgmahout::act

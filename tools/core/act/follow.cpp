@@ -38,9 +38,8 @@ model::Result<void> check_primary(const Context& context, const model::Node& pri
                                       .node = primary.name});
 }
 
-// Pgpool-II lets nobody else go on meanwhile, and a leader that dies with the command running
-// leaves the others locked for ever (its pool_acquire_follow_primary_lock): so only what is quick
-// is done.
+// Only quick cases are handled here. Pgpool-II holds a lock while the command runs, and a leader
+// that dies meanwhile leaves the other nodes locked forever (pool_acquire_follow_primary_lock).
 bool is_running_standby(const Context& context, const model::Node& node) {
   const auto state = observe::ask_server(context.sql, superuser_at(context, node),
                                          context.deadline.within(kToBeReached));
@@ -57,7 +56,7 @@ model::Result<void> let_it_follow(const Context& context, const model::Node& nod
   }
   auto& error = answer.error();
   if (error.kind == model::ErrorKind::no_answer) error.kind = model::ErrorKind::incomplete;
-  error.what = "it stays detached until its guard has seen to it: " + error.what;
+  error.what = "the node stays detached until its guard has repaired it: " + error.what;
   return std::unexpected(error);
 }
 
@@ -72,11 +71,11 @@ model::Result<void> follow_primary(const Context& context, const decide::PgpoolC
                                                 "cluster's description"});
   if (auto checked = check_primary(context, *primary); !checked) return checked;
   if (!is_running_standby(context, *node)) {
-    context.log.info("node={} is no running standby: its guard makes it one and attaches it",
+    context.log.info("node={} is not a running standby: its guard will rejoin and attach it",
                      node->name);
     return {};
   }
-  // Mostly failover has seen to it already.
+  // Usually the failover has repointed it already.
   if (!streams_to(context, *node, *primary)) {
     if (auto slots = make_peer_slots(context, *primary); !slots)
       context.log.warn("node={} slots: {}", primary->name, to_string(slots.error()));
@@ -84,7 +83,8 @@ model::Result<void> follow_primary(const Context& context, const decide::PgpoolC
     if (auto done = wait_until_streaming(context, *node, *primary); !done) return done;
   }
   context.log.info("node={} streams from {}", node->name, primary->name);
-  // It may crash now, or the next failover take it: clients would read what is old.
+  // Checked again before each attempt: after a crash or another failover, clients would read stale
+  // data.
   return attach(context, *node, [&] { return streams_to(context, *node, *primary); });
 }
 

@@ -38,7 +38,7 @@ model::Result<HereOptions> take_options(std::vector<std::string>& arguments) {
     if ((option != "--cluster" && option != "--node") || arguments.size() < 2)
       return std::unexpected(
           model::Error{.kind = model::ErrorKind::usage,
-                       .what = "unknown option, or one without its value: " + option,
+                       .what = "unknown option or missing value: " + option,
                        .hint = "the options are --cluster FILE and --node NAME"});
     (option == "--cluster" ? options.description : options.node) = arguments[1];
     arguments.erase(arguments.begin(), arguments.begin() + 2);
@@ -66,7 +66,7 @@ model::Result<std::unique_ptr<Here>> Here::open(const HereOptions& options, spdl
     return std::unexpected(model::Error{
         .kind = model::ErrorKind::invalid,
         .what = options.node.empty()
-                    ? "no address of this machine is that of a node in " + options.description
+                    ? "no address of this machine belongs to a node in " + options.description
                     : "there is no node " + options.node + " in " + options.description,
         .hint = "is the network up, and was site.yml run after the last change of addresses?"});
   return std::unique_ptr<Here>(new Here(std::move(*cluster), *self, log));

@@ -22,10 +22,10 @@ struct HereOptions {
   std::string node;  ///< --node NAME; empty: the node whose address this machine has
 };
 
-/// Takes the leading options off the arguments; the rest stays.
+/// Removes the leading options from `arguments` and returns them.
 [[nodiscard]] model::Result<HereOptions> take_options(std::vector<std::string>& arguments);
 
-/// This machine as a node of its cluster: the description, who it is, and the real ports.
+/// The local node: owns the cluster description, this machine's identity in it, and the real ports.
 class Here {
  public:
   [[nodiscard]] static model::Result<std::unique_ptr<Here>> open(const HereOptions& options,

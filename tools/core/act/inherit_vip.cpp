@@ -18,12 +18,13 @@ Inheritance inherit_vip(const Context& context, const std::set<int>& gone) {
   if (vip_is_here(context) || !is_heir(context, gone)) return Inheritance::another;
   const auto watchdog = ask_watchdog(context);
   if (!watchdog) return Inheritance::unknown;
-  // This node may have been elected a moment ago: its escalation still waits for the others then.
+  // This node may have just been elected, with its escalation still waiting for the other nodes.
   const auto* leader = leader_of(*watchdog, context.cluster);
   if (leader != nullptr && leader->id != context.self.id && !gone.contains(leader->id))
     return Inheritance::another;
   if (const auto taken = take_vip(context); !taken) {
-    context.log.error("{} does not come here: {}", context.cluster.vip, to_string(taken.error()));
+    context.log.error("cannot bring {} up on this node: {}", context.cluster.vip,
+                      to_string(taken.error()));
     return Inheritance::another;
   }
   context.log.info("{} is here, before Pgpool-II brings it up", context.cluster.vip);

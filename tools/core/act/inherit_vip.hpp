@@ -8,16 +8,16 @@ namespace pgmahout::act {
 
 enum class Inheritance : std::uint8_t {
   taken,    ///< the virtual IP is here now
-  another,  ///< it is another node's to hold, or nobody's
-  unknown,  ///< the watchdog did not say whether somebody leads
+  another,  ///< another node, or no node, is to hold it
+  unknown,  ///< the watchdog did not answer
 };
 
-/// Whether the watchdog of this node will be elected when those are gone.
+/// Whether this node's watchdog will be elected leader once the nodes in `gone` are lost.
 [[nodiscard]] bool is_heir(const Context& context, const std::set<int>& gone);
 
-/// Takes the virtual IP to this node when its watchdog will be elected: without the address clients
-/// would wait for the election, which takes six seconds. `gone` are the nodes that cannot lead.
-/// When another is elected after all it has the address taken away here before it brings it up.
+/// Brings the virtual IP up on this node if its watchdog will be elected, so that clients need not
+/// wait six seconds for the election. `gone` are the nodes that cannot lead. If another node is
+/// elected after all, it has the address removed here before bringing it up.
 [[nodiscard]] Inheritance inherit_vip(const Context& context, const std::set<int>& gone);
 
 }  // namespace pgmahout::act

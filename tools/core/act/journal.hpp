@@ -7,15 +7,15 @@
 
 namespace pgmahout::act {
 
-/// What an operation did, as lines of JSON in the node's store: which operation, when, which step
-/// on which node, and how it ended. It is for people and for the history of the cluster; a run that
-/// was cut off is taken up by what the nodes say, not by what was written here.
+/// Records what an operation did, as JSON lines in the node's store: operation, time, step, node
+/// and result. It serves people and the cluster's history. An interrupted run resumes from the
+/// state that the nodes report, never from the journal.
 class Journal {
  public:
   /// The operation's id is made of the time and this node's name.
   Journal(const Context& context, std::string operation);
 
-  /// Writes one line. A disk that is full does not stop a failover: it is logged.
+  /// Appends one line. Errors are only logged: a full disk must not stop a failover.
   void note(nlohmann::json what) const;
 
   [[nodiscard]] const std::string& id() const { return id_; }
@@ -26,13 +26,12 @@ class Journal {
   std::string id_;
 };
 
-/// The name of the record.
 constexpr const char* kJournalRecord = "journal.jsonl";
 
-/// A time as "2026-03-01T12:00:00.123Z": such texts are in the order of their times.
+/// Formats a time as "2026-03-01T12:00:00.123Z", which sorts chronologically.
 [[nodiscard]] std::string timestamp(std::chrono::system_clock::time_point time);
 
-/// The wall clock's time, the same way.
+/// The current wall-clock time in the same format.
 [[nodiscard]] std::string timestamp(const ports::Clock& clock);
 
 }  // namespace pgmahout::act

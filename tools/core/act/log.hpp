@@ -9,8 +9,8 @@
 
 namespace pgmahout::act {
 
-/// A logger that writes to standard error, which is the journal for whatever runs on a node: one
-/// line an event, level and tool in front. Standard output is never touched.
+/// A logger for standard error, which on a node goes to the systemd journal. One line per event,
+/// prefixed with tool and level. Never writes to standard output.
 [[nodiscard]] std::shared_ptr<spdlog::logger> make_log(const std::string& tool);
 
 /// Logs the error, and returns the exit code that goes with it.

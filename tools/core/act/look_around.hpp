@@ -7,8 +7,8 @@
 
 namespace pgmahout::act {
 
-/// Asks the servers of all nodes at once, this one included; a dark host costs the whole patience,
-/// one that is believed silent kForTheSilent.
+/// Queries the servers of all nodes in parallel, this one included. Waits up to `patience` for an
+/// unreachable host, but only kForTheSilent for the nodes in `silent`.
 [[nodiscard]] model::Observation look_around(const Context& context,
                                              ports::Duration patience = ports::Duration{2000},
                                              const std::set<int>& silent = {});

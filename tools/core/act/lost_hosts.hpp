@@ -6,14 +6,15 @@
 
 namespace pgmahout::act {
 
-/// How long a host gets that the guard believes silent: were it back, it would answer at once.
+/// Timeout for a host that the guard considers unreachable: if it were back, it would answer
+/// immediately.
 inline constexpr ports::Duration kForTheSilent{300};
 
-/// The nodes whose hosts the guard of this node believes silent, as it noted last; it may have
-/// ended since. Who relies on this must lose nothing but time when it is wrong.
+/// The nodes whose hosts the local guard last recorded as unreachable. The guard may have exited
+/// since, so a wrong answer must cost the caller nothing but time.
 [[nodiscard]] std::set<int> lost_hosts(const Context& context);
 
-/// Notes them for everybody on this node, also across a restart of the guard.
+/// Records them for all processes on this node. The record survives a restart of the guard.
 [[nodiscard]] model::Result<void> note_lost_hosts(const Context& context,
                                                   const std::set<int>& lost);
 

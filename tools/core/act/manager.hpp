@@ -11,32 +11,32 @@
 
 namespace pgmahout::act {
 
-/// The cluster manager of this node, as common code uses it. Each stack fills one in.
+/// The interface of common code to this node's cluster manager. Each stack provides one.
 struct Manager {
   using Done = model::Result<void>;
 
-  /// The unit that runs the server asks this before it starts.
+  /// The gate: called by the server's unit before it starts.
   Done (*pass_gate)(const Context&);
   /// The services pgmahout-guard and pgmahout-heal.
   Done (*watch)(const Context&, ports::Echo&, LastLook&);
   Done (*heal)(const Context&, const NewShell&);
   /// Whether there is a quorum, and which node leads it.
   model::Result<model::WatchdogView> (*leadership)(const Context&);
-  /// Which nodes it takes for up, and which for the primary.
+  /// The manager's view of which nodes are up and which is primary.
   model::Result<model::Beliefs> (*members)(const Context&);
-  /// Replaces a primary that is well, by that node or by the best one. Runs on the leader.
+  /// Replaces a healthy primary with `to` (null: the best standby). Runs on the leader.
   Done (*hand_over)(const Context&, const model::Node& from, const model::Node* to, const OnStep&);
   model::Result<ByHandOutcome> (*fail_over)(const Context&, const ByHand&);
-  /// Returns when it uses that node again.
+  /// Returns once the manager uses that node again.
   Done (*attach)(const Context&, const model::Node&);
-  /// Beside the node's own record of a pause.
+  /// Pauses or resumes the manager itself, in addition to the node's own pause record.
   Done (*set_paused)(const Context&, bool);
-  /// A restore is about to promote older data, while the manager is paused and all servers are
+  /// Called before a restore promotes older data, while the manager is paused and all servers are
   /// down.
   Done (*forget_leaders)(const Context&);
-  /// Has it read its files again.
+  /// Makes the manager reload its configuration.
   Done (*reload)(const Context&);
-  /// Adds its own part to what verify asks of a node.
+  /// Adds the manager's state to a node's inspection for verify.
   void (*inspect)(const Context&, model::NodeInspection&);
 };
 

@@ -40,7 +40,7 @@ model::Result<model::NodeReport> ask_report(const Context& context, const model:
 void MetricsSource::refresh(const Context& context) {
   const auto now = context.deadline.clock().now();
   if (reported_ && now - *reported_ < kBetweenReports) return renew_report(context, report_);
-  // An open session is served on when the server lets nobody in any more.
+  // Log in again: an open session keeps working when the server rejects new connections.
   sessions_.end();
   report_ = report_own_side(context);
   reported_ = now;

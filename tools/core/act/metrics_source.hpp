@@ -9,17 +9,17 @@
 
 namespace pgmahout::act {
 
-/// Gathers what a node tells Prometheus, again and again. It asks less often where an answer costs
-/// a process.
+/// Collects a node's Prometheus metrics repeatedly. Values that cost a process are refreshed less
+/// often.
 class MetricsSource {
  public:
   explicit MetricsSource(const Context& context)
       : sessions_(context.sql), asking_(by_way_of(context, sessions_)) {}
 
-  /// How this node is now. Takes two seconds at most.
+  /// The current metrics of this node. Takes two seconds at most.
   [[nodiscard]] model::NodeMetrics gather();
-  /// Where this node leads the watchdogs: asks all nodes how they are, which gather() tells from
-  /// then on. Takes some seconds where a host is dark, so it runs beside gather().
+  /// On the leader, polls the status of all nodes; later calls of gather() include it. Takes
+  /// several seconds if a host is unreachable, so it runs concurrently with gather().
   void look_at_all();
 
  private:
@@ -28,7 +28,7 @@ class MetricsSource {
   ports::KeptSessions sessions_;
   const Context asking_;
   model::NodeReport report_;
-  std::optional<ports::TimePoint> reported_;  ///< when all of it was asked last
+  std::optional<ports::TimePoint> reported_;  ///< time of the last full report
   std::mutex mutex_;
   std::optional<model::ClusterStatus> all_;
 };

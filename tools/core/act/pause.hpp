@@ -7,8 +7,8 @@
 
 namespace pgmahout::act {
 
-/// Pauses automatic failover on this node, also across its reboots. One that is paused already
-/// keeps its reason. Returns whether it was not.
+/// Pauses automatic failover on this node; the pause survives reboots. If already paused, keeps the
+/// earlier reason and returns false.
 [[nodiscard]] model::Result<bool> pause(const Context& context, const std::string& reason);
 
 /// Ends the pause. Returns whether there was one.
@@ -17,7 +17,7 @@ namespace pgmahout::act {
 /// The pause of this node, or nothing.
 [[nodiscard]] model::Result<std::optional<model::Pause>> read_pause(const Context& context);
 
-/// Whether this node is paused; of one whose record cannot be read nobody knows, and it is not.
+/// Whether this node is paused. An unreadable record counts as not paused.
 [[nodiscard]] bool is_paused(const Context& context);
 
 }  // namespace pgmahout::act

@@ -13,7 +13,7 @@ namespace {
 
 constexpr ports::Duration kPatience{3000};
 
-// Those of the first line.
+// The words of the first line.
 std::vector<std::string> words_of(std::string_view output) {
   std::istringstream line{std::string(output.substr(0, output.find('\n')))};
   std::vector<std::string> words;
@@ -28,7 +28,7 @@ bool is_role(const std::string& word) {
 
 std::unexpected<model::Error> not_understood(const std::string& program, std::string_view output) {
   return std::unexpected(model::Error{
-      .what = program + " printed nothing that is known: " + std::string(output.substr(0, 80)),
+      .what = program + " printed unrecognised output: " + std::string(output.substr(0, 80)),
       .command = program});
 }
 
@@ -63,9 +63,10 @@ model::Result<model::BackendBelief> parse_health_check_stats(int id, std::string
       .id = id, .up = words[3] == "up" || words[3] == "waiting", .primary = words[4] == "primary"};
 }
 
-// pcp_node_info connects to the node itself since 4.3 (db_node_status in pool_process_reporting.c).
-// If that host is dark, the conversation outlives its client, and Pgpool-II's main process, which
-// waits for it when a failover has ended, starts nobody meanwhile to take the next session.
+// Avoids pcp_node_info, which connects to the node itself since 4.3 (db_node_status in
+// pool_process_reporting.c). If that host is unreachable, the PCP session outlives its client. At
+// the end of a failover Pgpool-II's main process waits for that session, and meanwhile starts no
+// process to take the next one.
 model::Result<model::BackendBelief> ask_belief(const Context& context, const model::Node& node) {
   const bool has_stats = context.cluster.pgpool.version >= model::Version{4, 2, 0};
   const auto* const program = has_stats ? "pcp_health_check_stats" : "pcp_node_info";

@@ -12,21 +12,21 @@ namespace pgmahout::act {
 /// Where the Pgpool-II of this machine listens.
 inline constexpr const char* kHere = "127.0.0.1";
 
-/// Runs a PCP program against the Pgpool-II of this machine. Pgpool-II starts its PCP process anew
-/// after every failover, so a call may fail, or hang: it gets 3 seconds at most.
+/// Runs a PCP program against the local Pgpool-II, for 3 seconds at most. Pgpool-II restarts its
+/// PCP process after every failover, so a call may fail or hang.
 [[nodiscard]] model::Result<ports::ShellResult> pcp(const Context& context,
                                                     const std::string& program,
                                                     const std::vector<std::string>& arguments = {});
 
-/// What the Pgpool-II of this machine believes of one node. Errors: it does not answer.
+/// The local Pgpool-II's view of one node. Errors: Pgpool-II does not answer.
 [[nodiscard]] model::Result<model::BackendBelief> ask_belief(const Context& context,
                                                              const model::Node& node);
 
-/// The same of all nodes.
+/// The local Pgpool-II's view of all nodes.
 [[nodiscard]] model::Result<model::Beliefs> ask_beliefs(const Context& context);
 
-/// What the Pgpool-II of that node believes of all nodes: its agent says it, for PCP answers nobody
-/// over the network. Errors: no answer, or an agent that is too old for the question.
+/// The view of that node's Pgpool-II, fetched through its agent because PCP is not reachable over
+/// the network. Errors: no answer, or the agent is too old for this operation.
 [[nodiscard]] model::Result<model::Beliefs> ask_beliefs_of(const Context& context,
                                                            const model::Node& node);
 
@@ -35,8 +35,8 @@ inline constexpr const char* kHere = "127.0.0.1";
 /// role ...". Status 1 and 2 are up.
 [[nodiscard]] model::Result<model::BackendBelief> parse_node_info(int id, std::string_view output);
 
-/// The first line of pcp_health_check_stats: "id host port status-name role ...". "waiting" is up,
-/// too: nobody has connected yet.
+/// The first line of pcp_health_check_stats: "id host port status-name role ...". "waiting" also
+/// means up: no client has connected yet.
 [[nodiscard]] model::Result<model::BackendBelief> parse_health_check_stats(int id,
                                                                            std::string_view output);
 

@@ -16,7 +16,7 @@ model::Result<int> number(const std::vector<std::string>& arguments, Position po
   if (failure == std::errc{} && next == text.data() + text.size()) return value;
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::usage,
-      .what = "argument " + std::to_string(position + 1) + " is no number: \"" + text + "\"",
+      .what = "argument " + std::to_string(position + 1) + " is not a number: \"" + text + "\"",
       .hint = "the arguments are %d %h %p %D %m %H %M %P %r %R %N %S, each in double quotes"});
 }
 

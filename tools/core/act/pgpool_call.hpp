@@ -7,9 +7,9 @@
 
 namespace pgmahout::act {
 
-/// What Pgpool-II says when it runs failover_command or follow_primary_command with
-/// %d %h %p %D %m %H %M %P %r %R (and %N %S, which are not needed). Numbers come with a leading
-/// blank, unknown texts empty.
+/// Parses the arguments that Pgpool-II passes to failover_command and follow_primary_command: %d %h
+/// %p %D %m %H %M %P %r %R (%N %S are ignored). Numbers have a leading blank; unknown strings are
+/// empty.
 [[nodiscard]] model::Result<decide::PgpoolCall> parse_pgpool_call(
     const std::vector<std::string>& arguments);
 

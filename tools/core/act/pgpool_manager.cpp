@@ -12,7 +12,7 @@ namespace pgmahout::act {
 
 namespace {
 
-// The conversations with Pgpool-II run side by side, as many as there are nodes.
+// One PCP session per node, all in parallel.
 model::Result<model::Beliefs> ask_all_beliefs(const Context& context) {
   const auto answers =
       ports::at_once(context.crew, context.cluster.nodes,
@@ -25,7 +25,7 @@ model::Result<model::Beliefs> ask_all_beliefs(const Context& context) {
   return beliefs;
 }
 
-// The same words as in sudoers.
+// The arguments must match sudoers.
 model::Result<void> reload_pgpool(const Context& context) {
   if (!context.pgpool.runs()) return {};
   const ports::Target here{.node = context.self.name};
@@ -37,19 +37,19 @@ model::Result<void> reload_pgpool(const Context& context) {
   return {};
 }
 
-// Pgpool-II hears of it when somebody is primary again: while it replaces a node itself, it answers
-// nobody, and each client that tries costs it a process that it does not replace meanwhile.
+// Pgpool-II is informed only once there is a new primary. During its own failover it answers no
+// client, and each connection attempt costs it a process that it does not replace meanwhile.
 model::Result<void> replace_and_tell(const Context& context, const model::Node& from,
                                      const model::Node* to, const OnStep& tell) {
   bool is_told = false;
   const auto tell_pgpool = [&] {
     if (std::exchange(is_told, true)) return;
-    tell(detach_replaced(context, from) ? "Pgpool-II was told"
-                                        : "Pgpool-II did not answer, its guard tells it");
+    tell(detach_replaced(context, from) ? "Pgpool-II was informed"
+                                        : "Pgpool-II did not answer; its guard will inform it");
   };
   Context telling = context;
   telling.on_primary = [&] {
-    tell(from.name + " has given its place up");
+    tell(from.name + " has stepped down");
     tell_pgpool();
   };
   const decide::PgpoolCall call{.node_id = from.id,
@@ -76,12 +76,13 @@ const Manager& pgpool_manager() {
       .fail_over = failover_by_hand,
       .attach = [](const Context& context,
                    const model::Node& node) { return attach(context, node); },
-      // Our failover reads the record itself.
+      // pgmahout's failover reads the pause record itself.
       .set_paused = [](const Context& /*context*/, bool /*paused*/) { return Manager::Done{}; },
-      // Pgpool-II asks the servers who is primary.
+      // Pgpool-II finds the primary by querying the servers.
       .forget_leaders = [](const Context& /*context*/) { return Manager::Done{}; },
       .reload = reload_pgpool,
-      // observe::inspect() asks Pgpool-II, by the ports and passwords of the controller's request.
+      // observe::inspect() queries Pgpool-II, with the ports and passwords of the controller's
+      // request.
       .inspect = [](const Context& /*context*/, model::NodeInspection& /*node*/) {}};
   return kManager;
 }

@@ -16,24 +16,25 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-// As long as a fence's. Several nodes may rehearse at once, so each process has a record of its
-// own; what a killed one leaves is removed at the next boot (tmpfiles.conf).
+// The test record is as large as a real fence record. Several nodes may rehearse at once, so each
+// process uses its own name. The leftover of a killed process is removed at the next boot
+// (tmpfiles.conf).
 model::Result<void> keep_a_record(const Context& context) {
   const std::string name = "rehearsal." + std::to_string(getpid());
-  const model::Fence fence{.reason = "nothing: it is tried whether a fence could be kept",
+  const model::Fence fence{.reason = "none: this only tests that a fence record can be written",
                            .operation = name,
                            .since = timestamp(context.deadline.clock())};
   const auto written = context.store.write(name, to_text(fence));
   const auto removed = context.store.remove(name);
   const auto& kept = written ? removed : written;
   if (kept) return {};
-  // The name of the record means nothing to anybody, and is another one each time.
+  // Leave the record's name out of the message: it means nothing to the user and differs each time.
   const std::string& why = kept.error().what;
   const auto colon = why.rfind(": ");
-  return std::unexpected(
-      model::Error{.what = fmt::format("no fence can be kept in {}: {}", context.layout.state,
-                                       colon == std::string::npos ? why : why.substr(colon + 2)),
-                   .hint = "make room there, and see that postgres may write to it"});
+  return std::unexpected(model::Error{
+      .what = fmt::format("cannot write a fence record in {}: {}", context.layout.state,
+                          colon == std::string::npos ? why : why.substr(colon + 2)),
+      .hint = "free some space there, and check that postgres may write to it"});
 }
 
 model::Result<std::string> ask_sudo(const Context& context, const Words& about) {
@@ -59,7 +60,7 @@ std::string device_of_vip(const Context& context) {
   return context.addresses.device_with(context.self.address);
 }
 
-// Of what this user may do as root. The rest is of use to nobody but this node.
+// Whether another node may order this sudo command. The other commands serve only this node.
 bool is_ordered(const Context& context, const Words& command) {
   const auto& layout = context.layout;
   return command.front() == layout.ip_command ||
@@ -67,8 +68,8 @@ bool is_ordered(const Context& context, const Words& command) {
          command == Words{layout.systemctl_command, "stop", layout.postgresql_service};
 }
 
-// One question for all of them. What is not listed by its own name may be allowed in other words,
-// which only sudo understands.
+// One `sudo -l` covers all commands. A command that is not listed literally may be allowed by
+// another rule, so sudo is asked about it separately.
 model::Result<void> may_act_as_root(const Context& context) {
   const auto listed = ask_sudo(context, {});
   for (const auto& command : render::root_commands(
@@ -84,7 +85,7 @@ model::Result<void> may_act_as_root(const Context& context) {
   return {};
 }
 
-// Where its WAL ends proves that a switchover loses nothing.
+// A switchover needs the end of this node's WAL to prove that nothing is lost.
 model::Result<void> read_its_end(const Context& context) {
   if (!context.server.postmaster()) return {};
   const auto control = context.server.control_data(context.deadline);

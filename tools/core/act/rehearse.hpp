@@ -4,9 +4,9 @@
 
 namespace pgmahout::act {
 
-/// Does all that fencing this node, releasing it and starting it needs, and leaves everything as it
-/// is: a record is written where the fence would be, and taken away; sudo is asked whether it would
-/// run what it has to. Kind failed: what would not work, all of it, and what to do.
+/// Checks that this node could be fenced, released and started, without changing anything. Writes
+/// and removes a test record in the state directory, and asks sudo whether it allows the needed
+/// commands. Error failed: lists every problem, with hints.
 [[nodiscard]] model::Result<void> rehearse(const Context& context);
 
 }  // namespace pgmahout::act

@@ -28,12 +28,12 @@ model::Result<void> check_files(const Context& context, const char* question, co
   if (errors->empty()) return {};
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::invalid,
-      .what = fmt::format("the files of PostgreSQL have errors: {}", fmt::join(*errors, "; ")),
+      .what = fmt::format("PostgreSQL's configuration has errors: {}", fmt::join(*errors, "; ")),
       .node = context.self.name,
       .hint = hint});
 }
 
-// pg_reload_conf() returns before anybody has read anything: the next session has.
+// pg_reload_conf() returns before the files are read, so poll with new sessions.
 model::Result<void> reload_postgresql(const Context& context) {
   const auto loaded = first_column(context, "SELECT pg_conf_load_time()");
   if (!loaded) return std::unexpected(loaded.error());
@@ -46,7 +46,7 @@ model::Result<void> reload_postgresql(const Context& context) {
   if (ports::wait_until(has_read, context.deadline.within(kToTakeEffect), ports::Duration{50}))
     return {};
   return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
-                                      .what = "PostgreSQL has not read its files again yet",
+                                      .what = "PostgreSQL has not reloaded its configuration yet",
                                       .node = context.self.name,
                                       .hint = "run it again"});
 }
@@ -54,8 +54,9 @@ model::Result<void> reload_postgresql(const Context& context) {
 }  // namespace
 
 model::Result<Texts> reload(const Context& context) {
-  constexpr const char* kUntouched = "nothing was read again there; mend them, or run site.yml";
-  constexpr const char* kAtRestart = "they were read; PostgreSQL would not start again with them";
+  constexpr const char* kUntouched = "nothing was reloaded there; fix the errors, or run site.yml";
+  constexpr const char* kAtRestart =
+      "the configuration was reloaded, but PostgreSQL would not restart with it";
   if (auto well = check_files(context, observe::kErrorsBeforeReload, kUntouched); !well)
     return std::unexpected(well.error());
   if (auto done = reload_postgresql(context); !done) return std::unexpected(done.error());

@@ -7,9 +7,9 @@
 
 namespace pgmahout::act {
 
-/// Lets PostgreSQL and Pgpool-II of this node read their files again. Returns the parameters of
-/// PostgreSQL that are different now and wait for a restart. Kind invalid, and nothing is read: the
-/// files of PostgreSQL have errors, which are told. A Pgpool-II that does not run is left alone.
+/// Reloads the configuration of PostgreSQL and, if it runs, Pgpool-II on this node. Returns the
+/// PostgreSQL parameters that wait for a restart. Error invalid: PostgreSQL's configuration has
+/// errors, which the message lists; the hint says whether it was reloaded.
 [[nodiscard]] model::Result<std::vector<std::string>> reload(const Context& context);
 
 }  // namespace pgmahout::act

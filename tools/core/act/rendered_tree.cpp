@@ -43,7 +43,7 @@ Result<std::optional<std::string>> content_of(const std::filesystem::path& path)
   return std::move(*text);
 }
 
-// One writer at a time: the lock goes with the descriptor, whatever ends the process.
+// One writer at a time. The lock is released with the descriptor, however the process exits.
 Result<ports::FileDescriptor> lock(const std::filesystem::path& directory) {
   ports::FileDescriptor descriptor(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (descriptor.is_open() && ::flock(descriptor.get(), LOCK_EX | LOCK_NB) == 0) return descriptor;

@@ -12,7 +12,7 @@ namespace pgmahout::act {
 
 namespace {
 
-// As an array's text; a slot's name has no character that would need quoting (slot.c).
+// An array literal. Slot names contain no characters that need quoting (slot.c).
 std::string slots_of_all_but(const Context& context, const std::string& name) {
   std::vector<std::string> slots;
   for (const auto& node : context.cluster.nodes)
@@ -22,8 +22,8 @@ std::string slots_of_all_but(const Context& context, const std::string& name) {
 
 }  // namespace
 
-// Clients wait for a commit's confirmation meanwhile, and each ALTER SYSTEM for the disk: what a
-// standby that followed somebody else has right already is left alone.
+// Skips settings that are already correct: each ALTER SYSTEM waits for the disk, while clients wait
+// for their commits to be confirmed.
 model::Result<void> repoint(const Context& context, const model::Node& standby,
                             const model::Node& primary) {
   const auto session = context.sql.connect(superuser_at(context, standby), context.deadline);
@@ -49,8 +49,8 @@ model::Result<void> repoint(const Context& context, const model::Node& standby,
   return {};
 }
 
-// A slot in use serves somebody already; one whose WAL is gone serves nobody any more. All of it
-// over one connection, for clients wait meanwhile.
+// Keeps active slots and recreates those whose WAL is gone. Uses one connection, because clients
+// are waiting.
 model::Result<void> make_peer_slots(const Context& context, const model::Node& primary) {
   const std::string peers = slots_of_all_but(context, primary.name);
   const std::array<ports::Query, 2> queries{

@@ -8,14 +8,14 @@ namespace pgmahout::act {
 [[nodiscard]] model::Result<void> repoint(const Context& context, const model::Node& standby,
                                           const model::Node& primary);
 
-/// Makes sure that a node which is or becomes primary has a slot with WAL reserved for every other
-/// node, and none for itself. Ends at the first error.
+/// Ensures that a current or future primary has a slot with reserved WAL for every other node, and
+/// none for itself. Stops at the first error.
 [[nodiscard]] model::Result<void> make_peer_slots(const Context& context,
                                                   const model::Node& primary);
 
-/// Drops the slots that this node, as a standby, has for other nodes: nobody reads them there, and
-/// each would keep WAL for ever. One that somebody still uses stays, and all do while nothing is
-/// received: they are made on a standby that is frozen and about to be promoted.
+/// Drops the slots that this standby has for other nodes: unused, they would retain WAL forever.
+/// Active slots stay. All slots stay while there is no WAL receiver, because a failover creates
+/// them on the frozen standby that it is about to promote.
 [[nodiscard]] model::Result<void> drop_peer_slots(const Context& context);
 
 }  // namespace pgmahout::act

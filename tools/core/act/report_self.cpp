@@ -27,7 +27,7 @@ namespace pgmahout::act {
 
 namespace {
 
-// A person waits for the whole table: what does not answer by then is told as that.
+// The user is waiting for the whole table, so slower parts are reported as not answering.
 constexpr ports::Duration kToSay{1500};
 constexpr const char* kSshdConfig = "/etc/ssh/sshd_config";
 
@@ -89,7 +89,7 @@ std::optional<model::ChangeNote> last_change_in(std::string_view journal) {
   return std::nullopt;
 }
 
-// It may have been rotated since.
+// The journal may have been rotated since.
 std::optional<model::ChangeNote> last_change(const Context& context) {
   for (const std::string part : {"", ".1"}) {
     const auto journal = context.store.read(kJournalRecord + part);

@@ -16,7 +16,7 @@ constexpr ports::Duration kToAsk{3000};
 constexpr ports::Duration kToStop{60000};
 constexpr ports::Duration kToStart{120000};
 
-// "restart" as seven letters: a key that nobody else has, and another one than a failover's.
+// The key is "restart" in ASCII: unique, and distinct from the failover lock.
 constexpr const char* kTryLock = "SELECT pg_try_advisory_lock(x'72657374617274'::bigint)";
 constexpr const char* kWhoStreams =
     "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'";
@@ -31,7 +31,7 @@ model::Result<void> check_not_fenced(const Context& context) {
                                       .hint = "see pgmahout status"});
 }
 
-// Whoever restarts a primary breaks off every session for longer than a switchover does.
+// Restarting a primary interrupts every session for longer than a switchover does.
 model::Result<void> check_is_standby(const Context& context) {
   if (!context.server.postmaster() && context.server.has_standby_signal()) return {};
   const auto state =
@@ -44,7 +44,8 @@ model::Result<void> check_is_standby(const Context& context) {
                                       .hint = "a switchover restarts the old primary"});
 }
 
-// It would be down then, and no start would help before the primary has less.
+// A standby with lower limits than its primary's would stay down until the primary's are lowered
+// too.
 model::Result<void> check_it_would_start(const Context& context, const model::Node& primary) {
   if (!context.server.postmaster()) return {};
   const auto lower = observe::lower_than_the_primarys(context.sql, local_superuser(context),
@@ -56,12 +57,12 @@ model::Result<void> check_it_would_start(const Context& context, const model::No
       model::Error{.kind = model::ErrorKind::refused,
                    .what = "it would not start again: " + lower->front(),
                    .node = context.self.name,
-                   .hint = "a lower value goes to the primary first: ansible-playbook site.yml -e "
+                   .hint = "lower the value on the primary first: ansible-playbook site.yml -e "
                            "pgmahout_restart_primary=true"});
 }
 
-// Two people may each restart another standby at once. The lock lies on the primary, and ends with
-// the session.
+// Keeps two users from restarting different standbys at once. The lock is on the primary and lasts
+// as long as the session.
 model::Result<std::unique_ptr<ports::SqlSession>> take_turn(const Context& context,
                                                             const model::Node& primary) {
   const auto deadline = context.deadline.within(kToAsk);
@@ -76,8 +77,8 @@ model::Result<std::unique_ptr<ports::SqlSession>> take_turn(const Context& conte
                                       .hint = "wait until it streams: pgmahout status --watch"});
 }
 
-// Since the person looked another may have gone. Of two nodes the only standby is restarted all the
-// same, and one that does not stream takes nobody away.
+// Another standby may have failed since the user checked. The only standby of a two-node cluster is
+// restarted regardless, and so is a standby that is not streaming: it confirms no commits.
 model::Result<void> check_others_stream(const Context& context, ports::SqlSession& primary) {
   const auto rows = primary.run({kWhoStreams, {}}, context.deadline.within(kToAsk));
   if (!rows) return std::unexpected(rows.error());

@@ -4,11 +4,14 @@
 
 namespace pgmahout::act {
 
-/// Restarts the PostgreSQL of this node, which is a standby or stopped, and waits until the
-/// primary streams to it. Once it is stopped nothing but the time cuts the start off: not the loss
-/// of whoever asked for it. Kind refused: it accepts writes, is fenced, or would not start with
-/// what its files say now; another standby is being restarted, or too few others stream. Kind
-/// incomplete: it was stopped and does not stream yet.
+/// Restarts this node's PostgreSQL, which must be a standby or stopped, and waits until it streams
+/// from the primary. Once the server is stopped, only a timeout aborts the start; losing the caller
+/// does not.
+///
+/// Error refused:
+/// - the node accepts writes, is fenced, or would not start with its current configuration;
+/// - another standby is being restarted, or too few others are streaming.
+/// Error incomplete: the server was stopped and is not streaming yet.
 [[nodiscard]] model::Result<void> restart_standby(const Context& context,
                                                   const model::Node& primary);
 

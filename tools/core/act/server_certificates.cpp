@@ -13,7 +13,7 @@ bool serves(const std::string& certificate, const model::Cluster& cluster, const
   if (!valid || now < valid->from || valid->until - now < (valid->until - valid->from) / 3)
     return false;
   const auto& tls = cluster.tls;
-  // The first alone: those behind it are on their way out.
+  // Only the first CA counts: the others are being phased out.
   if (!tls.authority_key.empty() &&
       !model::is_signed_by(certificate, model::first_of(tls.authorities)))
     return false;

@@ -9,9 +9,9 @@
 
 namespace pgmahout::act {
 
-/// Adds a new certificate for each server whose own does not serve, as the facts of its machine
-/// tell: it has none, another authority's, lacks a name, or has lived for two thirds of its time.
-/// Where the inventory gives the certificates nothing is added. Errors: failed.
+/// Adds a new certificate for each server that needs one according to its machine's facts: its
+/// certificate is missing, is from another CA, lacks a name, or is past two thirds of its lifetime.
+/// Adds nothing where the inventory provides the certificates. Errors: failed.
 [[nodiscard]] model::Result<void> renew_certificates(const model::Cluster& cluster,
                                                      std::vector<render::RenderedHost>& hosts,
                                                      std::int64_t now);

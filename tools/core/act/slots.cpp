@@ -35,7 +35,7 @@ model::Error in_use(const SlotState& slot, const ports::SqlTarget& primary) {
               "different pgmahout_slot_name"};
 }
 
-// A walsender ends only when it notices that its peer is gone, which can take wal_sender_timeout.
+// A WAL sender exits only when it notices that its peer is gone, which can take wal_sender_timeout.
 model::Result<std::optional<SlotState>> wait_until_free(const Context& context,
                                                         const ports::SqlTarget& primary,
                                                         const model::Node& owner) {
@@ -50,7 +50,8 @@ model::Result<std::optional<SlotState>> wait_until_free(const Context& context,
     return slot;
   if ((*slot)->client_address != owner.address) return std::unexpected(in_use(**slot, primary));
   const std::string pid = std::to_string((*slot)->active_pid);
-  context.log.info("ending the WAL sender {} that this node's dead process left behind", pid);
+  context.log.info("terminating the WAL sender {} that a dead process of this node left behind",
+                   pid);
   if (auto done = run(context, primary, {"SELECT pg_terminate_backend($1::int)", {pid}}); !done)
     return std::unexpected(done.error());
   if (ports::wait_until(settled, context.deadline.within(kToEnd), ports::Duration{100}))

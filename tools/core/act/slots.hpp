@@ -6,12 +6,12 @@
 
 namespace pgmahout::act {
 
-/// What is known of a physical replication slot.
+/// The state of a physical replication slot.
 struct SlotState {
   std::string name;
-  bool reserved = false;       ///< it keeps WAL back
-  bool lost = false;           ///< WAL that it stands for is gone, or about to go
-  int active_pid = 0;          ///< WAL sender that uses it; 0: nobody
+  bool reserved = false;       ///< it retains WAL
+  bool lost = false;           ///< its WAL has been removed, or is about to be
+  int active_pid = 0;          ///< WAL sender that uses it; 0: none
   std::string client_address;  ///< of that WAL sender
 };
 
@@ -20,18 +20,18 @@ struct SlotState {
                                                                 const ports::SqlTarget& primary,
                                                                 const std::string& name);
 
-/// Makes the slot, with WAL reserved from now on.
+/// Creates the slot, with WAL reserved from now on.
 [[nodiscard]] model::Result<void> make_slot(const Context& context, const ports::SqlTarget& primary,
                                             const std::string& name);
 
-/// Drops the slot; one that is not there is no error.
+/// Drops the slot if it exists.
 [[nodiscard]] model::Result<void> drop_slot(const Context& context, const ports::SqlTarget& primary,
                                             const std::string& name);
 
-/// Makes sure that a slot is there that keeps WAL from now on at the latest and that nobody uses:
-/// reuses one that does, makes a lost one anew. A WAL sender that a dead process of this node left
-/// behind is ended; one of any other machine is refused. Returns true when a slot was made that
-/// was not there before.
+/// Ensures that `owner` has an unused slot that retains WAL from now on at the latest. Reuses a
+/// good slot and recreates a lost one. Terminates a WAL sender left behind by a dead process of
+/// that node; refuses if another machine uses the slot. Returns true if the slot did not exist
+/// before.
 [[nodiscard]] model::Result<bool> ensure_slot(const Context& context,
                                               const ports::SqlTarget& primary,
                                               const model::Node& owner);

@@ -7,7 +7,7 @@ namespace pgmahout::act {
 
 namespace {
 
-// False when the field is there and is none of that type; one that is not there changes nothing.
+// False if the field has the wrong type. A missing field leaves `into` unchanged.
 template <typename Value>
 bool take(const nlohmann::json& answer, const char* name, Value& into) {
   const auto found = answer.find(name);

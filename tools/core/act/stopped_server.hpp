@@ -9,21 +9,21 @@
 
 namespace pgmahout::act {
 
-/// What the agent of another node says of a server that does not run.
+/// What another node's agent reports about its stopped server.
 struct StoppedServer {
   std::string system_identifier;  ///< empty: there is no data directory
   bool has_data = false;
-  bool fenced = false;         ///< it starts again only as somebody's standby
-  std::uint32_t timeline = 0;  ///< the newest that it knows; 0: nobody can tell
-  std::string follows_host;    ///< the address of whom it is told to stream from
+  bool fenced = false;         ///< it restarts only as a standby
+  std::uint32_t timeline = 0;  ///< the newest that it knows; 0: unknown
+  std::string follows_host;    ///< the address it is configured to stream from
 };
 
-/// Reads the agent's answer. Nothing when the server runs, or when the answer is of another form: a
-/// word that is guessed could let a second primary up.
+/// Parses the agent's answer. Empty if the server runs or the answer is malformed: a guessed value
+/// could let a second primary start.
 [[nodiscard]] std::optional<StoppedServer> stopped_server_from_json(const nlohmann::json& answer);
 
-/// Asks the agent of that node what a server that does not run has left there. Nothing when nobody
-/// answers in that time, or the server runs.
+/// Asks that node's agent about its stopped server. Empty if the agent does not answer in time or
+/// the server runs.
 [[nodiscard]] std::optional<StoppedServer> ask_stopped_server(const Context& context,
                                                               const model::Node& node,
                                                               ports::Duration patience);

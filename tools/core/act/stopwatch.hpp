@@ -6,10 +6,10 @@
 
 namespace pgmahout::act {
 
-/// How long something has been so without a break.
+/// Measures how long a condition has held without interruption.
 class Stopwatch {
  public:
-  /// Told at every look whether it is so; returns since when, zero when it is not.
+  /// Call at every poll. Returns how long the condition has held; zero if it does not hold.
   ports::Duration look(bool is_so, ports::TimePoint now) {
     if (!is_so) since_.reset();
     if (is_so && !since_) since_ = now;

@@ -8,8 +8,8 @@ namespace pgmahout::act {
 
 namespace {
 
-// Something to change as long as a standby that is not streaming yet gets nearer: it may have to
-// replay much before it connects.
+// Measures the progress of a standby that is not streaming yet: it may have much to replay before
+// it connects.
 model::Lsn reached(const Context& context, const model::Node& standby) {
   const auto state = observe::ask_server(context.sql, superuser_at(context, standby),
                                          context.deadline.within(ports::Duration{2000}));
@@ -20,7 +20,9 @@ model::Error not_streaming(const model::Node& standby, const model::Node& primar
   return {.kind = model::ErrorKind::failed,
           .what = fmt::format("the standby does not stream from {}", primary.name),
           .node = standby.name,
-          .hint = "its log says why; pg_stat_replication of the primary shows who streams"};
+          .hint =
+              "see its log for the reason; pg_stat_replication on the primary lists the streaming "
+              "standbys"};
 }
 
 }  // namespace

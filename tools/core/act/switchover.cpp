@@ -17,16 +17,16 @@ namespace pgmahout::act {
 namespace {
 
 constexpr ports::Duration kToLookAround{1000};
-// Each look costs every server a session, while clients come back to them.
+// Each poll costs every server a session, just when clients are reconnecting.
 constexpr ports::Duration kBetweenLooks{500};
 constexpr ports::Duration kToWriteOut{600000};
 constexpr ports::Duration kSoon{1000};
 constexpr int kMostCheckpoints = 3;
 constexpr ports::Duration kToReplace{60000};
-// Of the old primary to start as a standby and to be attached.
+// For the old primary to start as a standby and be attached.
 constexpr ports::Duration kToComeHome{90000};
 
-// Where each step of it is seen.
+// Runs the steps and reports each of them.
 class Switchover {
  public:
   Switchover(const Context& context, const model::Node& from, const OnStep& on_step)
@@ -51,8 +51,8 @@ class Switchover {
   std::string manager_ = model::traits_of(context_.cluster).manager;
 };
 
-// A stopping server first writes what only its memory holds, and clients cannot write meanwhile. So
-// the primary does this before, while clients go on. A long checkpoint leaves enough for another.
+// Clients cannot write during the shutdown checkpoint, so checkpoint beforehand while they still
+// can. A long checkpoint leaves enough dirty pages to be worth another.
 model::Result<void> Switchover::shorten_stop() const {
   const auto deadline = context_.deadline.within(kToWriteOut);
   for (int round = 0; round < kMostCheckpoints; ++round) {
@@ -62,13 +62,13 @@ model::Result<void> Switchover::shorten_stop() const {
     if (!done)
       return std::unexpected(model::Error{
           .kind = model::ErrorKind::refused,
-          .what = from_.name + " cannot write its memory to disk first: " + done.error().what,
+          .what = from_.name + " cannot complete a checkpoint first: " + done.error().what,
           .node = from_.name,
-          .hint = "nothing was changed; it would keep clients from writing as long: try again when "
-                  "less is written, and see to its disk"});
+          .hint = "nothing was changed; its shutdown would block writes for just as long: try "
+                  "again under a lighter write load, and check its disk"});
     if (deadline.clock().now() - begun < kSoon) break;
   }
-  tell(from_.name + " has written its memory to disk");
+  tell(from_.name + " has completed a checkpoint");
   return {};
 }
 
@@ -80,7 +80,7 @@ model::Result<const model::Node*> Switchover::replace(const model::Node* to) con
   const auto* found = decide::present_primary(seen, context_.cluster.replication, from_.id);
   if (found == nullptr || found->id == from_.id)
     return std::unexpected(model::Error{.kind = model::ErrorKind::failed,
-                                        .what = "nobody took the place of " + from_.name,
+                                        .what = "no node replaced " + from_.name,
                                         .hint = "see pgmahout status"});
   tell(found->name + " is primary");
   return context_.cluster.find(found->name);
@@ -111,10 +111,10 @@ model::Result<void> Switchover::wait_until_home(const model::Node& primary) cons
     tell("all nodes stream from " + primary.name + ", and " + manager_ + " knows it");
     return {};
   }
-  return std::unexpected(
-      model::Error{.kind = model::ErrorKind::incomplete,
-                   .what = primary.name + " is primary, but " + missing + " is not part of it yet",
-                   .hint = "pgmahout-heal there goes on with it; see pgmahout status"});
+  return std::unexpected(model::Error{
+      .kind = model::ErrorKind::incomplete,
+      .what = primary.name + " is primary, but " + missing + " is not back in the cluster yet",
+      .hint = "pgmahout-heal on that node keeps trying; see pgmahout status"});
 }
 
 model::Result<void> may_begin(const Context& context, const model::Node& from) {
@@ -123,11 +123,11 @@ model::Result<void> may_begin(const Context& context, const model::Node& from) {
     return std::unexpected(model::Error{
         .kind = model::ErrorKind::refused,
         .what = "the " + model::traits_of(context.cluster).manager + " here does not lead a quorum",
-        .hint = "run it again: another may lead now"});
+        .hint = "run it again: another node may be the leader now"});
   if (is_paused(context))
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "automatic failover is paused",
-                                        .hint = "pgmahout resume ends that"});
+                                        .hint = "run pgmahout resume first"});
   return decide::gives_up_its_place(from.name, look_around(context), context.cluster.replication);
 }
 
@@ -135,15 +135,15 @@ model::Result<void> may_begin(const Context& context, const model::Node& from) {
 
 model::Result<const model::Node*> switch_over(const Context& context, const model::Node& from,
                                               const model::Node* to, const OnStep& on_step) {
-  // Two people may ask at once, and a question may have waited for its answer for hours: a second
-  // order would move the primary once more. The lock is held until the first has ended.
+  // Two users may ask at once, or a prompt may be answered hours later, and a second order would
+  // move the primary again. The lock is held until the first switchover has finished.
   const auto alone =
       ports::lock_file(context.layout.postgres_home + "/.pgmahout-switchover.lock", "switchover");
   if (!alone) return std::unexpected(alone.error());
   if (const auto ready = may_begin(context, from); !ready) return std::unexpected(ready.error());
   const Switchover switchover(context, from, on_step);
   if (auto done = switchover.shorten_stop(); !done) return std::unexpected(done.error());
-  // That may have taken minutes.
+  // Check again: the checkpoints may have taken minutes.
   if (const auto ready = may_begin(context, from); !ready) return std::unexpected(ready.error());
   Journal journal(context, "switchover");
   journal.note({{"from", from.name}, {"to", to == nullptr ? "" : to->name}});

@@ -6,14 +6,17 @@
 
 namespace pgmahout::act {
 
-/// What is told while it goes on: one sentence each.
+/// Receives progress messages, one sentence each.
 using OnStep = std::function<void(const std::string&)>;
 
-/// Makes that standby primary, or with none named whoever is best, through the manager of this
-/// node, which must lead. Returns the new primary when the other nodes stream from it and the
-/// manager has taken them in. Kinds: refused (nobody was promoted: `from` is not primary any more,
-/// another switchover or a failover is at work, or this node does not lead), failed, incomplete
-/// (somebody is primary, or about to be; what is left heals by itself, or the message says what).
+/// Makes `to` (null: the best standby) the primary, through this node's manager, which must be the
+/// leader. Returns the new primary once the other nodes stream from it and the manager shows them
+/// as up. Errors:
+/// - refused: no node was promoted, because `from` is not primary any more, another switchover or a
+/// failover is running, or this node is not the leader;
+/// - failed;
+/// - incomplete: a node is primary or about to be. The rest is repaired automatically, or the
+/// message says what is left.
 [[nodiscard]] model::Result<const model::Node*> switch_over(const Context& context,
                                                             const model::Node& from,
                                                             const model::Node* to,

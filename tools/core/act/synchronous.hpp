@@ -5,13 +5,13 @@
 
 namespace pgmahout::act {
 
-/// Sets model::synchronous_names() there, by ALTER SYSTEM and a reload; on a standby it counts from
-/// its promotion on.
+/// Sets synchronous_standby_names to model::synchronous_names(), by ALTER SYSTEM and a reload. On a
+/// standby it takes effect at promotion.
 [[nodiscard]] model::Result<void> set_synchronous_names(const Context& context,
                                                         ports::SqlSession& server,
                                                         const model::Node& node);
 
-/// No commit waits for anybody any more.
+/// Empties synchronous_standby_names, so that commits stop waiting for standbys.
 [[nodiscard]] model::Result<void> clear_synchronous_names(const Context& context,
                                                           ports::SqlSession& server);
 

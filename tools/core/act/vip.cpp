@@ -17,7 +17,7 @@ std::string with_prefix(const Context& context) {
   return fmt::format("{}/{}", context.cluster.vip, context.cluster.network_prefix);
 }
 
-// The same words as in sudoers and pgpool.conf.
+// The arguments must match sudoers and pgpool.conf.
 ports::Command arping(const Context& context, std::vector<std::string> words) {
   ports::Command command{.argv = {"sudo", "-n", context.layout.arping_command}};
   command.argv.insert(command.argv.end(), words.begin(), words.end());
@@ -51,7 +51,7 @@ model::Result<bool> drop_vip(const Context& context) {
   return true;
 }
 
-// The same words as in sudoers and pgpool.conf.
+// The arguments must match sudoers and pgpool.conf.
 model::Result<void> take_vip(const Context& context) {
   const ports::Target here{.node = context.self.name};
   ports::Command command{.argv = {"sudo", "-n", context.layout.ip_command, "addr", "add",
@@ -63,7 +63,7 @@ model::Result<void> take_vip(const Context& context) {
   return {};
 }
 
-// With -D arping ends with 0 when nobody answered.
+// arping -D exits with 0 when there was no reply.
 model::Result<std::optional<std::string>> holder_of_vip(const Context& context) {
   if (is_ipv6(context)) return std::nullopt;
   const ports::Target here{.node = context.self.name};

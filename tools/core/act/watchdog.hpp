@@ -5,17 +5,18 @@
 
 namespace pgmahout::act {
 
-/// Asks the watchdog of this machine who leads. Errors: there is none, or it does not answer.
+/// Asks the local watchdog for quorum and leader. Errors: there is no watchdog, or it does not
+/// answer.
 [[nodiscard]] model::Result<model::WatchdogView> ask_watchdog(const Context& context);
 
-/// The node that leads, as that watchdog says; null while none does.
+/// The leader according to that watchdog; null while there is none.
 [[nodiscard]] const model::Node* leader_of(const model::WatchdogView& watchdog,
                                            const model::Cluster& cluster);
 
 /// Whether the watchdog of this machine sees a quorum. Without Pgpool-II there is none.
 [[nodiscard]] bool has_quorum(const Context& context);
 
-/// Whether the watchdog of this machine leads one that has a quorum.
+/// Whether the local watchdog is the leader and has a quorum.
 [[nodiscard]] bool leads_quorum(const Context& context);
 
 }  // namespace pgmahout::act

@@ -17,26 +17,26 @@ constexpr ports::Duration kToLogIn{2000};
 
 std::int64_t uptime(const Context& context) { return context.deadline.clock().uptime().count(); }
 
-// Of a login only a host key that is not the pinned one is "refused".
+// A login is "refused" only when the host key differs from the pinned one.
 std::string way_out(const model::Error& error) {
   if (error.kind == model::ErrorKind::refused)
-    return "if that machine has new host keys on purpose run site.yml, which tells every node; if "
-           "not, find out who answers there";
+    return "if that machine's host keys were changed on purpose, run site.yml to distribute them; "
+           "if not, find out which machine answers at that address";
   if (!error.hint.empty()) return error.hint;
-  return "sshd there must let the user postgres in by the key of the nodes, which site.yml writes: "
+  return "sshd there must accept the user postgres with the nodes' key, which site.yml installs: "
          "look for AllowUsers and the like in /etc/ssh/sshd_config and sshd_config.d";
 }
 
-// A machine that is dark or busy says nothing, and costs no more than that a second time. Who was
-// turned away is not to knock again at once: fail2ban counts.
+// Retries only after no answer: the machine may be busy, and a retry costs only time. A rejected
+// login is not retried immediately, because fail2ban counts failures.
 template <typename Try>
 model::Way twice(const Try& try_it) {
   auto way = try_it();
   return way.silent ? try_it() : way;
 }
 
-// The time to connect makes it another endpoint than that of every other question: a login that is
-// open already proves nothing.
+// Setting connect_within makes this a different endpoint from that of all other calls, which forces
+// a new login. An open connection would prove nothing.
 model::Way order_once(const Context& context, ports::Shell& shell, const model::Node& node) {
   agent::Client client(shell, {context.layout.libexec + "/node"});
   auto target = agent_of(context, node);
@@ -44,7 +44,7 @@ model::Way order_once(const Context& context, ports::Shell& shell, const model::
   const auto answer =
       client.call(target, {{"operation", "rehearse"}}, context.deadline.within(kToTry));
   model::Way way{.to = node.name, .by = "ssh", .tried = uptime(context)};
-  // One of before rehearses nothing, but it let us in and answered.
+  // An older agent cannot rehearse, but it accepted the login and answered.
   if (answer || is_unknown_operation(answer.error())) return way;
   const auto& error = answer.error();
   way.obstacle = error.what;
@@ -67,7 +67,7 @@ model::Way question_once(const Context& context, const model::Node& node) {
 
 void tell_change(const Context& context, const model::Way& way) {
   if (way.is_open())
-    context.log.info("node={} lets this one in again by {}", way.to, way.by);
+    context.log.info("node={} can be reached again by {}", way.to, way.by);
   else
     context.log.warn("node={} cannot be reached by {}: {}", way.to, way.by, way.obstacle);
 }
@@ -106,7 +106,7 @@ model::Result<void> check_orders(const Context& context) {
   if (closed == tried.end()) return {};
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::refused,
-      .what = context.self.name + " cannot order " + closed->to + ": " + closed->obstacle,
+      .what = context.self.name + " cannot send orders to " + closed->to + ": " + closed->obstacle,
       .hint = closed->next});
 }
 
@@ -126,7 +126,7 @@ void note_ways(const Context& context, std::vector<model::Way> ways) {
   }
   const auto left =
       context.server.leave_note(model::kWaysRecord, observe::ways_to_text(ways, uptime(context)));
-  if (!left) context.log.warn("the ways to other nodes are not noted: {}", left.error().what);
+  if (!left) context.log.warn("cannot record which nodes are reachable: {}", left.error().what);
 }
 
 }  // namespace pgmahout::act

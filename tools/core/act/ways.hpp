@@ -7,31 +7,29 @@
 
 namespace pgmahout::act {
 
-/// Whether the agent answered that it does not know what it was asked to do: it is of a version
-/// before that.
+/// Whether the agent answered that it does not know the operation, because its version is older.
 [[nodiscard]] bool is_unknown_operation(const model::Error& error);
 
-/// Whether this node can order that one, which may be itself: logs in over that shell as a failover
-/// does, and lets the agent there rehearse(). What a busy machine does not answer is asked twice.
+/// Tests whether this node can send orders to `node`, which may be itself: logs in over `shell` as
+/// a failover does, and has the agent run rehearse(). Tries a second time if there is no answer.
 [[nodiscard]] model::Way try_order(const Context& context, ports::Shell& shell,
                                    const model::Node& node);
 
-/// Whether this node can ask the PostgreSQL of that one: logs in anew, by the passfile. One that
-/// does not run is not in the way.
+/// Tests whether this node can query that node's PostgreSQL, with a new login by passfile. A
+/// stopped server does not count as an obstacle.
 [[nodiscard]] model::Way try_question(const Context& context, const model::Node& node);
 
-/// Both, for every node, all at once. Takes some seconds at most.
+/// Both tests for every node, in parallel. Takes a few seconds at most.
 [[nodiscard]] std::vector<model::Way> try_ways(const Context& context);
 
-/// Whether this node can order every node now, for whoever is about to begin what needs that. Kind
-/// refused: which one not, and why.
+/// Checks that this node can send orders to every node now, before an operation that needs it.
+/// Error refused: names the failing node and the reason.
 [[nodiscard]] model::Result<void> check_orders(const Context& context);
 
-/// The ways of this node as they were noted; none when nobody has tried them of late.
+/// The recorded test results of this node; empty if there are no recent ones.
 [[nodiscard]] std::vector<model::Way> noted_ways(const Context& context);
 
-/// Notes how they are now, for whoever asks how this node is. One that is as it was noted before
-/// keeps its time.
+/// Records the test results for this node's status report. An unchanged result keeps its `since`.
 void note_ways(const Context& context, std::vector<model::Way> ways);
 
 }  // namespace pgmahout::act
