@@ -6,13 +6,13 @@
 
 namespace pgmahout::act {
 
-/// When something that went wrong is tried again: after twice the time with every failure.
+/// Exponential back-off: the pause before the next attempt doubles with every failure.
 class BackOff {
  public:
   BackOff(ports::Duration first, ports::Duration longest) : first_(first), longest_(longest) {}
 
   [[nodiscard]] bool is_due(ports::TimePoint now) const { return now >= next_; }
-  /// How long from now.
+  /// Returns the pause until the next attempt.
   ports::Duration failed(ports::TimePoint now) {
     pause_ = std::clamp(2 * pause_, first_, longest_);
     next_ = now + pause_;

@@ -16,8 +16,8 @@ namespace {
 constexpr ports::Duration kToFailOver{60000};
 constexpr ports::Duration kToFindOut{1000};
 
-// A host is called silent after the watchdog's deadtime; a pause that a profile tolerates may be
-// longer.
+// A host counts as unreachable after the watchdog's deadtime, but the failover profile may tolerate
+// a longer pause.
 ports::Duration left_to_tolerate(const settings::Timers& timers) {
   const ports::Duration tolerated = settings::tolerated_pause(timers);
   return std::max(tolerated - timers.wd_heartbeat_deadtime + timers.wd_heartbeat_keepalive / 2,
@@ -57,7 +57,7 @@ void FailoverHeir::replace_one_of(const std::set<int>& gone) {
   const auto call = decide::failover_to_retry({.seen = seen, .self = context_.self.id});
   next_.failed(now());
   if (!call || !gone.contains(call->node_id)) return;
-  context_.log.warn("{} is silent, and so is the leader of the watchdog: it is replaced from here",
+  context_.log.warn("{} and the watchdog leader are unreachable: this node starts the failover",
                     context_.cluster.nodes.at(static_cast<std::size_t>(call->node_id)).name);
   const auto done = automatic_failover(within(context_, kToFailOver), *call);
   if (!done) context_.log.error("{}", to_string(done.error()));

@@ -9,14 +9,15 @@
 
 namespace pgmahout::act {
 
-/// Replaces a primary whose host fell silent together with the leader of the watchdog: the next
-/// leader's guard does what its Pgpool-II would do after an election, which takes three times as
-/// long. It is the same failover, with the same locks and proofs: who comes second finds it done.
+/// Starts the failover early when the primary and the watchdog leader become unreachable together.
+/// The guard of the next leader does what its Pgpool-II would do after the election, which takes
+/// three times as long. It is the same failover with the same locks and proofs, so the second
+/// caller finds it done.
 class FailoverHeir {
  public:
   FailoverHeir(const Context& context, const settings::Timers& timers);
 
-  /// One look; takes as long as a failover, if there is one.
+  /// One poll. Blocks for the duration of a failover, if it starts one.
   void look();
 
  private:
@@ -25,9 +26,9 @@ class FailoverHeir {
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   const Context& context_;
-  ports::Duration patience_;  ///< with hosts that are called silent, until a failover is due
+  ports::Duration patience_;  ///< from marking a host unreachable until a failover is due
   Stopwatch silent_;
-  std::set<int> settled_;  ///< among these there is no primary
+  std::set<int> settled_;  ///< unreachable nodes that need no failover
   BackOff next_{ports::Duration{1000}, ports::Duration{30000}};
 };
 

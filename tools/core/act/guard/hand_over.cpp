@@ -27,12 +27,12 @@ void HandOver::look(const std::set<int>& silent) {
 
 void HandOver::hand_over(int node) {
   const auto& name = context_.cluster.nodes.at(static_cast<std::size_t>(node)).name;
-  context_.log.warn("the host of {} is silent: Pgpool-II is told at once", name);
+  context_.log.warn("the host of {} is unreachable: detaching it from Pgpool-II now", name);
   const auto told = pcp(within(context_, kToAsk), "pcp_detach_node", {"-n", std::to_string(node)});
   if (told)
     handed_over_.insert(node);
   else
-    context_.log.error("Pgpool-II is not told: {}", to_string(told.error()));
+    context_.log.error("cannot detach the node from Pgpool-II: {}", to_string(told.error()));
 }
 
 }  // namespace pgmahout::act

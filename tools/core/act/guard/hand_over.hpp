@@ -6,15 +6,15 @@
 
 namespace pgmahout::act {
 
-/// Tells Pgpool-II of nodes whose hosts are silent, without waiting for its health checks: the
-/// votes of those that fail while the watchdog has no leader are thrown away, and as long as it
-/// believes in a dark node, every new session waits for that one (pool_connection_pool.c). Whether
-/// anybody is promoted is for the failover to find out, as ever.
+/// Detaches nodes with unreachable hosts from Pgpool-II without waiting for its health checks.
+/// Votes of checks that fail while the watchdog has no leader are discarded, and as long as
+/// Pgpool-II shows an unreachable node as up, every new session waits for it
+/// (pool_connection_pool.c). The failover still decides whether a standby is promoted.
 class HandOver {
  public:
   explicit HandOver(const Context& context) : context_(context) {}
 
-  /// Does nothing but on the leader of the watchdog.
+  /// Acts only on the watchdog leader.
   void look(const std::set<int>& silent);
 
  private:

@@ -19,8 +19,8 @@ constexpr ports::Duration kBetweenComparing{5000};
 constexpr ports::Duration kBetweenSessions{2000};
 constexpr ports::Duration kBetweenWays{2000};
 
-// Each look has logins of its own, which end with it: one that stays open proves nothing, and costs
-// its host a process.
+// Each poll uses its own logins and closes them: an open login proves nothing and costs the other
+// host a process.
 struct Ways {
   WayWatch watch;
   const NewShell& new_shell;
@@ -34,8 +34,7 @@ void watch_ways(const Context& context, const NewShell& new_shell) {
   look_all_the_time(ways, context.deadline, kBetweenWays);
 }
 
-// Several of them, for copying a node afresh takes hours, and the others may need this one
-// meanwhile.
+// One thread per task: cloning a node takes hours, and the other nodes may need this one meanwhile.
 model::Result<void> heal(const Context& context, const NewShell& new_shell) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());

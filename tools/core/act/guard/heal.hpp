@@ -9,13 +9,14 @@ namespace pgmahout::act {
 
 using NewShell = std::function<std::unique_ptr<ports::Shell>()>;
 
-/// Tries all the time whether this node could order every other one.
+/// Tests continuously whether this node can send orders to every other node.
 void watch_ways(const Context& context, const NewShell& new_shell);
 
-/// The guard's care for the cluster, until it is told to stop: this node becomes what it should be,
-/// as primary it lets commits wait for the standbys, Pgpool-II is told that it is back, and on the
-/// leader of the watchdog a failover that was refused is tried again. Whether this node could order
-/// every other one is tried all the time, each time over a shell that has not logged in yet.
+/// The service pgmahout-heal. Until it is stopped, it
+/// - brings this node into its proper role, and attaches it to Pgpool-II again;
+/// - on the primary, makes commits wait for the standbys;
+/// - on the watchdog leader, retries a refused failover;
+/// - tests whether this node can send orders to every other node, each time with a new login.
 [[nodiscard]] model::Result<void> heal(const Context& context, const NewShell& new_shell);
 
 }  // namespace pgmahout::act

@@ -8,8 +8,8 @@ constexpr ports::Duration kMostBetweenChecks{600000};
 
 }  // namespace
 
-// Not again while a check is under way: one that waits before its next try would try at once. Of a
-// node that stays down Pgpool-II knows.
+// Does not trigger again during a check: a check that is waiting between retries would retry
+// immediately. The pause grows for a node that stays down, since Pgpool-II knows about it.
 void HealthCall::look() {
   const auto look = around_.recent(timers_.checked_after);
   const auto now = context_.deadline.clock().now();
@@ -23,7 +23,7 @@ void HealthCall::look() {
         silent_.try_emplace(node.id, look.begun, BackOff(check, kMostBetweenChecks)).first->second;
     if (now - silence.since < timers_.checked_after || !silence.next_check.is_due(now)) continue;
     silence.next_check.failed(now);
-    context_.log.debug("{} is silent: its health is checked", node.name);
+    context_.log.debug("{} does not answer: triggering a health check", node.name);
     context_.pgpool.check_health(node.id);
   }
 }

@@ -9,15 +9,15 @@
 
 namespace pgmahout::act {
 
-/// Has the Pgpool-II of this machine check the health of a server that is silent: its own checks
-/// come seldom, for each is a login. Whether the server is replaced is for the votes of all
-/// Pgpool-IIs to say, as ever.
+/// Triggers a health check in the local Pgpool-II for a server that does not answer. Pgpool-II's
+/// own checks are infrequent, because each is a login. The votes of all Pgpool-IIs still decide
+/// whether the server is replaced.
 class HealthCall {
  public:
   HealthCall(const Context& context, SharedLook& around, const settings::Timers& timers)
       : context_(context), around_(around), timers_(timers) {}
 
-  /// One look; takes as long as a silence may last before a check, at most.
+  /// One poll. Takes at most as long as a server may be silent before it is checked.
   void look();
 
  private:

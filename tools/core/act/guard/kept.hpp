@@ -11,8 +11,8 @@
 
 namespace pgmahout::act {
 
-/// The last answer to a question that costs a process, and lines in Pgpool-II's log, each time:
-/// good for a while as long as nothing happens.
+/// Caches the answer to a query that costs a process and lines in Pgpool-II's log each time. The
+/// answer is reused for `good_for`; errors are not cached.
 template <typename Answer>
 class Kept {
  public:
@@ -31,9 +31,10 @@ class Kept {
   ports::TimePoint asked_;
 };
 
-/// The same of what Pgpool-II believes of its nodes: it notes it when one of them comes or goes,
-/// and is asked anew then. While one is down an answer is good for three seconds only, for that the
-/// last one goes it does not note (write_status_file in pgpool_main.c).
+/// The same for Pgpool-II's view of its nodes. The cache expires when Pgpool-II's status file
+/// changes, which happens when a node is attached or detached. While a node is down the cache lasts
+/// three seconds at most, because the loss of the last node is not written to that file
+/// (write_status_file in pgpool_main.c).
 template <typename Answer>
 class KeptBelief {
  public:
@@ -54,7 +55,7 @@ class KeptBelief {
   std::optional<std::filesystem::file_time_type> change_;
 };
 
-/// How long an answer is good on a cluster on which nothing happens.
+/// How long a cached answer is used while the cluster is stable.
 inline constexpr ports::Duration kGoodWhileCalm{60000};
 
 }  // namespace pgmahout::act

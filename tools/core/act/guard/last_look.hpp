@@ -7,18 +7,19 @@
 
 namespace pgmahout::act {
 
-/// What the watch over the running server saw of it last.
+/// The guard's latest observation of the running local server.
 struct Look {
-  int postmaster = 0;  ///< its process id: after a restart nothing of this counts
+  int postmaster = 0;  ///< process id; the observation is void after a restart
   bool is_primary = false;
-  int standbys_heard = 0;    ///< that replied to it just now
+  int standbys_heard = 0;    ///< standbys that replied just now
   bool is_accepted = false;  ///< as primary: by a failover, or by standbys that confirm its commits
-  std::int64_t behind = 0;   ///< as standby: bytes that it has and has not applied
-  std::int64_t without_primary_ms = 0;  ///< as standby: since it last heard its primary
+  std::int64_t behind = 0;   ///< as standby: bytes of WAL received and not yet replayed
+  std::int64_t without_primary_ms = 0;  ///< as standby: time since the primary's last message
   ports::TimePoint when;
 };
 
-/// The same for whoever sees the server end: clients wait then, and each question costs a process.
+/// Shares that observation with the thread that sees the server exit. Clients are waiting then, and
+/// each query would cost a process.
 class LastLook {
  public:
   void set(const Look& look) {

@@ -18,11 +18,12 @@ constexpr ports::Duration kToTell{500};
 constexpr ports::Duration kToCutOff{1000};
 constexpr ports::Duration kBeforeCuttingOffAgain{1000};
 constexpr ports::Duration kLongestBeforeThat{60000};
-// Between two nodes' noticing at most, and between the first and the last of all.
+// The longest delay in ms between the reports of two consecutive nodes, and between the first and
+// the last.
 constexpr std::int64_t kApart = 300;
 constexpr std::int64_t kAllApart = 800;
 
-// How long this node waits, when that one falls silent, for those that are to notice before it.
+// How long this node delays its report, so that nodes of higher watchdog priority report first.
 ports::Duration turn(const Context& context, const model::Node& silent) {
   const auto& nodes = context.cluster.nodes;
   const auto before = std::ranges::count_if(nodes, [&](const model::Node& node) {
@@ -89,7 +90,7 @@ void LifeCheck::judge(const model::Node& node) {
     cut_off_.erase(node.id);
 }
 
-// After a pause of this whole machine everybody seems to have been silent: who answers now was not.
+// A final check: after a pause of this whole machine, every other host seems to have been silent.
 void LifeCheck::give_up(const model::Node& node) {
   const auto answers = echo_.answers(node.address, context_.cluster.pgpool.watchdog_port,
                                      context_.deadline.within(kToMakeSure));
@@ -101,9 +102,9 @@ void LifeCheck::give_up(const model::Node& node) {
          fmt::format("{} has not answered for {} ms", node.name, silence_of(node.id).count()));
 }
 
-// Again and again: a session that began before Pgpool-II had given the node up goes on connecting
-// to it, and marks it as up when it is back (new_connection in pool_connection_pool.c), which
-// nobody else hears of.
+// Repeated, because a session that began before Pgpool-II detached the node keeps connecting to it.
+// When the node returns, that session marks it as up without telling any other process
+// (new_connection in pool_connection_pool.c).
 void LifeCheck::cut_off(const model::Node& node) {
   auto& next =
       cut_off_.try_emplace(node.id, kBeforeCuttingOffAgain, kLongestBeforeThat).first->second;
@@ -111,16 +112,15 @@ void LifeCheck::cut_off(const model::Node& node) {
   next.failed(now());
   const auto done = end_connections(within(context_, kToCutOff), node);
   if (!done)
-    context_.log.warn("what waits for an answer from {} waits on: {}", node.name,
-                      to_string(done.error()));
+    context_.log.warn("cannot close the connections to {}: {}", node.name, to_string(done.error()));
 }
 
-// A Pgpool-II that does not run finds out by itself when it starts.
+// A stopped Pgpool-II needs no report: it finds out by itself when it starts.
 void LifeCheck::tell(const model::Node& node, bool alive, const std::string& message) {
   const auto told = context_.watchdog.report({.node = node.id, .alive = alive, .message = message},
                                              context_.deadline.within(kToTell));
   if (told)
-    context_.log.warn("{}: the watchdog is told", message);
+    context_.log.warn("{}: reported to the watchdog", message);
   else
     context_.log.warn("{}: {}", message, to_string(told.error()));
   if (!told && told.error().kind == model::ErrorKind::no_answer) return;

@@ -12,24 +12,24 @@
 
 namespace pgmahout::act {
 
-/// Listens to the other hosts and tells the watchdog of this node when one of them falls silent,
-/// after wd_heartbeat_deadtime, to the tenth of a second; Pgpool-II's own life check, which counts
-/// whole seconds from any moment, goes on behind it. What still waits for that host's answers is
-/// ended: none will come.
+/// Pings the other hosts and reports a host to the local watchdog once it has been silent for
+/// wd_heartbeat_deadtime, accurate to a tenth of a second. Pgpool-II's own life check, which counts
+/// whole seconds from an arbitrary moment, keeps running as a fallback. Connections to the lost
+/// host are killed, since no answer will come.
 ///
-/// The nodes notice one after the other, the one first that leads next. For when its leader is lost
-/// a watchdog waits a second, then stands for leader and waits for everybody's word; one that still
-/// waits gives none (watchdog.c, WD_INITIALIZING), which costs the standing one four seconds. When
-/// these are over, one of lower priority is refused after all and all begin anew.
+/// The nodes report one after the other, the next leader first. A watchdog that loses its leader
+/// waits a second, then stands for election and waits for all votes. A watchdog still in that first
+/// second does not vote (watchdog.c, WD_INITIALIZING), which costs the candidate four seconds.
+/// After those, a candidate of lower priority is rejected and the election starts over.
 class LifeCheck {
  public:
   LifeCheck(const Context& context, const settings::Timers& timers, ports::Echo& echo);
 
-  /// Calls every other host, and takes in what came since the last time; does not wait, but for
-  /// half a second before a host is given up.
+  /// Pings every other host and reads the replies since the last call. Blocks only for a final
+  /// check of half a second before it declares a host lost.
   void look();
 
-  /// The nodes that were given up and have been silent for that long.
+  /// The nodes that were declared lost and have been silent for that long.
   [[nodiscard]] std::set<int> silent_for(ports::Duration time) const;
 
  private:
@@ -44,9 +44,9 @@ class LifeCheck {
   const Context& context_;
   ports::Duration patience_;
   ports::Echo& echo_;
-  std::map<int, ports::TimePoint> heard_;  ///< by node id: when last
+  std::map<int, ports::TimePoint> heard_;  ///< time of the last reply, by node id
   std::set<int> told_lost_;
-  std::map<int, BackOff> cut_off_;  ///< of those: when what waits for them is ended again
+  std::map<int, BackOff> cut_off_;  ///< when to kill the connections to a lost node again
   bool can_call_ = true;
 };
 

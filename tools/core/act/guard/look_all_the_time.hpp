@@ -4,8 +4,8 @@
 
 namespace pgmahout::act {
 
-/// Lets a part of the guard look again and again, with pauses, until the deadline is over; not once
-/// more then, for nobody would answer it.
+/// Calls part.look() repeatedly, with a pause in between, until the deadline is over. There is no
+/// final call, since its queries would get no answer.
 template <typename Part>
 void look_all_the_time(Part& part, const ports::Deadline& deadline, ports::Duration pause) {
   while (!deadline.over()) {

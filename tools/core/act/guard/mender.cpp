@@ -21,7 +21,7 @@ using decide::MendAction;
 using decide::NamesAction;
 
 constexpr std::chrono::hours kLongestRejoin{24};
-// After a failover clients come back first: this host's Pgpool-II may be the one that serves them.
+// After a failover clients reconnect first: this host's Pgpool-II may be the one that serves them.
 constexpr ports::Duration kBeforeRejoining{2000};
 constexpr ports::Duration kToSetNames{5000};
 constexpr ports::Duration kBetweenNamesOfStandby{10000};
@@ -30,12 +30,13 @@ constexpr ports::Duration kToRestart{60000};
 constexpr ports::Duration kToFence{10000};
 constexpr ports::Duration kToAskItself{2000};
 constexpr ports::Duration kBetweenAskingService{5000};
-// Of a server that runs by it, which the answer was about.
+// How long the answer "running" stays valid for the same postmaster.
 constexpr ports::Duration kGoodOfService{30000};
-// A primary that Pgpool-II calls down may be about to be replaced on purpose: by then it has been.
+// A primary that Pgpool-II shows as down may be about to be replaced on purpose. This leaves time
+// for that.
 constexpr ports::Duration kBeforeAttaching{4000};
-// Clients wait for a primary that was called down and is well. A failover that replaces it on
-// purpose has fenced it by then.
+// Shorter, because clients wait while a healthy primary is shown as down. A failover that replaces
+// it on purpose has fenced it by then.
 constexpr ports::Duration kBeforeAttachingPrimary{2000};
 constexpr ports::Duration kToCalmDown{30000};
 
@@ -55,7 +56,8 @@ void add_fence(const Context& context, decide::MendQuestion& question) {
   question.held = fence && *fence && (*fence)->held;
 }
 
-// No standby follows the new primary then, and every commit waits for the first.
+// Such a node rejoins without delay: the restored primary has no standby, and every commit waits
+// for the first.
 bool gave_way_to_restore(const Context& context) {
   const auto fence = read_fence(context);
   return fence && *fence && (*fence)->gives_way;
@@ -71,10 +73,10 @@ int streaming_nodes(const model::Cluster& cluster, const ports::Rows& rows) {
 
 void Mender::look() {
   auto decision = decide_now();
-  // While one was waited for that answered late, another that had refused may have come up: what
-  // they said is then not of one moment, and who is fenced for that keeps standbys, and rows.
+  // The answers of one round can be seconds apart. Ask again before fencing, or the real primary,
+  // which has the standbys and the rows, may be stopped.
   if (decision.action == MendAction::fence) decision = decide_now();
-  // The questions that were cut short look like nodes that are silent.
+  // Cancelled queries look like unreachable nodes.
   if (context_.deadline.stopped()) return;
   tell(decision);
   const bool at_home = is_at_home(decision);
@@ -85,7 +87,7 @@ void Mender::look() {
     drop_orphan_slots(settled);
     release_limits(settled);
   }
-  // What failed while there was none says nothing of the next one.
+  // Failures while there was no primary say nothing about the next primary.
   if (decision.primary < 0) rejoin_.reset();
   const model::Node* primary = node_of(context_.cluster, decision.primary);
   if (decision.action == MendAction::fence) fence_self(decision.reason);
@@ -114,8 +116,8 @@ decide::MendDecision Mender::decide_now() {
   return decide::decide_mend(question);
 }
 
-// A server that two started at once may run, and its service count as failed: systemd takes no
-// process for its own that it has not started.
+// After two simultaneous starts the server may run while its service counts as failed: systemd does
+// not adopt a process that it did not start.
 void Mender::look_at_service() {
   const auto postmaster = context_.server.postmaster();
   if (now() < next_look_at_service_ && postmaster == postmaster_) return;
@@ -133,7 +135,7 @@ void Mender::tell(const decide::MendDecision& decision) {
   context_.log.info("{}", decision.reason);
 }
 
-// A standby's own names count when it is promoted.
+// Also on a standby: its synchronous_standby_names takes effect at promotion.
 void Mender::see_to_names(bool leads) {
   if (!leads && now() < next_look_at_names_) return;
   next_look_at_names_ = now() + kBetweenNamesOfStandby;
@@ -183,7 +185,7 @@ model::Result<void> Mender::put_names_right(bool leads) {
   return {};
 }
 
-// At once: clients that reach it directly write what will be thrown away.
+// An immediate stop: whatever directly connected clients still write will be discarded.
 void Mender::fence_self(const std::string& reason) {
   const Journal journal(context_, "guard");
   journal.note({{"fenced", reason}});
@@ -203,13 +205,13 @@ void Mender::rejoin(const model::Node& primary, const decide::MendDecision& deci
     rejoin_.reset();
     return;
   }
-  context_.log.error("not a standby of {} yet, tried again in {} ms: {}", primary.name,
+  context_.log.error("not a standby of {} yet, retrying in {} ms: {}", primary.name,
                      rejoin_.failed(now()).count(), to_string(outcome.error()));
 }
 
-// Once a server has begun to promote itself its request lies in no file any more; what says so is
-// that replay cannot be told to go on, as it does anyway (xlogfuncs.c). Neither can it where the
-// promotion has ended since the server was looked at: stopping that one would stop the new primary.
+// Once a promotion has begun, no file shows it any more. But pg_wal_replay_resume(), otherwise a
+// no-op here, fails during a promotion (xlogfuncs.c). It also fails if the promotion has finished
+// since the last poll, when a restart would stop the new primary.
 bool Mender::stays_in_recovery() const {
   return ports::query(context_.sql, local_superuser(context_),
                       {"SELECT pg_wal_replay_resume()", {}}, context_.deadline.within(kToAskItself))
@@ -218,7 +220,7 @@ bool Mender::stays_in_recovery() const {
 
 void Mender::restart(const std::string& reason) {
   if (!restart_.is_due(now())) return;
-  context_.log.warn("{}: it is started anew", reason);
+  context_.log.warn("{}: restarting the server", reason);
   const Journal journal(context_, "guard");
   journal.note({{"restarted", reason}});
   const Context bounded = within(context_, kToRestart);
@@ -226,28 +228,28 @@ void Mender::restart(const std::string& reason) {
   if (done) done = bounded.server.start(bounded.deadline);
   const auto pause = restart_.failed(now());
   if (!done)
-    context_.log.error("not started, tried again in {} ms: {}", pause.count(),
+    context_.log.error("the server did not start, retrying in {} ms: {}", pause.count(),
                        to_string(done.error()));
 }
 
-// Whoever streamed from here may still have held its slot when this node became a standby.
+// A former standby of this node may still have held its slot when this node became a standby.
 void Mender::drop_orphan_slots(ports::Duration settled) {
   if (settled < kBeforeAttaching) return slots_.reset();
   if (!slots_.is_due(now())) return;
   slots_.failed(now());
   if (const auto done = drop_peer_slots(within(context_, kToSetNames)); !done)
-    context_.log.warn("slots of other nodes are left here: {}", to_string(done.error()));
+    context_.log.warn("cannot drop the slots of other nodes: {}", to_string(done.error()));
 }
 
 void Mender::release_limits(ports::Duration settled) {
   if (settled < kBeforeAttaching) return;
   if (const auto done = release_standby_limits(within(context_, kToSetNames)); !done)
-    context_.log.warn("it keeps limits that its primary had: {}", to_string(done.error()));
+    context_.log.warn("cannot reset the limits taken over from the primary: {}",
+                      to_string(done.error()));
 }
 
-// With each node that is attached Pgpool-II looks for the primary, as long as its
-// search_primary_node_timeout is, where that one is down, and nobody is taken in meanwhile: the
-// primary comes first.
+// The primary must be attached first. After each attach Pgpool-II searches for the primary; if that
+// is shown as down, the search lasts search_primary_node_timeout and blocks all other attaches.
 bool Mender::pgpool_calls_down(int primary) const {
   const model::Node* node = node_of(context_.cluster, primary);
   const auto belief = node == nullptr ? std::unexpected(model::Error{})
@@ -272,7 +274,7 @@ void Mender::attach_self(ports::Duration settled, int primary) {
   if (!leads && pgpool_calls_down(primary)) return;
   const auto done = attach(within(context_, kToAttach), context_.self);
   if (!done)
-    context_.log.warn("tried again in {} ms: {}", attach_.failed(now()).count(),
+    context_.log.warn("not attached, retrying in {} ms: {}", attach_.failed(now()).count(),
                       to_string(done.error()));
 }
 

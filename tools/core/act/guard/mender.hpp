@@ -15,12 +15,13 @@
 
 namespace pgmahout::act {
 
-/// Makes this node what it should be, and keeps it so.
+/// Brings this node into its proper role and keeps it there: fences, rejoins, restarts or attaches
+/// it.
 class Mender {
  public:
   Mender(const Context& context, SharedLook& around) : context_(context), around_(around) {}
 
-  /// One look, and what follows from it; a copy of a whole cluster takes as long as it takes.
+  /// One poll and the resulting repair. A clone blocks until it is complete.
   void look();
 
  private:
@@ -49,9 +50,9 @@ class Mender {
   Unheard unheard_;
   bool is_outside_ = false;
   ports::TimePoint next_look_at_service_;
-  std::optional<int> postmaster_;  ///< when its service was looked at
+  std::optional<int> postmaster_;  ///< at the last check of the service
   Stopwatch settled_;
-  Stopwatch left_out_;  ///< by Pgpool-II, though it has settled
+  Stopwatch left_out_;  ///< shown as down by Pgpool-II although it is in its proper role
   KeptBelief<model::BackendBelief> belief_;
   Stopwatch short_of_standbys_;
   ports::TimePoint next_look_at_names_;

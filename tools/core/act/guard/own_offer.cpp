@@ -4,7 +4,8 @@
 
 namespace pgmahout::act {
 
-// A server that is silent for longer than a failover tolerates is about to be given up.
+// An observation expires after the pause that a failover tolerates: a server silent for longer is
+// about to be declared lost.
 std::optional<decide::Offer> own_offer(const Context& context, const LastLook& last_look,
                                        std::string_view path, std::int64_t most_behind) {
   const auto timers = settings::effective_timers(context.cluster);

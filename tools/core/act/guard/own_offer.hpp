@@ -9,8 +9,8 @@
 
 namespace pgmahout::act {
 
-/// Answers HAProxy, which asks whether this server is what that path names. The guard answers from
-/// memory and asks no server for it.
+/// Answers HAProxy's health check: whether the local server has the role that `path` names. Uses
+/// the guard's latest observation and queries no server.
 [[nodiscard]] std::optional<decide::Offer> own_offer(const Context& context,
                                                      const LastLook& last_look,
                                                      std::string_view path,

@@ -6,8 +6,8 @@ namespace pgmahout::act {
 
 namespace {
 
-// Three questions that nobody answered: on a busy machine one or two may be, and an online recovery
-// is a conversation, too.
+// Three unanswered queries. A busy machine may miss one or two, and killing sessions would also
+// abort an online recovery.
 constexpr ports::Duration kBeforeEnding{5000};
 
 }  // namespace
@@ -17,9 +17,9 @@ void PcpWatch::look(bool answered) {
   silent_.restart();
   const int ended = context_.pgpool.end_conversations();
   if (ended == 0) return;
-  context_.log.error("Pgpool-II answers nobody by PCP: its {} conversations are ended", ended);
+  context_.log.error("Pgpool-II does not answer PCP: killed its {} PCP sessions", ended);
   const Journal journal(context_, "guard");
-  journal.note({{"ended", "PCP conversations"}, {"reason", "Pgpool-II answered nobody by PCP"}});
+  journal.note({{"ended", "PCP conversations"}, {"reason", "Pgpool-II did not answer PCP"}});
 }
 
 }  // namespace pgmahout::act

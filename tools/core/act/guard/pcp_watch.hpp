@@ -5,15 +5,14 @@
 
 namespace pgmahout::act {
 
-/// Ends the PCP conversations of a Pgpool-II that answers nobody by PCP any more. At the end of a
-/// failover its main process waits until the last of them is over (failover() in pgpool_main.c,
-/// pcp_exit_handler() in pcp_child.c), and they know no time limit: a program that is connected and
-/// says nothing would hold up every failover that comes after.
+/// Kills the PCP sessions of a Pgpool-II that has stopped answering PCP. At the end of a failover
+/// its main process waits for all of them (failover() in pgpool_main.c, pcp_exit_handler() in
+/// pcp_child.c), and they have no timeout. One idle PCP client would block every later failover.
 class PcpWatch {
  public:
   explicit PcpWatch(const Context& context) : context_(context) {}
 
-  /// Told at every look whether it answered.
+  /// Call at every poll, with whether Pgpool-II answered.
   void look(bool answered);
 
  private:

@@ -15,13 +15,13 @@ namespace {
 
 constexpr ports::Duration kToDetachAndAttach{6000};
 constexpr ports::Duration kToLookAround{1000};
-// systemd waits two seconds, and then the watchdog has to be let in.
+// systemd waits two seconds, and then the watchdog has to rejoin its cluster.
 constexpr ports::Duration kToBeBack{8000};
-// "pgpool" as six letters: a key that no other lock of ours has.
+// The key is "pgpool" in ASCII, distinct from pgmahout's other locks.
 constexpr const char* kTryTurnToRestart = "SELECT pg_try_advisory_lock(x'7067706f6f6c'::bigint)";
 
-// A primary that Pgpool-II calls down, as its status file may after a restart, it never looks at:
-// attached, it is looked at as soon as it is up. Else one of the standbys that it calls up.
+// Prefers a primary that is shown as down, as the status file may say after a restart: Pgpool-II
+// never checks it until it is attached. Otherwise picks a standby that is shown as up.
 const model::BackendBelief* to_attach(const model::Beliefs& beliefs, int primary_id) {
   const auto primary = std::ranges::find(beliefs, primary_id, &model::BackendBelief::id);
   if (primary != beliefs.end() && !primary->up) return &*primary;
@@ -30,8 +30,8 @@ const model::BackendBelief* to_attach(const model::Beliefs& beliefs, int primary
   return standby == beliefs.end() ? nullptr : &*standby;
 }
 
-// The right to start a Pgpool-II anew: a lock on the primary, held as long as the session is. Null:
-// another node has it, or the primary does not answer.
+// The lock for restarting a Pgpool-II. It is on the primary and lasts as long as the session. Null:
+// another node holds it, or the primary does not answer.
 std::unique_ptr<ports::SqlSession> take_turn(const Context& context,
                                              const model::NodeState& primary) {
   const auto& node = context.cluster.nodes.at(static_cast<std::size_t>(primary.id));
@@ -66,10 +66,10 @@ bool start_pgpool_anew(const Context& context, const std::string& reason) {
   const auto alone = primary == nullptr ? nullptr : take_turn(context, *primary);
   if (failing_over || (primary != nullptr && alone == nullptr)) {
     context.log.info("{}, but {}: Pgpool-II is left alone", reason,
-                     failing_over ? "a failover is at work" : "another one is being started anew");
+                     failing_over ? "a failover is running" : "another Pgpool-II is restarting");
     return false;
   }
-  context.log.error("{}: Pgpool-II is killed, to be started anew", reason);
+  context.log.error("{}: killing Pgpool-II so that systemd restarts it", reason);
   const Journal journal(context, "guard");
   journal.note({{"killed", "Pgpool-II"}, {"reason", reason}});
   if (const auto done = context.pgpool.end(); !done)

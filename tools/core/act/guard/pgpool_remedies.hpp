@@ -7,14 +7,15 @@
 
 namespace pgmahout::act {
 
-/// Has Pgpool-II detach a standby that it believes to be up, and attaches it again, or attaches the
-/// primary if it calls that one down: it looks for the primary, and counts its nodes anew, only
-/// when one comes or goes. Says in the log what fails.
+/// Makes Pgpool-II search for the primary and recount its nodes, which it does only on an attach or
+/// detach. Attaches the primary if it is shown as down; otherwise detaches and reattaches a standby
+/// that is shown as up. Errors are logged.
 void attach_anew(const Context& context, int primary_id, const model::Beliefs& beliefs);
 
-/// Kills the Pgpool-II of this machine, which systemd then starts anew, notes why, and waits until
-/// it is back. Returns whether it did: not while a failover is at work, for then Pgpool-II is only
-/// busy, nor while that of another node is being started anew, for clients need one that serves.
+/// Kills the local Pgpool-II so that systemd restarts it, records the reason in the journal, and
+/// waits for it to return. Does nothing and returns false
+/// - during a failover, when Pgpool-II is merely busy;
+/// - while another node's Pgpool-II is restarting, because clients need one that works.
 bool start_pgpool_anew(const Context& context, const std::string& reason);
 
 }  // namespace pgmahout::act

@@ -37,14 +37,14 @@ model::Result<void> forget_primary(const Context& context) {
   return context.store.remove(kRecordName);
 }
 
-// A checkpoint of the new timeline may be missing after a crash right behind the promotion, so the
-// control file may lag behind the record, but never lead it.
 bool has_led(const Context& context, const model::ServerState& server) {
   const auto record = read_primary_record(context);
   return record && *record && (*record)->system_identifier == server.system_identifier &&
          (*record)->timeline == server.timeline;
 }
 
+// After a crash right after the promotion, the new timeline may have no checkpoint yet. So the
+// control file may lag behind the record, but never be ahead of it.
 bool was_primary(const PrimaryRecord& record, const model::ControlData& control,
                  bool is_fresh_copy) {
   return !is_fresh_copy && record.system_identifier == control.system_identifier &&

@@ -7,8 +7,8 @@
 
 namespace pgmahout::act {
 
-/// What a primary notes of itself, so that it knows after a crash that it was one: standby.signal
-/// lies in its data directory all the time, for whoever starts the server without asking the gate.
+/// Lets a node know after a crash that it was primary. Its data directory cannot tell: it always
+/// contains standby.signal, in case the server is started without the gate.
 struct PrimaryRecord {
   model::SystemIdentifier system_identifier;
   model::Timeline timeline;
@@ -16,26 +16,26 @@ struct PrimaryRecord {
   bool operator==(const PrimaryRecord&) const = default;
 };
 
-/// The record, or nothing; one that cannot be read counts as none.
+/// The record, or nothing. A malformed record counts as none.
 [[nodiscard]] model::Result<std::optional<PrimaryRecord>> read_primary_record(
     const Context& context);
 
-/// Writes the record and then the standby signal, for a server that is out of recovery: it does not
-/// look at the signal again before its next start. Nothing is written that is so already.
+/// Writes the record and then standby.signal, unless they are up to date. The server must be out of
+/// recovery: it then ignores the signal until its next start.
 [[nodiscard]] model::Result<void> arm_primary(const Context& context, const PrimaryRecord& record);
 
-/// Takes the record away: this node is being made a standby on purpose.
+/// Removes the record when this node is deliberately made a standby.
 [[nodiscard]] model::Result<void> forget_primary(const Context& context);
 
-/// Whether the running server of this node was noted as primary on the timeline that it is on.
+/// Whether the running local server was recorded as primary on its current timeline.
 [[nodiscard]] bool has_led(const Context& context, const model::ServerState& server);
 
-/// Whether the stopped server of this node was primary when it last ran, by its record and its
-/// control file: not when it has been made anew since, or has come to another's timeline.
+/// Whether the stopped local server last ran as primary, by its record and control file. False if
+/// it has been recreated since, or has moved on to another node's timeline.
 [[nodiscard]] bool was_primary(const PrimaryRecord& record, const model::ControlData& control,
                                bool is_fresh_copy);
 
-/// The same by the record and the files of this node.
+/// was_primary() with this node's own record and files.
 [[nodiscard]] bool is_noted_as_primary(const Context& context, const model::ControlData& control);
 
 }  // namespace pgmahout::act

@@ -12,9 +12,9 @@ namespace {
 
 constexpr const char* kReplayRecord = "replay.json";
 constexpr ports::Duration kToAskForUptime{2000};
-// Measured on two slow cores; a machine that is quicker notes it after its first crash.
+// Measured on two slow cores. A machine records its own speed after its first crash.
 constexpr std::uint64_t kUsualBytesPerMs = 64'000;
-// Less is replayed in the time that a server takes to start anyway, and says nothing of speed.
+// Less WAL is replayed within the normal startup time, and says nothing about speed.
 constexpr std::uint64_t kWorthNoting = 64U << 20U;
 
 std::uint64_t bytes_per_ms(const Context& context) {
@@ -54,7 +54,7 @@ void note_replay(const Context& context, std::uint64_t bytes) {
   if (took == 0) return;
   const nlohmann::json record{{"bytes_per_ms", bytes / took}};
   if (const auto done = context.store.write(kReplayRecord, record.dump() + "\n"); !done)
-    context.log.warn("the speed of replay is not noted: {}", to_string(done.error()));
+    context.log.warn("cannot record the replay speed: {}", to_string(done.error()));
 }
 
 }  // namespace pgmahout::act

@@ -9,10 +9,10 @@ namespace pgmahout::act {
 [[nodiscard]] std::uint64_t bytes_to_replay(const Context& context,
                                             const model::ControlData& control);
 
-/// How long this machine takes to replay so much, by what it took after the last crash.
+/// Estimates the replay time from the speed measured after the last crash.
 [[nodiscard]] ports::Duration time_to_replay(const Context& context, std::uint64_t bytes);
 
-/// Notes how long the server that has just come up took to replay so much.
+/// Records the replay speed of a server that has just come up after replaying `bytes`.
 void note_replay(const Context& context, std::uint64_t bytes);
 
 }  // namespace pgmahout::act

@@ -17,23 +17,23 @@ namespace {
 
 using decide::CrashAction;
 
-// While the server runs there is nothing to do but to notice its end.
+// While the server runs, the only job is to notice its exit.
 constexpr ports::Duration kRest{500};
 constexpr ports::Duration kToComeUp{300000};
 constexpr ports::Duration kToAskSystemd{3000};
-// A server that somebody stopped is looked at again this often, one in change more often.
+// Poll intervals for a stopped service and for one that is changing state.
 constexpr ports::Duration kStopped{500};
 constexpr ports::Duration kChanging{50};
 constexpr ports::Duration kBetweenQuestionsOfStart{2000};
-// The watch over the running server looks four times a second, and waits a second for an answer.
+// The watch over the running server polls four times a second and waits a second for an answer.
 constexpr ports::Duration kGoodOfLastLook{2000};
-// By then Pgpool-II has replaced a node that it was told to detach, or will not.
+// By then Pgpool-II has replaced a detached node, or never will.
 constexpr ports::Duration kToBeReplaced{20000};
-// The same where the node was handed over to save time: a failover that is at work by then keeps
-// its gate closed.
+// The same if the node was detached to save time. A failover still running by then keeps this
+// node's gate closed.
 constexpr ports::Duration kToBeReplacedQuickly{5000};
 constexpr ports::Duration kToFindStandbys{1000};
-// A server that recovers for longer than was expected is replaced, if that loses nothing.
+// A server whose recovery takes longer than this is replaced, if that loses no data.
 constexpr ports::Duration kToComeUpQuickly{5000};
 constexpr ports::Duration kToEnd{2000};
 
@@ -62,8 +62,8 @@ void Restarter::look() {
   act_on(decide::decide_crash(*asked), may_be_quicker_elsewhere);
 }
 
-// While the server runs, for the answer costs a process. The unit may be starting still when the
-// postmaster is there.
+// Asks systemd in advance, while the server runs, because the answer costs a process. Retries,
+// since the unit may still be starting when the postmaster exists.
 void Restarter::learn_last_start() {
   if (last_start_ || now() < next_question_of_start_) return;
   next_question_of_start_ = now() + kBetweenQuestionsOfStart;
@@ -81,7 +81,7 @@ std::optional<decide::CrashQuestion> Restarter::question() {
   const auto fence = read_fence(bounded);
   if (!fence) return std::nullopt;
   decide::CrashQuestion question{
-      // One that this guard has ended to hand it over may count as stopped in order.
+      // A server that this guard stopped to have it replaced may look cleanly stopped to systemd.
       .service = ended_ ? model::ServiceState::failed : *service,
       .fenced = *fence && !(*fence)->isolated,
       .isolated = *fence && (*fence)->isolated,
@@ -90,13 +90,14 @@ std::optional<decide::CrashQuestion> Restarter::question() {
       .has_room = true,
       .restart_ms = last_start_.value_or(ports::Duration{0}).count(),
       .handed_over = had_time_to_be_replaced()};
-  // Then nothing that is left to ask changes the answer, and clients wait.
+  // If the last observation shows it is replaceable, further queries change nothing, and clients
+  // are waiting.
   question.replaceable = decide::takeover_may_be_quicker(question) && was_replaceable();
   if (!question.replaceable) ask_what_is_left(bounded, question);
   return question;
 }
 
-// The last start tells what this machine needs for one, and what is left to replay comes on top.
+// The restart time is estimated as the duration of the last start plus the time to replay WAL.
 void Restarter::ask_what_is_left(const Context& bounded, decide::CrashQuestion& question) {
   const auto control = bounded.server.control_data(bounded.deadline);
   to_replay_ = control ? bytes_to_replay(bounded, *control) : 0;
@@ -123,7 +124,7 @@ bool Restarter::may_be_replaced() const {
          replication.durability == model::Durability::required && !is_paused(context_);
 }
 
-// By what the server heard of its standbys until it ended.
+// Judged by the standbys' replies up to the moment the server exited.
 bool Restarter::was_replaceable() const {
   const auto last = last_look_.get();
   const auto others = static_cast<int>(context_.cluster.nodes.size()) - 1;
@@ -141,7 +142,7 @@ bool Restarter::is_replaceable() const {
 
 void Restarter::act_on(const decide::CrashDecision& decision, bool may_be_quicker_elsewhere) {
   if (decision.action == CrashAction::start) {
-    context_.log.warn("{}: it is started", decision.reason);
+    context_.log.warn("{}: starting the server", decision.reason);
     start(may_be_quicker_elsewhere);
   } else if (decision.action == CrashAction::hand_over && !handed_over_) {
     context_.log.warn("{}", decision.reason);
@@ -161,19 +162,21 @@ void Restarter::start(bool may_be_quicker_elsewhere) {
   }
   if (!done && runs && may_be_quicker_elsewhere) {
     if (!is_replaceable()) return;
-    context_.log.warn("it recovers for longer than {} ms: it is replaced", patience.count());
+    context_.log.warn("recovery takes longer than {} ms: the server will be replaced",
+                      patience.count());
     journal.note({{"stopped", "it recovers for too long"}});
-    // Where its agent is out of reach a failover promotes nobody beside a server that is starting.
+    // Stop it first: if this node's agent is unreachable, a failover promotes no standby beside a
+    // starting server.
     const auto ended =
         context_.server.stop(ports::StopMode::immediate, context_.deadline.within(kToEnd));
-    if (!ended) context_.log.warn("it may still run: {}", to_string(ended.error()));
+    if (!ended) context_.log.warn("the server may still be running: {}", to_string(ended.error()));
     ended_ = true;
     return hand_over();
   }
   const auto pause = back_off_.failed(now());
   next_look_ = now() + pause;
-  context_.log.error("not started, tried again in {} ms: {}", pause.count(),
-                     done ? "it ended at once" : to_string(done.error()));
+  context_.log.error("the server did not start, retrying in {} ms: {}", pause.count(),
+                     done ? "it exited immediately" : to_string(done.error()));
 }
 
 // The watchdog needs no votes for a node that is detached on purpose.
@@ -181,8 +184,8 @@ void Restarter::hand_over() {
   handed_over_ = now();
   const auto told = pcp(context_, "pcp_detach_node", {"-n", std::to_string(context_.self.id)});
   if (told) return;
-  // Its health checks find out, or it is started after all.
-  context_.log.error("Pgpool-II is not told: {}", to_string(told.error()));
+  // Pgpool-II's health checks will notice, or the server is started after all.
+  context_.log.error("cannot detach the node from Pgpool-II: {}", to_string(told.error()));
   const bool is_certain = told.error().kind != model::ErrorKind::no_answer;
   if (is_certain && context_.cluster.restart == model::Restart::quickest)
     handed_over_ = now() - kToBeReplaced;

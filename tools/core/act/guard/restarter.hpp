@@ -9,14 +9,13 @@
 
 namespace pgmahout::act {
 
-/// Sees to it that a server which ended by itself is started again, or replaced, without waiting
-/// for anybody's health checks.
+/// Restarts a crashed local server, or has it replaced, without waiting for health checks.
 class Restarter {
  public:
   Restarter(const Context& context, const LastLook& last_look)
       : context_(context), last_look_(last_look) {}
 
-  /// One look, which costs next to nothing while the server runs.
+  /// One poll. Costs next to nothing while the server runs.
   void look();
 
  private:
@@ -37,10 +36,10 @@ class Restarter {
   const LastLook& last_look_;
   ports::TimePoint next_look_;
   ports::TimePoint next_question_of_start_;
-  std::optional<ports::Duration> last_start_;  ///< how long the server took that runs, or ran
-  bool ran_ = false;                           ///< at the last look
+  std::optional<ports::Duration> last_start_;  ///< duration of the server's last start
+  bool ran_ = false;                           ///< at the last poll
   std::optional<ports::TimePoint> handed_over_;
-  bool ended_ = false;           ///< by this guard, while it recovered for too long
+  bool ended_ = false;           ///< stopped by this guard because recovery took too long
   std::uint64_t to_replay_ = 0;  ///< bytes of WAL
   BackOff back_off_{ports::Duration{500}, ports::Duration{30000}};
 };

@@ -12,7 +12,7 @@ namespace {
 
 constexpr ports::Duration kToAskBoth{6000};
 constexpr ports::Duration kGoodWhileAgreeing{120000};
-// Longer than a failover, at whose end the others are told.
+// Longer than a failover, after which the leader updates the other nodes.
 constexpr ports::Duration kBeforeStartingAnew{15000};
 
 }  // namespace
@@ -24,11 +24,11 @@ void Resync::look() {
   if (disagreeing_.look(disagrees, now()) < kBeforeStartingAnew) return;
   disagreeing_.restart();
   if (!restart_.is_due(now())) return;
-  if (start_pgpool_anew(context_, "it does not believe what its leader does"))
+  if (start_pgpool_anew(context_, "Pgpool-II's view of the nodes differs from the leader's"))
     restart_.failed(now());
 }
 
-// Who does not answer, here or there, may be in the middle of a failover.
+// No answer is not a disagreement: either Pgpool-II may be in the middle of a failover.
 bool Resync::disagrees_with_leader() const {
   const Context bounded = within(context_, kToAskBoth);
   const auto watchdog = ask_watchdog(bounded);

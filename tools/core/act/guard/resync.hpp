@@ -6,9 +6,9 @@
 
 namespace pgmahout::act {
 
-/// Starts a Pgpool-II anew that goes on believing of PostgreSQL what its leader does not believe:
-/// it takes over the leader's beliefs when a failover has ended, and when it joins, and missed
-/// that. It holds no virtual IP, since it does not lead.
+/// Restarts a Pgpool-II whose view of the nodes keeps differing from the leader's. Pgpool-II copies
+/// the leader's view after a failover and when it joins, and this one has missed that. It is not
+/// the leader, so it holds no virtual IP.
 class Resync {
  public:
   explicit Resync(const Context& context) : context_(context) {}

@@ -17,14 +17,14 @@ namespace {
 
 constexpr ports::Duration kToAskPgpool{6000};
 constexpr ports::Duration kToFailOver{60000};
-// Longer than Pgpool-II's own failover takes, or a primary that is restarted in place.
+// Longer than Pgpool-II's own failover, or a restart of the primary in place.
 constexpr ports::Duration kBeforeRetrying{15000};
 constexpr ports::Duration kBeforeReminding{5000};
 constexpr int kMostReminders = 1;
-// Longer than its guard waits before it attaches it, and then for Pgpool-II.
+// Longer than the standby's own guard waits before attaching it, plus its wait for Pgpool-II.
 constexpr ports::Duration kToBeTakenIn{15000};
 constexpr ports::Duration kToTakeIn{6000};
-// Longer than a network is down whose switch has just learnt where a host is.
+// Longer than the outage while a network switch learns where a host is.
 constexpr ports::Duration kBeforeYielding{5000};
 
 std::set<int> who_answers(const model::Observation& seen) {
@@ -34,7 +34,7 @@ std::set<int> who_answers(const model::Observation& seen) {
   return ids;
 }
 
-// Of two that lead on one timeline either will do: which is right is a person's to say.
+// With two primaries on one timeline either will do: only the user can say which is right.
 bool knows_a_primary(const model::Observation& seen, const model::Replication& replication,
                      const model::Beliefs& beliefs) {
   return std::ranges::any_of(beliefs, [&](const auto& backend) {
@@ -44,7 +44,7 @@ bool knows_a_primary(const model::Observation& seen, const model::Replication& r
   });
 }
 
-// A standby that streams from the primary, and that Pgpool-II calls down.
+// A standby that streams from the primary although Pgpool-II shows it as down.
 const model::Node* left_out(const Context& context, const model::Observation& seen,
                             const model::NodeState* primary, const model::Beliefs& beliefs) {
   const auto streams = [&](const model::NodeState& node) {
@@ -80,7 +80,8 @@ void Retrier::look() {
   answering_ = answering;
   const auto waited = without_primary_.look(nobody, now());
   if (!nobody) retry_.reset();
-  // A standby astray may hear an old primary long after another has taken its place.
+  // Yield only while there is no primary: a standby that has not followed may hear an old primary
+  // long after its replacement.
   if (nobody)
     yield(seen);
   else
@@ -89,15 +90,15 @@ void Retrier::look() {
   if (!nobody) remind(seen);
 }
 
-// The watchdog answers also where Pgpool-II talks to nobody by PCP.
+// Whether Pgpool-II answers PCP. The watchdog may still answer when PCP does not.
 bool Retrier::talks() {
   if (!context_.pgpool.runs()) return true;
   const auto ask = [&] { return ask_belief(within(context_, kToAskPgpool), context_.self); };
   return own_belief_.get(context_.pgpool, now(), kGoodWhileCalm, ask).has_value();
 }
 
-// Nobody is promoted while a witness hears the primary, and the clients come to this host: only
-// another leader helps them. How it is chosen is Pgpool-II's own matter.
+// No standby is promoted while a witness hears the primary, and clients connect to this host, so
+// only another leader helps them. Pgpool-II elects it by its own rules.
 void Retrier::yield(const model::Observation& seen) {
   const auto timers = settings::effective_timers(context_.cluster);
   if (!timers) return;
@@ -105,30 +106,31 @@ void Retrier::yield(const model::Observation& seen) {
   const auto since = cut_off_.look(heard.has_value(), now());
   if (!heard || since < kBeforeYielding || !yield_.is_due(now())) return;
   const auto reason = heard->silent->name + " does not answer here, and " + heard->witness->name +
-                      " hears it: this host is not to lead";
+                      " hears it: this host must give up leadership";
   if (start_pgpool_anew(context_, reason)) yield_.failed(now());
 }
 
-// A node that answers anew may be what was missing: then it is not waited any longer.
+// Retries immediately when the set of answering nodes changes: a returning node may be what was
+// missing.
 void Retrier::retry(const model::Observation& seen) {
   const auto answering = who_answers(seen);
   if (answering == answered_ && !retry_.is_due(now())) return;
   answered_ = answering;
   const auto call = decide::failover_to_retry({.seen = seen, .self = context_.self.id});
   if (!call) {
-    context_.log.warn("nobody is primary, and it is not known whose place is to be filled");
+    context_.log.warn("there is no primary, and it is unknown which node must be replaced");
     retry_.failed(now());
     return;
   }
-  context_.log.warn("nobody is primary: trying the failover of node {} again", call->node_id);
+  context_.log.warn("there is no primary: retrying the failover of node {}", call->node_id);
   const auto done = automatic_failover(within(context_, kToFailOver), *call);
   if (!done)
-    context_.log.error("tried again in {} ms: {}", retry_.failed(now()).count(),
+    context_.log.error("retrying in {} ms: {}", retry_.failed(now()).count(),
                        to_string(done.error()));
 }
 
-// Pgpool-II looks for the primary when a node is attached, and only then; one whose main process
-// hangs does not even then.
+// Pgpool-II searches for the primary only when a node is attached. If its main process hangs, even
+// that does not help, and it is restarted.
 void Retrier::remind(const model::Observation& seen) {
   const auto beliefs =
       beliefs_.get(context_.pgpool, now(), calm_ ? kGoodWhileCalm : ports::Duration{0},
@@ -147,19 +149,20 @@ void Retrier::remind(const model::Observation& seen) {
   context_.log.warn("Pgpool-II does not know that {} is primary", primary->name);
   if (++reminders_ <= kMostReminders) return attach_anew(context_, primary->id, *beliefs);
   reminders_ = 0;
-  (void)start_pgpool_anew(context_, "it did not learn who is primary");
+  (void)start_pgpool_anew(context_, "Pgpool-II did not find the primary");
 }
 
-// Its guard attaches a standby that streams. Where that comes to nothing for so long, and from
-// here, too, the main process hangs, and serves no clients either (a failover within waits for a
-// lock that a leader before took and left: find_primary_node_repeatedly() in pgpool_main.c).
+// A streaming standby is normally attached by its own guard. If that fails for this long, and from
+// here too, Pgpool-II's main process hangs and serves no clients either. Its internal failover then
+// waits for a lock that an earlier leader never released (find_primary_node_repeatedly() in
+// pgpool_main.c).
 void Retrier::take_in(const model::Node* left_out) {
   if (left_out_.look(left_out != nullptr, now()) < kToBeTakenIn) return;
   left_out_.restart();
   const auto attached = attach(within(context_, kToTakeIn), *left_out);
   if (attached) return;
   context_.log.error("{}", to_string(attached.error()));
-  (void)start_pgpool_anew(context_, "it takes in nobody who streams");
+  (void)start_pgpool_anew(context_, "Pgpool-II does not attach a streaming standby");
 }
 
 }  // namespace pgmahout::act

@@ -15,10 +15,12 @@
 
 namespace pgmahout::act {
 
-/// Tries a failover again that was refused, or cut off, as long as nobody is primary; reminds a
-/// Pgpool-II that does not know the primary of it, for that one never looks again by itself; and
-/// gives up leading where the primary is cut off from this host alone, for clients are sent through
-/// the leader. Works on the leader of the watchdog only, but for a Pgpool-II that answers nobody.
+/// The repairs that run on the watchdog leader:
+/// - retries a refused or interrupted failover while there is no primary;
+/// - makes a Pgpool-II that does not know the primary search again, which it never does by itself;
+/// - gives up leadership if only this host is cut off from the primary, because clients connect
+/// through the leader. On every node it also runs the check for a Pgpool-II that does not answer
+/// PCP.
 class Retrier {
  public:
   Retrier(const Context& context, SharedLook& around)
@@ -39,15 +41,15 @@ class Retrier {
   PcpWatch pcp_watch_;
   KeptBelief<model::BackendBelief> own_belief_;
   KeptBelief<model::Beliefs> beliefs_;
-  bool calm_ = false;        ///< at the last look all was well
-  std::set<int> answering_;  ///< then
+  bool calm_ = false;        ///< all was well at the last poll
+  std::set<int> answering_;  ///< nodes that answered at the last poll
   Stopwatch without_primary_;
   Stopwatch forgotten_;
   Stopwatch left_out_;
   Stopwatch cut_off_;
   BackOff retry_{ports::Duration{5000}, ports::Duration{60000}};
   BackOff yield_{ports::Duration{60000}, ports::Duration{600000}};
-  std::set<int> answered_;  ///< at the last try
+  std::set<int> answered_;  ///< nodes that answered at the last retry
   int reminders_ = 0;
 };
 

@@ -11,11 +11,11 @@ namespace {
 
 constexpr ports::Duration kToOpen{4000};
 constexpr ports::Duration kToAskIt{6000};
-// A failover may be at work that ends it.
+// A running failover may fix the count by itself.
 constexpr ports::Duration kBeforeCounting{3000};
 constexpr ports::Duration kWhileCalm{120000};
 constexpr ports::Duration kSinceLastChange{60000};
-// While Pgpool-II is at a failover it replaces nobody who ends.
+// During a failover Pgpool-II does not replace children that exit.
 constexpr ports::Duration kToEndFailover{1000};
 
 ports::SqlTarget through_pgpool(const Context& context) {
@@ -44,8 +44,8 @@ void SessionWatch::look() {
   count_anew();
 }
 
-// Each session costs every server a process. Nodes are miscounted only when one comes or goes, or
-// comes back while it counts as down.
+// Test sessions are rare while the cluster is stable, since each costs every server a process. A
+// miscount happens only when a node is attached or detached, or returns while shown as down.
 bool SessionWatch::is_calm() {
   const auto nodes = context_.pgpool.noted_nodes();
   if (!nodes) return false;
@@ -53,10 +53,10 @@ bool SessionWatch::is_calm() {
   return nodes->all_up && nodes->age > kSinceLastChange;
 }
 
-// With each node that comes or goes Pgpool-II tells the processes that wait for sessions to start
-// anew "when it is convenient", which they notice with their next session only. At a failover they
-// are replaced, and those in their places heed it still: they end at once, and nobody replaces them
-// for a second or more, for which clients wait.
+// On every attach or detach Pgpool-II flags its idle children to restart "when it is convenient",
+// which they notice only with their next session. A failover replaces them, and the replacements
+// still obey the flag: they exit immediately, and clients wait a second or more for new ones. So
+// the idle children are woken now, half at a time.
 void SessionWatch::wake_idle_ones(std::filesystem::file_time_type changed) {
   if (changed != last_change_) {
     last_change_ = changed;
@@ -65,7 +65,7 @@ void SessionWatch::wake_idle_ones(std::filesystem::file_time_type changed) {
   if (halves_to_wake_ > 0 && context_.pgpool.wake_idle_half() > 0) --halves_to_wake_;
 }
 
-// Whatever else a session is refused for, a password say, this would not mend.
+// Only this error counts: the repair would not help against others, such as a wrong password.
 bool SessionWatch::miscounts() const {
   const auto done = ports::query(context_.sql, through_pgpool(context_), {"SELECT 1", {}},
                                  context_.deadline.within(kToOpen));
@@ -78,13 +78,14 @@ void SessionWatch::count_anew() {
   const auto beliefs = ask_beliefs(within(context_, kToAskIt));
   if (primary == nullptr || !beliefs) return;
   if (was_told_) {
-    (void)start_pgpool_anew(context_, "it ends every session, attaching did not help");
+    (void)start_pgpool_anew(context_,
+                            "Pgpool-II terminates every session, and attaching did not help");
     return;
   }
   was_told_ = true;
   context_.log.error(
-      "Pgpool-II ends every session, for it has miscounted its nodes: a standby is "
-      "attached anew, so that it counts again");
+      "Pgpool-II terminates every session because it has miscounted its nodes: reattaching a "
+      "standby to make it recount");
   attach_anew(context_, primary->id, *beliefs);
 }
 

@@ -8,19 +8,19 @@
 
 namespace pgmahout::act {
 
-/// Opens a session through the Pgpool-II of this machine once in a while, and mends one that ends
-/// all of them because it has miscounted its nodes.
+/// Periodically opens a session through the local Pgpool-II, and repairs a Pgpool-II that
+/// terminates every session because it has miscounted its nodes.
 ///
-/// A child of Pgpool-II that was connecting to a node when that was detached marks it as up as soon
-/// as the node answers again (new_connection() in pool_connection_pool.c), and nobody looks anew
-/// for the main node, which is the first that is up. From then on every new session is ended, for
-/// its first answer comes from a node before the main one, and attaching the node is refused, for
-/// it is not down: until some node comes or goes.
+/// A Pgpool-II child that was connecting to a node when it was detached marks it as up as soon as
+/// it answers again (new_connection() in pool_connection_pool.c). The main node, the first that is
+/// up, is not recomputed. Every new session is then terminated, because its first answer comes from
+/// a node before the main node. Attaching the node is refused, because it is not down. This lasts
+/// until some node is attached or detached.
 class SessionWatch {
  public:
   explicit SessionWatch(const Context& context) : context_(context) {}
 
-  /// Takes some seconds at most.
+  /// Takes a few seconds at most.
   void look();
 
  private:
@@ -33,7 +33,7 @@ class SessionWatch {
   const Context& context_;
   Stopwatch miscounting_;
   BackOff next_{ports::Duration{15000}, ports::Duration{600000}};
-  ports::TimePoint next_look_;  ///< while nothing happens
+  ports::TimePoint next_look_;  ///< applies while the cluster is stable
   std::filesystem::file_time_type last_change_;
   int halves_to_wake_ = 0;
   bool was_told_ = false;

@@ -6,12 +6,12 @@ namespace pgmahout::act {
 
 namespace {
 
-// One part of the guard looks every second, and a look takes a moment.
+// One task of the guard polls every second, and the poll itself takes a moment.
 constexpr ports::Duration kRecent{1500};
 
 }  // namespace
 
-// Nobody waits for another's look, which may take as long as a silent server.
+// Polls without holding the mutex: a silent server must not block the other tasks.
 SharedLook::Look SharedLook::anew(ports::Duration patience) {
   const auto begun = asking_.deadline.clock().now();
   Look look{.seen = look_around(asking_, patience), .begun = begun};

@@ -9,8 +9,8 @@
 
 namespace pgmahout::act {
 
-/// Asks the servers of all nodes for all parts of a guard. A part that looks shortly after another
-/// gets the same answer, and no server is asked again.
+/// Polls the servers of all nodes on behalf of all tasks of a guard. A task that asks shortly after
+/// another gets the cached result.
 class SharedLook {
  public:
   struct Look {
@@ -21,12 +21,12 @@ class SharedLook {
   explicit SharedLook(const Context& context)
       : sessions_(context.sql), asking_(by_way_of(context, sessions_)) {}
 
-  /// Asks all servers now. A silent one costs the whole patience.
+  /// Polls all servers now. Waits the full `patience` for a server that does not answer.
   [[nodiscard]] Look anew(ports::Duration patience = ports::Duration{2000});
-  /// The last look if it began a moment ago, else a new one.
+  /// The last result if its poll began a moment ago; otherwise polls again.
   [[nodiscard]] Look recent(ports::Duration patience = ports::Duration{2000});
 
-  /// For more questions to the same servers.
+  /// A context for further queries over the same sessions.
   [[nodiscard]] const Context& asking() const { return asking_; }
 
  private:

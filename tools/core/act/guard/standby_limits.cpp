@@ -16,7 +16,7 @@ namespace {
 constexpr const char* kLimitsRecord = "standby_limits.conf";
 constexpr const char* kAutoConf = "postgresql.auto.conf";
 
-// PostgreSQL's own, where no file has a value.
+// PostgreSQL's built-in defaults.
 const std::map<std::string, std::int64_t>& defaults() {
   static const std::map<std::string, std::int64_t> kDefaults{{"max_connections", 100},
                                                              {"max_worker_processes", 8},
@@ -26,7 +26,7 @@ const std::map<std::string, std::int64_t>& defaults() {
   return kDefaults;
 }
 
-// The server itself judges a value that is no plain number.
+// A value that is not a plain number counts as high enough; the server judges it.
 std::int64_t configured(const std::string& name, const model::Parameters& files) {
   const auto found = files.find(name);
   if (found == files.end()) return defaults().at(name);
@@ -36,7 +36,7 @@ std::int64_t configured(const std::string& name, const model::Parameters& files)
   return parsed.ec == std::errc{} ? value : std::numeric_limits<std::int64_t>::max();
 }
 
-// PostgreSQL writes the file anew at each ALTER SYSTEM, but a line like ours comes out the same.
+// PostgreSQL rewrites the file at each ALTER SYSTEM, but lines in this format come out unchanged.
 std::string without_lines(std::string text, const std::string& lines) {
   std::istringstream each(lines);
   for (std::string line; std::getline(each, line);) {
@@ -54,14 +54,14 @@ std::string lines_for(const Context& context, const model::ControlData& control,
   auto files = observe::parse_config(auto_conf);
   const auto own = observe::parse_config(*conf);
   if (!files || !own) return "";
-  files->insert(own->begin(), own->end());  // what stands in the first wins
+  files->insert(own->begin(), own->end());  // postgresql.auto.conf wins
   std::string lines;
   for (const auto& [name, needed] : control.limits)
     if (configured(name, *files) < needed) lines += name + " = '" + std::to_string(needed) + "'\n";
   return lines;
 }
 
-// Whatever ends this in between, the record has each line that is in the file.
+// In this order the record lists every line added to the file, wherever the process is interrupted.
 model::Result<void> write(const Context& context, const std::string& before,
                           const std::string& after, const std::string& text) {
   if (auto done = context.store.write(kLimitsRecord, before + after); !done) return done;
@@ -71,7 +71,7 @@ model::Result<void> write(const Context& context, const std::string& before,
                        : context.store.write(kLimitsRecord, after);
 }
 
-// The parameters whose lines stand there as they were written; a person has changed the others.
+// The parameters whose lines are unchanged; the user has changed the others.
 std::vector<std::string> kept_names(const std::string& record, const std::string& auto_conf) {
   std::vector<std::string> names;
   std::istringstream lines(record);
@@ -93,10 +93,11 @@ void keep_standby_limits(const Context& context, const model::ControlData& contr
   const std::string lines = as_standby ? lines_for(context, control, others) : "";
   if (lines == before && others + lines == auto_conf) return;
   if (const auto done = write(context, before, lines, others + lines); !done)
-    context.log.error("the limits of its primary are not kept: {}", to_string(done.error()));
+    context.log.error("cannot keep the primary's limits: {}", to_string(done.error()));
   else if (!lines.empty())
-    context.log.warn("it starts with limits that its primary had and the inventory lowers: {}",
-                     lines.substr(0, lines.size() - 1));
+    context.log.warn(
+        "starting with the primary's limits, which are higher than the inventory's: {}",
+        lines.substr(0, lines.size() - 1));
 }
 
 model::Result<void> release_standby_limits(const Context& context) {

@@ -5,15 +5,15 @@
 
 namespace pgmahout::act {
 
-/// A hot standby does not start with less max_connections and the like than its primary had, so
-/// after a lower value was configured it would stay down until the primary has restarted. Before a
-/// start as standby this brings what it needs into postgresql.auto.conf, and takes that out again
-/// when it needs no more. Parameters that a person set there by ALTER SYSTEM stay.
+/// A hot standby does not start with a lower max_connections (and similar limits) than its primary
+/// had. After such a value is lowered, the standby would stay down until the primary has restarted.
+/// Before a start as standby, this writes the needed values to postgresql.auto.conf, and removes
+/// them once they are not needed. Parameters that the user set by ALTER SYSTEM stay.
 void keep_standby_limits(const Context& context, const model::ControlData& control,
                          bool as_standby);
 
-/// Takes it out again from a standby that runs, which then says by itself that these parameters
-/// wait for a restart, and whose copies do not inherit it.
+/// Removes those values from a running standby. It then reports the parameters as pending a
+/// restart, and its clones do not inherit the values.
 [[nodiscard]] model::Result<void> release_standby_limits(const Context& context);
 
 }  // namespace pgmahout::act

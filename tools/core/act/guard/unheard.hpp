@@ -7,11 +7,12 @@
 
 namespace pgmahout::act {
 
-/// Who may have confirmed what nobody else knows of: a node whose host says nothing, and for ten
-/// seconds one whose host has just answered again, for its server needs a moment to come up.
+/// Finds a node that may have confirmed commits unknown to all others: a node whose host is
+/// unreachable, or, for ten seconds after the hosts answer again, a node whose server is not up
+/// yet.
 class Unheard {
  public:
-  /// Told what was seen at every look; returns the name of such a node but self, or nothing.
+  /// Call at every poll. Returns the name of such a node other than `self`, or an empty string.
   [[nodiscard]] std::string look(const model::Observation& seen, int self, ports::TimePoint now);
 
  private:

@@ -6,18 +6,18 @@
 
 namespace pgmahout::act {
 
-/// Takes the virtual IP over from a leader whose host is silent, before the watchdogs have elected
-/// another.
+/// Takes the virtual IP over from an unreachable leader, before the watchdogs have elected a new
+/// one.
 class VipHeir {
  public:
   explicit VipHeir(const Context& context) : context_(context) {}
 
-  /// Told of the silent nodes at every look. Takes a second when it takes the address.
+  /// Call at every poll with the unreachable nodes. Takes a second when it takes the address.
   void look(const std::set<int>& silent);
 
  private:
   const Context& context_;
-  std::set<int> settled_;  ///< for these it is known who holds the address
+  std::set<int> settled_;  ///< unreachable nodes for which the holder is decided
   ports::TimePoint next_look_;
 };
 

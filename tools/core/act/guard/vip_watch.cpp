@@ -10,7 +10,7 @@ namespace {
 
 constexpr ports::Duration kToAskWatchdog{1000};
 constexpr ports::Duration kToChange{3000};
-// After 1, 3, 7 and 15 seconds: who heard none of these is not there.
+// After 1, 3, 7 and 15 seconds. A host that misses all of these is not on the network.
 constexpr int kAnnouncements = 4;
 constexpr ports::Duration kFirstPause{1000};
 
@@ -22,7 +22,7 @@ void VipWatch::look() {
   const bool left_behind = decide::vip_was_left_behind(question);
   question.ms = left_behind_.look(left_behind, now()).count();
   if (decide::vip_is_taken_away(question)) {
-    context_.log.error("{} is here, and no watchdog that leads: it is taken away",
+    context_.log.error("{} is on this node, but no watchdog leads here: removing it",
                        context_.cluster.vip);
     const auto dropped = drop_vip(within(context_, kToChange));
     if (!dropped) context_.log.error("{}", to_string(dropped.error()));
@@ -33,7 +33,7 @@ void VipWatch::look() {
     next_ = now() + kFirstPause;
   }
   was_here_ = here;
-  // One that is here wrongly must not be told to anybody: all would send to the wrong host.
+  // Never announce an address that was left behind: all clients would send to the wrong host.
   if (here && !left_behind && announcements_ > 0 && now() >= next_) announce_again();
 }
 

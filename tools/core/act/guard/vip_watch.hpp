@@ -6,14 +6,14 @@
 
 namespace pgmahout::act {
 
-/// Watches the virtual IP on this node: takes away one that a Pgpool-II left behind, and goes on
-/// telling the network of one that came, since a switch or a host may have missed the only word
-/// that Pgpool-II sends.
+/// Watches the virtual IP on this node. Removes an address that Pgpool-II left behind. Repeats the
+/// announcement of a new address, since a switch or host may have missed the only one that
+/// Pgpool-II sends.
 class VipWatch {
  public:
   explicit VipWatch(const Context& context) : context_(context) {}
 
-  /// One look; takes a second when it announces.
+  /// One poll. Takes a second when it announces the address.
   void look();
 
  private:
@@ -23,7 +23,7 @@ class VipWatch {
 
   const Context& context_;
   Stopwatch left_behind_;
-  bool was_here_ = true;  ///< one that is there at the start was announced before
+  bool was_here_ = true;  ///< an address present at startup was announced earlier
   int announcements_ = 0;
   ports::TimePoint next_;
 };

@@ -16,13 +16,14 @@ namespace {
 
 constexpr ports::Duration kToAnswer{1000};
 constexpr ports::Duration kBetweenLogins{30000};
-// Of a postmaster that is held.
+// While the postmaster is frozen or waits for a disk.
 constexpr ports::Duration kBetweenLoginsInVain{1000};
-// Shorter than what it notes is good for (model::silence_by).
+// Shorter than the standby's note of its last contact stays valid (model::silence_by).
 constexpr ports::Duration kRestOfStandby{900};
-// A standby says how far it is every second (wal_receiver_status_interval).
+// A standby reports its position every second (wal_receiver_status_interval).
 constexpr ports::Duration kHeard{2000};
-// A standby tries again every second (wal_retrieve_retry_interval), and its host may boot still.
+// A standby reconnects every second (wal_retrieve_retry_interval), but its host may still be
+// booting.
 constexpr ports::Duration kToBeFound{15000};
 
 ports::Duration since(ports::TimePoint then, ports::TimePoint now) {
@@ -31,7 +32,7 @@ ports::Duration since(ports::TimePoint then, ports::TimePoint now) {
 
 }  // namespace
 
-/// What the server said, or that it said it cannot: then without a state.
+/// The server's answer. It has no state if the server answered with an error.
 struct VitalWatch::Answer {
   std::optional<model::ServerState> state;
   std::map<std::string, std::string> replies;  ///< of its standbys
@@ -50,7 +51,7 @@ VitalWatch::VitalWatch(const Context& context, const settings::Timers& timers, L
                 .to_be_found_ms = (timers.fence_after + kToBeFound).count()},
       stop_bound_(timers.stop_bound) {
   forget();
-  // A guard that is started while its server hangs has nobody else to ask what that was.
+  // If the server hangs when the guard starts, only the record can tell whether it is primary.
   const auto control = context.server.postmaster()
                            ? context.server.control_data(context.deadline.within(kToAnswer))
                            : std::unexpected(model::Error{});
@@ -78,15 +79,17 @@ void VitalWatch::look() {
   act_on(decide::decide_vital(signs(), patience_));
 }
 
-// A standby that hears its primary has nothing new to say, until that is gone or it is promoted.
+// A streaming standby is polled less often: nothing changes until it loses its primary or is
+// promoted.
 bool VitalWatch::is_at_rest() const {
   return receives_ && since(answered_, now()) < kRestOfStandby &&
          context_.server.has_standby_signal();
 }
 
-// An open session is still served when the postmaster hangs, so there is a new login now and then,
-// at once where the kernel shows that it is held, and at each look while nobody is let in: a login
-// costs the server a process. "Starting up" and "too many clients" are signs of life.
+// An open session keeps working when the postmaster hangs, so a new login is needed. Each costs the
+// server a process, so it happens only periodically, promptly when the kernel shows the postmaster
+// as blocked, and at every poll while logins fail. "Starting up" and "too many clients" count as
+// signs of life.
 std::optional<VitalWatch::Answer> VitalWatch::ask(const Context& bounded) {
   Answer answer;
   const auto pause = context_.server.is_held() ? kBetweenLoginsInVain : kBetweenLogins;
@@ -133,7 +136,8 @@ void VitalWatch::take_in(const Context& bounded, const Answer& answer) {
          .when = answered_});
   }
   hear(answer);
-  // Once accepted it stays so: when its standbys go, its commits wait for them, and clients may.
+  // A primary stays accepted when it loses its standbys: its commits then wait, and so may its
+  // clients.
   is_accepted_ = is_accepted_ || state.elected || answer.commits_alone ||
                  standbys_heard() >= context_.cluster.replication.confirmations;
   last_look_.set({.postmaster = postmaster_,
@@ -143,10 +147,11 @@ void VitalWatch::take_in(const Context& bounded, const Answer& answer) {
                   .when = answered_});
   if (!has_own_gate_) return;
   const auto armed = arm_primary(bounded, {state.system_identifier, state.timeline});
-  if (!armed) context_.log.error("not noted as primary: {}", to_string(armed.error()));
+  if (!armed)
+    context_.log.error("cannot record this node as primary: {}", to_string(armed.error()));
 }
 
-// Never backwards: a clock that is set makes the last message look older than it is.
+// The time never moves backwards: a clock adjustment makes the last message look older than it is.
 void VitalWatch::note_heard(const model::ServerState& standby) {
   const auto uptime = context_.deadline.clock().uptime();
   if (standby.heard_ms_ago)
@@ -174,7 +179,8 @@ int VitalWatch::standbys_heard() const {
   }));
 }
 
-// The watchdog is asked only when the standbys alone do not tell: that costs a process each time.
+// Asks the watchdog only if the standbys' replies do not suffice, because that costs a process each
+// time.
 decide::Contact VitalWatch::contact(const Context& bounded) const {
   decide::Contact contact{.standbys_heard = standbys_heard(),
                           .other_nodes = static_cast<int>(peers(bounded).size())};
@@ -194,7 +200,7 @@ void VitalWatch::act_on(const decide::VitalDecision& decision) {
   if (decision.action == decide::VitalAction::nothing) return;
   const Context bounded = within(context_, stop_bound_);
   const Journal journal(context_, "guard");
-  context_.log.error("{}: it is stopped at once", decision.reason);
+  context_.log.error("{}: stopping the server immediately", decision.reason);
   model::Result<void> done;
   if (decision.action == decide::VitalAction::end || !has_own_gate_) {
     done = bounded.server.stop(ports::StopMode::immediate, bounded.deadline);
@@ -204,7 +210,7 @@ void VitalWatch::act_on(const decide::VitalDecision& decision) {
               ports::StopMode::immediate);
     if (!fenced) done = std::unexpected(fenced.error());
   }
-  if (!done) context_.log.critical("it may still run: {}", to_string(done.error()));
+  if (!done) context_.log.critical("the server may still be running: {}", to_string(done.error()));
   journal.note({{"stopped", decision.reason}, {"done", done.has_value()}});
 }
 

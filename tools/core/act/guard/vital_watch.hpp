@@ -14,17 +14,17 @@
 
 namespace pgmahout::act {
 
-/// Watches the running server of this node: notes that it is primary, stops it when it is cut off
-/// and may be replaced, and when its postmaster lives but answers nothing.
+/// Watches the running local server and records when it is primary. Stops a primary that is cut off
+/// and may be replaced, or whose postmaster is alive but does not answer.
 class VitalWatch {
  public:
-  /// Whether the cluster manager still stands behind this node.
+  /// Whether the cluster manager still backs this node.
   using HasQuorum = std::function<bool(const Context&)>;
 
   VitalWatch(const Context& context, const settings::Timers& timers, LastLook& last_look,
              HasQuorum quorum = has_quorum);
 
-  /// One look; takes a second at most, but for a stop.
+  /// One poll. Takes a second at most, unless it stops the server.
   void look();
 
  private:
@@ -42,15 +42,15 @@ class VitalWatch {
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   struct Reply {
-    std::string time;  ///< as the standby wrote it: only whether it changes counts
+    std::string time;  ///< by the standby's clock; only a change matters
     ports::TimePoint heard;
   };
 
   const Context& context_;
   LastLook& last_look_;
   HasQuorum has_quorum_;
-  bool
-      has_own_gate_;  ///< else the manager decides how a stopped server starts, and needs no record
+  /// False: the manager decides how a stopped server starts, and needs no record.
+  bool has_own_gate_;
   ports::KeptSessions sessions_;
   ports::TimePoint last_login_;
   decide::Patience patience_;
@@ -58,10 +58,10 @@ class VitalWatch {
   ports::TimePoint answered_;
   ports::TimePoint safe_;
   bool was_primary_ = false;
-  bool is_accepted_ = false;  ///< as LastLook has it
-  bool receives_ = false;     ///< it is a standby that hears its primary
+  bool is_accepted_ = false;  ///< as published in the last observation
+  bool receives_ = false;     ///< it is a standby that receives WAL
   int postmaster_ = 0;
-  bool is_found_ = true;  ///< by a standby since it started, if that was seen
+  bool is_found_ = true;  ///< a standby has connected since the start, or the start was not seen
   std::map<std::string, Reply> replies_;
   ports::Duration heard_{0};  ///< uptime at which, as a standby, it last heard its primary
 };

@@ -17,7 +17,7 @@ constexpr ports::Duration kLookForContact{250};
 constexpr ports::Duration kLookForVip{1000};
 constexpr ports::Duration kCallOthers{150};
 
-// Before 4.2 a watchdog numbers the nodes in an order of its own, which nobody else knows.
+// Before 4.2 each watchdog numbers the nodes in its own order, unknown to other programs.
 bool numbers_nodes(const model::Cluster& cluster) {
   return cluster.pgpool.version >= model::Version{4, 2, 0};
 }
@@ -42,7 +42,7 @@ void watch_others(const Context& context, const settings::Timers& timers, ports:
 
 }  // namespace
 
-// Several of them, for a question to a server that hangs must not keep anybody from seeing it die.
+// One thread per task: a query to a hung server must not delay noticing its exit.
 model::Result<void> watch(const Context& context, ports::Echo& echo, LastLook& last_look) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());

@@ -6,10 +6,11 @@
 
 namespace pgmahout::act {
 
-/// The guard's watch over the server of this node, until it is told to stop: a server that ended by
-/// itself is started again or replaced; one that is cut off, or hangs, is stopped. It never
-/// promotes. It also listens to the other hosts, and tells this node's watchdog of silent ones.
-/// `last_look` is what it knows of the server at each moment.
+/// The service pgmahout-guard. It never promotes. Until it is stopped, it
+/// - restarts the local server after a crash, or has it replaced;
+/// - stops a server that is cut off or hangs;
+/// - pings the other hosts and reports unreachable ones to the local watchdog.
+/// `last_look` always holds its latest observation of the server.
 [[nodiscard]] model::Result<void> watch(const Context& context, ports::Echo& echo,
                                         LastLook& last_look);
 

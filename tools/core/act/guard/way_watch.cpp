@@ -10,10 +10,10 @@ namespace {
 
 constexpr ports::Duration kBeforeSecondTry{3000};
 constexpr ports::Duration kBetweenTries{40000};
-// What is back shows soon.
+// Short, so that a recovery shows soon.
 constexpr ports::Duration kBetweenCalls{4000};
-// With the first two that makes four within ten minutes. After five fail2ban locks a host out, and
-// some have it close every port, PostgreSQL's too.
+// After a rejected login. With the first two attempts that makes four in ten minutes. fail2ban bans
+// a host after five, in some setups on every port, including PostgreSQL's.
 constexpr ports::Duration kBetweenKnocks{200000};
 
 ports::Duration pause_after(const model::Way& way) {
@@ -45,7 +45,7 @@ void WayWatch::look(ports::Shell& shell) const {
         way = way.by == "ssh" ? try_order(context_, shell, node) : try_question(context_, node);
       }
   }
-  // What was cut short is no fault.
+  // Tests that were cancelled are not failures.
   if (!context_.deadline.over()) note_ways(context_, std::move(ways));
 }
 
@@ -65,9 +65,9 @@ std::vector<model::Way> WayWatch::try_all(ports::Shell& shell,
   return ways;
 }
 
-// A login costs both sides a tenth of a second of a processor, so each node tries one other every
-// 40 seconds, and each is tried by another one. The calendar only says who tries whom: where it is
-// wrong two may try the same.
+// A login costs both sides a tenth of a second of CPU, so each node tests one node every 40
+// seconds, and each tests a different one. The wall clock only selects the pairs: if it is wrong,
+// two nodes may test the same one.
 bool WayWatch::has_turn(const model::Node& node) const {
   const auto turn = context_.deadline.clock().wall_time().time_since_epoch() / kBetweenTries;
   const auto nodes = static_cast<std::int64_t>(context_.cluster.nodes.size());

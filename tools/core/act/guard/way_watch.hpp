@@ -7,15 +7,15 @@
 
 namespace pgmahout::act {
 
-/// Tries all the time whether this node can order and ask every node, and notes it for whoever asks
-/// how it is. A failover would find out too late that sshd does not let it in any more.
+/// Tests continuously whether this node can reach every node by SSH and SQL, and records the
+/// results for its status report. A failover would find out too late that sshd rejects it.
 class WayWatch {
  public:
   explicit WayWatch(const Context& context) : context_(context) {}
 
-  /// Tries those whose time has come, over a new login of that shell's: every 40 seconds one that
-  /// was open, and each that was not; where sshd counts, later. What is newly in the way counts
-  /// when it is there a moment later, too.
+  /// Runs the tests that are due, with new logins over `shell`: one working node every 40 seconds,
+  /// and every failing route, less often if sshd rejected the login. A new failure counts only if
+  /// it persists a moment later.
   void look(ports::Shell& shell) const;
 
  private:
