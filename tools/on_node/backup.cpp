@@ -28,7 +28,7 @@ struct LedgerKeeper {
   void look() const {
     if (!context.server.postmaster()) return;
     if (const auto done = act::write_ledger(context); !done)
-      context.log.warn("no row for the ledger: {}", to_string(done.error()));
+      context.log.warn("cannot write a ledger row: {}", to_string(done.error()));
   }
 };
 
@@ -42,8 +42,8 @@ model::Result<void> archive(const act::Context& context) {
   return {};
 }
 
-// What site.yml asks: whether the place takes what we bring, before anybody relies on it. A standby
-// finds what the primary has made there.
+// Run by site.yml: checks that the repository is usable before anything relies on it. A standby
+// only lists what the primary has created there.
 model::Result<void> prepare(const act::Context& context) {
   const auto bounded = act::within(context, kToPrepare);
   auto backups = act::backups_of(context);
@@ -59,7 +59,7 @@ model::Result<void> prepare(const act::Context& context) {
 }
 
 model::Result<void> scheduled(const act::Context& context) {
-  // A trial that was killed has left a copy of all data.
+  // A killed test restore leaves a full copy of the data behind.
   if (const auto cleared = act::take_scratch(context); !cleared)
     context.log.info("{}", cleared.error().what);
   auto backups = act::backups_of(context);
@@ -81,14 +81,14 @@ model::Result<void> run_backup_verb(const act::Context& context,
   for (const auto& verb : kBackupVerbs)
     if (verb.name == arguments.front()) return verb.body(context);
   return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
-                                      .what = "unknown: " + arguments.front(),
-                                      .hint = "the words are archive, prepare and scheduled"});
+                                      .what = "unknown command: " + arguments.front(),
+                                      .hint = "the commands are archive, prepare and scheduled"});
 }
 
 }  // namespace
 
 int run_backup(int argc, char** argv) {
-  // The forced command of the key that the host of the backups has.
+  // The forced command of the backup host's SSH key.
   if (argc == 2 && std::string_view(argv[1]) == "answer") {
     const auto log = act::make_log("backup");
     return act::report(*log, answer_pgbackrest({}, *log).error());

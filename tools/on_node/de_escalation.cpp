@@ -4,7 +4,7 @@
 
 namespace pgmahout {
 
-// wd_de_escalation_command: this node is no leader with a quorum any more.
+// wd_de_escalation_command: this node has lost the leadership or the quorum.
 int run_de_escalation(int argc, char** argv) {
   return act::run_tool({.name = "de_escalation",
                         .arguments = 0,

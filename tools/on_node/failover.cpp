@@ -17,8 +17,9 @@ int run_failover(int argc, char** argv) {
                   const std::vector<std::string>& arguments) -> model::Result<void> {
          const auto call = act::parse_pgpool_call(arguments);
          if (!call) return std::unexpected(call.error());
-         // When its server stops while it compares, it sleeps for sr_check_period and holds a lock
-         // that Pgpool-II needs to find the new primary (do_query in pool_process_query.c).
+         // If a server stops during Pgpool-II's streaming replication check, that process sleeps
+         // for sr_check_period, holding a lock needed to find the new primary (do_query in
+         // pool_process_query.c).
          context.pgpool.end_comparison();
          return act::automatic_failover(context, *call);
        }},

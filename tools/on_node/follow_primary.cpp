@@ -5,7 +5,8 @@
 
 namespace pgmahout {
 
-// follow_primary_command, with the same arguments: once for each node that is down.
+// follow_primary_command, with the arguments of failover_command: run once for each node that is
+// down.
 int run_follow_primary(int argc, char** argv) {
   return act::run_tool(
       {.name = "follow_primary",

@@ -62,8 +62,8 @@ model::Result<void> run(const act::Context& context, const std::vector<std::stri
   for (const auto& verb : kVerbs)
     if (verb.name == arguments.front()) return verb.body(context);
   return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
-                                      .what = "unknown: " + arguments.front(),
-                                      .hint = "the words are gate, watch and heal; with Patroni "
+                                      .what = "unknown command: " + arguments.front(),
+                                      .hint = "the commands are gate, watch and heal; with Patroni "
                                               "also promotion, started, restart and reload"});
 }
 

@@ -19,7 +19,7 @@ constexpr double kMostBytes = 0x1p60;
 
 constexpr std::array<std::string_view, 3> kMethods{"GET", "HEAD", "OPTIONS"};
 
-// "10MB", as in "?lag=10MB". Without it no standby is too far behind.
+// The lag limit in bytes, as in "?lag=10MB". Without the parameter there is no limit.
 std::int64_t most_behind(MHD_Connection* connection) {
   const char* lag = MHD_lookup_connection_value(connection, MHD_GET_ARGUMENT_KIND, "lag");
   const auto bytes = lag == nullptr
@@ -52,15 +52,14 @@ void HealthPort::look() {
                                  MHD_OPTION_CONNECTION_LIMIT, kConnections, MHD_OPTION_END));
   if (!daemon_ && !was_told_)
     context_.log.error(
-        "port {} cannot be opened, so HAProxy leads nobody here: another program has it "
-        "(ss -ltnp); pgmahout_health_port names another one",
+        "cannot open port {}, so HAProxy sends no clients to this node: another program uses it "
+        "(ss -ltnp); set pgmahout_health_port to a free port",
         port);
   was_told_ = !daemon_;
 }
 
-// It is called once for the head of a request, and again when the whole of it has come; the
-// parameters are the library's.
-// NOLINTNEXTLINE(readability-function-size)
+// libmicrohttpd calls this once for the request's headers and again when the request is complete.
+// The library dictates the parameters. NOLINTNEXTLINE(readability-function-size)
 MHD_Result HealthPort::answer(void* self, MHD_Connection* connection, const char* path,
                               const char* method, const char* /*version*/, const char* /*upload*/,
                               std::size_t* upload_size, void** state) {

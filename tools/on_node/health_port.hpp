@@ -9,14 +9,14 @@
 
 namespace pgmahout {
 
-/// Says over HTTP what this node's server is, as Patroni's REST API does: 200 yes, 404 no, 503 it
-/// is not known. HAProxy on every node asks all the time.
+/// Reports the role of the local server over HTTP, as Patroni's REST API does: 200 yes, 404 no, 503
+/// unknown. HAProxy on every node polls it.
 class HealthPort {
  public:
   HealthPort(const act::Context& context, const act::LastLook& last_look)
       : context_(context), last_look_(last_look) {}
 
-  /// Opens the port unless it is open; somebody else may have it.
+  /// Opens the port if it is not open yet. Call it repeatedly: another program may hold the port.
   void look();
 
  private:

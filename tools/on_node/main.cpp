@@ -27,14 +27,14 @@ constexpr std::array<Program, 10> kPrograms{{{"failover", run_failover},
 
 }  // namespace
 
-// One file under several names: they share nearly all of their code, and a node that has run one of
-// them has the others in memory.
+// One binary under several names: the programs share nearly all their code, and running one keeps
+// the others in memory.
 int main(int argc, char** argv) {
   const std::string_view path = argc > 0 ? argv[0] : "";
   const auto name = path.substr(path.rfind('/') + 1);
   for (const auto& program : kPrograms)
     if (program.name == name) return program.run(argc, argv);
-  std::cerr << "pgmahout: this program is called by one of its names:";
+  std::cerr << "pgmahout: this program must be called by one of these names:";
   for (const auto& program : kPrograms) std::cerr << ' ' << program.name;
   std::cerr << '\n';
   return model::to_int(model::ExitCode::usage);

@@ -16,10 +16,10 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr ports::Duration kBetweenWrites{5000};
-// Each time costs every node a login by SSH.
+// Each poll costs every node an SSH login.
 constexpr ports::Duration kBetweenLooksAtAll{60000};
 
-// Nobody reads half of it: node_exporter takes *.prom alone.
+// node_exporter reads only *.prom, so it never sees the half-written file.
 bool replace(const fs::path& path, const std::string& text) {
   const fs::path beside = path.string() + ".new";
   std::ofstream file(beside, std::ios::trunc);
@@ -41,7 +41,8 @@ struct Writer {
     told.at = std::time(nullptr);
     const bool is_written = replace(path, report::node_metrics(told));
     if (!is_written && !was_told)
-      context.log.error("cannot write {}: Prometheus learns nothing of this node", path.string());
+      context.log.error("cannot write {}: Prometheus gets no metrics from this node",
+                        path.string());
     was_told = !is_written;
   }
 };

@@ -15,14 +15,14 @@ namespace pgmahout {
 
 namespace {
 
-// Set by the forced command of a node's key, which the holder of the key cannot change. An agent of
-// an older version takes no notice of it, as it would of an argument: so the keys may be written
-// anew before the agent is.
+// The variable is set by the forced command of a node's SSH key, which the key's holder cannot
+// change. An older agent ignores the variable, unlike an argument, so the keys can be updated
+// before the agent.
 agent::Asker take_asker() {
   constexpr const char* kVariable = "PGMAHOUT_ASKER";
   const char* named = std::getenv(kVariable);
   const bool by_key = named != nullptr && std::string_view(named) == "node";
-  unsetenv(kVariable);  // what is started from here is asked by nobody
+  unsetenv(kVariable);  // child processes must not inherit it
   return by_key ? agent::Asker::node : agent::Asker::controller;
 }
 

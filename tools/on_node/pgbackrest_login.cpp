@@ -25,15 +25,16 @@ model::Result<void> answer_pgbackrest(const act::HereOptions& options, spdlog::l
   const auto question = question_of_login();
   if (!question)
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
-                                        .what = "this key is good for backups only"});
+                                        .what = "this key may only be used for backups"});
   constexpr ports::Duration kToFindOut{10000};
   const auto here = act::Here::open(options, log);
   if (!here) return std::unexpected(here.error());
   const auto context = (*here)->context(ports::Deadline((*here)->clock(), kToFindOut));
   if (!context.cluster.backup.wanted())
-    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
-                                        .what = "the cluster has no backups, so nobody reads here",
-                                        .node = context.self.name});
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::refused,
+                     .what = "the cluster has no backups, so pgBackRest may not read this node",
+                     .node = context.self.name});
   const auto cluster = act::data_identifier(context);
   if (!cluster) return std::unexpected(cluster.error());
   auto words = act::backups_of(context).serving(*cluster, *question);

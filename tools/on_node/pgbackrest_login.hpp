@@ -2,14 +2,14 @@
 
 #include "act/here.hpp"
 
-// pgBackRest logs in to read this node's files: from a standby, or from the host of the backups.
+// pgBackRest logs in to read this node's files, from a standby or from the backup host.
 namespace pgmahout {
 
-/// Whether it is the one that has logged in.
+/// Whether this SSH login comes from pgBackRest.
 [[nodiscard]] bool pgbackrest_asks();
 
-/// Becomes the program that reads them, with our own options and none of those that were asked for.
-/// Returns only with an error.
+/// Executes pgbackrest to serve the files, with pgmahout's own options instead of the requested
+/// ones. Returns only on error.
 [[nodiscard]] model::Result<void> answer_pgbackrest(const act::HereOptions& options,
                                                     spdlog::logger& log);
 

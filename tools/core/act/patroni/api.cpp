@@ -17,7 +17,7 @@ using nlohmann::json;
 
 constexpr ports::Duration kForOneMember{700};
 
-// Both directions of libcrypto's base64 have this form, and fill their result up with zeros.
+// libcrypto's base64 encoder and decoder share this signature, and pad their output with zeros.
 std::string recoded(const std::string& text,
                     int (*code)(unsigned char*, const unsigned char*, int)) {
   std::string result(2 * text.size() + 4, '\0');
@@ -106,7 +106,7 @@ model::Result<void> replace_key(const Context& context, const std::string& name,
   if (!answer) return std::unexpected(answer.error());
   if (model::field(*answer, "succeeded", false)) return {};
   return std::unexpected(
-      model::Error{.what = "somebody else has just changed the key " + name + " in etcd"});
+      model::Error{.what = "another client has just changed the key " + name + " in etcd"});
 }
 
 model::Result<void> write_key(const Context& context, const std::string& name,

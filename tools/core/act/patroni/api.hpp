@@ -8,11 +8,11 @@
 
 namespace pgmahout::act::patroni {
 
-/// A key of this cluster in etcd, as a quorum knows it.
+/// A key of this cluster in etcd, read with a quorum.
 struct Key {
   std::string value;  ///< empty: there is no such key
   std::string lease;
-  std::string term;            ///< of etcd's own leader
+  std::string term;            ///< etcd's Raft term
   std::string revision = "0";  ///< of its last change
 };
 
@@ -24,10 +24,10 @@ struct Key {
 /// Reads "leader", "sync" or "config". Errors: this node reaches no quorum.
 [[nodiscard]] model::Result<Key> read_key(const Context& context, const std::string& name);
 
-/// Our own key beside Patroni's: a decide::Line.
+/// pgmahout's own key next to Patroni's. It holds a decide::Line.
 inline constexpr const char* kLineKey = "pgmahout_line";
 
-/// Replaces the value. Errors: also when somebody has changed the key since it was read.
+/// Replaces the value. Fails if the key has changed since it was read.
 [[nodiscard]] model::Result<void> replace_key(const Context& context, const std::string& name,
                                               const Key& read, const std::string& value);
 
@@ -36,22 +36,22 @@ inline constexpr const char* kLineKey = "pgmahout_line";
 
 [[nodiscard]] model::Result<void> delete_key(const Context& context, const std::string& name);
 
-/// A whole number of etcd's, which writes them as texts; 0 where there is none.
+/// An integer field of an etcd answer, which encodes integers as strings; 0 if missing.
 [[nodiscard]] std::int64_t etcd_number(const nlohmann::json& object, const char* name);
 
-/// Asks the REST API of this node's Patroni. An answer that is no JSON comes as a text.
+/// Calls the REST API of the local Patroni. A body that is not JSON is returned as a string.
 [[nodiscard]] model::Result<nlohmann::json> ask_patroni(const Context& context,
                                                         const std::string& method,
                                                         const std::string& path,
                                                         const nlohmann::json& request = {});
 
-/// The quorum of etcd, and the holder of the leader's key.
+/// Whether etcd has a quorum, and which node holds the leader key.
 [[nodiscard]] model::Result<model::WatchdogView> ask_leadership(const Context& context);
 
 /// The members as this node's Patroni sees them.
 [[nodiscard]] model::Result<model::Beliefs> ask_members(const Context& context);
 
-/// The member of etcd on this node.
+/// The state of the local etcd member.
 [[nodiscard]] model::Result<model::EtcdState> inspect_etcd(const Context& context);
 
 }  // namespace pgmahout::act::patroni

@@ -25,10 +25,10 @@ constexpr ports::Duration kBetweenCalls{100};
 constexpr ports::Duration kToMoveAddress{3000};
 constexpr ports::Duration kOverlap{1200};
 constexpr ports::Duration kToAskEtcd{1500};
-// Patroni's race asks the lost leader once more, and would wait this long.
+// Patroni's leader race queries the lost leader once more, and would wait this long.
 constexpr ports::Duration kRace{2000};
 
-// Reads the leader's key for the other watchers.
+// Polls the leader key for the other watchers, and stops a primary if another node holds it.
 class KeyWatch {
  public:
   struct Reading {
@@ -43,7 +43,8 @@ class KeyWatch {
         reading_{{}, now()},
         held_(now()) {}
 
-  // The server was primary before the key was read: so a promotion in between is not mistaken.
+  // The server must have been primary before the key was read, or a promotion in between would look
+  // like a second primary.
   void look() {
     const bool wrote = writes();
     const auto asked = now();
@@ -63,7 +64,7 @@ class KeyWatch {
     return reading_;
   }
 
-  // In the place of the watchdog's quorum, with the same time: see settings::slowest_fence().
+  // The equivalent of the watchdog's quorum, with the same timing: see settings::slowest_fence().
   [[nodiscard]] bool holds_key() const {
     const std::scoped_lock lock(mutex_);
     return is_fresh(held_);
@@ -83,10 +84,11 @@ class KeyWatch {
 
   void stop_beside(const std::string& leader) const {
     const std::string reason = "it accepts writes, and " + leader + " holds the leader's key";
-    context_.log.error("{}: it is stopped at once", reason);
+    context_.log.error("{}: stopping the server immediately", reason);
     const auto done = context_.server.stop(ports::StopMode::immediate,
                                            context_.deadline.within(timers_.stop_bound));
-    if (!done) context_.log.critical("it may still run: {}", to_string(done.error()));
+    if (!done)
+      context_.log.critical("the server may still be running: {}", to_string(done.error()));
     Journal(context_, "guard").note({{"stopped", reason}, {"done", done.has_value()}});
   }
 
@@ -98,7 +100,7 @@ class KeyWatch {
   ports::TimePoint held_;
 };
 
-// Calls the other hosts, and ends the lease of a leader that has fallen silent.
+// Pings the other hosts, and revokes the lease of an unreachable leader.
 class LeaseWatch {
  public:
   LeaseWatch(const Context& context, const settings::Timers& timers, const KeyWatch& keys,
@@ -123,12 +125,12 @@ class LeaseWatch {
  private:
   struct Heard {
     ports::TimePoint when;
-    std::string term;  // of etcd, then
+    std::string term;  // etcd's Raft term at that time
   };
 
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
-  // A host that never answered may sit behind a firewall that drops these calls.
+  // A host that has never answered does not count as lost: a firewall may drop the pings.
   void call(const model::Node& node, const Key& key) {
     if (echo_.heard(node.address)) heard_[node.id] = {now(), key.term};
     if (const auto sent = echo_.call(node.address); !sent)
@@ -145,7 +147,7 @@ class LeaseWatch {
       }
       context_.log.warn("{} does not answer", node.name);
       lost_.insert(node.id);
-      // Patroni may wait for news from the etcd there.
+      // Patroni may be waiting on a connection to that host's etcd.
       hang_up(node);
     }
   }
@@ -156,7 +158,7 @@ class LeaseWatch {
     const auto lease =
         ask_etcd(within(context_, kToAskEtcd), "lease/timetolive", {{"ID", key.lease}});
     if (!lease) return false;
-    // etcd rounds the age up, and each of its elections gives all leases their full time again.
+    // etcd rounds the age up, and each etcd election resets all leases to their full TTL.
     const auto age = etcd_number(*lease, "grantedTTL") - etcd_number(*lease, "TTL");
     const bool renewed =
         etcd_number(*lease, "TTL") > 0 && key.term == heard_.at(leader.id).term &&
@@ -170,10 +172,11 @@ class LeaseWatch {
          .witness_ms = settings::witness_age(timers_).count()});
   }
 
-  // By its id, and never by deleting the key: a leader whose lease lives would not notice that.
+  // Revokes the lease by its id and never deletes the key: a leader whose lease is alive would not
+  // notice that.
   void end_lease(const model::Node& leader, const Key& key) const {
     if (ask_etcd(within(context_, kToAskEtcd), "lease/revoke", {{"ID", key.lease}})) {
-      context_.log.warn("the host of the leader {} is gone: its lease is ended", leader.name);
+      context_.log.warn("the host of the leader {} is gone: its lease was revoked", leader.name);
       Journal(context_, "guard").note({{"lease_ended", leader.name}});
     }
     const auto has_successor = [&] {
@@ -198,7 +201,8 @@ class LeaseWatch {
   ports::TimePoint next_try_;
 };
 
-// While nobody holds the key the address stays where it is, for readers go on.
+// Keeps the virtual IP on the holder of the leader key. Without a holder the address stays where it
+// is, so that reads continue.
 class AddressKeeper {
  public:
   AddressKeeper(const Context& context, const KeyWatch& keys) : context_(context), keys_(keys) {}
@@ -209,10 +213,12 @@ class AddressKeeper {
     const bool here = vip_is_here(context_);
     bool wanted = here && keys_.writes();
     if (keys_.is_fresh(asked)) wanted = key.value.empty() ? here : key.value == context_.self.name;
-    // Until the successor has announced it, clients would send into nothing, and wait a second.
+    // Keep the address briefly: until the successor has announced it, clients' packets would be
+    // lost, costing them a second.
     const bool lingers = unwanted_.look(here && !wanted, now) < kOverlap && !wanted;
     if (wanted != here && !lingers && retry_.is_due(now)) move(wanted, now);
-    // Again and again, with growing pauses: a switch may miss one, and the old holder may wake up.
+    // Repeat the announcement with growing pauses: a switch may miss one, and the old holder may
+    // wake up.
     if (!wanted || !keys_.holds_key() || !announcement_.is_due(now) || !vip_is_here(context_))
       return;
     announcement_.failed(now);

@@ -6,9 +6,9 @@
 
 namespace pgmahout::act::patroni {
 
-/// The guard's watch beside Patroni, until it is told to stop. It never promotes. It
-/// - stops a primary that hangs, is cut off, or writes while another node holds the leader's key;
-/// - ends the lease of a leader whose host is gone;
+/// The service pgmahout-guard with Patroni. It never promotes. Until it is stopped, it
+/// - stops a primary that hangs, is cut off, or writes while another node holds the leader key;
+/// - revokes the lease of a leader whose host is gone;
 /// - keeps the virtual IP on the node that holds the key.
 [[nodiscard]] model::Result<void> watch(const Context& context, ports::Echo& echo,
                                         LastLook& last_look);

@@ -37,7 +37,7 @@ model::Result<void> open_line(const Context& context, const model::ServerState& 
   return write_key(context, kLineKey, model::to_line(line));
 }
 
-// It still leads after the line was read: so it cannot overwrite the line of a successor.
+// Checks leadership after reading the key, so a successor's history is never overwritten.
 model::Result<void> keep_line(const Context& context, const model::ServerState& primary) {
   const auto key = read_key(context, kLineKey);
   if (!key) return std::unexpected(key.error());

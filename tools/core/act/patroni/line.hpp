@@ -7,14 +7,15 @@
 
 namespace pgmahout::act::patroni {
 
-/// The last leader's timelines, as etcd keeps them for the next gate.
+/// The last leader's timeline history, stored in etcd for the next promotion gate.
 [[nodiscard]] model::Result<std::optional<decide::Line>> read_line(const Context& context);
 
-/// For a gate that opens.
+/// Stores this standby's history and replay position when its promotion gate opens.
 [[nodiscard]] model::Result<void> open_line(const Context& context,
                                             const model::ServerState& standby);
 
-/// For a leader that writes. It may have passed no gate, as in a pause or a conversion.
+/// Stores the history of a writable leader. It may have passed no gate, as during a pause or a
+/// conversion.
 [[nodiscard]] model::Result<void> keep_line(const Context& context,
                                             const model::ServerState& primary);
 

@@ -23,7 +23,8 @@ model::Error still_at_it(const model::Result<nlohmann::json>& answer) {
           .hint = "see pgmahout status, and journalctl -u pgmahout-patroni on the standbys"};
 }
 
-// It judges a request before it begins. Later it may say "unknown" of a change that goes on.
+// Patroni validates a request before it begins. Later it may answer "unknown" while the change is
+// still running.
 bool is_declined(const model::Result<nlohmann::json>& answer) {
   return !answer && answer.error().kind == model::ErrorKind::failed &&
          !answer.error().what.contains("status unknown");
@@ -42,11 +43,12 @@ model::Result<void> order_switchover(const Context& context, const model::Node& 
   };
   if (!ports::wait_until(is_replaced, context.deadline, kBetweenLooksForLeader))
     return std::unexpected(still_at_it(answer));
-  tell(from.name + " has given its place up");
+  tell(from.name + " has stepped down");
   return {};
 }
 
-// A standby that holds the key waits at its gate already. Else the gate wants the most WAL.
+// Prefers a standby that holds the leader key: it is already waiting at its gate. Otherwise the
+// gate requires the most WAL.
 const model::Node* candidate_for(const Context& context, const ByHand& wish) {
   const auto holder = patroni::read_key(context, "leader").value_or(patroni::Key{}).value;
   auto nodes = look_around(context).nodes;
@@ -59,7 +61,7 @@ const model::Node* candidate_for(const Context& context, const ByHand& wish) {
   return best == nodes.end() ? nullptr : context.cluster.find(best->name);
 }
 
-// Only the candidate's own node can tell its gate that a loss is allowed.
+// Forwards the request: only the candidate's own node can tell its gate that data loss is allowed.
 model::Result<ByHandOutcome> pass_on(const Context& context, const ByHand& wish,
                                      const model::Node& candidate) {
   agent::Client client(context.shell, {context.layout.libexec + "/node"});
@@ -100,7 +102,7 @@ model::Result<ByHandOutcome> order_failover(const Context& context, const ByHand
   return ByHandOutcome{candidate, last_change(context)};
 }
 
-// Patroni and HAProxy take a node in by themselves.
+// Only waits: Patroni and HAProxy add a node by themselves.
 model::Result<void> await_member(const Context& context, const model::Node& node) {
   const auto is_member = [&] {
     const auto members = patroni::ask_members(context);

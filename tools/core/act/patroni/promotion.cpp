@@ -35,7 +35,7 @@ bool loss_is_allowed(const Context& context) {
   return context.deadline.clock().uptime().count() < until;
 }
 
-// Where etcd has lost Patroni's list, any standby may have confirmed commits.
+// If etcd has lost Patroni's list of synchronous standbys, any standby may have confirmed commits.
 std::optional<decide::Voters> voters_of(const Context& context, const nlohmann::json& sync) {
   const auto& replication = context.cluster.replication;
   if (replication.synchronous == model::Synchronous::off) return std::nullopt;
@@ -109,7 +109,8 @@ class PromotionGate {
       kept_at_ = now();
     }
     if (!self().server) return;
-    // A primary whose standbys still answer does not stop itself.
+    // A primary does not stop itself while a standby answers it, so the wait counts from the last
+    // contact.
     if (self().server->receiving && !anybody_writes())
       fed_ = std::max(fed_, now() - ports::Duration{self().server->heard_ms_ago.value_or(0)});
     if (!is_first) return;
@@ -142,8 +143,8 @@ class PromotionGate {
                                      .line = line_});
   }
 
-  // Their own Patroni would do this up to two seconds later, or never if it hangs. It takes our
-  // lines out of postgresql.auto.conf again.
+  // Repoints the other standbys to this node. Their own Patroni would do that up to two seconds
+  // later, or never if it hangs. Patroni removes these lines from postgresql.auto.conf again.
   void call_standbys() const {
     if (anybody_writes()) return;
     for (const auto* node : peers(context_)) {
@@ -154,8 +155,8 @@ class PromotionGate {
     }
   }
 
-  // Patroni compares bare positions. The longer WAL of a forsaken timeline would win each of its
-  // races.
+  // Names the better candidate. Patroni compares bare LSNs, so longer WAL on an abandoned timeline
+  // would win every leader race.
   void recommend(const std::string& better) const {
     if (const auto done = write_key(context_, "failover", model::to_line({{"member", better}}));
         !done)
@@ -179,7 +180,7 @@ class PromotionGate {
   std::optional<decide::Line> line_;
   Certificate certificate_;
   std::set<int> silent_;
-  ports::TimePoint fed_;  ///< the last moment at which the old primary may have felt safe
+  ports::TimePoint fed_;  ///< the old primary may have had contact with a standby until then
   model::Observation seen_;
   model::Observation kept_;  ///< becomes before_ when it is old enough
   model::Observation before_;

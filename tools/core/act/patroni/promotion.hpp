@@ -4,16 +4,16 @@
 
 namespace pgmahout::act::patroni {
 
-/// Patroni's pre_promote: returns when decide::decide_promotion() lets this node be promoted.
-/// Patroni keeps the leader's key meanwhile. Kind refused: it gives the key back, and another node
-/// tries.
+/// Patroni's pre_promote hook: blocks until decide::decide_promotion() allows this node's
+/// promotion. Patroni keeps the leader key meanwhile. Error refused: Patroni releases the key and
+/// another node tries.
 [[nodiscard]] model::Result<void> pass_promotion_gate(const Context& context);
 
-/// Lets the gate of this node open without a proof, until the deadline of this context.
+/// Lets this node's gate open without proof that no data is lost, until this context's deadline.
 [[nodiscard]] model::Result<void> allow_loss(const Context& context);
 
-/// Completes the certificate that the gate has left, once the new timeline is known, and enters it
-/// in the journal. Does nothing where there is none.
+/// Completes the certificate left by the gate once the new timeline is known, and writes it to the
+/// journal. Does nothing if there is no certificate.
 [[nodiscard]] model::Result<void> certify_promotion(const Context& context);
 
 }  // namespace pgmahout::act::patroni

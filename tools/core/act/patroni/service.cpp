@@ -18,7 +18,7 @@ constexpr ports::Duration kToReadFiles{30000};
 constexpr ports::Duration kForOneQuestion{3000};
 constexpr ports::Duration kBeforeNextQuestion{200};
 
-// Settings that we do not render are other people's, and stay.
+// Settings that pgmahout does not render belong to the user and are ignored.
 std::vector<std::string> differing_settings(const json& wanted, const json& live) {
   const json there = live.flatten();
   const json ours = wanted.flatten();
@@ -28,7 +28,7 @@ std::vector<std::string> differing_settings(const json& wanted, const json& live
   return names;
 }
 
-// Straight in etcd, as patronictl does it: Patroni is stopped on a node that is fenced.
+// Writes directly to etcd, as patronictl does: Patroni is stopped on a fenced node.
 model::Result<json> patch_once(const Context& context, const json& patch) {
   const auto key = read_key(context, "config");
   if (!key) return std::unexpected(key.error());
@@ -86,7 +86,7 @@ model::Result<model::PatroniState> inspect_patroni(const Context& context) {
 
 }  // namespace
 
-// Without data and without keys in etcd Patroni would make a new, empty cluster.
+// Without data and without keys in etcd, Patroni would create a new, empty cluster.
 model::Result<void> pass_start_gate(const Context& context) {
   const auto fence = read_fence(context);
   if (!fence) return std::unexpected(fence.error());
@@ -99,8 +99,8 @@ model::Result<void> pass_start_gate(const Context& context) {
   return {};
 }
 
-// A paused Patroni starts nothing. It is asked to for a standby only: a primary may have a
-// successor.
+// A paused Patroni starts no server by itself. Only a standby is started explicitly: a primary may
+// have been replaced.
 model::Result<void> await_server(const Context& context) {
   const Context bounded = within(context, kToComeUp);
   const auto is_up = [&] {
@@ -113,7 +113,7 @@ model::Result<void> await_server(const Context& context) {
   if (ports::wait_until(is_up, bounded.deadline, kBeforeNextQuestion)) return {};
   return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
                                       .what = "PostgreSQL does not answer yet",
-                                      .hint = "Patroni goes on trying; it needs a quorum of etcd"});
+                                      .hint = "Patroni keeps trying; it needs an etcd quorum"});
 }
 
 model::Result<void> restart_server(const Context& context) {
@@ -123,7 +123,7 @@ model::Result<void> restart_server(const Context& context) {
   return {};
 }
 
-// Patroni does both in its next loop. It keeps a copy of the settings that it has applied.
+// Patroni applies both in its next loop, and keeps the applied settings in patroni.dynamic.json.
 model::Result<void> reload_service(const Context& context) {
   const Context bounded = within(context, kToReadFiles);
   const auto live = bring_settings(bounded, false);
@@ -140,7 +140,7 @@ model::Result<void> reload_service(const Context& context) {
   };
   if (!before || ports::wait_until(has_read, bounded.deadline, kBeforeNextQuestion)) return {};
   return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
-                                      .what = "Patroni has not read its files again yet",
+                                      .what = "Patroni has not reloaded its configuration yet",
                                       .hint = "run it again"});
 }
 
@@ -157,7 +157,7 @@ model::Result<json> expire_absent_members(const Context& context) {
 model::Result<void> set_paused(const Context& context, bool paused) {
   const auto live = patch_settings(context, {{"pause", paused}});
   if (!live) return std::unexpected(live.error());
-  // Patroni learns of the pause in its next loop. The wait skips a Patroni that is silent.
+  // Patroni learns of the pause in its next loop. Do not wait for a Patroni that does not answer.
   const auto has_heard = [&] {
     const auto own = ask_patroni(within(context, kForOneQuestion / 3), "GET", "/patroni");
     return !own || !own->contains("role") ||

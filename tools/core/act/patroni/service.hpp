@@ -11,7 +11,7 @@ namespace pgmahout::act::patroni {
 
 inline constexpr const char* kStrictSetting = "synchronous_mode_strict";
 
-/// Before Patroni starts. Kind refused: the node is fenced. Other errors: it has no data.
+/// Runs before Patroni starts. Error refused: the node is fenced. Other errors: it has no data.
 [[nodiscard]] model::Result<void> pass_start_gate(const Context& context);
 
 /// After Patroni has started: waits until the server answers.
@@ -20,21 +20,23 @@ inline constexpr const char* kStrictSetting = "synchronous_mode_strict";
 /// Restarts the server in place. A primary keeps the leader's key.
 [[nodiscard]] model::Result<void> restart_server(const Context& context);
 
-/// Brings the inventory's settings to etcd, and has Patroni and the server read their files.
+/// Writes the inventory's settings to etcd, and has Patroni and the server reload their
+/// configuration.
 [[nodiscard]] model::Result<void> reload_service(const Context& context);
 
-/// Brings the inventory's settings to etcd, and returns what stands there. Commits begin to wait
-/// for standbys only once `standbys_stream`: a new cluster's primary has to commit without any.
+/// Writes the inventory's settings to etcd and returns the resulting configuration. Strict
+/// synchronous mode is enabled only once `standbys_stream`: a new cluster's primary must commit
+/// without standbys.
 [[nodiscard]] model::Result<nlohmann::json> bring_settings(const Context& context,
                                                            bool standbys_stream);
 
-/// Pauses Patroni on all nodes, or ends that.
+/// Pauses or resumes Patroni on all nodes.
 [[nodiscard]] model::Result<void> set_paused(const Context& context, bool paused);
 
-/// Patroni stops making slots for members that are away. bring_settings() ends that.
+/// Stops Patroni from creating slots for absent members, until the next bring_settings().
 [[nodiscard]] model::Result<nlohmann::json> expire_absent_members(const Context& context);
 
-/// Removes what etcd knows of earlier primaries. Every Patroni is stopped meanwhile.
+/// Deletes etcd's keys about earlier primaries. Every Patroni is stopped meanwhile.
 [[nodiscard]] model::Result<void> forget_leaders(const Context& context);
 
 /// Adds what Patroni and etcd report, for verify.

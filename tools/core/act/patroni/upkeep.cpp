@@ -79,7 +79,8 @@ class Upkeep {
       context_.log.warn("{}", to_string(done.error()));
   }
 
-  // For patronictl, and for a node that was away. Our own command writes both within a moment.
+  // Copies Patroni's pause to the local record, for a pause by patronictl or a node that was away.
+  // The delay lets pgmahout's own command write both.
   [[nodiscard]] model::Result<bool> mirror_pause(bool paused) {
     if (pause_differs_.look(paused != is_paused(context_), now()) < kLeftToFollow) return false;
     return paused ? pause(context_, "Patroni is paused") : resume(context_);
@@ -102,8 +103,8 @@ class Upkeep {
     return {};
   }
 
-  // A conversion or a restore has set them by ALTER SYSTEM, which would win over Patroni's. A
-  // server from before the conversion needs them until it restarts.
+  // A conversion or restore sets synchronous_standby_names by ALTER SYSTEM, which would override
+  // Patroni's value. A server started before the conversion needs that setting until it restarts.
   [[nodiscard]] model::Result<void> leave_names_to_patroni() const {
     if (!is_as_strict_as_wanted_ ||
         !context_.server.data_file("postgresql.auto.conf").contains("synchronous_standby_names") ||
@@ -118,8 +119,8 @@ class Upkeep {
     return {};
   }
 
-  // Patroni makes each member's slot on every node, and drops none. Returns whether it still would
-  // make that of a node which has left the inventory.
+  // Patroni creates each member's slot on every node and never drops one. Returns whether it still
+  // retains the slot of a node that has left the inventory.
   bool drop_slots_of_removed(const Context& bounded) {
     const auto status = read_key(bounded, "status");
     if (!status) return false;
@@ -141,7 +142,8 @@ class Upkeep {
     return !retained.empty();
   }
 
-  // A node that somebody has stopped stays down, and one that starts or is copied gets its time.
+  // A node that was stopped on purpose stays down. A node that is starting or being cloned is given
+  // time.
   [[nodiscard]] bool needs_rejoin(const model::NodeState& self, ports::Duration astray) const {
     const auto fence = read_fence(context_);
     if (!fence || context_.cluster.rejoin == model::Rejoin::manual || !retry_.is_due(now()))
@@ -155,7 +157,7 @@ class Upkeep {
     return context_.server.service_state(bounded.deadline) == model::ServiceState::changing;
   }
 
-  // etcd names the leader: a newer timeline here was a promotion by hand.
+  // etcd decides which node leads: a newer timeline here comes from a manual promotion.
   void rejoin(const model::Node& leader) {
     const auto outcome = rejoin::run(within(context_, std::chrono::hours{24}),
                                      {.primary = leader,
@@ -163,7 +165,7 @@ class Upkeep {
                                       .on_progress = [](const clone::Progress&) {}});
     astray_.restart();
     if (outcome) return retry_.reset();
-    context_.log.error("not a standby of {} yet, tried again in {} ms: {}", leader.name,
+    context_.log.error("not a standby of {} yet, retrying in {} ms: {}", leader.name,
                        retry_.failed(now()).count(), to_string(outcome.error()));
   }
 

@@ -9,7 +9,7 @@ namespace pgmahout::act::rejoin {
 
 namespace {
 
-// The position behind that word, e.g. "lsn: 0/3000060, prev ...".
+// The LSN after that word, e.g. "lsn: 0/3000060, prev ...".
 std::optional<model::Lsn> lsn_behind(std::string_view text, std::string_view word) {
   const auto found = text.find(word);
   if (found == std::string_view::npos) return std::nullopt;
@@ -29,7 +29,7 @@ std::vector<std::string> waldump_argv(const Context& context, const Stretch& str
   return argv;
 }
 
-// It always ends with an error where WAL ends, unless it was told an earlier end.
+// pg_waldump always exits with an error at the end of WAL, unless it was given an earlier --end.
 Scan scan(const Context& context, const Stretch& stretch, model::Lsn start) {
   Scan found;
   std::string words;
@@ -49,8 +49,8 @@ Scan scan(const Context& context, const Stretch& stretch, model::Lsn start) {
   return found;
 }
 
-// A record that is certainly there, so that the rest is checked by the chain of records: what an
-// older file of that name left behind may look like a record by itself.
+// Starts at a record that is known to exist, so that the record chain validates the rest. Stale
+// content in a recycled WAL file can look like a valid record on its own.
 model::Lsn start_of(const Stretch& stretch, const model::ControlData& control) {
   const auto& checkpoint = control.checkpoint;
   if (checkpoint.timeline == stretch.timeline) return std::min(checkpoint.lsn, stretch.from);
@@ -103,7 +103,7 @@ std::optional<model::Lsn> end_in_words(std::string_view errors) {
   errors.remove_prefix(found);
   const auto last = lsn_behind(errors, kLastRecord);
   if (!last) return std::nullopt;
-  // Most of what can be wrong with the next record is told with its position, which is the end.
+  // Most errors about the next record include its position, which is the end of WAL.
   errors.remove_prefix(kLastRecord.size());
   const auto next = lsn_behind(errors, " at ");
   return std::max(model::Lsn{last->bytes + 1}, next.value_or(model::Lsn{}));
@@ -123,7 +123,7 @@ Diverged measure(const Context& context, const model::ControlData& control,
     const bool known = found.end.has_value();
     if (known && *found.end > diverged.end.lsn) diverged.end = {stretch.timeline, *found.end};
     if (diverged.transactions) *diverged.transactions += found.commits;
-    // Its WAL ends further on, and what lies between cannot be read.
+    // The WAL ends further on, but the part in between is unreadable.
     if (!known && diverged.end.lsn > stretch.from) diverged.transactions.reset();
   }
   if (diverged.end.lsn > fork->lsn) diverged.bytes = diverged.end.lsn.bytes - fork->lsn.bytes;

@@ -9,11 +9,11 @@ namespace pgmahout::act::rejoin {
 
 /// WAL of this node that the primary does not have.
 struct Diverged {
-  model::WalPosition fork;  ///< where the ways parted; timeline 0: they did not, or nobody knows
+  model::WalPosition fork;  ///< where the histories diverged; timeline 0: they did not, or unknown
   model::WalPosition end;   ///< where the node's WAL ends
   std::uint64_t bytes = 0;  ///< from the fork to the end
-  std::optional<std::uint64_t>
-      transactions;  ///< committed behind the fork; nothing: not to be read
+  /// Committed after the fork; empty: the WAL is unreadable.
+  std::optional<std::uint64_t> transactions;
 
   bool operator==(const Diverged&) const = default;
 };
@@ -24,7 +24,7 @@ struct Scan {
   std::uint64_t commits = 0;
 };
 
-/// One timeline's part of a way: from where, and to where when it was left.
+/// The WAL range of one timeline within a history. `to` is empty for the current timeline.
 struct Stretch {
   model::Timeline timeline;
   model::Lsn from;
@@ -33,17 +33,17 @@ struct Stretch {
   bool operator==(const Stretch&) const = default;
 };
 
-/// The parts of that way behind the fork, oldest first.
+/// The ranges of that history after the fork, oldest first.
 [[nodiscard]] std::vector<Stretch> stretches_behind(const model::WalPosition& fork,
                                                     const model::TimelineHistory& way);
 
-/// Counts a line of pg_waldump when it is a commit at that position or behind it.
+/// Whether a line of pg_waldump is a commit record at or after `from`.
 [[nodiscard]] bool is_commit(std::string_view line, model::Lsn from);
 
-/// Where pg_waldump says that WAL ends, in its last words; nothing when it found no record.
+/// The end of WAL according to pg_waldump's final error; empty if it found no record.
 [[nodiscard]] std::optional<model::Lsn> end_in_words(std::string_view errors);
 
-/// Reads the WAL of a stopped server behind the fork of the two ways.
+/// Measures a stopped server's WAL after the fork of the two histories.
 [[nodiscard]] Diverged measure(const Context& context, const model::ControlData& control,
                                const model::TimelineHistory& own,
                                const model::TimelineHistory& primary);

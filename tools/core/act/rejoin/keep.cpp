@@ -17,7 +17,7 @@ namespace {
 
 constexpr const char* kUnfinished = ".new";
 
-// The history files belong to it: without them nobody can tell how these timelines came to be.
+// History files are saved too: only they show where these timelines came from.
 bool is_history(const std::string& name, const std::vector<Stretch>& stretches) {
   return std::ranges::any_of(stretches, [&](const Stretch& stretch) {
     return name == history_file_name(stretch.timeline);
@@ -28,7 +28,7 @@ bool belongs(const std::string& name, const Diverged& diverged,
              const std::vector<Stretch>& stretches, std::uint64_t segment_bytes) {
   const auto file = model::parse_wal_name(name, segment_bytes);
   if (!file) return is_history(name, stretches);
-  // What lies behind the end are files that wait to be written to.
+  // Files past the end of WAL are only waiting to be written.
   if (file->number > diverged.end.lsn.bytes / segment_bytes) return false;
   return std::ranges::any_of(stretches, [&](const Stretch& stretch) {
     return file->timeline == stretch.timeline && file->number >= stretch.from.bytes / segment_bytes;
@@ -88,8 +88,8 @@ model::Result<void> check_room(const fs::path& place, const std::vector<fs::path
       .what = fmt::format("no room to keep the WAL that the primary does not have: it takes {} MiB "
                           "in {}, and {} MiB are free",
                           needed >> 20U, place.string(), space.available >> 20U),
-      .hint = "nothing was changed; make room there (what earlier rejoins kept may be moved away), "
-              "and run it again"});
+      .hint = "nothing was changed; free some space there (WAL saved by earlier rejoins may be "
+              "moved away), and run it again"});
 }
 
 model::Result<void> copy_all(const std::vector<fs::path>& files, const fs::path& draft,
@@ -113,7 +113,7 @@ model::Result<std::string> keep(const Context& context, const Diverged& diverged
   const auto files = find_files(context, diverged, own, segment_bytes);
   if (!files) return std::unexpected(files.error());
   if (files->empty()) {
-    context.log.error("the WAL that the primary does not have is not there any more to be kept");
+    context.log.error("cannot save the WAL that the primary does not have: it is already gone");
     return std::string();
   }
   if (const auto kept = kept_before(place, *files)) return *kept;

@@ -5,9 +5,8 @@
 namespace pgmahout::act::rejoin {
 
 /// Copies the WAL that the primary does not have to <state>/diverged/<time>-timeline<N>, before
-/// anything overwrites it; returns the directory. What an earlier run copied and nothing has
-/// changed since is used again. Empty when the files are gone already. Kind failed: there is no
-/// room; then nothing was changed.
+/// anything overwrites it. Returns the directory, or an empty string if the files are already gone.
+/// Reuses an earlier copy of unchanged files. Error failed: not enough space; nothing was changed.
 [[nodiscard]] model::Result<std::string> keep(const Context& context, const Diverged& diverged,
                                               const model::TimelineHistory& own,
                                               std::uint64_t segment_bytes);

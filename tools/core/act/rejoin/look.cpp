@@ -15,7 +15,7 @@ namespace {
 
 constexpr ports::Duration kToAnswer{3000};
 
-// One that has just been started needs a moment until it answers.
+// A server that has just been started needs a moment before it answers.
 std::optional<model::ServerState> ask_patiently(const Context& context) {
   constexpr ports::Duration kPatience{5000};
   std::optional<model::ServerState> server;
@@ -36,8 +36,8 @@ model::TimelineHistory part_of(const model::TimelineHistory& whole, model::Timel
   return part;
 }
 
-// The server keeps the file of the timeline that it is on. A copy may have come without; then it
-// was made of somebody on the primary's way, or pg_rewind will find out.
+// A server keeps the history file of its current timeline, but a clone may lack it. The node is
+// then assumed to be on the primary's history; if it is not, pg_rewind will find out.
 model::TimelineHistory read_history(const Context& context, model::Timeline timeline,
                                     const model::TimelineHistory& primary) {
   if (timeline.number == 1) return {.timeline = timeline};
@@ -96,7 +96,7 @@ model::Result<Sight> look(const Context& context, const model::Node& primary) {
     return std::unexpected(done.error());
   if (!facts.control) return sight;
   facts.history = read_history(context, facts.control->timeline(), facts.primary.history);
-  // What a cut-off rewind left in pg_wal is neither the one's nor the other's.
+  // After an interrupted rewind, pg_wal is a mix of this node's and the primary's files.
   if (!facts.postmaster_runs && !facts.rewind_cut_off)
     sight.diverged = measure(context, *facts.control, facts.history, facts.primary.history);
   else

@@ -5,15 +5,15 @@
 
 namespace pgmahout::act::rejoin {
 
-/// Everything that a rejoin goes by, at about one moment.
+/// All facts that a rejoin decides on, gathered at about the same time.
 struct Sight {
   decide::RejoinFacts facts;
   Diverged diverged;           ///< of a stopped node
-  std::optional<Lost> before;  ///< of a rewind that did not come to its end
+  std::optional<Lost> before;  ///< recorded by an interrupted rewind
 };
 
-/// Looks at this node first and at the primary afterwards, so that a standby is never seen ahead of
-/// the primary that feeds it.
+/// Inspects this node first and the primary second, so that a standby never appears ahead of its
+/// primary.
 [[nodiscard]] model::Result<Sight> look(const Context& context, const model::Node& primary);
 
 }  // namespace pgmahout::act::rejoin

@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* kMarker = "rewinding.json";
 
-// A copy that took the data directory's place is another file of the same name.
+// The inode number reveals a clone that has replaced the data directory under the same name.
 std::uint64_t file_number(const Context& context) {
   struct stat status {};
   if (stat(context.cluster.postgresql.data_directory.c_str(), &status) != 0) return 0;
@@ -35,7 +35,7 @@ model::Result<std::optional<Lost>> find_cut_off_rewind(const Context& context) {
   const auto text = context.store.read(kMarker);
   if (!text) return std::unexpected(text.error());
   if (!*text) return std::nullopt;
-  // One that cannot be read is a rewind that was cut off all the same.
+  // A malformed marker still means an interrupted rewind.
   const auto record = model::parse_json(**text);
   const auto directory = optional_number(record, "directory");
   if (!directory) return Lost{.transactions = std::nullopt};

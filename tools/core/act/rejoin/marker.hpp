@@ -4,18 +4,18 @@
 
 namespace pgmahout::act::rejoin {
 
-/// What is lost by a rejoin, for people.
+/// What a rejoin discards, for reporting to the user.
 struct Lost {
   std::uint64_t bytes = 0;
-  std::optional<std::uint64_t> transactions = 0;  ///< nothing: nobody can tell
-  std::string kept;                               ///< where the WAL went; empty: there was none
+  std::optional<std::uint64_t> transactions = 0;  ///< empty: unknown
+  std::string kept;  ///< where the WAL was saved; empty: there was none
 };
 
-/// Notes that pg_rewind is at work in the data directory, and what it makes undone.
+/// Records that pg_rewind is modifying the data directory, and what it discards.
 [[nodiscard]] model::Result<void> mark_rewind(const Context& context, const Lost& lost);
 
-/// What a rewind that did not come to its end had noted. Nothing when none is under way, or when
-/// the data directory is another one by now.
+/// What an interrupted rewind had recorded. Empty if there is no unfinished rewind, or the data
+/// directory has been replaced since.
 [[nodiscard]] model::Result<std::optional<Lost>> find_cut_off_rewind(const Context& context);
 
 [[nodiscard]] model::Result<void> unmark_rewind(const Context& context);

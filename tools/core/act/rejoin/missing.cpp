@@ -16,7 +16,7 @@ namespace {
 constexpr ports::Duration kToSay{3000};
 constexpr ports::Duration kToMeasure{60000};
 
-// After a rewind the label says it: "START WAL LOCATION: 0/3000028 (file ...)".
+// After a rewind, backup_label has the position: "START WAL LOCATION: 0/3000028 (file ...)".
 model::Lsn replay_begins_at(const Context& context, const model::ControlData& control) {
   constexpr std::string_view kStart = "START WAL LOCATION: ";
   const auto label = ports::read_file(context.cluster.postgresql.data_directory + "/backup_label");
@@ -45,7 +45,7 @@ model::Lsn needed_next(const Context& context, const decide::RejoinFacts& facts)
   return end;
 }
 
-// More WAL than data takes longer than a copy, where one is allowed.
+// If cloning is allowed, fetches no more WAL than there is data: a clone would be faster.
 OldWal old_wal(const Context& context, ports::Backups& backups, const model::Node& primary,
                const model::ControlData& control) {
   constexpr std::uint64_t kAlwaysWorthIt = std::uint64_t{1} << 30U;

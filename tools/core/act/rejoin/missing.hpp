@@ -5,18 +5,18 @@
 
 namespace pgmahout::act::rejoin {
 
-/// Whether the primary has thrown away WAL that this node would need next. False when nobody can
-/// tell.
+/// Whether the primary has removed WAL that this node needs next. False if unknown.
 [[nodiscard]] bool wal_is_gone(const Context& context, const model::Node& primary,
                                const decide::RejoinFacts& facts);
 
-/// Fetches that WAL from the backups, if there are any. Where they do not help, the node does not
-/// stream, and is copied as without them.
+/// Fetches that WAL from the backups, if there are any. If that fails, the node does not stream and
+/// is cloned, as it would be without backups.
 void fetch_wal_to_follow(const Context& context, const model::Node& primary,
                          const decide::RejoinFacts& facts);
 
-/// Fetches the file of this node's own WAL that pg_rewind misses in its complaint, all behind it,
-/// and so many before it. Whether another try is worth it.
+/// Fetches this node's own WAL from the backups: the missing file that pg_rewind's error
+/// (`complaint`) names, all later files, and `older` earlier ones. Returns whether a retry is
+/// worthwhile.
 [[nodiscard]] bool fetch_wal_to_rewind(const Context& context, const model::Node& primary,
                                        const Sight& sight, const std::string& complaint,
                                        std::uint64_t older);

@@ -41,7 +41,7 @@ bool needs_it_stopped(RejoinAction action) {
   return action != RejoinAction::nothing && action != RejoinAction::repoint;
 }
 
-// By a manager that runs it: that one tries again and again, and may recover it meanwhile.
+// A manager that runs the server keeps trying to start it, and may run crash recovery meanwhile.
 bool may_be_started(const Context& context) {
   if (!model::traits_of(context.cluster).runs_server) return false;
   const auto state = context.server.service_state(context.deadline);
@@ -51,7 +51,7 @@ bool may_be_started(const Context& context) {
 std::string in_words(const Lost& lost) {
   return fmt::format(
       "{} bytes of WAL, {} transactions", lost.bytes,
-      lost.transactions ? std::to_string(*lost.transactions) : "nobody knows how many");
+      lost.transactions ? std::to_string(*lost.transactions) : "an unknown number of");
 }
 
 nlohmann::json to_json(const Lost& lost, const Diverged& diverged) {
@@ -65,7 +65,7 @@ nlohmann::json to_json(const Lost& lost, const Diverged& diverged) {
   return json;
 }
 
-// What a person asks for by name need not wait for a person.
+// The policy "manual" waits for the user, so it does not apply to the user's own request.
 model::Rejoin policy_for(const Context& context, const Request& request) {
   const auto policy = context.cluster.rejoin;
   return request.by_hand && policy == model::Rejoin::manual ? model::Rejoin::clone : policy;
@@ -88,7 +88,7 @@ model::Result<Outcome> Run::go() {
   }
   if (!model::traits_of(context_.cluster).runs_server)
     if (auto slots = drop_peer_slots(steady_); !slots)
-      context_.log.warn("slots of its own are left: {}", to_string(slots.error()));
+      context_.log.warn("cannot drop the slots of other nodes: {}", to_string(slots.error()));
   context_.log.info("it streams from {}", request_.primary.name);
   if (outcome_.action != RejoinAction::nothing)
     journal_.note({{"rejoined", to_string(outcome_.action)},
@@ -97,8 +97,8 @@ model::Result<Outcome> Run::go() {
   return outcome_;
 }
 
-// The server has to be stopped once, and a rewind fails once: more rounds than that are somebody
-// else's doing.
+// The server has to be stopped once, and a rewind may fail once. More rounds mean that something
+// else interferes.
 model::Result<void> Run::try_until_it_streams() {
   constexpr int kRounds = 5;
   for (int round = 0; round < kRounds; ++round) {
@@ -110,8 +110,8 @@ model::Result<void> Run::try_until_it_streams() {
   }
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::incomplete,
-                   .what = "somebody starts it again and again",
-                   .hint = "see who does: journalctl -u " + context_.layout.postgresql_service});
+                   .what = "something keeps starting the server",
+                   .hint = "find out what: journalctl -u " + context_.layout.postgresql_service});
 }
 
 model::Result<void> Run::choose(const Sight& sight) {
@@ -141,7 +141,7 @@ model::Result<bool> Run::step(const Sight& sight) {
   const auto done = perform(sight);
   if (done) return true;
   if (!learns_from(done.error(), sight)) return std::unexpected(done.error());
-  context_.log.error("{} did not do: {}", to_string(outcome_.action), to_string(done.error()));
+  context_.log.error("{} failed: {}", to_string(outcome_.action), to_string(done.error()));
   return false;
 }
 
@@ -174,11 +174,11 @@ model::Result<void> Run::perform(const Sight& sight) {
       break;
   }
   return std::unexpected(model::Error{.kind = model::ErrorKind::internal,
-                                      .what = "a server is to be stopped that does not run"});
+                                      .what = "cannot stop a server that is not running"});
 }
 
-// By the fence, also for a standby: while its files are worked on nobody else may start it. At
-// once: what it would still write is undone anyway, and its last checkpoint would throw WAL away
+// Fences the node, even a standby, so that nothing starts it while its files are modified. The stop
+// is immediate: further writes are discarded anyway, and a shutdown checkpoint would remove WAL
 // that pg_rewind needs.
 model::Result<void> Run::stop() {
   Context bounded = steady_;
@@ -196,19 +196,20 @@ model::Result<void> Run::keep_diverged(const Sight& sight) {
   if (before || !outcome_.lost.kept.empty() || !undoes_something(outcome_.action)) return {};
   outcome_.lost = {.bytes = diverged.bytes, .transactions = diverged.transactions};
   if (diverged.bytes == 0) return {};
-  // The backups have what a cluster gives up that goes back.
+  // Data that a restore discards is already in the backups.
   const auto kept = facts.gives_way
                         ? model::Result<std::string>()
                         : keep(steady_, diverged, facts.history, facts.control->wal_segment_bytes);
   if (!kept) return std::unexpected(kept.error());
   outcome_.lost.kept = *kept;
   journal_.note({{"lost", to_json(outcome_.lost, diverged)}});
-  context_.log.warn("what {} does not have is undone here: {}; kept in {}", request_.primary.name,
-                    in_words(outcome_.lost), kept->empty() ? "the backups" : *kept);
+  context_.log.warn("discarding changes that {} does not have: {}; kept in {}",
+                    request_.primary.name, in_words(outcome_.lost),
+                    kept->empty() ? "the backups" : *kept);
   return {};
 }
 
-// While it is still known whose way is left.
+// Runs before the rewind or clone, while this node's own timeline history is still known.
 model::Result<void> Run::undo_branch(const Sight& sight) const {
   if (!undoes_something(outcome_.action) || !sight.facts.control) return {};
   return undo_archived(context_, sight.facts.history, sight.facts.primary.history);
@@ -229,8 +230,8 @@ model::Result<void> Run::start_it(const Sight& sight) {
   return release_and_start();
 }
 
-// A fence that was there stays; one that was not is made, for a server that nobody stopped on
-// purpose may be started by anybody.
+// Keeps an existing fence and creates one otherwise: an unfenced server could be started at any
+// time.
 model::Result<void> Run::rewind_it(const Sight& sight) {
   const auto fenced = read_fence(context_);
   if (!fenced || !*fenced)
@@ -271,7 +272,8 @@ model::Result<void> Run::release_and_start() const {
   return done;
 }
 
-// From here on the primary keeps what this node needs. One that cannot be made is no obstacle yet.
+// From here on the primary retains the WAL that this node needs. Failing to create a slot is not
+// fatal yet.
 void Run::prepare_primary() const {
   if (auto slots = make_peer_slots(context_, request_.primary); !slots)
     context_.log.warn("node={} slots: {}", request_.primary.name, to_string(slots.error()));

@@ -6,12 +6,12 @@
 
 namespace pgmahout::act::rejoin {
 
-/// Whose standby this node is to be.
+/// Names the primary that this node is to follow.
 struct Request {
   const model::Node& primary;
   bool it_keeps_its_standbys = false;  ///< decide::keeps_its_standbys()
-  bool by_hand = false;  ///< a person asks for it, as pgmahout_rejoin: manual leaves it to one
-  clone::OnProgress on_progress;  ///< of a copy
+  bool by_hand = false;  ///< requested by the user, which overrides pgmahout_rejoin: manual
+  clone::OnProgress on_progress;  ///< of a clone
 };
 
 /// What was done.
@@ -21,11 +21,11 @@ struct Outcome {
   Lost lost;
 };
 
-/// Makes this node a standby of that primary, whatever state it is in, and takes its fence away:
-/// by a reload, a start, pg_rewind or a copy, whichever is the least that will do. What it has and
-/// the primary has not is kept as WAL first. Runs as the OS user postgres on the node itself; run
-/// again after being cut off anywhere, it takes up what it finds. Kinds: refused (it stays as it
-/// was, fenced when it was fenced), failed, incomplete.
+/// Makes this node a standby of that primary, whatever state it is in, and removes its fence. Uses
+/// the cheapest method that works: a reload, a start, pg_rewind or a clone. WAL that the primary
+/// does not have is saved first. Runs on the node itself as the OS user postgres. Can be rerun
+/// after an interruption at any point. Errors: refused (the node and its fence are unchanged),
+/// failed, incomplete.
 [[nodiscard]] model::Result<Outcome> run(const Context& context, const Request& request);
 
 /// What a rejoin would do first, and why; changes nothing.

@@ -31,9 +31,9 @@ model::Result<ports::ShellResult> run_here(
   return ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
 }
 
-// What pg_rewind would do itself, with two differences: it dies with us, for it is our own child;
-// and its checkpoints throw away no WAL, of which pg_rewind needs all back to the last checkpoint
-// that both sides have.
+// The crash recovery that pg_rewind would run itself, with two differences. It is a direct child,
+// so it dies with this process. Its checkpoints remove no WAL, which pg_rewind needs back to the
+// last common checkpoint.
 std::vector<std::string> recovery_argv(const Context& context) {
   return {context.layout.postgresql_bin + "/postgres",
           "--single",
@@ -46,10 +46,10 @@ std::vector<std::string> recovery_argv(const Context& context) {
           "template1"};
 }
 
-// Recovery in single-user mode refuses standby mode. The fence record keeps everybody else from
-// starting a server while the signal is away.
+// Single-user mode refuses standby mode. The fence record prevents any other start while
+// standby.signal is removed.
 model::Result<void> recover(const Context& context) {
-  context.log.info("it was not stopped in order: recovering it first");
+  context.log.info("the server was not shut down cleanly: running crash recovery first");
   if (auto done = context.server.set_standby_signal(false); !done) return done;
   const auto done = run_here(context, recovery_argv(context));
   if (auto back = context.server.set_standby_signal(true); !back) return back;
@@ -63,9 +63,10 @@ std::vector<std::string> rewind_argv(const Context& context, const model::Node& 
           "--source-server=" + superuser_conninfo(context, primary), "--no-ensure-shutdown"};
 }
 
-// A dry run fetches all that the real one will. That finds files which the primary cannot read,
-// and takes as long. After a restore commits wait for this node and the backups have its data, so
-// there it ends as soon as pg_rewind has made its plan, where a copy may follow a failure.
+// A dry run fetches everything that the real run will. That reveals files that the primary cannot
+// read, but takes just as long. After a restore, commits wait for this node and the backups have
+// its data. So then, if a clone may follow a failure, the dry run stops as soon as pg_rewind has
+// made its plan.
 model::Result<ports::ShellResult> run_dry(const Context& context, const model::Node& primary,
                                           const Sight& sight) {
   auto argv = rewind_argv(context, primary);
@@ -84,11 +85,11 @@ model::Result<ports::ShellResult> run_dry(const Context& context, const model::N
   return done;
 }
 
-// Everything but the writing: what fails here has changed nothing. False: nothing is to be done.
+// The dry run: a failure here has changed nothing. Returns false if no rewind is needed.
 model::Result<bool> rehearse(const Context& context, const model::Node& primary,
                              const Sight& sight) {
   auto done = run_dry(context, primary, sight);
-  // Nobody knows how far back it will read: twice as far each time.
+  // How far back pg_rewind reads is unknown, so fetch twice as far each time.
   for (std::uint64_t older = 1;
        !done && fetch_wal_to_rewind(context, primary, sight, done.error().what, older); older *= 2)
     done = run_dry(context, primary, sight);
@@ -102,16 +103,16 @@ model::Result<void> rewind_for_good(const Context& context, const model::Node& p
   auto done = run_here(context, rewind_argv(context, primary));
   if (done) return unmark_rewind(context);
   done.error().kind = model::ErrorKind::incomplete;
-  done.error().hint = "the data directory is of no use any more: let it be copied afresh";
+  done.error().hint = "the data directory is unusable now: the node must be cloned again";
   return std::unexpected(done.error());
 }
 
 model::Error nothing_to_rewind(const Sight& sight) {
   return {.kind = model::ErrorKind::failed,
-          .what = "pg_rewind finds nothing to do, and yet its WAL ends at " +
-                  to_string(sight.diverged.end.lsn) + ", behind the fork at " +
+          .what = "pg_rewind finds nothing to do, although this node's WAL ends at " +
+                  to_string(sight.diverged.end.lsn) + ", after the fork at " +
                   to_string(sight.diverged.fork.lsn),
-          .hint = "let it be copied afresh"};
+          .hint = "the node must be cloned again"};
 }
 
 }  // namespace
@@ -128,9 +129,10 @@ model::Result<void> await_checkpoint(const Context& context, const model::Node& 
   }
   if (!known) return std::unexpected(known.error());
   if (*known) return {};
-  return std::unexpected(model::Error{.what = "its control file does not know its timeline yet",
-                                      .node = primary.name,
-                                      .hint = "run it again when a checkpoint is done there"});
+  return std::unexpected(
+      model::Error{.what = "the primary's control file does not have its new timeline yet",
+                   .node = primary.name,
+                   .hint = "run it again when a checkpoint is done there"});
 }
 
 model::Result<void> rewind(const Context& context, const model::Node& primary, const Sight& sight,
@@ -142,7 +144,7 @@ model::Result<void> rewind(const Context& context, const model::Node& primary, c
   if (!needed) return std::unexpected(needed.error());
   if (*needed) return rewind_for_good(context, primary, lost);
   if (sight.diverged.bytes > 0) return std::unexpected(nothing_to_rewind(sight));
-  context.log.info("nothing had to be rewound: its WAL ends where the ways part");
+  context.log.info("nothing had to be rewound: this node's WAL ends at the fork");
   return {};
 }
 

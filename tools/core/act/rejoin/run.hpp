@@ -7,7 +7,7 @@
 
 namespace pgmahout::act::rejoin {
 
-/// One run: looks, decides, does, and looks again where that changed what is to be decided.
+/// One rejoin: inspects, decides and acts, and inspects again when an action has changed the facts.
 class Run {
  public:
   Run(const Context& context, const Request& request, const clone::Workplace& workplace);
@@ -17,9 +17,9 @@ class Run {
  private:
   [[nodiscard]] model::Result<void> try_until_it_streams();
   [[nodiscard]] model::Result<void> choose(const Sight& sight);
-  /// True: it is a standby that streams. False: look again.
+  /// True: the node is a streaming standby. False: inspect again.
   [[nodiscard]] model::Result<bool> step(const Sight& sight);
-  /// Whether what failed is worth another look, with what was learned by it.
+  /// Records what the failure revealed. Returns whether another round is worthwhile.
   [[nodiscard]] bool learns_from(const model::Error& error, const Sight& sight);
   [[nodiscard]] model::Result<void> perform(const Sight& sight);
   [[nodiscard]] model::Result<void> stop();
@@ -37,7 +37,7 @@ class Run {
   const Context& context_;
   const Request& request_;
   const clone::Workplace& workplace_;
-  Context steady_;  ///< the same, not cut off when the caller has gone
+  Context steady_;  ///< like context_, but not cancelled when the caller goes away
   Journal journal_;
   Outcome outcome_;
   bool rewind_failed_ = false;

@@ -24,13 +24,13 @@ bool went(const model::TimelineHistory& way, model::Timeline timeline) {
              way.ancestors.end();
 }
 
-// Each name of WAL, of a backup's label and of a history begins with its timeline.
+// The name of every WAL segment, backup label and history file begins with its timeline.
 std::vector<std::string> beginnings(const model::TimelineHistory& own,
                                     const model::TimelineHistory& primary) {
   std::vector<model::Timeline> undone{own.timeline};
   for (const auto& each : own.ancestors) undone.push_back(each.from);
   const auto parted = std::ranges::mismatch(own.ancestors, primary.ancestors).in1;
-  // Behind the fork a number that the primary has used too names another timeline here.
+  // After the fork, a number that the primary has also used denotes a different timeline here.
   std::erase_if(undone, [&](model::Timeline timeline) {
     if (went(primary, timeline)) return parted == own.ancestors.end() || timeline <= parted->from;
     return timeline <= primary.timeline;
@@ -47,7 +47,7 @@ bool begins_with_one(const std::string& name, const std::vector<std::string>& be
   });
 }
 
-// A directory that is not there holds nothing.
+// A missing directory counts as empty.
 template <typename Wanted>
 std::expected<std::vector<fs::path>, std::error_code> list(const fs::path& directory,
                                                            Wanted&& wanted) {
@@ -60,12 +60,12 @@ std::expected<std::vector<fs::path>, std::error_code> list(const fs::path& direc
 }
 
 model::Error cannot(const Context& context, const std::string& what, const std::error_code& why) {
-  return {.kind = model::ErrorKind::failed,
-          .what = "cannot " + what + ": " + why.message(),
-          .node = context.self.name,
-          .hint =
-              "what is archived there of a promotion that is undone keeps the server from "
-              "starting: move it away"};
+  return {
+      .kind = model::ErrorKind::failed,
+      .what = "cannot " + what + ": " + why.message(),
+      .node = context.self.name,
+      .hint =
+          "archived files of a discarded timeline keep the server from starting: move them away"};
 }
 
 }  // namespace
@@ -84,7 +84,7 @@ model::Result<void> undo_archived(const Context& context, const model::TimelineH
     std::error_code failure;
     fs::rename(file, file.string() + suffix, failure);
     if (failure) return std::unexpected(cannot(context, "rename " + file.string(), failure));
-    context.log.warn("{} is of a promotion that is undone: renamed to *{}", file.string(), suffix);
+    context.log.warn("{} belongs to a discarded timeline: renamed to *{}", file.string(), suffix);
   }
   return ports::sync_directory(archive);
 }

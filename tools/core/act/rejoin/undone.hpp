@@ -5,20 +5,20 @@
 
 namespace pgmahout::act::rejoin {
 
-/// Renames what lies in this node's archive of timelines that are about to be undone: those of the
-/// node's own way that the primary never went, and that are newer than the primary's or share a
-/// number with one of them. A server follows the newest timeline that its restore_command finds a
-/// history of, and ends when that one is not on its way (rescanLatestTimeLine(),
-/// readRecoverySignalFile() and what follows in xlogrecovery.c); and what the next promotion
-/// archives under these names would be refused. The files stay where they are, as
-/// NAME.<time>.undone.
+/// Renames the files of timelines about to be discarded to NAME.<time>.undone, in this node's
+/// archive. These are the timelines of the node's history that the primary's history lacks, and
+/// that are newer than the primary's or share a number with one of its timelines. Otherwise:
+/// - a server follows the newest timeline whose history file its restore_command finds, and exits
+/// if that timeline is not on its own history (rescanLatestTimeLine(), readRecoverySignalFile() and
+/// the code after it in xlogrecovery.c);
+/// - the files that the next promotion archives under these names would be refused.
 [[nodiscard]] model::Result<void> undo_archived(const Context& context,
                                                 const model::TimelineHistory& own,
                                                 const model::TimelineHistory& primary);
 
-/// Removes from pg_wal what is of newer timelines than the primary's. After a rewind it is nobody's
-/// any more (it was kept before, and the primary has the rest), and a file of the segment that is
-/// being received would make the node look like one of that timeline.
+/// Removes files of timelines newer than the primary's from pg_wal. After a rewind they are not
+/// needed: the diverged WAL was saved, and the primary has the rest. Such a file for the segment
+/// being received would make the node appear to be on that timeline.
 [[nodiscard]] model::Result<void> remove_newer_wal(const Context& context, model::Timeline primary);
 
 }  // namespace pgmahout::act::rejoin
