@@ -37,7 +37,7 @@ std::vector<std::string> texts_of(const ValuePtr& value) {
 std::unexpected<model::Error> unreadable() {
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::invalid,
-                   .what = "what Ansible says of the hosts cannot be read",
+                   .what = "cannot read Ansible's answer about the hosts",
                    .hint = "are the roles and the pgmahout command of the same version?"});
 }
 

@@ -10,8 +10,7 @@
 
 namespace pgmahout::inventory {
 
-/// What Ansible is asked: our settings of the hosts of group postgres, as it would resolve them for
-/// site.yml.
+/// Asks Ansible to resolve our settings for the hosts of the group postgres, as for site.yml.
 struct AnsibleQuestion {
   std::vector<std::filesystem::path> inventories;
   std::vector<std::string> extra_vars;
@@ -20,8 +19,7 @@ struct AnsibleQuestion {
   std::filesystem::path playbook_directory;  ///< empty: there is no site.yml
 };
 
-/// One answer a host, as answer.hpp reads them. The error's `what` says why there is none, in a
-/// sentence that can stand behind a hint.
+/// Returns one answer per host (see read_answer). An error's `what` can be appended to a hint.
 using AskAnsible = std::function<model::Result<std::vector<std::string>>(const AnsibleQuestion&)>;
 
 }  // namespace pgmahout::inventory

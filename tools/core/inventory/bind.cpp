@@ -16,7 +16,7 @@ using settings::ValuePtr;
 
 namespace {
 
-// More misspelt names than this help nobody, and looking for near ones takes time.
+// More reports of misspelt names would not help, and searching for similar names takes time.
 constexpr std::size_t kMostUnknown = 100;
 
 class Binder {
@@ -47,7 +47,7 @@ class Binder {
                        .node = node,
                        .hint = std::move(hint),
                        .where = place.position()};
-    // A mistake in a group's variable is one mistake, however many hosts the group has.
+    // Report a mistake in a group variable once, not once per host.
     if (error.where &&
         !reported_.insert({error.where->file, error.where->line, error.where->column, error.what})
              .second)
@@ -68,13 +68,13 @@ class Binder {
   static std::string hint_for(const std::string& name, const std::string& told,
                               const std::string& near) {
     const std::string lookalike = lookalike_in(name);
-    if (!lookalike.empty()) return "type it anew: there is " + lookalike + " in its name";
+    if (!lookalike.empty()) return "retype it: there is " + lookalike + " in its name";
     if (near.empty()) return "pgmahout settings lists the known ones";
-    return near == told ? fmt::format("a colon and a blank stand behind a name: \"{}: \"", near)
+    return near == told ? fmt::format("put a colon and a space after the name: \"{}: \"", near)
                         : fmt::format("did you mean {}?", near);
   }
 
-  // The text behind the name belongs to the value: "pgmahout_x_password=secret" lacks its colon.
+  // Cuts the name where a value may begin: "pgmahout_x_password=secret" lacks its colon.
   [[nodiscard]] std::string tellable_part(const std::string& name) const {
     const std::string told = diagnostics_->concealed.taken_out_of(name);
     return told.substr(0, told.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_"));
@@ -148,11 +148,11 @@ class Binder {
     for (const auto& complaint : complaints)
       report(node.empty() ? hosts_->front().name : node, complaint.place,
              fmt::format("{} {}", key, complaint.what),
-             lookalike.empty() ? complaint.hint : "type it anew: there is " + lookalike + " in it");
+             lookalike.empty() ? complaint.hint : "retype it: there is " + lookalike + " in it");
     settings::apply_default(setting, target);
   }
 
-  // Whoever types a password means its letters.
+  // YAML rewrites text that looks like a timestamp, which would silently change a password.
   settings::Complaints complaints_of(const Setting& setting, const ValuePtr& value,
                                      Target& target) {
     if (std::holds_alternative<settings::SecretType>(setting.type) &&
@@ -164,7 +164,7 @@ class Binder {
 
   void warn_of(const std::string& lookalike, const std::string& key, const settings::Place& place) {
     if (!lookalike.empty() && warned_.insert(key).second)
-      diagnostics_->warn(place, key + ": there is " + lookalike + " in it; is it meant?");
+      diagnostics_->warn(place, key + ": there is " + lookalike + " in it; is that intended?");
   }
 
   void refuse_missing(const Setting& setting) {

@@ -13,21 +13,21 @@
 
 namespace pgmahout::inventory {
 
-/// A cluster as the settings table made it, with where each setting came from.
+/// The cluster built from the settings table, with the source position of each setting.
 struct Bound {
   model::Cluster cluster;
   settings::Policy policy;
-  /// Where a setting was said: (key, node name), the name empty for settings of the cluster.
+  /// By (key, node name); the name is empty for cluster-wide settings.
   std::map<std::pair<std::string, std::string>, settings::Place> places;
-  /// Where one parameter of a server is said: (key of the mapping, parameter).
+  /// Positions of server parameters, by (key of the mapping, parameter).
   std::map<std::pair<std::string, std::string>, settings::Place> parameters;
   /// Where each host is first named, by name.
   std::map<std::string, settings::Place> hosts;
   std::set<std::string> broken;  ///< keys whose value could not be used
 };
 
-/// Applies the settings table to the hosts' values: unknown keys, wrong values, missing ones and
-/// nodes that disagree become errors.
+/// Applies the settings table to the hosts' values. Unknown keys, invalid or missing values, and
+/// cluster-wide settings that differ between nodes become errors.
 [[nodiscard]] Bound bind(const std::vector<HostSettings>& hosts, Diagnostics& diagnostics);
 
 }  // namespace pgmahout::inventory

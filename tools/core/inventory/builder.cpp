@@ -15,7 +15,7 @@ using settings::ValuePtr;
 
 namespace {
 
-// The entries of mappings that are merged, in the order in which later ones win.
+// Queues a mapping for merging; later ones win.
 void append_mapping(std::vector<ValuePtr>& merged, const ValuePtr& value) {
   if (!value->map())
     throw Refusal(value->place,
@@ -88,8 +88,7 @@ void ValueBuilder::end() {
   }
   value.weight = frame.weight;
   if (value.weight > kMaximumWeight)
-    throw Refusal(frame.place, fmt::format("with every alias written out it holds more than {} "
-                                           "values",
+    throw Refusal(frame.place, fmt::format("with all aliases expanded it holds more than {} values",
                                            kMaximumWeight));
   const auto shared = std::make_shared<const Value>(std::move(value));
   if (frame.anchor != 0) anchors_[frame.anchor] = shared;
@@ -136,12 +135,12 @@ void ValueBuilder::add_entry(Frame& frame, Entry entry) {
   }
   const bool tellable = settings::find_setting(entry.key) || settings::is_harmless(entry.key);
   diagnostics_->warn(entry.place,
-                     fmt::format("{} stands here a second time; the last one counts",
+                     fmt::format("{} is defined twice; the last value is used",
                                  tellable ? "the key " + entry.key : std::string("this key")));
   frame.entries.at(known->second) = std::move(entry);
 }
 
-// What stands in the mapping itself wins over everything merged; later merged ones over earlier.
+// The mapping's own keys win over merged ones; later merged mappings win over earlier ones.
 void ValueBuilder::add_all_merged(Frame& frame) {
   const std::size_t own = frame.entries.size();
   for (const auto& merged : frame.merged)
@@ -154,7 +153,7 @@ void ValueBuilder::add_merged(Frame& frame, const Entry& entry, std::size_t own)
     frame.entries.push_back(entry);
   else if (known->second >= own)
     frame.entries.at(known->second) = entry;
-  // Counted also when it is overridden: what costs time is the looking.
+  // Overridden entries count too: their lookup takes the same time.
   frame.weight += entry.value->weight;
   if (frame.weight > kMaximumWeight) throw Refusal(frame.place, "it merges too many values");
 }

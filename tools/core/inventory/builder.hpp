@@ -11,13 +11,12 @@
 
 namespace pgmahout::inventory {
 
-/// How deep lists and mappings may nest, and how many values a file may hold once every alias is
-/// written out. An honest inventory is orders of magnitude below; a YAML bomb is above.
+/// Limits against YAML bombs: the nesting depth, and the number of values in a file with all
+/// aliases expanded. Real inventories are orders of magnitude smaller.
 constexpr std::size_t kMaximumDepth = 64;
 constexpr std::size_t kMaximumWeight = 1'000'000;
 
-/// Ends a parser's run from within its callbacks, which have no other way to say no. It never
-/// leaves read_document().
+/// Aborts a parser from its callbacks, which cannot return errors. Never leaves read_document().
 class Refusal : public std::exception {
  public:
   Refusal(const settings::Place& place, std::string what, std::string hint = {});
@@ -36,8 +35,8 @@ struct ScalarEvent {
   std::size_t anchor = 0;  ///< 0: none
 };
 
-/// Makes a Value of a parser's events: anchors, aliases, merge keys, duplicate keys and the limits
-/// on depth and size are here, so that YAML and JSON are held to the same rules.
+/// Builds a Value from a parser's events. It handles anchors, aliases, merge keys, duplicate keys
+/// and the limits on depth and size, so that YAML and JSON follow the same rules.
 class ValueBuilder {
  public:
   explicit ValueBuilder(Diagnostics& diagnostics) : diagnostics_(&diagnostics) {}
@@ -51,7 +50,7 @@ class ValueBuilder {
   [[nodiscard]] bool expects_key() const;
   /// Whether a surrounding list or mapping is marked !unsafe.
   [[nodiscard]] bool inside_unsafe() const;
-  /// What was built; null when there was nothing.
+  /// The result; null if the parser sent no value.
   [[nodiscard]] settings::ValuePtr take() { return std::move(root_); }
 
  private:

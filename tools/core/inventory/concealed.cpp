@@ -14,7 +14,7 @@ namespace pgmahout::inventory {
 
 namespace {
 
-// Nobody's inventory has more of them; it bounds the time that a hostile one takes.
+// More than any real inventory needs; bounds the time spent on a hostile one.
 constexpr std::size_t kMostConcealed = 1000;
 
 constexpr std::array<std::string_view, 10> kSecretWords{
@@ -25,7 +25,7 @@ bool is_name_letter(char letter) {
   return std::isalnum(static_cast<unsigned char>(letter)) != 0 || letter == '_';
 }
 
-// Where the first word that speaks of a secret ends; npos when there is none.
+// The end of the first of kSecretWords in the text; npos if there is none.
 std::size_t end_of_secret_word(std::string_view text) {
   const std::string small = model::lower_case(text);
   std::size_t end = std::string::npos;
@@ -36,7 +36,7 @@ std::size_t end_of_secret_word(std::string_view text) {
   return end;
 }
 
-// What the default of pgmahout_slot_name makes of a host's name.
+// The default pgmahout_slot_name for this host name.
 std::string as_slot_name(std::string_view text) {
   constexpr std::size_t kLongest = 63;
   std::string name = model::lower_case(text.substr(0, kLongest));
@@ -45,14 +45,14 @@ std::string as_slot_name(std::string_view text) {
   return name;
 }
 
-// Of a server, as password_encryption is. Each has had those that speak of secrets in all versions.
+// A server parameter, such as password_encryption. All versions have those that match kSecretWords.
 bool is_parameter(std::string_view name) {
   constexpr int kAnyVersion = 15;
   return settings::postgresql_facts(name, kAnyVersion) != nullptr ||
          settings::pgpool_facts(name) != nullptr;
 }
 
-// Names with a meaning of their own, which hide nothing.
+// Known names cannot be fragments of a secret.
 bool is_known_name(std::string_view name) {
   constexpr std::array<std::string_view, 8> kFields{
       "children", "database", "address", "method", "options", "attributes", "groups", "password"};
@@ -76,7 +76,7 @@ void Concealed::see_value(std::string_view value, const settings::Place& place) 
 
 void Concealed::see_name(std::string_view name) {
   if (name.find('=') != std::string_view::npos) {
-    // A line of an INI inventory, "n1 ansible_password=x", from which a slot's name is made too.
+    // An INI line such as "n1 ansible_password=x". The slot name derived from it would leak it too.
     const auto end = name.find_first_of(" \t=");
     add(name.substr(end));
     const auto slot = as_slot_name(name);
@@ -87,7 +87,7 @@ void Concealed::see_name(std::string_view name) {
     return;
   auto end = word;
   while (end < name.size() && is_name_letter(name[end])) ++end;
-  // "..._password_file" goes on with a name; "..._passwordhunter2" lacks its colon.
+  // "..._password_file" is just a longer name; "..._passwordhunter2" lacks its colon.
   const bool lacks_colon = name.substr(word, 1) != "_";
   if (lacks_colon) add(name.substr(word, end - word));
   add(name.substr(lacks_colon ? word : end));
@@ -101,7 +101,7 @@ void Concealed::add_secret(const std::string& secret) {
 
 void Concealed::add(std::string_view text) {
   if (settings::is_harmless(text) || texts_.size() >= kMostConcealed) return;
-  // The longest first: a shorter one may be a part of it.
+  // Longest first: a shorter text may be part of a longer one.
   const auto place =
       std::ranges::lower_bound(texts_, text.size(), std::ranges::greater{}, &std::string::size);
   texts_.emplace(place, text);

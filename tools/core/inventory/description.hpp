@@ -7,8 +7,8 @@
 
 namespace pgmahout::inventory {
 
-/// Reads a node's own description of its cluster (model/description.hpp), which stands there in
-/// place of the inventory. Errors: invalid, with the file's name.
+/// Reads the cluster description (model/description.hpp) that a node has instead of the inventory.
+/// Errors: invalid, with the file's name.
 [[nodiscard]] model::Result<model::Cluster> load_description(const std::filesystem::path& path);
 
 }  // namespace pgmahout::inventory

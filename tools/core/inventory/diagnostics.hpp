@@ -17,31 +17,31 @@ namespace pgmahout::inventory {
   return {place.file.get(), place.line, place.column};
 }
 
-/// What is collected on the way, so that one run shows everything that is wrong.
+/// Collects errors and warnings, so that one run reports all of them.
 struct Diagnostics {
   model::Errors errors;
   std::vector<std::string> warnings;
   Concealed concealed;
-  /// Other people's variables that were not read, by name; and whether one of them is needed.
+  /// Unrelated variables that skimmed() skipped, and whether a setting refers to one of them.
   std::set<std::string> passed_over;
   bool needs_whole = false;
-  /// Where YAML reads a time, which it writes in another way than it stands there.
+  /// Positions of YAML timestamps whose normalised text differs from the source.
   std::set<std::tuple<const std::string*, int, int>> times;
-  /// Where a key of a mapping is a number, a boolean or nothing to YAML.
+  /// Positions of mapping keys that YAML reads as a number, a boolean or null.
   std::set<std::tuple<const std::string*, int, int>> keys_without_text;
 
-  /// An error at that place.
+  /// Adds an error at that position.
   void refuse(const settings::Place& place, std::string what, std::string hint = {}) {
     errors.push_back({.kind = model::ErrorKind::invalid,
                       .what = std::move(what),
                       .hint = std::move(hint),
                       .where = place.position()});
   }
-  /// A warning "file:line:column: what".
+  /// Adds a warning "file:line:column: what".
   void warn(const settings::Place& place, const std::string& what) {
     warnings.push_back(to_string(model::Error{.what = what, .where = place.position()}));
   }
-  /// Takes what is concealed out of all that was collected, before anybody reads it.
+  /// Masks possible secrets in all errors and warnings. Call it before showing them.
   void conceal() {
     for (auto& error : errors)
       for (std::string* text : {&error.what, &error.node, &error.hint})

@@ -7,27 +7,27 @@
 
 namespace pgmahout::inventory {
 
-/// What is wanted of a document.
+/// The part of a document that the caller needs.
 enum class Part : std::uint8_t {
   whole,
-  hosts_settings,  ///< groups, hosts, and of their variables ours and Ansible's
-  settings,        ///< the same of a mapping of variables
+  hosts_settings,  ///< groups, hosts, and their pgmahout_ and ansible_ variables
+  settings,        ///< the pgmahout_ and ansible_ variables of a variable file
 };
 
-/// A text to read and the name that errors call it by.
+/// A text to parse, and the file name to use in errors.
 struct Document {
   std::string text;
   std::string file;
-  Part part = Part::whole;  ///< more may come, and does of small documents
+  Part part = Part::whole;  ///< the reader may return more; small documents are read whole
 };
 
 /// Reads JSON if it is valid JSON, else YAML 1.1, as Ansible does. An empty document is a null
-/// value. Duplicate keys add a warning, and what may belong to a secret is concealed. Errors:
-/// invalid, with the place.
+/// value. Duplicate keys add a warning. Possible secrets are added to `diagnostics.concealed`.
+/// Errors: invalid, with the position.
 [[nodiscard]] model::Result<settings::ValuePtr> read_document(const Document& document,
                                                               Diagnostics& diagnostics);
 
-/// The two halves of it. read_json may be called only with what nlohmann::json::accept() accepts.
+/// The two parsers behind read_document(). read_json needs text that passes json::accept().
 [[nodiscard]] model::Result<settings::ValuePtr> read_yaml(const Document& document,
                                                           Diagnostics& diagnostics);
 [[nodiscard]] model::Result<settings::ValuePtr> read_json(const Document& document,

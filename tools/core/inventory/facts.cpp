@@ -55,7 +55,7 @@ class NodeFacts {
     if (fact.key == "postgresql_certificate")
       return certificate(fact, node_->postgresql_certificate);
     if (fact.key == "pgpool_certificate") return certificate(fact, node_->pgpool_certificate);
-    refuse(fact, "is no known fact");
+    refuse(fact, "is unknown");
   }
 
  private:
@@ -140,12 +140,14 @@ settings::ValuePtr read_facts(const std::filesystem::path& path, Diagnostics& di
 }
 
 void add_facts(const Value& facts, model::Cluster& cluster, Diagnostics& diagnostics) {
-  if (!facts.map()) return diagnostics.refuse(facts.place, "facts are a mapping of host names");
+  if (!facts.map())
+    return diagnostics.refuse(facts.place, "the facts must be a mapping of host names");
   for (const Entry& host : *facts.map()) {
     const auto node = std::ranges::find(cluster.nodes, host.key, &model::Node::name);
     if (node == cluster.nodes.end()) continue;
     if (!host.value->map()) {
-      diagnostics.refuse(host.value->place, fmt::format("the facts of {} are a mapping", host.key));
+      diagnostics.refuse(host.value->place,
+                         fmt::format("the facts of {} must be a mapping", host.key));
       continue;
     }
     NodeFacts reader(*node, diagnostics);

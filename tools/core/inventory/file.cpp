@@ -14,7 +14,7 @@ namespace pgmahout::inventory {
 
 namespace {
 
-// Closes the file whichever way the function is left.
+// Closes the file on every return path.
 class Descriptor {
  public:
   explicit Descriptor(int number) : number_(number) {}
@@ -49,8 +49,7 @@ model::Result<std::string> read_all(int descriptor, const std::filesystem::path&
   }
 }
 
-// Old programs end lines with a carriage return alone, which YAML allows and yaml-cpp does not
-// know.
+// Old programs end lines with a lone carriage return. YAML allows that, but yaml-cpp does not.
 void end_lines_with_feeds(std::string& text) {
   for (auto at = text.find('\r'); at != std::string::npos; at = text.find('\r', at + 1))
     if (at + 1 == text.size() || text[at + 1] != '\n') text[at] = '\n';
@@ -71,7 +70,7 @@ bool is_scalar_value(std::uint32_t character, int length) {
          character <= 0x10FFFF;
 }
 
-// What libyaml calls printable, which is what Ansible reads with.
+// The printable characters of libyaml, which Ansible uses.
 bool is_allowed(std::uint32_t character) {
   if (character == '\t' || character == '\n' || character == '\r' || character == 0x85) return true;
   if (character < 0x20 || (character >= 0x7F && character < 0xA0)) return false;
@@ -89,15 +88,16 @@ std::string describe(const Decoded& decoded) {
 model::Result<std::string> read_file(const std::filesystem::path& path) {
   if (path.native().find('\0') != std::string::npos)
     return std::unexpected(cannot_read(path, "its name holds a NUL byte"));
-  // O_NONBLOCK: opening a FIFO that nobody writes would wait for ever.
+  // O_NONBLOCK: opening a FIFO without a writer would block forever.
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC | O_NOCTTY));
   if (file.number() < 0) return std::unexpected(cannot_read(path, std::strerror(errno)));
   struct stat status {};
   if (::fstat(file.number(), &status) != 0)
     return std::unexpected(cannot_read(path, std::strerror(errno)));
   if (S_ISDIR(status.st_mode))
-    return std::unexpected(cannot_read(path, "it is a directory, a file is meant"));
-  if (!S_ISREG(status.st_mode)) return std::unexpected(cannot_read(path, "it is no regular file"));
+    return std::unexpected(cannot_read(path, "it is a directory, not a file"));
+  if (!S_ISREG(status.st_mode))
+    return std::unexpected(cannot_read(path, "it is not a regular file"));
   return read_all(file.number(), path);
 }
 

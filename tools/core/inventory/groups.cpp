@@ -44,7 +44,7 @@ std::optional<ChildRelation> Groups::complete() {
   return find_circle(compute_depths());
 }
 
-// A host that is in any real group leaves "ungrouped", one that is in none enters it.
+// "ungrouped" holds exactly the hosts that are in no real group.
 void Groups::place_ungrouped() {
   for (std::size_t index = 0; index < hosts_.size(); ++index) {
     const bool grouped = std::ranges::any_of(hosts_[index].groups, [](std::size_t group) {
@@ -78,7 +78,7 @@ std::vector<std::size_t> Groups::compute_depths() {
   return missing;
 }
 
-// A group that waits for a parent has one that waits too: going up must come back to where it was.
+// Every unprocessed group has an unprocessed parent, so following these must reach a cycle.
 std::optional<ChildRelation> Groups::find_circle(const std::vector<std::size_t>& missing) const {
   const auto waiting = std::ranges::find_if(missing, [](std::size_t count) { return count > 0; });
   if (waiting == missing.end()) return std::nullopt;

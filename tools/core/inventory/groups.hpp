@@ -20,7 +20,7 @@ struct Group {
   std::vector<std::size_t> hosts;
   settings::Variables variables;  ///< from the inventory files only, not from group_vars
   std::int64_t priority = 1;      ///< ansible_group_priority
-  int depth = 0;                  ///< the longest way down from "all"
+  int depth = 0;                  ///< length of the longest path from "all"
 };
 
 /// A host as the inventory files define it.
@@ -32,7 +32,7 @@ struct Host {
   settings::Variables variables;  ///< from the inventory files only, not from host_vars
 };
 
-/// "child stands below parent", said at that place.
+/// A parent-child link between two groups, and where it is defined.
 struct ChildRelation {
   std::string parent;
   std::string child;
@@ -44,16 +44,16 @@ class Groups {
  public:
   Groups();
 
-  /// The group of that name; made when it is new.
+  /// The index of that group, which is created if it is new.
   std::size_t group(const std::string& name);
-  /// The host of that name; made when it is new.
+  /// The index of that host, which is created if it is new.
   std::size_t host(const std::string& name, const settings::Place& place);
   void add_host(std::size_t group, std::size_t host);
-  /// Twice the same is once.
+  /// Ignores a duplicate.
   void add_child(std::size_t parent, std::size_t child, const settings::Place& place);
-  /// To be called once after the last file: puts every group below "all", groupless hosts into
-  /// "ungrouped" and computes the depths. Returns a child relation that is part of a circle, if
-  /// there is one; then the depths mean nothing.
+  /// Call once after the last file. Puts every group below "all", puts hosts without a group into
+  /// "ungrouped" and computes the depths. If there is a cycle, returns one of its links; the depths
+  /// are then invalid.
   [[nodiscard]] std::optional<ChildRelation> complete();
 
   /// Every group that the host is in, directly or through children, without "all", in the order
@@ -75,7 +75,7 @@ class Groups {
 
  private:
   void place_ungrouped();
-  /// How many parents of each group are not above it in any order: 0 everywhere without a circle.
+  /// Returns each group's number of unprocessed parents: all 0 unless there is a cycle.
   [[nodiscard]] std::vector<std::size_t> compute_depths();
   [[nodiscard]] std::optional<ChildRelation> find_circle(
       const std::vector<std::size_t>& missing) const;

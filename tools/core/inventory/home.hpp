@@ -5,7 +5,7 @@
 
 namespace pgmahout::inventory {
 
-/// The path with a leading "~/" replaced by the home directory of the user who runs this.
+/// The path with a leading "~/" replaced by the current user's home directory.
 [[nodiscard]] std::filesystem::path expand_home(const std::string& path);
 
 }  // namespace pgmahout::inventory

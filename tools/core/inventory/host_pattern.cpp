@@ -44,7 +44,7 @@ std::optional<std::int64_t> to_number(const std::string& text) {
   return number;
 }
 
-// A bound of a letter range, or nothing when it is a number range.
+// The index of a single letter in kLetters; nullopt for any other text.
 std::optional<std::int64_t> to_letter(const std::string& text) {
   if (text.size() != 1) return std::nullopt;
   const std::size_t index = kLetters.find(text.front());
@@ -57,7 +57,7 @@ struct Bounds {
   std::int64_t end = 0;
   std::int64_t step = 1;
   bool letters = false;
-  std::size_t width = 0;  // numbers are filled up with zeros to it
+  std::size_t width = 0;  // numbers are zero-padded to this width
 };
 
 std::expected<Bounds, std::string> bounds_of(const Range& range) {

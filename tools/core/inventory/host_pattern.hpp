@@ -8,7 +8,7 @@
 
 namespace pgmahout::inventory {
 
-/// More hosts than this come from no honest pattern.
+/// No real pattern expands to more hosts.
 constexpr std::size_t kMaximumHosts = 10'000;
 
 /// What a key below `hosts:` stands for.

@@ -21,8 +21,9 @@ constexpr const char* kOption = "-e";
 ValuePtr words(const std::string& given, Diagnostics& diagnostics) {
   const settings::Place place{std::make_shared<const std::string>(kOption)};
   if (given.find_first_of("'\"\\") != std::string::npos || given.find("{{") != std::string::npos) {
-    diagnostics.refuse(place, "words in quotes are taken apart by Ansible alone",
-                       "write them as a mapping: -e '{\"name\": \"value\"}'");
+    diagnostics.refuse(
+        place, "only Ansible can parse name=value pairs with quotes, backslashes or templates",
+        "write them as a mapping: -e '{\"name\": \"value\"}'");
     return nullptr;
   }
   Value::Map map;
@@ -30,7 +31,7 @@ ValuePtr words(const std::string& given, Diagnostics& diagnostics) {
   for (std::string word; stream >> word;) {
     const std::size_t equals = word.find('=');
     if (equals == std::string::npos || equals == 0) {
-      diagnostics.refuse(place, "a word has no name and value", "write -e name=value");
+      diagnostics.refuse(place, "an argument is not of the form name=value", "write -e name=value");
       return nullptr;
     }
     map.push_back(
@@ -49,7 +50,7 @@ ValuePtr read_one(const std::string& given, const Vault& vault, Diagnostics& dia
   return nullptr;
 }
 
-// What is given to -e, as Ansible takes it: "name=value name=value", a mapping, or @FILE with one.
+// Parses the arguments of -e as Ansible does: "name=value name=value", a mapping, or @FILE.
 settings::Variables read_extra_vars(const std::vector<std::string>& given, const Vault& vault,
                                     Diagnostics& diagnostics) {
   settings::Variables variables;
@@ -57,7 +58,7 @@ settings::Variables read_extra_vars(const std::vector<std::string>& given, const
     const ValuePtr value = read_one(each, vault, diagnostics);
     if (!value || value->is_null()) continue;
     if (!value->map()) {
-      diagnostics.refuse(value->place, fmt::format("variables are a mapping, this is {}",
+      diagnostics.refuse(value->place, fmt::format("variables must be a mapping, this is {}",
                                                    settings::kind_name(*value)));
       continue;
     }

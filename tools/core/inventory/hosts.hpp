@@ -9,7 +9,7 @@
 
 namespace pgmahout::inventory {
 
-/// A host with its merged variables, references and vault values as they are written.
+/// A host with its merged variables. References and vault values are still unresolved.
 struct HostVariables {
   std::string name;
   settings::Place place;
@@ -20,14 +20,14 @@ struct HostVariables {
 struct HostsQuery {
   std::filesystem::path inventory;
   std::string group = "all";
-  std::size_t most = 10'000;  ///< more than these are an error, before any variable is read
+  std::size_t most = 10'000;  ///< more hosts are an error, before any variable is read
   std::vector<std::filesystem::path> more_inventories;  ///< later ones win
   std::filesystem::path playbook_directory;             ///< its group_vars and host_vars count too
   std::vector<std::string> extra_vars;  ///< as -e takes them; they win over everything
-  bool settings_only = false;           ///< ours, Ansible's own, and those that these refer to
+  bool settings_only = false;  ///< only pgmahout_*, ansible_* and the variables they refer to
 };
 
-/// The hosts of that group in the inventory's order. What is wrong is added to `diagnostics`.
+/// The hosts of that group in the inventory's order. Errors are added to `diagnostics`.
 [[nodiscard]] std::vector<HostVariables> read_hosts(const HostsQuery& query, const Vault& vault,
                                                     Diagnostics& diagnostics);
 

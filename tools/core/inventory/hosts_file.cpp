@@ -23,7 +23,7 @@ class Reader {
  public:
   Reader(Groups& groups, Diagnostics& diagnostics) : groups_(&groups), diagnostics_(&diagnostics) {}
 
-  // Adds the group and what stands in it; returns its index.
+  // Adds the group with its contents and returns its index.
   std::size_t add_group(const Entry& entry) {
     if (groups_->groups().size() >= kMaximumGroups) {
       refuse_once(entry.place, "there are too many groups");
@@ -36,7 +36,7 @@ class Reader {
     const std::size_t group = groups_->group(entry.key);
     if (entry.value->is_null()) return group;
     if (!entry.value->map()) {
-      // The second line of a password may stand here like a group: none is called by its name.
+      // Do not name the group: it may be the second line of a password.
       diagnostics_->warn(entry.value->place,
                          fmt::format("this group is skipped: it should be a mapping, it is {}",
                                      settings::kind_name(*entry.value)));
@@ -50,9 +50,8 @@ class Reader {
   void add_section(std::size_t group, const Entry& section) {
     const bool known = section.key == "vars" || section.key == "children" || section.key == "hosts";
     if (!known) {
-      diagnostics_->warn(
-          section.place,
-          "this is skipped: of a group only vars, children and hosts have a meaning");
+      diagnostics_->warn(section.place,
+                         "this is skipped: a group can only have vars, children and hosts");
       return;
     }
     if (section.value->is_null()) return;
@@ -114,9 +113,10 @@ class Reader {
     return diagnostics_->keys_without_text.contains(place_key(entry.place));
   }
 
-  // Ansible reads nothing of such a file.
+  // Ansible would reject the whole file.
   void refuse_number(const Entry& entry, std::string_view kind) {
-    diagnostics_->refuse(entry.place, fmt::format("the name of this {} is no text to YAML", kind),
+    diagnostics_->refuse(entry.place,
+                         fmt::format("YAML does not read the name of this {} as text", kind),
                          "put it into quotes");
   }
 
@@ -175,13 +175,13 @@ class Reader {
 void add_hosts_file(const Value& file, Groups& groups, Diagnostics& diagnostics) {
   if (file.is_null()) return;
   if (!file.map())
-    return diagnostics.refuse(
-        file.place,
-        fmt::format("an inventory is a mapping of groups, this is {}", settings::kind_name(file)));
+    return diagnostics.refuse(file.place,
+                              fmt::format("an inventory must be a mapping of groups, this is {}",
+                                          settings::kind_name(file)));
   if (const auto plugin = settings::find(*file.map(), "plugin"); plugin && !plugin->is_null())
-    return diagnostics.refuse(plugin->place,
-                              "this configures an inventory plugin, which only Ansible can run",
-                              "write its result down: ansible-inventory --list --yaml --export");
+    return diagnostics.refuse(
+        plugin->place, "this configures an inventory plugin, which only Ansible can run",
+        "save its output to a file: ansible-inventory --list --yaml --export");
   Reader reader(groups, diagnostics);
   for (const Entry& entry : *file.map()) reader.add_group(entry);
 }

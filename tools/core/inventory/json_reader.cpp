@@ -9,8 +9,8 @@ using settings::Place;
 
 namespace {
 
-// Finds line and column of each token. The parser only tells when it has consumed a token, so the
-// token's beginning is the first character after the previous token that is no separator.
+// Finds the line and column of each token. The parser reports only where a token ends, so a token
+// begins at the first non-separator after the previous one.
 class Positions {
  public:
   Positions(const std::string& text, std::shared_ptr<const std::string> file)
@@ -40,7 +40,7 @@ class Positions {
   Place place_;
 };
 
-// An input iterator that tells how far the parser has read.
+// An input iterator that records how far the parser has read.
 class CountingIterator {
  public:
   using iterator_category = std::input_iterator_tag;
@@ -97,7 +97,7 @@ class JsonHandler : public nlohmann::json_sax<nlohmann::json> {
   bool end_array() override { return end(); }
   bool parse_error(std::size_t /*position*/, const std::string& /*token*/,
                    const nlohmann::json::exception& /*error*/) override {
-    // The parser's own words quote the text.
+    // Drop the parser's message: it quotes the input, which may be a secret.
     throw Refusal(place(), "this is not JSON");
   }
 

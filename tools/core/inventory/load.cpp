@@ -22,8 +22,7 @@ namespace pgmahout::inventory {
 
 namespace {
 
-// Ansible skips some files of an inventory's directory; empty: there is none that it would read
-// else.
+// An .ini file in the inventory directory, which Ansible skips there; empty if there is none.
 std::string skipped_file(const std::filesystem::path& inventory) {
   std::error_code failure;
   for (std::filesystem::directory_iterator entry(inventory, failure), end; !failure && entry != end;
@@ -48,13 +47,13 @@ void choose_primary(Bound& bound) {
   auto& nodes = bound.cluster.nodes;
   if (std::ranges::any_of(nodes, &model::Node::initial_primary)) return;
   const auto first = std::ranges::find(nodes, 0, &model::Node::id);
-  // A node that was explicitly made a standby stays one; the rule about primaries speaks up.
+  // An explicit standby stays a standby; the rule one-initial-primary then reports the error.
   if (first != nodes.end() && !bound.places.contains({"pgmahout_role", first->name}))
     first->initial_primary = true;
 }
 
-// The nodes get addresses, so no failover depends on a name server. A name that leads to none in
-// the network, or to several, stays and is refused by the rules.
+// Replaces host names by addresses, so that no failover depends on DNS. A name without exactly one
+// address in the network is kept, and the rules refuse it.
 void look_up_names(const LoadOptions& options, model::Cluster& cluster) {
   const auto network = settings::parse_network(cluster.network);
   if (!network || !options.addresses_of) return;
@@ -82,7 +81,7 @@ void complete(Bound& bound) {
   choose_primary(bound);
 }
 
-// In the order of the files, as a person goes through them.
+// In file order, so that the user can fix them from top to bottom.
 std::unexpected<model::Errors> sorted(model::Errors errors) {
   std::ranges::sort(errors, {}, [](const model::Error& error) {
     const auto where = error.where.value_or(model::SourcePosition{});

@@ -16,28 +16,27 @@ namespace pgmahout::inventory {
 /// What a cluster is read from.
 struct LoadOptions {
   std::filesystem::path inventory;  ///< whatever Ansible takes; YAML and JSON need no Ansible
-  /// What the hosts said, and what Ansible has resolved of them; "-" is standard input.
+  /// The hosts' facts and the settings as Ansible resolved them; "-" is standard input.
   std::optional<std::filesystem::path> facts;
   std::optional<std::filesystem::path> vault_password_file;
-  std::optional<model::Secret> vault_password;  ///< instead of a file, for who has it already
+  std::optional<model::Secret> vault_password;          ///< used instead of a file
   std::vector<std::filesystem::path> more_inventories;  ///< later ones win
   std::vector<std::string> extra_vars;                  ///< as Ansible's -e takes them
-  std::vector<std::string> vault_ids;                   ///< as its --vault-id does; only it can
+  std::vector<std::string> vault_ids;                   ///< --vault-id; only passed on to Ansible
   std::filesystem::path playbook_directory;  ///< of site.yml: group_vars there count as well
-  AskAnsible ask;                            ///< for what only Ansible knows; empty: nobody
+  AskAnsible ask;                            ///< resolves what only Ansible can; empty: do not ask
   /// Gives the IP addresses of a host name; empty: names are not looked up.
   std::function<std::vector<std::string>(const std::string&)> addresses_of;
 };
 
-/// The file with the vault's password that these options lead to: the given one, else the one that
-/// pgmahout init has left beside the inventory, where ANSIBLE_VAULT_PASSWORD_FILE names none.
-/// Nothing: what Ansible's own settings say.
+/// The vault password file: the given one, else the one that pgmahout init left beside the
+/// inventory, unless ANSIBLE_VAULT_PASSWORD_FILE is set. Nullopt: use Ansible's own settings.
 [[nodiscard]] std::optional<std::filesystem::path> vault_password_file(const LoadOptions& options);
 
-/// A cluster and what is worth a word but no refusal.
+/// A cluster and the warnings about its inventory.
 struct Loaded {
   model::Cluster cluster;
-  std::vector<std::string> warnings;  ///< one line each, with the place in front where there is one
+  std::vector<std::string> warnings;  ///< one line each, prefixed with the position if known
 };
 
 /// Reads an Ansible inventory: the hosts of its group postgres become the nodes, by id, every
@@ -45,7 +44,7 @@ struct Loaded {
 /// kind is invalid.
 [[nodiscard]] std::expected<model::Cluster, model::Errors> load_cluster(const LoadOptions& options);
 
-/// The same with the warnings.
+/// Like load_cluster(), but also returns the warnings.
 [[nodiscard]] std::expected<Loaded, model::Errors> load(const LoadOptions& options);
 
 }  // namespace pgmahout::inventory

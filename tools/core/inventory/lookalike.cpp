@@ -35,7 +35,7 @@ constexpr std::array<Lookalike, 12> kLookalikes{{
     {0xFF01, 0xFF5E, "a full-width letter"},
 }};
 
-// The setting that a name which is none was meant for; empty: somebody else's variable.
+// The setting that a misspelt name probably means; empty for an unrelated variable.
 std::string meant_setting(std::string_view name) {
   constexpr std::string_view kOurs = "pgmahout";
   constexpr std::size_t kMostSlips = 2;
@@ -56,7 +56,7 @@ std::string meant_setting(std::string_view name) {
 void warn_of_lookalike(const settings::Entry& variable, Diagnostics& diagnostics) {
   const std::string meant = meant_setting(variable.key);
   if (!meant.empty())
-    diagnostics.warn(variable.place, "this variable is no setting; did you mean " + meant + "?");
+    diagnostics.warn(variable.place, "this variable is not a setting; did you mean " + meant + "?");
 }
 
 std::string lookalike_in(std::string_view text) {

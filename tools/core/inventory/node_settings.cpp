@@ -20,10 +20,10 @@ using settings::Value;
 using settings::Variable;
 
 constexpr const char* kNodeGroup = "postgres";
-// Far more than a cluster may have: what is above gets no further look.
+// Far more than a cluster may have; a larger group is refused without being read.
 constexpr std::size_t kMostNodes = 100;
 
-// What the inventory's files say, as far as they can be read without Ansible.
+// The contents of the inventory's files, as far as they can be read without Ansible.
 struct Files {
   std::vector<HostVariables> written;
   std::vector<HostSettings> settings;
@@ -49,7 +49,7 @@ Files read_files(const LoadOptions& options, const Vault& vault, Diagnostics& di
   return files;
 }
 
-// For inventories that only Ansible reads: the files beside them say most all the same.
+// If only Ansible can read the inventory, group_vars and host_vars still hold most settings.
 Files read_beside(const std::vector<Answer>& answers, const LoadOptions& options,
                   const Vault& vault) {
   const Place place{std::make_shared<const std::string>(options.inventory.string())};
@@ -80,8 +80,8 @@ bool is_yaml(const fs::path& path) {
   return extension == ".yml" || extension == ".yaml" || extension == ".json";
 }
 
-// Whether the line, which has the variable's name at that column, may be where Ansible has the
-// value from: what -e says is in no file.
+// Whether this line, with the variable's name at that column, can be the source of Ansible's value.
+// The value may instead come from -e.
 bool may_say(const std::string& line, std::size_t column, const Value& value) {
   const auto equals = line.find('=', column);
   if (equals == std::string::npos) return false;
@@ -90,7 +90,7 @@ bool may_say(const std::string& line, std::size_t column, const Value& value) {
          rest.find(*value.text()) != std::string::npos;
 }
 
-// Where a file that only Ansible reads says it: on the host's own line, or at a line's beginning.
+// Finds the variable in an INI-style file: on the host's own line, or at the start of a line.
 Place place_in_text(const fs::path& path, const std::string& host, const settings::Entry& said) {
   std::istringstream lines(read_file(path).value_or(""));
   int number = 0;
@@ -104,7 +104,8 @@ Place place_in_text(const fs::path& path, const std::string& host, const setting
   return {};
 }
 
-// Where a file says the same the value is taken from there, with the places of all that is in it.
+// Adds a source position to Ansible's value. An equal value from a file is preferred, because its
+// nested values have positions too.
 Variable placed(const settings::Entry& said, const std::string& host, const HostVariables* written,
                 const HostSettings* read, const std::vector<fs::path>& inventories) {
   if (read != nullptr)
@@ -131,7 +132,7 @@ HostSettings settings_in(const Answer& answer, const Files& files, const LoadOpt
                    ? written->place
                    : Place{std::make_shared<const std::string>(options.inventory.string())}};
   for (const settings::Entry& said : answer.settings)
-    // Ansible says where it would log in also when the inventory does not.
+    // Ansible reports the host name as ansible_host when the inventory sets none.
     if (said.key != "ansible_host" || !said.value->text() || *said.value->text() != answer.host)
       host.variables[said.key] = placed(said, answer.host, written, read, inventories_of(options));
   name_connection(host.variables);
@@ -159,7 +160,7 @@ std::vector<Answer> read_answers(const std::vector<std::string>& texts, Diagnost
 std::vector<HostSettings> settings_in(const std::vector<std::string>& texts, Files files,
                                       const LoadOptions& options, const Vault& vault,
                                       Diagnostics& diagnostics) {
-  diagnostics.errors.clear();  // what we could not read Ansible has read
+  diagnostics.errors.clear();  // Ansible has read what we could not
   const auto answers = read_answers(texts, diagnostics);
   if (files.written.empty()) files = read_beside(answers, options, vault);
   std::vector<HostSettings> hosts;
@@ -168,7 +169,7 @@ std::vector<HostSettings> settings_in(const std::vector<std::string>& texts, Fil
   return hosts;
 }
 
-// What the hosts' facts hold of it; the name of a host of which Ansible could not resolve it.
+// Ansible's answers found in the facts, and a host whose settings Ansible could not resolve.
 struct Told {
   std::vector<std::string> answers;
   std::string unresolved;
@@ -190,18 +191,19 @@ Told told_by(const settings::ValuePtr& facts) {
 
 void refuse_unresolved(const std::string& host, const LoadOptions& options,
                        Diagnostics& diagnostics) {
-  if (!diagnostics.errors.empty()) return;  // what is wrong is told already, with its place
+  if (!diagnostics.errors.empty()) return;  // already reported, with a position
   diagnostics.errors.push_back(
       {.kind = model::ErrorKind::invalid,
        .what = "Ansible cannot resolve the settings",
        .node = host,
-       .hint = "it says why, and shows the value: ansible " + host +
-               " -i INVENTORY -m debug -a var=NAME, for those with braces; text that merely looks "
-               "like a reference is marked !unsafe",
+       .hint = "to see why, run this for each setting with braces (it prints the value): ansible " +
+               host +
+               " -i INVENTORY -m debug -a var=NAME; mark text that only looks like a reference "
+               "with !unsafe",
        .where = model::SourcePosition{options.inventory.string()}});
 }
 
-// A path that is not there is nothing that Ansible knows better. "a,b," is a list of hosts to it.
+// Ansible cannot read a missing path either, but it takes "a,b," as a list of hosts.
 bool is_worth_asking(const LoadOptions& options) {
   return options.ask && std::ranges::all_of(inventories_of(options), [](const fs::path& each) {
            std::error_code failure;

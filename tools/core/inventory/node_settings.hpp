@@ -7,9 +7,9 @@
 
 namespace pgmahout::inventory {
 
-/// The settings of the cluster's nodes, in the order of their group. Where the facts hold what
-/// Ansible has resolved, that counts, and the inventory's files only say at which place it stands.
-/// Else the files are read, and Ansible is asked where these hold what it alone understands.
+/// The settings of the cluster's nodes, in group order. If the facts contain the settings as
+/// Ansible resolved them, these are used and the files only supply source positions. Otherwise the
+/// files are read, and Ansible is asked if they need features that only Ansible has.
 [[nodiscard]] std::vector<HostSettings> settings_of_nodes(const LoadOptions& options,
                                                           const settings::ValuePtr& facts,
                                                           Diagnostics& diagnostics);

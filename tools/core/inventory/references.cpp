@@ -20,7 +20,7 @@ using settings::ValuePtr;
 
 namespace {
 
-// More text than this comes only from references that multiply.
+// Only references that expand exponentially produce more text.
 constexpr std::size_t kMaximumText = 1'000'000;
 
 std::unexpected<model::Error> refuse(const Place& place, std::string what, std::string hint = {}) {
@@ -35,11 +35,11 @@ bool has_template(const std::string& text) {
          text.find("{#") != std::string::npos;
 }
 
-// A password may hold braces, and a filter may hold a password: neither is shown.
+// The text is not shown: it may be a password with braces, or a filter with a password in it.
 std::unexpected<model::Error> not_plain(const Place& place) {
   return refuse(place, "this is more than a plain reference",
-                "only {{ other_variable }} is understood without Ansible; text that merely looks "
-                "like a reference is marked !unsafe");
+                "only {{ other_variable }} is understood without Ansible; mark text that only "
+                "looks like a reference with !unsafe");
 }
 
 std::string_view trimmed(std::string_view text) {
@@ -82,18 +82,17 @@ model::Result<std::vector<Piece>> split(const Value& value) {
   return pieces;
 }
 
-// Braces in a password make a name of what is within them.
+// The name is shown only if it is safe: it may be part of a password that contains braces.
 std::unexpected<model::Error> no_variable(const Place& place, const std::string& name) {
   constexpr std::array<std::string_view, 3> kUsual{"pgmahout_", "vault_", "ansible_"};
   const bool usual =
       std::ranges::any_of(kUsual, [&](auto start) { return name.starts_with(start); });
-  return refuse(
-      place,
-      usual || settings::is_harmless(name)
-          ? fmt::format("there is no variable {}", name)
-          : "there is no variable of the name that stands in braces",
-      "set it for this host or one of its groups; text that merely looks like a reference "
-      "is marked !unsafe");
+  return refuse(place,
+                usual || settings::is_harmless(name)
+                    ? fmt::format("there is no variable {}", name)
+                    : "the variable named in braces does not exist",
+                "set it for this host or one of its groups; mark text that only looks like a "
+                "reference with !unsafe");
 }
 
 // What Jinja prints for a value within text.
@@ -174,8 +173,8 @@ References::Result References::replace_text(const Value& value) {
     if (!target) return target;
     const auto part = *target ? text_within(**target) : std::optional(piece.text);
     if (!part)
-      return refuse(value.place, fmt::format("{} is {}, which cannot stand within text", piece.text,
-                                             settings::kind_name(**target)));
+      return refuse(value.place, fmt::format("{} is {}, which cannot be inserted into text",
+                                             piece.text, settings::kind_name(**target)));
     text += *part;
     if (text.size() > kMaximumText) return refuse(value.place, "the text becomes too long");
   }

@@ -10,14 +10,12 @@
 
 namespace pgmahout::inventory {
 
-/// Whether Ansible may make something else of the value than what is written: it holds templates
-/// or vaults.
+/// Whether the value contains templates or vault values, which Ansible would replace.
 [[nodiscard]] bool may_mean_something_else(const settings::Value& value);
 
-/// Replaces "{{ other_variable }}" in the values of one host's variables and opens its vault
-/// values. Only plain references are known: a value that is one reference takes that variable's
-/// value as it is, a reference within text becomes text. Everything else that Jinja can do is an
-/// error that names the place.
+/// Replaces "{{ other_variable }}" in one host's variables and decrypts its vault values. Only
+/// plain references are supported. A value that is a single reference keeps the target's type; a
+/// reference within text becomes text. Any other Jinja is an error with a position.
 class References {
  public:
   /// `variables` and `vault` must outlive this.
@@ -25,7 +23,7 @@ class References {
       : variables_(&variables), vault_(&vault) {}
 
   /// The value of that variable with every reference in it replaced. Errors: invalid (unknown
-  /// variable, circle, not a plain reference, a vault that does not open).
+  /// variable, cycle, not a plain reference, vault cannot be decrypted).
   [[nodiscard]] model::Result<settings::ValuePtr> resolve(const std::string& name);
 
  private:

@@ -65,7 +65,7 @@ class Resolver {
     error.node = found.name;
     if (!error.where) error.where = variable.value->place.position();
     const auto where = error.where.value_or(model::SourcePosition{});
-    // A mistake in a group's variable is one mistake, however many hosts the group has.
+    // Report a mistake in a group variable once, not once per host.
     if (told_.insert({where.file, where.line, where.column, error.what}).second)
       diagnostics_->errors.push_back(std::move(error));
   }
@@ -77,8 +77,8 @@ class Resolver {
 
 struct Way {
   std::string name;                       // in the settings table
-  std::array<std::string_view, 3> names;  // the strongest first
-  const char* variable;                   // of Ansible's own settings; null: they have none
+  std::array<std::string_view, 3> names;  // highest precedence first
+  const char* variable;                   // Ansible's environment variable; null: none
   std::string_view key;
 };
 
@@ -133,7 +133,7 @@ void name_connection(settings::Variables& variables) {
       if (found == variables.end()) found = variables.find(std::string(name));
     const bool says_nothing = found != variables.end() && found->second.value->is_null();
     if (says_nothing && way.key.starts_with("ssh_")) {
-      variables.erase(found);  // which Ansible takes for no options
+      variables.erase(found);  // Ansible takes null as "no options"
     } else if (found != variables.end()) {
       variables[way.name] = found->second;
     } else if (const std::string told = told_to_ansible(way); !told.empty()) {

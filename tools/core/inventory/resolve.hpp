@@ -8,21 +8,21 @@
 
 namespace pgmahout::inventory {
 
-/// A host with the final values of our settings and of how Ansible reaches it.
+/// A host with the final values of our settings and of Ansible's connection variables.
 struct HostSettings {
   std::string name;
   settings::Place place;
   settings::Variables variables;
-  std::set<std::string> broken;  ///< those without a value, which was told already
+  std::set<std::string> broken;  ///< settings that could not be resolved; already reported
 };
 
-/// Replaces references and opens vault values. What cannot be resolved becomes an error.
+/// Replaces references and decrypts vault values. Failures are added to `diagnostics`.
 [[nodiscard]] std::vector<HostSettings> resolve(const std::vector<HostVariables>& hosts,
                                                 const Vault& vault, Diagnostics& diagnostics);
 
-/// Ansible has old and new names for how it reaches a host (ansible_ssh_port, ansible_port), and
-/// settings of its own for hosts that say nothing (remote_user in ansible.cfg). This puts what it
-/// would take under the one name that the settings table has.
+/// Stores each connection variable under the name that the settings table uses. Like Ansible, it
+/// honours old and new names (ansible_ssh_port, ansible_port) and falls back to Ansible's own
+/// settings (remote_user in ansible.cfg).
 void name_connection(settings::Variables& variables);
 
 }  // namespace pgmahout::inventory

@@ -8,7 +8,7 @@ namespace pgmahout::inventory {
 
 namespace {
 
-// Where the setting is said, or else where the host is, for a default has no place of its own.
+// The setting's position, or the host's if the default is used.
 settings::Place place_of(const Bound& bound, std::string_view key, const std::string& node) {
   const auto found = bound.places.find({std::string(key), node});
   if (found != bound.places.end()) return found->second;

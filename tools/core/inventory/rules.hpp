@@ -9,11 +9,11 @@
 
 namespace pgmahout::inventory {
 
-/// What a rule looks at and tells.
+/// The input of a rule, and the functions with which it reports.
 struct RuleContext {
   const Bound* bound;
   Diagnostics* diagnostics;
-  std::string_view key;  ///< the setting that errors are about unless said otherwise
+  std::string_view key;  ///< the setting that errors refer to
 
   [[nodiscard]] const model::Cluster& cluster() const { return bound->cluster; }
   /// An error about the rule's key as a setting of the whole cluster.
@@ -27,11 +27,11 @@ struct RuleContext {
   void warn(const std::string& what) const;
 };
 
-/// One rule of the book. It is skipped when a setting that it reads could not be read itself.
+/// A validation rule. It is skipped when one of the settings that it reads is invalid.
 struct Rule {
   std::string_view name;
   std::string_view doc;                     ///< what must hold and what goes wrong otherwise
-  std::span<const std::string_view> reads;  ///< the settings it looks at; the first is `key`
+  std::span<const std::string_view> reads;  ///< the first is RuleContext::key
   void (*check)(const RuleContext&);
   model::OnlyFor only = std::nullopt;
 };

@@ -24,7 +24,7 @@ bool is_one_of(std::string_view text, std::initializer_list<std::string_view> wo
   return std::ranges::find(words, text) != words.end();
 }
 
-// The sign taken off the front, as -1.0 or 1.0.
+// Removes a leading sign and returns -1.0 or 1.0.
 double take_sign(std::string_view& text) {
   if (text.empty() || (text.front() != '-' && text.front() != '+')) return 1.0;
   const double sign = text.front() == '-' ? -1.0 : 1.0;
@@ -77,7 +77,7 @@ double from_base60(std::string_view text) {
   return total;
 }
 
-// The forms of an integer; nullopt when it has none of them.
+// Parses any YAML 1.1 form of an integer; nullopt for other text.
 std::optional<std::expected<Scalar, std::string>> integer(std::string_view text) {
   const double sign = take_sign(text);
   if (text.empty() || !is_digit(text.front())) return std::nullopt;

@@ -11,10 +11,9 @@ namespace pgmahout::inventory {
 /// What a scalar means; a date or time is text in ISO 8601.
 using Scalar = std::variant<std::monostate, bool, std::int64_t, double, std::string>;
 
-/// What YAML 1.1 makes of a plain (unquoted) scalar: yes/no/on/off, octal, hexadecimal, binary and
-/// base-60 numbers, underscores in numbers, dates. Ansible reads YAML 1.1, yaml-cpp 1.2, so the
-/// difference is made up here. Integers beyond 64 bits become doubles.
-/// The error says why it looks like a number or date but is none.
+/// Resolves an unquoted scalar by YAML 1.1: yes/no/on/off, octal, hexadecimal, binary and base-60
+/// numbers, underscores in numbers, dates. Ansible reads YAML 1.1, but yaml-cpp reads 1.2. Integers
+/// beyond 64 bits become doubles. Returns an error for a malformed number or date.
 [[nodiscard]] std::expected<Scalar, std::string> resolve_plain(const std::string& text);
 
 /// The same for an explicit tag "!!int", "!!float", "!!bool", "!!null" or "!!str", given without

@@ -8,7 +8,7 @@
 namespace pgmahout::inventory {
 namespace {
 
-// A line of block YAML, with the further lines of a text or of brackets that begin on it.
+// A line of block YAML, including the continuation lines of a text or of brackets opened on it.
 struct Statement {
   std::size_t begin = 0;
   std::size_t indent = 0;
@@ -92,8 +92,8 @@ class Statements {
     return true;
   }
 
-  // A quote or a bracket may also begin the second line of a plain text, where it means nothing.
-  // So a value must not reach into a line that could be the next key.
+  // A quote or bracket may also begin the second line of a plain scalar, where it opens nothing. So
+  // a value must not extend into a line that could be the next key.
   [[nodiscard]] bool stays_below(const Statement& found) const {
     if (peek() != '\n') return true;
     const std::size_t first = text_.find_first_not_of(' ', at_ + 1);
@@ -155,13 +155,13 @@ KeysAre keys_below(KeysAre keys, const Statement& statement) {
 
 bool belongs_to_others(std::string_view name) {
   const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
-  // Everything with these letters may be meant for one of ours.
+  // Keep every name that begins with "pg": it may be a misspelt setting.
   const bool ours = name.size() > 1 && (name[0] | 0x20) == 'p' && (name[1] | 0x20) == 'g';
   return !name.empty() && !ours && !name.starts_with("ansible_") &&
          std::ranges::all_of(name, is_plain);
 }
 
-// A list may stand in the column of its key.
+// List items may have the same indentation as their key.
 bool stands_below(const Statement& inner, const Statement& key) {
   return inner.indent > key.indent || (inner.item && inner.indent == key.indent);
 }
@@ -189,7 +189,7 @@ std::string skimmed(const Document& document, std::set<std::string>& passed_over
     if (first.anchor || statements.gave_up()) continue;
     const auto block = text.substr(first.begin, (next ? next->begin : text.size()) - first.begin);
     kept += text.substr(copied, first.begin - copied);
-    // The comment ends a block of text before it, which might keep empty lines.
+    // The comment ends a preceding block scalar, which might otherwise absorb the empty lines.
     kept += '#';
     kept.append(static_cast<std::size_t>(std::ranges::count(block, '\n')), '\n');
     copied = first.begin + block.size();

@@ -7,10 +7,10 @@
 
 namespace pgmahout::inventory {
 
-/// The YAML text without the variables that are neither ours nor Ansible's; their names go to
-/// `passed_over`. The parser reads about 4 MB a second, and a shared inventory can be larger.
-/// Every line keeps its number. A variable with an anchor stays, and so does everything behind
-/// the first construct that the skimmer does not know.
+/// The YAML text without variables unrelated to pgmahout and Ansible; their names are added to
+/// `passed_over`. This saves time: the parser reads about 4 MB a second, and a shared inventory can
+/// be larger. Line numbers are preserved. A variable with an anchor is kept, and so is everything
+/// after the first unsupported construct.
 [[nodiscard]] std::string skimmed(const Document& document, std::set<std::string>& passed_over);
 
 }  // namespace pgmahout::inventory

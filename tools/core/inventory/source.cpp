@@ -58,14 +58,14 @@ model::Result<std::string> plain_text(const fs::path& path, const Vault& vault) 
   return opened;
 }
 
-// These words are shown only when Ansible cannot read the file either, so they name a likely cause.
+// The error is shown only if Ansible cannot read the file either, so it names a likely cause.
 void leave_to_ansible(const fs::path& path, const std::string& what, Diagnostics& diagnostics) {
   const std::string text = read_file(path).value_or("");
   if (const auto checked = checked_text(text, path.string()); !checked)
     return diagnostics.errors.push_back(checked.error());
   if (text.starts_with(kByteOrderMark))
     return refuse_file(diagnostics, path,
-                       "it begins with a byte order mark, which Ansible takes in YAML only",
+                       "it begins with a byte order mark, which Ansible accepts only in YAML",
                        "save the file as UTF-8 without BOM");
   refuse_file(diagnostics, path, what, "see what Ansible says: ansible-inventory -i FILE --graph");
 }
@@ -85,7 +85,7 @@ void read_hosts_file(const fs::path& path, const Walk& walk) {
   if (!text) return diagnostics.errors.push_back(text.error());
   if (text->starts_with("#!"))
     return refuse_file(diagnostics, path, "this is a script, which only Ansible can run",
-                       "write its result down: ansible-inventory --list --yaml --export");
+                       "save its output to a file: ansible-inventory --list --yaml --export");
   if (looks_like_ini(*text))
     return leave_to_ansible(path, "this is an INI inventory, which only Ansible reads",
                             diagnostics);
@@ -141,9 +141,9 @@ void read_inventories(const std::vector<fs::path>& inventories, const Vault& vau
   if (const auto circle = groups.complete())
     diagnostics.refuse(circle->place,
                        fmt::format("the group {} cannot be a child of {}: that "
-                                   "closes a circle",
+                                   "would create a cycle",
                                    circle->child, circle->parent),
-                       "a group stands below another one or above it, not both");
+                       "a group cannot be both above and below another group");
 }
 
 }  // namespace pgmahout::inventory

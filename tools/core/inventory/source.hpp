@@ -11,14 +11,13 @@
 
 namespace pgmahout::inventory {
 
-/// Reads a file of variables or hosts: its bytes, opened when the whole file is a vault, parsed.
-/// Null (and an error in `diagnostics`) when it cannot be read.
+/// Parses a file of variables or hosts, decrypting it first if it is a vault. On failure, adds an
+/// error to `diagnostics` and returns null.
 [[nodiscard]] settings::ValuePtr read_value(const std::filesystem::path& path, const Vault& vault,
                                             Diagnostics& diagnostics, Part part = Part::whole);
 
 /// Reads inventory files, and every inventory file of a directory in alphabetical order, into
-/// `groups`. What Ansible would run (scripts, inventory plugins) or reads in another format (INI,
-/// TOML) is an error that says so.
+/// `groups`. Scripts, inventory plugins, INI and TOML are reported as errors: they need Ansible.
 void read_inventories(const std::vector<std::filesystem::path>& inventories, const Vault& vault,
                       Groups& groups, Diagnostics& diagnostics, Part part = Part::whole);
 

@@ -6,8 +6,8 @@
 
 namespace pgmahout::inventory {
 
-/// Whether it is the password of which PostgreSQL stores that for the role, in pg_authid: for MD5
-/// or a SCRAM verifier. What is stored otherwise fits nothing.
+/// Whether `password` matches the role's MD5 hash or SCRAM verifier from pg_authid. False for any
+/// other format.
 [[nodiscard]] bool is_password_of(const std::string& role, const model::Secret& stored,
                                   const model::Secret& password);
 

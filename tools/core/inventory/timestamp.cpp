@@ -23,7 +23,7 @@ struct Timestamp {
   std::optional<int> offset_minutes;
 };
 
-// Reads a fixed pattern from the front of a text; `ok` turns false for good at the first mismatch.
+// Consumes a fixed pattern from the front of a text. `ok` stays false after the first mismatch.
 struct Cursor {
   std::string_view rest;
   bool ok = true;

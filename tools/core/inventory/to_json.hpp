@@ -7,15 +7,15 @@
 
 namespace pgmahout::inventory {
 
-/// The value as `ansible-inventory --list` prints it: a vault value stays closed
+/// The value as `ansible-inventory --list` prints it: a vault value stays encrypted
 /// ({"__ansible_vault": ...}) and an unsafe one is marked ({"__ansible_unsafe": ...}).
 [[nodiscard]] nlohmann::json to_json(const settings::Value& value);
 
-/// A host's variables as that list has them, or without secrets: then "[removed]" stands for
-/// whatever a file holds that is encrypted as a whole, and where a name speaks of a secret.
+/// A host's variables in the same form. Without secrets, "[removed]" replaces the values from
+/// encrypted files and the values whose name suggests a secret.
 [[nodiscard]] nlohmann::json to_json(const settings::Variables& variables, bool with_secrets);
 
-/// The text of a mapping's key; keys that are no text in YAML become what JSON makes of them.
+/// A mapping key as text; a key of another type becomes its JSON form.
 [[nodiscard]] std::string key_text(const settings::Value& key);
 
 }  // namespace pgmahout::inventory

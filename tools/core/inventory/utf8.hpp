@@ -7,16 +7,16 @@
 
 namespace pgmahout::inventory {
 
-/// One decoded character and how many bytes it took; length 0: the bytes are no UTF-8.
+/// One decoded character and its length in bytes; length 0: invalid UTF-8.
 struct Decoded {
   std::uint32_t character = 0;
   int length = 0;
 };
 
-/// The character that the (non-empty) text begins with. Overlong forms and surrogates are no UTF-8.
+/// The first character of a non-empty text. Overlong forms and surrogates are invalid.
 [[nodiscard]] Decoded decode(std::string_view text);
 
-/// The first thing in a text that cannot stand in a YAML file.
+/// The first character of a text that YAML forbids.
 struct Forbidden {
   std::string what;
   int line = 0;    ///< from 1

@@ -47,7 +47,7 @@ void collect(const fs::path& directory, int depth, std::vector<fs::path>& files)
   }
 }
 
-// The first of NAME, NAME.yml, NAME.yaml, NAME.json that exists, as the files it stands for.
+// The first of NAME, NAME.yml, NAME.yaml, NAME.json that exists; for a directory, its files.
 std::vector<fs::path> files_of(const fs::path& folder, const std::string& name) {
   std::vector<fs::path> files;
   for (const auto extension : kExtensions) {
@@ -65,19 +65,19 @@ std::vector<fs::path> files_of(const fs::path& folder, const std::string& name) 
 }
 
 void add_file(const settings::Value& file, Variables& variables, Diagnostics& diagnostics) {
-  // Ansible skips what Python calls false; of that only an empty list is written in good faith.
+  // Ansible skips any value that is false in Python; only null and an empty list are plausible.
   if (file.is_null() || (file.list() && file.list()->empty())) return;
   if (!file.map())
-    return diagnostics.refuse(file.place, fmt::format("a file of variables is a mapping, this is "
-                                                      "{}",
-                                                      settings::kind_name(file)));
+    return diagnostics.refuse(file.place,
+                              fmt::format("a file of variables must be a mapping, this is {}",
+                                          settings::kind_name(file)));
   for (const auto& entry : *file.map()) {
     warn_of_lookalike(entry, diagnostics);
     variables[entry.key] = {entry.place, entry.value};
   }
 }
 
-// Each word that stands in braces. Some are no names of variables, which does no harm.
+// Collects the first word after each "{{". Words that are not variable names do no harm.
 void add_words(const settings::Value& value, std::vector<std::string>& words) {
   if (value.list())
     for (const auto& item : *value.list()) add_words(*item, words);
@@ -114,7 +114,7 @@ bool is_same(const fs::path& left, const fs::path& right) {
 
 VariableReader::VariableReader(const VariablePlaces& places, const Vault& vault)
     : vault_(&vault), part_(places.part) {
-  // A folder that comes again counts at its last place, by the name that it had first.
+  // A repeated folder takes its last position in the order, but keeps its first spelling.
   const auto add = [this](const fs::path& folder) {
     const auto known =
         std::ranges::find_if(folders_, [&](const auto& each) { return is_same(each, folder); });

@@ -12,26 +12,28 @@
 
 namespace pgmahout::inventory {
 
-/// Where group_vars and host_vars lie.
+/// Where to look for group_vars and host_vars.
 struct VariablePlaces {
   std::vector<std::filesystem::path> inventories;  ///< beside these files, or in these directories
   std::filesystem::path playbook_directory;        ///< here, too; empty: nowhere else
-  Part part = Part::whole;                         ///< what is wanted of them
+  Part part = Part::whole;                         ///< the part of each file that is needed
 };
 
-/// Computes the variables of hosts with Ansible's precedence, later ones winning: the inventory's
-/// variables of all, of the host's groups; group_vars/all, group_vars of its groups; the
-/// inventory's variables of the host, host_vars of it; and what is given beside it (-e). A mapping
-/// replaces a mapping as a whole.
+/// Merges a host's variables with Ansible's precedence, from lowest to highest:
+/// - inventory variables of all, then of the host's groups
+/// - group_vars/all, then group_vars of the host's groups
+/// - inventory variables of the host, then its host_vars
+/// - extra variables (-e)
+/// A mapping replaces another mapping as a whole.
 class VariableReader {
  public:
   VariableReader(const VariablePlaces& places, const Vault& vault);
 
-  /// All variables of one host. Errors and warnings of each file come once.
+  /// All variables of one host. Each file's errors and warnings are reported once.
   [[nodiscard]] settings::Variables variables_of(const Groups& groups, std::size_t host,
                                                  const settings::Variables& extra,
                                                  Diagnostics& diagnostics);
-  /// Only ours, Ansible's own, and those that these may refer to: a host may have ten thousands.
+  /// Only pgmahout_*, ansible_* and the variables they refer to: a host may have tens of thousands.
   [[nodiscard]] settings::Variables settings_of(const Groups& groups, std::size_t host,
                                                 const settings::Variables& extra,
                                                 Diagnostics& diagnostics);

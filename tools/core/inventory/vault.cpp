@@ -40,7 +40,7 @@ model::Result<void> check_header(const std::string& line) {
   return {};
 }
 
-// The body is hexadecimal twice over: of "salt\nmac\nciphertext", each of them hexadecimal.
+// The body is the hex encoding of "salt\nmac\nciphertext", whose parts are hex-encoded too.
 std::optional<VaultBody> decode_body(std::string_view digits) {
   std::string joined(digits);
   std::erase_if(joined, [](unsigned char character) { return std::isspace(character) != 0; });
@@ -92,7 +92,7 @@ bool Vault::is_vault(std::string_view text) { return text.starts_with("$ANSIBLE_
 model::Result<std::string> Vault::open(std::string_view envelope) const {
   const std::size_t newline = std::min(envelope.find('\n'), envelope.size());
   const std::string header(envelope.substr(0, newline));
-  if (!header.starts_with(kHeader)) return std::unexpected(invalid("this is no vault"));
+  if (!header.starts_with(kHeader)) return std::unexpected(invalid("this is not a vault"));
   if (const auto known = check_header(header); !known) return std::unexpected(known.error());
   const auto body = decode_body(envelope.substr(newline));
   if (!body) return std::unexpected(invalid("the vault is damaged: its body is not hexadecimal"));
@@ -100,7 +100,7 @@ model::Result<std::string> Vault::open(std::string_view envelope) const {
   if (!secret) return std::unexpected(secret.error());
   auto plain = decrypt(*body, *secret);
   if (plain) return *std::move(plain);
-  return std::unexpected(invalid("the vault does not open: wrong password, or it is damaged",
+  return std::unexpected(invalid("cannot decrypt the vault: wrong password, or it is damaged",
                                  "give the right --vault-password-file"));
 }
 

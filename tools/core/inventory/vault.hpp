@@ -11,15 +11,14 @@
 
 namespace pgmahout::inventory {
 
-/// Opens what ansible-vault has encrypted. The password is read at most once and only when the
-/// first vault is met, so that an inventory without vaults needs none.
+/// Decrypts ansible-vault data. The password is read once, at the first vault, so that an inventory
+/// without vaults needs none.
 class Vault {
  public:
-  /// Where the password is; none: from ANSIBLE_VAULT_PASSWORD_FILE or ansible.cfg.
+  /// Without a file, ANSIBLE_VAULT_PASSWORD_FILE or ansible.cfg names it.
   explicit Vault(std::optional<std::filesystem::path> password_file = std::nullopt)
       : password_file_(std::move(password_file)) {}
 
-  /// With that password, for who has it already.
   explicit Vault(model::Secret password) : password_(std::move(password)) {}
 
   /// A vault's file of format 1.1 with that body, as ansible-vault writes it.

@@ -38,7 +38,7 @@ bool derive(const std::string& salt, const model::Secret& password, Keys& keys) 
                            keys.bytes.data()) == 1;
 }
 
-// Empty when libcrypto does not do it.
+// Empty if libcrypto fails.
 std::string mac_of(const std::string& ciphertext, const Keys& keys) {
   std::array<unsigned char, EVP_MAX_MD_SIZE> mac{};
   unsigned int size = 0;
@@ -54,7 +54,7 @@ bool mac_fits(const VaultBody& body, const Keys& keys) {
          CRYPTO_memcmp(mac.data(), body.mac.data(), mac.size()) == 0;
 }
 
-// In counter mode both directions are the same: the text and the key stream, exclusively or'ed.
+// In counter mode, encryption and decryption are the same: XOR with the key stream.
 std::optional<std::string> cipher(const std::string& text, const Keys& keys) {
   const std::unique_ptr<EVP_CIPHER_CTX, decltype(&EVP_CIPHER_CTX_free)> context(
       EVP_CIPHER_CTX_new(), EVP_CIPHER_CTX_free);

@@ -15,14 +15,14 @@ struct VaultBody {
   std::string ciphertext;
 };
 
-/// The bytes that hexadecimal digits stand for; nullopt when they are none or an odd number.
+/// Decodes hexadecimal digits; nullopt for other characters or an odd length.
 [[nodiscard]] std::optional<std::string> from_hex(std::string_view digits);
 
 /// Two lower-case digits for each byte.
 [[nodiscard]] std::string to_hex(std::string_view bytes);
 
-/// Encrypts as decrypt() reads it. A salt must not be used again with the same password, or who has
-/// both texts reads them without it. Nullopt: libcrypto does not do it.
+/// The inverse of decrypt(). Never reuse a salt with the same password: the two ciphertexts
+/// together would reveal their contents. Nullopt: libcrypto failed.
 [[nodiscard]] std::optional<VaultBody> encrypt(std::string_view plain,
                                                const model::Secret& password,
                                                const std::string& salt);

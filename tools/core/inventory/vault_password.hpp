@@ -10,7 +10,7 @@ namespace pgmahout::inventory {
 
 /// The vault password: from `file` when given, else from the file that ANSIBLE_VAULT_PASSWORD_FILE
 /// names, else from `vault_password_file` of the ansible.cfg that Ansible would use. White space
-/// around it is no part of it. An executable is refused, for Ansible would run it.
+/// around it is removed. A script is refused, because Ansible would run it.
 [[nodiscard]] model::Result<model::Secret> find_vault_password(
     const std::optional<std::filesystem::path>& file);
 

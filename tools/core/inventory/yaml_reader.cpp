@@ -68,10 +68,9 @@ class Handler : public YAML::EventHandler {
     return {file_, mark.line + 1, mark.column + 1};
   }
 
-  // A password that begins with ! is one, so it is not called by its name.
+  // The tag is not shown: it may be an unquoted password that begins with "!".
   static Refusal unknown_tag(const Place& place) {
-    return {place, "the tag that stands here is not supported",
-            "text that begins with ! needs quotes"};
+    return {place, "this YAML tag is not supported", "text that begins with ! needs quotes"};
   }
 
   static void check_container(const Place& place, const std::string& tag, std::string_view own) {
@@ -112,22 +111,22 @@ class Handler : public YAML::EventHandler {
   ValueBuilder builder_;
 };
 
-// Behind a colon yaml-cpp shows what it has read, which may be a secret.
+// After a colon, yaml-cpp's message quotes the input, which may be a secret.
 std::string without_quotation(const std::string& message) {
   return message.substr(0, message.find(':'));
 }
 
-// As editors and web pages leave lines; empty: this one is plain.
+// Describes typical damage from editors and web pages; empty if the line is fine.
 std::string_view oddity_of(std::string line) {
   line.erase(0, line.find_first_not_of(' '));
   if (line.starts_with('\t')) return "is indented with a tab: use plain spaces";
   if (line.starts_with("\u00A0")) return "is indented with a no-break space: use plain spaces";
   if (line.contains(":\u00A0")) return "has a no-break space after its colon: use a plain one";
-  if (line.starts_with("```")) return "is a code fence of Markdown: take it out";
+  if (line.starts_with("```")) return "is a Markdown code fence: remove it";
   return {};
 }
 
-// The parser stumbles over such a line only later, and names something else. Empty: there is none.
+// The parser fails only after such a line, with a misleading message. Empty if there is none.
 std::string last_odd_line(const std::string& text, int last_line) {
   std::istringstream lines(text);
   std::string found;
@@ -144,7 +143,7 @@ model::Error syntax_error(const Document& document, const YAML::Exception& error
                        .where = model::SourcePosition{document.file}};
   // yaml-cpp 0.7 asks for one more column than YAML does in "- !vault |".
   if (error.msg == "end of sequence not found")
-    refused.hint = "a block behind \"- !vault |\" must be indented further than the tag";
+    refused.hint = "a block after \"- !vault |\" must be indented further than the tag";
   if (auto odd = last_odd_line(document.text, error.mark.line + 1); !odd.empty())
     refused.hint = std::move(odd);
   if (!error.mark.is_null())
@@ -187,7 +186,7 @@ model::Result<settings::ValuePtr> read_document(const Document& document,
   auto text = checked_text(document.text, document.file);
   if (!text) return std::unexpected(text.error());
   const Document checked{*std::move(text), document.file, document.part};
-  // Only what opens a JSON document is worth the second look; a lone scalar reads the same in YAML.
+  // Try JSON only after an opening bracket; a lone scalar reads the same in YAML.
   const std::size_t first = checked.text.find_first_not_of(" \t\r\n");
   const bool bracket =
       first != std::string::npos && (checked.text[first] == '{' || checked.text[first] == '[');

@@ -18,7 +18,7 @@ std::string vault_name(std::string_view kind, std::size_t index) {
 
 std::string reference(const std::string& name) { return "\"{{ " + name + " }}\""; }
 
-// LDAP and RADIUS log in with a password that stands among the options.
+// LDAP and RADIUS rules carry a password in their options.
 bool holds_secret(const model::HbaRule& rule) {
   return rule.options.contains("passwd") || rule.options.contains("secret");
 }
@@ -44,7 +44,7 @@ std::string server_text(const AdoptedServer& adopted) {
   return text + fmt::format(
                     "pgmahout_max_wal_senders: {}\n"
                     "pgmahout_max_replication_slots: {}\n"
-                    "# The cluster's own roles, beside those that were there.\n"
+                    "# The cluster's own roles, added to the existing ones.\n"
                     "pgmahout_superuser: {}\n"
                     "pgmahout_replication_user: {}\n"
                     "pgmahout_pgpool_user: {}\n",
@@ -55,7 +55,7 @@ std::string server_text(const AdoptedServer& adopted) {
 
 std::string settings_text(const model::Parameters& settings) {
   std::string text =
-      "# Its parameters. Whatever is taken out gets what pgmahout would set.\n"
+      "# Its parameters. If you remove one, pgmahout's default applies.\n"
       "pgmahout_postgresql_settings:\n";
   for (std::size_t secrets = 0; const auto& [name, value] : settings)
     text += fmt::format(
@@ -92,12 +92,12 @@ std::string rules_text(const std::string& key, const Rules& rules) {
 
 std::string adopted_text(const AdoptedServer& adopted) {
   return "---\n"
-         "# The PostgreSQL in use that the cluster is made from, as it was found.\n" +
+         "# The existing PostgreSQL server that the cluster is built from, as found.\n" +
          server_text(adopted) + packages_text(adopted.packages) +
          settings_text(adopted.postgresql.settings) +
-         "# Who may connect to the servers: its pg_hba.conf.\n" +
+         "# Access rules of the servers, taken from its pg_hba.conf.\n" +
          rules_text("pgmahout_postgresql_hba", adopted.postgresql.hba_rules) +
-         "# Who may connect through the virtual address.\n" +
+         "# Access rules for connections through the virtual address.\n" +
          rules_text("pgmahout_pool_hba", adopted.pool_rules);
 }
 
@@ -105,15 +105,15 @@ std::string adopted_users_text(const AdoptedServer& adopted) {
   const auto& users = adopted.postgresql.users;
   std::string text =
       "---\n"
-      "# Who may log in through the virtual address. Each password is the one that\n"
-      "# the role has; of some only the hash is known.\n";
+      "# Roles that may log in through the virtual address, with their current\n"
+      "# passwords. For some roles only the hash is known.\n";
   text += users.empty() ? "pgmahout_users: []\n" : "pgmahout_users:\n";
   for (std::size_t index = 0; index < users.size(); ++index)
     text += fmt::format("  - name: {}\n    {}: {}\n", yaml_text(users[index].name),
                         users[index].password_hash.empty() ? "password" : "password_hash",
                         reference(vault_name("user", index)));
   return text +
-         "# Further databases to make; those that were there stay.\n"
+         "# Additional databases to create. Existing databases are kept.\n"
          "pgmahout_databases: []\n";
 }
 

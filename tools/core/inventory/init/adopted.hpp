@@ -6,13 +6,13 @@
 
 namespace pgmahout::inventory {
 
-/// What the inventory says of a server that is taken over, but of its roles.
+/// The inventory file with the adopted server's settings, except its roles.
 [[nodiscard]] std::string adopted_text(const model::AdoptedServer& adopted);
 
-/// Its roles, whose secrets are in the vault.
+/// The inventory file with its roles. Their passwords are references into the vault.
 [[nodiscard]] std::string adopted_users_text(const model::AdoptedServer& adopted);
 
-/// The variables of the vault that both refer to.
+/// The vault variables that both files refer to.
 [[nodiscard]] model::Secret adopted_secrets(const model::AdoptedServer& adopted);
 
 }  // namespace pgmahout::inventory

@@ -16,7 +16,7 @@ namespace {
 bool is_letter(char character) { return std::isalpha(static_cast<unsigned char>(character)) != 0; }
 bool is_decimal(char character) { return std::isdigit(static_cast<unsigned char>(character)) != 0; }
 
-// A word that YAML 1.1 reads as a boolean or as nothing, whose letters' case does not matter.
+// A word that YAML 1.1 reads as a boolean or null; compared case-insensitively.
 bool means_something_to_yaml(std::string_view text) {
   constexpr std::array<std::string_view, 9> kWords{"y",   "n",    "yes",   "no",  "on",
                                                    "off", "true", "false", "null"};
@@ -31,7 +31,7 @@ bool is_plain_word(const std::string& text) {
          !means_something_to_yaml(text);
 }
 
-// 10.0.0.180 and 10.0.0.0/24: with more than one point it is no number.
+// 10.0.0.180 and 10.0.0.0/24 need no quotes: with several dots they cannot be numbers.
 bool is_dotted(const std::string& text) {
   return std::ranges::count(text, '.') == 3 &&
          std::ranges::all_of(text, [](char c) { return is_decimal(c) || c == '.' || c == '/'; });
@@ -45,10 +45,10 @@ bool is_first_primary(const model::NewInventory& inventory, const model::NewNode
 std::string hosts_text(const model::NewInventory& inventory) {
   std::string text =
       "---\n"
-      "# Who there is. Every host of the group postgres runs PostgreSQL and\n"
-      "# Pgpool-II. pgmahout_role says who is primary when the cluster is first\n"
-      "# made, and nothing afterwards. A node keeps its pgmahout_node_id until\n"
-      "# another one leaves.\n"
+      "# The nodes. Every host of the group postgres runs PostgreSQL and the cluster\n"
+      "# manager. pgmahout_role chooses the primary when the cluster is created and\n"
+      "# is ignored afterwards. A node keeps its pgmahout_node_id until another node\n"
+      "# is removed.\n"
       "postgres:\n"
       "  hosts:\n";
   int id = 0;
@@ -64,7 +64,7 @@ std::string hosts_text(const model::NewInventory& inventory) {
 std::string connection_text(const model::NewInventory& inventory) {
   return fmt::format(
       "---\n"
-      "# A user who may use sudo without a password. Log in to each host once with\n"
+      "# A user with passwordless sudo. Log in to each host once with\n"
       "# ssh, or fill ~/.ssh/known_hosts from your own records: unknown host keys\n"
       "# are refused.\n"
       "ansible_user: {}\n",
@@ -74,10 +74,9 @@ std::string connection_text(const model::NewInventory& inventory) {
 std::string network_text(const model::NewInventory& inventory) {
   return fmt::format(
       "---\n"
-      "# The network of the nodes' addresses and the virtual one: who may connect\n"
-      "# follows from it. The virtual address is what clients connect to. It must be\n"
-      "# free, outside of any DHCP range, and known to a firewall that filters\n"
-      "# addresses.\n"
+      "# The network of the nodes and the virtual address; the access rules are\n"
+      "# derived from it. Clients connect to the virtual address. It must be unused,\n"
+      "# outside any DHCP range, and allowed by any firewall that filters addresses.\n"
       "pgmahout_network: {}\n"
       "pgmahout_vip: {}\n",
       yaml_text(inventory.network), yaml_text(inventory.vip));
@@ -96,7 +95,7 @@ std::string versions_text(const model::NewInventory& inventory) {
   if (inventory.adopted)
     return fmt::format(
         "---\n"
-        "# What the server that is taken over has, and where it has it from.\n"
+        "# The package source and versions of the adopted server.\n"
         "pgmahout_repository: {}\n"
         "pgmahout_postgresql_version: {}\n"
         "pgmahout_pgpool_version: \"{}\"\n",
@@ -104,19 +103,19 @@ std::string versions_text(const model::NewInventory& inventory) {
         inventory.adopted->pgpool_version);
   return fmt::format(
       "---\n"
-      "# Packages of the PostgreSQL project. Pgpool-II must be the version that is\n"
-      "# really installed.\n"
+      "# Packages of the PostgreSQL project. The Pgpool-II version must match the\n"
+      "# installed one.\n"
       "pgmahout_repository: pgdg\n"
       "pgmahout_postgresql_version: {}\n"
       "pgmahout_pgpool_version: \"4.7\"\n",
       inventory.postgresql_version);
 }
 
-// Whoever wants no confirmations wants this too: a failover that insisted on their proof would
-// never happen, and the rules refuse that.
+// Needed with asynchronous replication: under "required" no failover could ever happen, so the
+// rules refuse that combination.
 constexpr const char* kDurabilityText =
-    "# Without confirmations nothing proves that no commit is lost: a failover\n"
-    "# promotes all the same, and says what may be.\n"
+    "# Asynchronous replication cannot prove that no commit is lost. A failover\n"
+    "# promotes a standby anyway and reports what may be lost.\n"
     "pgmahout_durability: preferred\n";
 
 std::string failover_text(const model::NewInventory& inventory) {
@@ -124,36 +123,35 @@ std::string failover_text(const model::NewInventory& inventory) {
       "---\n"
       "# The cluster's name in messages.\n"
       "pgmahout_cluster_name: {}\n"
-      "# How soon a silent node is given up. fast: for machines that never pause;\n"
-      "# balanced; safe: rides out live migrations and snapshots.\n"
+      "# How soon a silent node counts as failed. fast: for machines that never\n"
+      "# pause; balanced; safe: tolerates live migrations and snapshots.\n"
       "pgmahout_failover_profile: {}\n"
-      "# What becomes of a primary whose PostgreSQL has crashed. quickest: it is\n"
-      "# restarted, or replaced where a standby is writable sooner.\n"
+      "# What happens when the primary's PostgreSQL crashes. quickest: restart it,\n"
+      "# or fail over if a standby would be writable sooner.\n"
       "pgmahout_restart: quickest\n"
-      "# The most that each node's archive of WAL may take.\n"
+      "# Maximum size of each node's WAL archive.\n"
       "pgmahout_archive_size: 10GB\n"
-      "# There are no backups until you name a place outside of the nodes, with its\n"
-      "# keys in the vault.\n"
+      "# There are no backups until you name a repository outside the nodes and put\n"
+      "# its keys into the vault.\n"
       "# pgmahout_backup_target: https://s3.example.com/bucket\n"
-      "# Who confirms a commit before the client hears of it. quorum: any other\n"
-      "# node; priority: the first other node; off: nobody, and a failover may then\n"
-      "# lose commits.\n"
+      "# Which standby must confirm a commit. quorum: any; priority: the first;\n"
+      "# off: none, so a failover may lose commits.\n"
       "pgmahout_synchronous: {}\n{}",
       yaml_text(inventory.cluster_name), inventory.profile, yaml_text(inventory.synchronous),
       inventory.synchronous == "off" ? kDurabilityText : "");
 }
 
-// Clients of a server that is taken over connect as they always did.
+// An adopted server's clients may not use TLS and must keep working.
 std::string tls_text(const model::NewInventory& inventory) {
   return fmt::format(
       "---\n"
-      "# required: nobody connects in clear. offered: whoever asks for encryption\n"
-      "# gets it. The authority that signs the servers' certificates is in the vault.\n"
+      "# required: all connections are encrypted. offered: the client chooses.\n"
+      "# The CA that signs the servers' certificates is in the vault.\n"
       "pgmahout_tls: {}\n",
       inventory.adopted ? "offered" : "required");
 }
 
-// A server that is taken over may have rules that HAProxy would hide clients from.
+// An adopted server's access rules may depend on client addresses, which HAProxy hides.
 std::string ports_text(const model::NewInventory& inventory) {
   std::string proxy = fmt::format(
       "---\n"
@@ -163,24 +161,23 @@ std::string ports_text(const model::NewInventory& inventory) {
       !inventory.adopted);
   if (inventory.stack == "patroni") return proxy;
   return proxy +
-         "# Pgpool-II at port 9999 asks the primary alone, so that whoever has written a\n"
-         "# row reads it.\n"
+         "# Pgpool-II (port 9999) sends all queries to the primary, so that a client\n"
+         "# always sees its own writes.\n"
          "pgmahout_balance_reads: false\n"
-         "# A client too many is refused at once, who would wait else.\n"
+         "# When all connections are in use, refuse new clients instead of queuing them.\n"
          "pgmahout_pgpool_settings:\n"
          "  reserved_connections: 1\n";
 }
 
-// A server that is taken over is often watched already.
+// An adopted server often has monitoring already.
 std::string monitoring_text(const model::NewInventory& inventory) {
   return fmt::format(
       "---\n"
       "# Every node runs a Prometheus that watches all of them, with a page at\n"
       "# http://NODE:9090/user/ and alerts. exporters: you have a Prometheus of your\n"
-      "# own. off: nobody is told of anything.\n"
+      "# own. off: no monitoring and no alerts.\n"
       "pgmahout_monitoring: {}\n"
-      "# Who is told of alerts. A webhook's address that holds a key belongs into the\n"
-      "# vault.\n"
+      "# Where alerts are sent. Put a webhook URL that contains a key into the vault.\n"
       "# pgmahout_alert_receivers: ops@example.com, https://hooks.example.com/KEY\n"
       "# pgmahout_mail_server: smtp.example.com:587\n",
       inventory.adopted ? "off" : "prometheus");
@@ -188,9 +185,8 @@ std::string monitoring_text(const model::NewInventory& inventory) {
 
 constexpr const char* kDatabasesText =
     "---\n"
-    "# What the cluster is for: a role and a database for the application. Its\n"
-    "# password is in the vault. More of them go into the same lists, and\n"
-    "# extensions into one of their own:\n"
+    "# A role and a database for the application. The role's password is in the\n"
+    "# vault. Add more to these lists. Extensions have a list of their own:\n"
     "#\n"
     "# pgmahout_extensions:\n"
     "#   - name: pg_stat_statements\n"
@@ -201,8 +197,8 @@ constexpr const char* kDatabasesText =
     "pgmahout_databases:\n"
     "  - name: app\n"
     "    owner: app\n"
-    "# The superuser logs in from the nodes only. From another host he may with a\n"
-    "# rule in pgmahout_postgresql_hba and pgmahout_pool_hba.\n"
+    "# The superuser can log in from the nodes only. To allow another host, add a\n"
+    "# rule to pgmahout_postgresql_hba and pgmahout_pool_hba.\n"
     "pgmahout_superuser_from_network: false\n";
 
 }  // namespace

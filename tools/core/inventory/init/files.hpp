@@ -12,22 +12,22 @@ namespace pgmahout::inventory {
 struct NewFile {
   std::string path;  ///< relative to the inventory's directory
   std::string content;
-  bool secret = false;  ///< for the owner's eyes only
+  bool secret = false;  ///< readable by its owner only
 };
 
-/// Where the secrets are. Without ".yml": a file that is encrypted as a whole is no YAML, and
-/// linters say so; Ansible reads both.
+/// The file with the secrets. It has no ".yml", because linters reject an encrypted file as invalid
+/// YAML. Ansible reads it either way.
 inline constexpr std::string_view kVaultFile = "group_vars/postgres/vault";
-/// Hidden, so that neither Ansible nor we take it for a part of the inventory.
+/// Hidden, so that neither Ansible nor pgmahout reads it as part of the inventory.
 inline constexpr std::string_view kVaultPasswordFile = ".vault-password";
 
-/// What the inventory says openly: the hosts, and the group's variables by topic.
+/// The unencrypted files: the hosts, and the group variables by topic.
 [[nodiscard]] std::vector<NewFile> open_files(const model::NewInventory& inventory);
 
-/// The text as a block of YAML that keeps its lines, for a value of that indentation.
+/// The text as a literal YAML block, indented for a top-level key.
 [[nodiscard]] std::string yaml_lines(const std::string& text);
 
-/// The text as a scalar of YAML that is read as text, whatever it looks like.
+/// The text as a YAML scalar, quoted where it could be read as anything else.
 [[nodiscard]] std::string yaml_text(const std::string& text);
 
 }  // namespace pgmahout::inventory

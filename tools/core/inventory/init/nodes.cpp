@@ -13,7 +13,7 @@ namespace pgmahout::inventory {
 
 namespace {
 
-// NAMEDATALEN - 1: the name is the node's application_name, which PostgreSQL would cut.
+// NAMEDATALEN - 1: the name is the node's application_name, which PostgreSQL would truncate.
 constexpr std::size_t kLongestHostName = 63;
 constexpr std::size_t kFewestNewNodes = 2;
 constexpr std::size_t kMostNewNodes = 15;
@@ -29,20 +29,21 @@ bool is_of_host_name(char character) {
   return std::isalnum(byte) != 0 || character == '-' || character == '.' || character == '_';
 }
 
-// A name with brackets or commas would be a pattern to Ansible, and one of its own names a group.
+// Ansible reads a name with brackets or commas as a pattern, and uses the names in kTaken itself.
 std::string objection_to_name(const std::string& name) {
   constexpr std::array<std::string_view, 4> kTaken{"all", "ungrouped", "postgres", "localhost"};
   const bool begins_well = !name.empty() && std::isalpha(static_cast<unsigned char>(name[0])) != 0;
   if (!begins_well || name.size() > kLongestHostName || !std::ranges::all_of(name, is_of_host_name))
     return fmt::format(
-        "\"{}\" is no host name: 1 to {} letters, digits, \"-\", \".\" or \"_\", a letter first",
+        "\"{}\" is not a valid host name: 1 to {} letters, digits, \"-\", \".\" or \"_\", a letter "
+        "first",
         name, kLongestHostName);
   if (std::ranges::find(kTaken, name) != kTaken.end())
     return fmt::format("a host cannot be called {}, which means something else to Ansible", name);
   return {};
 }
 
-// What the settings table makes of the name.
+// The default replication slot name for this host name.
 std::string slot_of(const std::string& name) {
   model::Cluster cluster;
   model::Node node{.name = name};
@@ -56,9 +57,9 @@ std::string objection_to_node(const model::NewNode& node,
                               const std::vector<model::NewNode>& before) {
   if (std::string why = objection_to_name(node.name); !why.empty()) return why;
   const auto address = settings::parse_address(node.address);
-  if (!address) return fmt::format("\"{}\" of {} is no IP address", node.address, node.name);
+  if (!address) return fmt::format("\"{}\" of {} is not an IP address", node.address, node.name);
   for (const auto& other : before) {
-    if (other.name == node.name) return fmt::format("there are two nodes {}", node.name);
+    if (other.name == node.name) return fmt::format("there are two nodes named {}", node.name);
     if (slot_of(other.name) == slot_of(node.name))
       return fmt::format("{} and {} would share the replication slot {}", other.name, node.name,
                          slot_of(node.name));

@@ -14,10 +14,10 @@ namespace {
 
 using settings::find_setting;
 
-// The newest that every supported distribution gets from the PostgreSQL project for some years.
+// The newest version that pgdg will ship for all supported distributions for some years.
 constexpr std::string_view kSuggestedVersion = "17";
 
-// What the settings table itself says of the value.
+// The settings table's first complaint about the value; empty if it is valid.
 std::string objection_of_table(std::string_view key, const std::string& text) {
   model::Cluster cluster;
   model::Node node;
@@ -55,7 +55,7 @@ std::string objection_to_vip(const Said& said) {
   return {};
 }
 
-// Few machines mostly share a network of that size.
+// A small cluster usually lives in a /24 (IPv6: /64).
 std::string usual_network(const Said& said) {
   const auto vip = settings::parse_address(said.vip);
   if (!vip) return {};
@@ -70,7 +70,7 @@ std::string objection_to_host(const model::NewNode& host, const settings::Networ
   if (!address) return {};
   if (!network.contains(*address)) return "is not in the network";
   if (network.is_base(*address) || network.is_broadcast(*address))
-    return "is the first or the last address, which no host can have, of the network";
+    return "is the reserved first or last address of the network";
   return {};
 }
 
@@ -100,7 +100,7 @@ std::string objection_to_synchronous(const Said& said) {
   return objection_of_table("pgmahout_synchronous", said.synchronous);
 }
 
-// It goes to ssh as an argument and through Ansible's templates: nothing that either would read.
+// The name passes through ssh's arguments and Ansible's templates; neither may interpret it.
 std::string objection_to_ssh_user(const Said& said) {
   const auto allowed = [](char character) {
     const auto byte = static_cast<unsigned char>(character);
@@ -115,11 +115,10 @@ constexpr std::array kQuestions{
              &Said::cluster_name,
              [](const Said&) { return default_of_table("pgmahout_cluster_name"); },
              objection_to_cluster_name},
-    Question{"--nodes", "pgmahout_address",
-             "Nodes, as NAME=ADDRESS,..., the first primary at first",
+    Question{"--nodes", "pgmahout_address", "Nodes, as NAME=ADDRESS,..., the initial primary first",
              "postgres1=10.0.0.181,postgres2=10.0.0.182,postgres3=10.0.0.183", &Said::nodes,
              nullptr, objection_to_nodes},
-    Question{"--vip", "pgmahout_vip", "Virtual address, a free one of the nodes' network",
+    Question{"--vip", "pgmahout_vip", "Virtual address, unused and in the nodes' network",
              "10.0.0.180", &Said::vip, nullptr, objection_to_vip},
     Question{"--network", "pgmahout_network", "Network of the nodes and the virtual address",
              "10.0.0.0/24", &Said::network, usual_network, objection_to_network},
@@ -127,7 +126,8 @@ constexpr std::array kQuestions{
              &Said::postgresql_version, [](const Said&) { return std::string(kSuggestedVersion); },
              objection_to_version},
     Question{"--profile", "pgmahout_failover_profile",
-             "How soon a node is given up: fast, balanced or safe", "balanced", &Said::profile,
+             "How soon a silent node counts as failed: fast, balanced or safe", "balanced",
+             &Said::profile,
              [](const Said&) { return default_of_table("pgmahout_failover_profile"); },
              objection_to_profile},
     Question{"--synchronous", "pgmahout_synchronous", "", "quorum", &Said::synchronous,
@@ -140,7 +140,7 @@ constexpr std::array kQuestions{
              [](const Said&) { return std::string("root"); }, objection_to_ssh_user},
 };
 
-// Only as a whole: the names of some settings begin with those of others.
+// Whole names only: some setting names are prefixes of others.
 void replace_name(std::string& text, std::string_view name, std::string_view by) {
   const auto goes_on = [](char c) {
     return c == '_' || std::isalnum(static_cast<unsigned char>(c)) != 0;

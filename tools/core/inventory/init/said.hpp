@@ -11,7 +11,7 @@
 
 namespace pgmahout::inventory {
 
-/// What was said of a new inventory, as text, by options or by answers; empty: not said.
+/// The user's input for a new inventory, from options or prompts; empty: not given.
 struct Said {
   std::string cluster_name;
   std::string nodes;  ///< NAME=ADDRESS,...
@@ -24,31 +24,31 @@ struct Said {
   std::string ssh_user;
 };
 
-/// One thing that a new inventory has to say.
+/// One value that a new inventory needs.
 struct Question {
   std::string_view option;   ///< of the command line
   std::string_view key;      ///< the setting that it becomes
-  std::string_view text;     ///< what a person is asked; empty: nobody is, the suggestion is taken
+  std::string_view text;     ///< the prompt; empty: not asked, the suggestion is used
   std::string_view example;  ///< of an answer
   std::string Said::*answer;
-  /// What is taken when nothing is said; null: there is nothing to suggest, it has to be said.
+  /// The default answer; null: there is none and the user must answer.
   std::string (*suggestion)(const Said& said);
-  /// Why this answer cannot be, in one line; empty: it can. Only looks at what was said before it.
+  /// Why the answer is invalid, in one line; empty: it is valid. Uses no later answers.
   std::string (*objection)(const Said& said);
 };
 
 /// Every question, in the order in which they are asked.
 [[nodiscard]] std::span<const Question> questions();
 
-/// The nodes that "NAME=ADDRESS,NAME=ADDRESS" says; the error is why it says none.
+/// Parses "NAME=ADDRESS,NAME=ADDRESS". The error is a message for the user.
 [[nodiscard]] std::expected<std::vector<model::NewNode>, std::string> parse_nodes(
     const std::string& text);
 
-/// What was said as a whole. Every question must have an answer without objections.
+/// Converts the answers. Every question must have a valid answer.
 [[nodiscard]] model::NewInventory new_inventory(const Said& said);
 
-/// The error with the names of settings replaced by those of options, and without a place: the
-/// file that it is about is gone.
+/// The error with setting names replaced by option names. The position is dropped, because the file
+/// has been removed.
 [[nodiscard]] model::Error told_by_options(model::Error error);
 
 }  // namespace pgmahout::inventory

@@ -21,7 +21,7 @@ constexpr std::string_view kAlphabet =
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
 constexpr std::size_t kPasswordLength = 32;
 constexpr std::size_t kSaltSize = 32;
-// Bytes from here on are thrown away, or the first characters would come more often.
+// Bytes from this value up are discarded to avoid modulo bias.
 constexpr std::size_t kFairBytes = 256 / kAlphabet.size() * kAlphabet.size();
 
 bool is_needed_secret(const settings::Setting& setting) {
@@ -36,8 +36,9 @@ model::Result<std::string> random_bytes(std::size_t count) {
     const ssize_t got = ::getrandom(bytes.data() + have, count - have, 0);
     if (got < 0 && errno == EINTR) continue;
     if (got < 0)
-      return std::unexpected(model::Error{
-          .what = fmt::format("the kernel gives no random numbers: {}", std::strerror(errno))});
+      return std::unexpected(
+          model::Error{.what = fmt::format("cannot get random numbers from the kernel: {}",
+                                           std::strerror(errno))});
     have += static_cast<std::size_t>(got);
   }
   return bytes;
@@ -60,13 +61,13 @@ model::Result<model::Secret> new_password() {
 model::Result<model::Secret> new_secrets_text() {
   std::string text =
       "---\n"
-      "# The secrets of the cluster. ansible-vault edit changes them. The watchdog's\n"
-      "# key must be of letters and digits only.\n";
+      "# The cluster's secrets; change them with ansible-vault edit. The watchdog\n"
+      "# key may contain only letters and digits.\n";
   for (const auto& setting : settings::settings_table()) {
     if (!is_needed_secret(setting)) continue;
     const auto password = new_password();
     if (!password) return std::unexpected(password.error());
-    // In quotes, for digits with one "e" among them are a number.
+    // Quoted, because digits with one "e" among them would be read as a number.
     text += fmt::format("{}: \"{}\"\n", setting.key, password->reveal());
   }
   return model::Secret(std::move(text));
@@ -80,7 +81,7 @@ model::Result<model::Secret> application_secret_text() {
 
 model::Secret authority_text(const model::Certified& authority) {
   return model::Secret(
-      "# Signs the servers' certificates; its own is no secret.\n"
+      "# The CA that signs the servers' certificates. Only its key is secret.\n"
       "pgmahout_tls_ca: " +
       yaml_lines(authority.certificate) +
       "pgmahout_tls_ca_key: " + yaml_lines(authority.key.reveal()));
@@ -90,7 +91,7 @@ model::Result<std::string> sealed(const model::Secret& text, const model::Secret
   const auto salt = random_bytes(kSaltSize);
   if (!salt) return std::unexpected(salt.error());
   const auto body = encrypt(text.reveal(), password, *salt);
-  if (!body) return std::unexpected(model::Error{.what = "libcrypto does not encrypt the vault"});
+  if (!body) return std::unexpected(model::Error{.what = "libcrypto failed to encrypt the vault"});
   return Vault::envelope(*body);
 }
 

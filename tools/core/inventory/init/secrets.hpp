@@ -16,17 +16,17 @@ namespace pgmahout::inventory {
 /// YAML and the watchdog's protocol carry unchanged. Errors: failed.
 [[nodiscard]] model::Result<model::Secret> new_password();
 
-/// The variables of a vault: every secret that the settings table demands, each of them new.
+/// The vault's variables: a new value for every secret that the settings table requires.
 /// Errors: failed.
 [[nodiscard]] model::Result<model::Secret> new_secrets_text();
 
 /// The line of the vault with a new password for the application's role. Errors: failed.
 [[nodiscard]] model::Result<model::Secret> application_secret_text();
 
-/// The lines of the vault with the cluster's authority.
+/// The vault's lines with the cluster's certificate authority.
 [[nodiscard]] model::Secret authority_text(const model::Certified& authority);
 
-/// The text as a file that ansible-vault opens with that password. Errors: failed.
+/// The text encrypted as an ansible-vault file with that password. Errors: failed.
 [[nodiscard]] model::Result<std::string> sealed(const model::Secret& text,
                                                 const model::Secret& password);
 

@@ -20,7 +20,7 @@ void adopts_the_first_primary(const RuleContext& context) {
   if (node == nullptr)
     context.refuse("it names no host of the group postgres", "name the host as the inventory does");
   else if (!node->initial_primary)
-    context.refuse(fmt::format("{} is not primary when the cluster is made", node->name),
+    context.refuse(fmt::format("{} is not the initial primary", node->name),
                    fmt::format("set pgmahout_role: primary for {}", node->name));
 }
 
@@ -33,15 +33,15 @@ bool is_md5_hash(const std::string& text) {
 void hashes_are_for_md5(const RuleContext& context) {
   for (const auto& user : context.cluster().postgresql.users)
     if (!user.password_hash.empty() && !is_md5_hash(user.password_hash.reveal()))
-      context.refuse(fmt::format("the password_hash of {} is none for MD5", user.name),
-                     "it is what pg_authid holds, md5 and 32 digits; Pgpool-II can use no other, "
-                     "so give the password itself instead");
+      context.refuse(fmt::format("the password_hash of {} is not an MD5 hash", user.name),
+                     "Pgpool-II can only use an MD5 hash from pg_authid (md5 and 32 hex digits); "
+                     "otherwise give the password itself");
 }
 
 constexpr std::array<Rule, 2> kAdoptionRules{{
-    {"adopts-first-primary", "The server that is taken over is the first primary's.", kAdopted,
+    {"adopts-first-primary", "The adopted server is on the initial primary.", kAdopted,
      adopts_the_first_primary},
-    {"hashes-for-md5", "A role without a known password has the hash that MD5 stores.", kHashes,
+    {"hashes-for-md5", "A role without a known password has an MD5 hash.", kHashes,
      hashes_are_for_md5},
 }};
 

@@ -19,9 +19,9 @@ void object_store_wants_keys(const RuleContext& context) {
   const auto& backup = context.cluster().backup;
   if (!settings::parse_object_store(backup.target)) return;
   if (backup.key.empty())
-    context.refuse("the object store wants an access key", "set pgmahout_backup_key in a vault");
+    context.refuse("the object store needs an access key", "set pgmahout_backup_key in a vault");
   if (backup.secret.empty())
-    context.refuse("the object store wants the access key's secret",
+    context.refuse("the object store needs the access key's secret",
                    "set pgmahout_backup_secret in a vault");
 }
 
@@ -31,8 +31,8 @@ void one_way_to_archive(const RuleContext& context) {
   for (const char* name : {"archive_command", "archive_library"})
     if (cluster.postgresql.settings.contains(name))
       context.refuse_parameter(
-          name, std::string(name) + " brings WAL elsewhere than to pgmahout_backup_target",
-          "take it out, or leave backups to the program that it calls and take out "
+          name, std::string(name) + " would keep WAL from reaching pgmahout_backup_target",
+          "remove it, or leave backups to the program that it calls and remove "
           "pgmahout_backup_target");
 }
 
@@ -41,7 +41,7 @@ void backups_lie_apart(const RuleContext& context) {
   for (const auto& directory :
        {cluster.postgresql.data_directory, cluster.postgresql.archive_directory})
     if ((cluster.backup.target + "/").starts_with(directory + "/"))
-      context.refuse(cluster.backup.target + " lies in " + directory,
+      context.refuse(cluster.backup.target + " is inside " + directory,
                      "name a directory of another machine that every node has mounted");
   const auto host = settings::parse_backup_host(cluster.backup.target);
   for (const auto& node : cluster.nodes)
@@ -51,12 +51,14 @@ void backups_lie_apart(const RuleContext& context) {
 }
 
 constexpr std::array<Rule, 3> kBackupRules{{
-    {"object-store-wants-keys", "An object store is given an access key with its secret.", kAccess,
+    {"object-store-wants-keys", "An object store has an access key and its secret.", kAccess,
      object_store_wants_keys},
-    {"one-way-to-archive", "WAL goes to the backups, or where archive_command says.", kCommand,
+    {"one-way-to-archive",
+     "WAL is archived either to the backups or by the user's archive_command.", kCommand,
      one_way_to_archive},
-    {"backups-lie-apart", "Backups lie neither with the data nor with the nodes' own archive.",
-     kPlaces, backups_lie_apart},
+    {"backups-lie-apart",
+     "Backups are stored outside the data directory and the nodes' WAL archive.", kPlaces,
+     backups_lie_apart},
 }};
 
 }  // namespace

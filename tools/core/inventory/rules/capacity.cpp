@@ -21,7 +21,7 @@ constexpr std::array<std::string_view, 2> kSlots{"pgmahout_max_replication_slots
 // PostgreSQL's own default of superuser_reserved_connections.
 constexpr std::int64_t kReservedForSuperuser = 3;
 
-// What the user's own parameters say, or else the given value.
+// The user's value of the parameter, or `otherwise`.
 std::int64_t effective(const model::Parameters& parameters, const std::string& name,
                        std::int64_t otherwise) {
   const auto found = parameters.find(name);
@@ -50,7 +50,7 @@ void enough_connections(const RuleContext& context) {
                   "into {} (max_connections) - {} (reserved)",
                   cluster.nodes.size(), cluster.pgpool.num_init_children, cluster.pgpool.max_pool,
                   needed, limit, reserved),
-      fmt::format("take pgmahout_max_connections out, raise it to {}, or lower the pools",
+      fmt::format("remove pgmahout_max_connections, raise it to {}, or reduce the pools",
                   settings::derived_max_connections(cluster)));
 }
 
@@ -80,13 +80,11 @@ void enough_slots(const RuleContext& context) {
 
 constexpr std::array<Rule, 3> kCapacityRules{{
     {"enough-connections",
-     "nodes x num_init_children x max_pool fits into max_connections less "
-     "the reserved ones: otherwise full pools lock the health checks out, "
-     "and a busy primary looks dead.",
+     "nodes x num_init_children x max_pool fits into max_connections minus the reserved "
+     "connections. Otherwise full pools lock out the health checks, and a busy primary looks dead.",
      kConnections, enough_connections, model::Stack::pgpool},
     {"enough-senders",
-     "max_wal_senders is twice the number of standbys, as many as they take "
-     "while all are cloned.",
+     "max_wal_senders is at least twice the number of standbys, enough to clone all at once.",
      kSenders, enough_senders},
     {"enough-slots", "max_replication_slots is at least the number of standbys.", kSlots,
      enough_slots},

@@ -36,10 +36,10 @@ bool contains(Words words, const std::string& word) {
   return std::ranges::find(words, word) != words.end();
 }
 
-// A whole line of pg_hba.conf, with the password that its options hold, may stand in one field.
+// Hides unknown text: a field may hold a whole pg_hba.conf line, with a password in its options.
 std::string quoted(const std::string& word) {
   const bool known = contains(kServerTypes, word) || contains(kServerMethods, word);
-  return known || settings::is_harmless(word) ? fmt::format("\"{}\"", word) : "that stands there";
+  return known || settings::is_harmless(word) ? fmt::format("\"{}\"", word) : "(not shown)";
 }
 
 // The network that an address field names; nullopt for words, names and "all".
@@ -63,11 +63,12 @@ bool is_numeric(const std::string& address) {
 }
 
 std::string address_fault(const model::HbaRule& rule) {
-  if (rule.type == "local") return rule.address.empty() ? "" : "is local, so it has no address";
+  if (rule.type == "local")
+    return rule.address.empty() ? "" : "is local and must not have an address";
   if (rule.address.empty()) return "needs an address";
   if (network_of(rule.address)) return "";
   if (is_numeric(rule.address) || !is_name(rule.address))
-    return fmt::format("has the address {}, which is none", quoted(rule.address));
+    return fmt::format("has the address {}, which is not valid", quoted(rule.address));
   return "";
 }
 
@@ -90,7 +91,7 @@ std::string fault_of(const model::HbaRule& rule, Words types, Words methods) {
   return address.empty() ? combination_fault(rule) : address;
 }
 
-// Nobody owns a network this large, so it means strangers.
+// No private network is this large, so the rule admits strangers.
 bool is_everywhere(const model::HbaRule& rule) {
   if (rule.type == "local") return false;
   if (rule.address == "all") return true;
@@ -149,8 +150,7 @@ bool asks_for_no_password(const model::HbaRule& rule) {
   return rule.method == "trust" || rule.method == "ident";
 }
 
-// HAProxy hands every client on from 127.0.0.2, so pg_hba.conf takes him for one of the machine
-// itself.
+// HAProxy forwards every client from 127.0.0.2, so pg_hba.conf sees it as a loopback client.
 void rules_hold_behind_proxy(const RuleContext& context) {
   const auto proxied = settings::parse_address("127.0.0.2");
   const auto& rules = context.cluster().postgresql.hba_rules;
@@ -159,29 +159,29 @@ void rules_hold_behind_proxy(const RuleContext& context) {
     const auto network = network_of(rule.address);
     const bool fits = rule.address == "samenet" || (network && network->contains(*proxied));
     if (fits && asks_for_no_password(rule))
-      context.refuse(fmt::format("rule {} lets everybody in who comes through HAProxy", index + 1),
-                     "name 127.0.0.1/32 for the machine itself");
+      context.refuse(
+          fmt::format("rule {} lets every client of HAProxy in without a password", index + 1),
+          "name 127.0.0.1/32 for the machine itself");
     else if (rule.method == "reject" && rule.type != "local" && rule.address != "all" && !fits)
       context.refuse(
-          fmt::format("rule {} cannot refuse who comes through HAProxy, whose address PostgreSQL "
-                      "does not see",
-                      index + 1),
-          "say in pgmahout_client_networks who may come there, and leave the rule out; or set "
+          fmt::format(
+              "rule {} cannot reject clients of HAProxy: PostgreSQL does not see their addresses",
+              index + 1),
+          "list the allowed clients in pgmahout_client_networks and remove the rule, or set "
           "pgmahout_haproxy to false");
   }
 }
 
 constexpr std::array<Rule, 6> kHbaRules{{
     {"hba-well-formed",
-     "Rules of pg_hba.conf have types, addresses and methods that exist and go "
-     "together: one bad line and PostgreSQL does not start.",
+     "Rules of pg_hba.conf have valid, compatible types, addresses and methods: PostgreSQL does "
+     "not start with a bad line.",
      kServerHba, server_rules_well_formed},
-    {"hba-encryption", "A rule hostssl needs ssl, or it never matches.", kServerAndSettings,
+    {"hba-encryption", "A hostssl rule needs ssl, or it never matches.", kServerAndSettings,
      encrypted_rules_can_match},
-    {"hba-behind-haproxy",
-     "No rule of pg_hba.conf counts on the address of a client that HAProxy hides.",
+    {"hba-behind-haproxy", "No rule of pg_hba.conf depends on a client address that HAProxy hides.",
      kServerAndProxy, rules_hold_behind_proxy},
-    {"pool-hba-well-formed", "The same for pool_hba.conf and what Pgpool-II knows.", kPoolHba,
+    {"pool-hba-well-formed", "Rules of pool_hba.conf are valid for Pgpool-II.", kPoolHba,
      pool_rules_well_formed},
     {"hba-trusts-few", "No rule of pg_hba.conf trusts everybody from everywhere.", kServerHba,
      server_trusts_few},

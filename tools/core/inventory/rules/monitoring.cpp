@@ -27,7 +27,7 @@ bool is_mail_address(const std::string& text) {
          text.find_first_of(" \t\n\"/:") == std::string::npos;
 }
 
-// They may hold keys: which one it is, and not what it says.
+// Errors give a receiver's number, not its text, which may contain a key.
 void receivers_are_addresses(const RuleContext& context) {
   const auto& monitoring = context.cluster().monitoring;
   int number = 0;
@@ -35,18 +35,19 @@ void receivers_are_addresses(const RuleContext& context) {
     ++number;
     if (!is_webhook(receiver) && !is_mail_address(receiver))
       context.refuse(
-          "receiver " + std::to_string(number) + " is neither a mail address nor a webhook's",
+          "receiver " + std::to_string(number) + " is neither a mail address nor a webhook URL",
           "like ops@example.com, https://hooks.example.com/KEY");
     else if (is_mail_address(receiver) && monitoring.mail.address.empty())
-      context.refuse("receiver " + std::to_string(number) + " wants mail, which nobody sends",
-                     "set pgmahout_mail_server, like smtp.example.com:587");
+      context.refuse(
+          "receiver " + std::to_string(number) + " is a mail address, but no mail server is set",
+          "set pgmahout_mail_server, like smtp.example.com:587");
   }
 }
 
 void heartbeat_is_webhook(const RuleContext& context) {
   const auto& heartbeat = context.cluster().monitoring.heartbeat;
   if (!heartbeat.empty() && !is_webhook(heartbeat.reveal()))
-    context.refuse("it is no webhook's address", "like https://hc.example.com/KEY");
+    context.refuse("it is not a webhook URL", "like https://hc.example.com/KEY");
 }
 
 void exporter_has_role_of_its_own(const RuleContext& context) {
@@ -65,7 +66,7 @@ void exporter_has_role_of_its_own(const RuleContext& context) {
 
 constexpr std::array<Rule, 3> kMonitoringRules{{
     {"receivers-are-addresses",
-     "Who is told of alerts has a mail address or a webhook, and mail has a server.", kReceivers,
+     "Each alert receiver is a mail address or a webhook, and mail has a server.", kReceivers,
      receivers_are_addresses},
     {"heartbeat-is-webhook", "The heartbeat calls a webhook.", kHeartbeat, heartbeat_is_webhook},
     {"exporter-has-role-of-its-own",

@@ -54,7 +54,7 @@ void distinct_roles(const RuleContext& context) {
     if (!is_new)
       about(context, role.key)
           .refuse(fmt::format("the role {} is named in {} already", role.name, owner->second),
-                  "every role has one purpose, one password and one place");
+                  "use a separate role for each purpose");
   }
 }
 
@@ -72,8 +72,8 @@ void usable_role_names(const RuleContext& context) {
   }
 }
 
-// The Ansible collection that makes them quotes names without looking at what is in them. Those of
-// a server that is taken over exist already.
+// The Ansible collection that creates these objects quotes names without escaping them. An adopted
+// server has its objects already.
 void names_pass_sql(const RuleContext& context) {
   const auto& postgresql = context.cluster().postgresql;
   if (!context.cluster().adopt.empty()) return;
@@ -88,7 +88,7 @@ void names_pass_sql(const RuleContext& context) {
     if (name.find_first_of("\"%") != std::string::npos && told.insert(name).second)
       about(context, key)
           .refuse(fmt::format("the name {} holds a double quote or a percent sign", name),
-                  "choose a name without them: it cannot be made by Ansible");
+                  "choose a name without them: Ansible cannot create this one");
 }
 
 void known_attributes(const RuleContext& context) {
@@ -100,11 +100,11 @@ void known_attributes(const RuleContext& context) {
     for (const auto& attribute : user.attributes) {
       if (std::ranges::find(kAttributes, attribute) != kAttributes.end()) continue;
       const std::string near = settings::nearest(attribute, kAttributes);
-      // "PASSWORD 'x'" is an attribute to SQL, and is told by no message.
+      // Unknown text is not shown: it may be "PASSWORD 'x'".
       const bool tellable = !near.empty() || settings::is_harmless(attribute);
-      context.refuse(fmt::format("{} of {} is no role attribute",
+      context.refuse(fmt::format("{} of {} is not a role attribute",
                                  tellable ? attribute : "an attribute", user.name),
-                     near.empty() ? "known are SUPERUSER, CREATEDB, CREATEROLE, INHERIT, "
+                     near.empty() ? "use SUPERUSER, CREATEDB, CREATEROLE, INHERIT, "
                                     "REPLICATION, BYPASSRLS, each also with NO"
                                   : fmt::format("did you mean {}?", near));
     }
@@ -115,7 +115,7 @@ void known_groups(const RuleContext& context) {
   for (const auto& user : context.cluster().postgresql.users) {
     for (const auto& group : user.groups) {
       if (group.starts_with("pg_") || is_role(context.cluster(), group)) continue;
-      context.refuse(fmt::format("{} is to be a member of {}, which is no role of this cluster",
+      context.refuse(fmt::format("{} cannot be a member of {}, which is not a role of this cluster",
                                  user.name, group),
                      "add it to pgmahout_users");
     }
@@ -124,14 +124,14 @@ void known_groups(const RuleContext& context) {
 
 constexpr std::array<std::string_view, 3> kBuiltIn{"postgres", "template0", "template1"};
 
-// A server that is taken over may have further ones.
+// An adopted server may have other templates.
 void templates_exist(const RuleContext& context) {
   if (!context.cluster().adopt.empty()) return;
   std::set<std::string, std::less<>> there(kBuiltIn.begin(), kBuiltIn.end());
   for (const auto& database : context.cluster().postgresql.databases) {
     if (!database.template_name.empty() && !there.contains(database.template_name))
       context.refuse(
-          fmt::format("the database {} is to be a copy of {}, which is not there by then",
+          fmt::format("the database {} uses the template {}, which is not created before it",
                       database.name, database.template_name),
           fmt::format("list {} above it", database.template_name));
     there.insert(database.name);
@@ -145,9 +145,9 @@ void usable_databases(const RuleContext& context) {
       context.refuse(fmt::format("the database {} is listed twice", database.name), "list it once");
     if (std::ranges::find(kBuiltIn, database.name) != kBuiltIn.end())
       context.refuse(fmt::format("the database {} exists in every cluster", database.name),
-                     "take it out of the list");
+                     "remove it from the list");
     if (!database.owner.empty() && !is_role(context.cluster(), database.owner))
-      context.refuse(fmt::format("{} is to own the database {}, but is no role of this cluster",
+      context.refuse(fmt::format("{} cannot own the database {}: it is not a role of this cluster",
                                  database.owner, database.name),
                      "add it to pgmahout_users");
   }
@@ -165,10 +165,11 @@ void extensions_have_databases(const RuleContext& context) {
     const bool listed = std::ranges::find(postgresql.databases, extension.database,
                                           &model::Database::name) != postgresql.databases.end();
     if (!built_in && !listed)
-      context.refuse(fmt::format("the extension {} is to be made in {}, which is no database of "
-                                 "this cluster",
-                                 extension.name, extension.database),
-                     "add it to pgmahout_databases");
+      context.refuse(
+          fmt::format(
+              "the extension {} cannot be created in {}, which is not a database of this cluster",
+              extension.name, extension.database),
+          "add it to pgmahout_databases");
   }
 }
 
@@ -178,13 +179,13 @@ constexpr std::array<Rule, 8> kNameRules{{
      "roles.",
      kRoles, distinct_roles},
     {"usable-role-names", "No role name holds a colon or is reserved.", kRoles, usable_role_names},
-    {"names-pass-sql", "No name of a role, database or extension needs quoting within its quotes.",
-     kNamed, names_pass_sql},
+    {"names-pass-sql", "No name of a role, database or extension needs escaping.", kNamed,
+     names_pass_sql},
     {"known-attributes", "Attributes of users are those of CREATE ROLE.", kRoles, known_attributes},
     {"known-groups", "Users are members of roles that exist.", kRoles, known_groups},
     {"usable-databases", "Databases are listed once, are not built in, and have owners that exist.",
      kDatabases, usable_databases},
-    {"templates-exist", "Databases are copies of what is there before them.", kDatabases,
+    {"templates-exist", "A database's template exists before the database is created.", kDatabases,
      templates_exist},
     {"extensions-have-databases", "Extensions are listed once and their databases exist.",
      kExtensions, extensions_have_databases},

@@ -38,9 +38,9 @@ constexpr std::array<std::string_view, 17> kPorts{"pgmahout_postgresql_port",
 void addresses_are_addresses(const RuleContext& context) {
   for (const auto& node : context.cluster().nodes) {
     if (settings::parse_address(node.address)) continue;
-    context.refuse(node, fmt::format("\"{}\" is no IP address", node.address),
-                   "set pgmahout_address to the node's address in pgmahout_network; a name "
-                   "serves only where this machine resolves it to one address there");
+    context.refuse(node, fmt::format("\"{}\" is not an IP address", node.address),
+                   "set pgmahout_address to the node's address in pgmahout_network; a name works "
+                   "only if this machine resolves it to exactly one address in that network");
   }
 }
 
@@ -97,7 +97,7 @@ void vip_is_free(const RuleContext& context) {
 
 using Port = std::pair<std::string_view, std::uint16_t>;
 
-// Not every cluster has all that could listen.
+// Optional components count only when they are enabled.
 std::vector<Port> ports_in_use(const model::Cluster& cluster) {
   const auto& [proxy, monitoring] = std::tie(cluster.proxy, cluster.monitoring);
   std::vector<Port> ports{{"pgmahout_postgresql_port", cluster.postgresql.port}};
@@ -139,15 +139,14 @@ constexpr std::array<Rule, 6> kNetworkRules{{
      "during a failover.",
      kAddressOnly, addresses_are_addresses},
     {"addresses-in-network",
-     "Every address is a host's address of the network: who may connect "
-     "follows from the network.",
+     "Every node has a host address of the network, from which the access rules are derived.",
      kAddress, addresses_in_network},
     {"unique-addresses", "No two nodes share an address.", kAddressOnly, unique_addresses},
     {"vip-in-network",
      "The virtual address is a host's address of the network, or no switch "
      "would deliver its packets.",
      kVip, vip_in_network},
-    {"vip-is-free", "The virtual address is no node's own.", kVipAddress, vip_is_free},
+    {"vip-is-free", "The virtual address is not a node's own address.", kVipAddress, vip_is_free},
     {"distinct-ports",
      "The ports of a node differ, heartbeat included, so that one firewall rule means one thing.",
      kPorts, distinct_ports},

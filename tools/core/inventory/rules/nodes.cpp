@@ -66,8 +66,8 @@ void node_count(const RuleContext& context) {
                    "a cluster needs a standby, and more than 15 watchdogs are not supported");
   else if (count == 2)
     context.warn(
-        "with two nodes the survivor of a failure has no majority and promotes nobody: a "
-        "third node is what makes failover automatic");
+        "with two nodes, the survivor of a failure has no majority and cannot fail over: automatic "
+        "failover needs a third node");
   else if (count % 2 == 0)
     context.warn(
         fmt::format("{} nodes survive no more failures than {}: the watchdog needs a "
@@ -89,20 +89,20 @@ void distinct_priorities(const RuleContext& context) {
 
 constexpr std::array<Rule, 5> kNodeRules{{
     {"node-count",
-     "2 to 15 nodes; an even number is warned about, because a majority of an even "
-     "number is no better than of one less.",
+     "There are 2 to 15 nodes. An even number gives a warning: it survives no more failures than "
+     "one node fewer.",
      kId, node_count},
     {"dense-ids", "Node ids are 0 to n-1, each once: Pgpool-II's backends have no gaps.", kId,
      dense_ids},
-    {"one-initial-primary", "Exactly one node is primary when the cluster is first made.", kRole,
+    {"one-initial-primary", "Exactly one node is primary when the cluster is created.", kRole,
      one_initial_primary},
     {"unique-slots",
      "No two nodes share a replication slot: each would lose the WAL that the "
      "other has consumed.",
      kSlot, unique_slots},
     {"distinct-priorities",
-     "Equal watchdog priorities are warned about: two nodes that were started in the same second "
-     "refuse each other as leader.",
+     "Equal watchdog priorities give a warning: two nodes started in the same second refuse each "
+     "other as leader.",
      kPriority, distinct_priorities},
 }};
 

@@ -36,16 +36,16 @@ void pool_parameters_once(const RuleContext& context) {
   check_once(context, context.cluster().pgpool.settings);
 }
 
-// These would travel in clear text into the nodes' description and every message about settings.
+// Secrets set here would appear in clear text in the nodes' description and in messages.
 void no_secrets(const RuleContext& context) {
   for (const auto& [name, value] : context.cluster().pgpool.settings) {
     const std::string plain = model::lower_case(name);
     if (plain == "wd_authkey")
-      context.refuse_parameter(name, "wd_authkey is a secret and has no place here",
+      context.refuse_parameter(name, "wd_authkey is a secret and must not be set here",
                                "set pgmahout_watchdog_key");
     else if (plain.find("_password") != std::string::npos)
       context.refuse_parameter(
-          name, fmt::format("{} is a secret and has no place here", name),
+          name, fmt::format("{} is a secret and must not be set here", name),
           "passwords are looked up in pool_passwd: add the user to pgmahout_users");
   }
 }
@@ -67,7 +67,7 @@ void server_takes_values(const RuleContext& context) {
 
 void pool_takes_values(const RuleContext& context) {
   for (const auto& parameter : context.cluster().pgpool.settings) {
-    // Of these a rule of their own wants more: a plain number.
+    // The rule timers-are-numbers already reports timers that are not plain numbers.
     const bool plain = parameter.second.find_first_not_of("0123456789") == std::string::npos;
     if (plain || !settings::is_timer(parameter.first))
       check_value(context, settings::pgpool_facts(parameter.first), "Pgpool-II", parameter);
@@ -79,16 +79,15 @@ constexpr std::array<Rule, 5> kParameterRules{{
      kServerSettings, server_parameters_once},
     {"pool-parameters-once", "The same for Pgpool-II.", kPoolSettings, pool_parameters_once},
     {"no-secrets-in-parameters",
-     "Passwords and keys are no parameters: they would be readable in "
-     "the nodes' description.",
+     "Passwords and keys are not set as parameters: they would be readable in the nodes' "
+     "description.",
      kPoolSettings, no_secrets},
     {"server-takes-values",
-     "Each value is one that PostgreSQL of that version takes: with another it does not start "
-     "again, on any node.",
+     "That version of PostgreSQL accepts each value. Otherwise it would fail to restart on every "
+     "node.",
      kServerValues, server_takes_values},
-    {"pool-takes-values",
-     "The same for Pgpool-II, which takes any word that it does not know for on.", kPoolSettings,
-     pool_takes_values},
+    {"pool-takes-values", "Pgpool-II accepts each value. It reads any unknown word as on.",
+     kPoolSettings, pool_takes_values},
 }};
 
 }  // namespace

@@ -29,10 +29,11 @@ void data_and_archive_apart(const RuleContext& context) {
     context.refuse(fmt::format("{} is the data directory too", archive.string()),
                    "give the archive a directory of its own");
   else if (is_inside(archive, data))
-    context.refuse(fmt::format("{} lies in the data directory, which base backups copy and clones "
-                               "replace",
-                               archive.string()),
-                   "put it beside the data directory");
+    context.refuse(
+        fmt::format("{} is inside the data directory, which base backups copy and clones "
+                    "replace",
+                    archive.string()),
+        "put it beside the data directory");
   else if (is_inside(data, archive))
     context.refuse(fmt::format("{} holds the data directory", archive.string()),
                    "put it beside the data directory");
@@ -58,16 +59,15 @@ void own_data_directory(const RuleContext& context) {
   refuse_system(context, context.cluster().postgresql.data_directory);
 }
 
-// Only a warning: a cluster that is in use there goes on, for PostgreSQL has that directory
-// already.
+// Only a warning: an existing cluster keeps working, because PostgreSQL owns the parent already.
 void room_beside_data(const RuleContext& context) {
   const auto& postgresql = context.cluster().postgresql;
   const std::string above = fs::path(postgresql.data_directory).parent_path().string();
   if (is_system_directory(above))
-    context.warn(fmt::format(
-        "{0} lies directly in {1}, which is not PostgreSQL's, and copies of the data are made "
-        "beside them: new nodes are refused; {0}/{2}/data works",
-        postgresql.data_directory, above, postgresql.version.major_number));
+    context.warn(
+        fmt::format("{0} is directly in {1}, which PostgreSQL does not own, and clones are created "
+                    "beside the data directory: new nodes are refused; {0}/{2}/data works",
+                    postgresql.data_directory, above, postgresql.version.major_number));
 }
 
 void own_archive_directory(const RuleContext& context) {
@@ -75,13 +75,13 @@ void own_archive_directory(const RuleContext& context) {
 }
 
 constexpr std::array<Rule, 4> kPathRules{{
-    {"data-and-archive-apart", "Neither of data directory and archive holds the other.", kPaths,
-     data_and_archive_apart},
-    {"own-data-directory", "The data directory is none of the system's directories.", kData,
+    {"data-and-archive-apart", "The data directory and the archive do not contain each other.",
+     kPaths, data_and_archive_apart},
+    {"own-data-directory", "The data directory is not a system directory.", kData,
      own_data_directory},
-    {"room-beside-data", "The directory above the data directory is none of the system's either.",
-     kData, room_beside_data},
-    {"own-archive-directory", "The archive is none of the system's directories.", kArchive,
+    {"room-beside-data", "The parent of the data directory is not a system directory.", kData,
+     room_beside_data},
+    {"own-archive-directory", "The archive is not a system directory.", kArchive,
      own_archive_directory},
 }};
 

@@ -20,7 +20,7 @@ constexpr std::array<std::string_view, 2> kAlone{"pgmahout_standbys_lost", "pgma
 constexpr std::array<std::string_view, 3> kPromise{"pgmahout_postgresql_settings",
                                                    "pgmahout_synchronous", "pgmahout_durability"};
 
-// As parse_bool() of PostgreSQL: an enumeration wants the whole word, a bool the beginning of it.
+// As in PostgreSQL: an enum needs the whole word, while parse_bool() accepts a prefix.
 bool is_off(std::string_view value) {
   return value == "off" || value == "false" || value == "no" || value == "0";
 }
@@ -37,7 +37,7 @@ bool tells_too_early(std::string_view value) {
 void enough_confirmers(const RuleContext& context) {
   const auto& replication = context.cluster().replication;
   const auto others = static_cast<int>(context.cluster().nodes.size()) - 1;
-  // A single node is the fault that node-count tells.
+  // The rule node-count reports a single node.
   if (replication.synchronous == Synchronous::off || others < 1) return;
   if (replication.confirmations > others)
     context.refuse(fmt::format("{} other nodes cannot confirm a commit: there are {}",
@@ -49,8 +49,8 @@ void failover_possible(const RuleContext& context) {
   const auto& replication = context.cluster().replication;
   if (replication.synchronous == Synchronous::off && replication.durability == Durability::required)
     context.refuse(
-        "off leaves nothing that proves where the last commit is, and pgmahout_durability: "
-        "required promotes nobody without that proof: no failover would ever happen",
+        "with off, no standby can prove that it has the last commit, and pgmahout_durability: "
+        "required needs that proof: no failover would ever happen",
         "set pgmahout_durability: preferred, or pgmahout_synchronous: quorum");
 }
 
@@ -59,12 +59,12 @@ void nothing_acknowledged_alone(const RuleContext& context) {
   if (replication.standbys_lost == StandbysLost::degrade &&
       replication.durability == Durability::required)
     context.refuse(
-        "a primary that went on alone has commits that nobody else has, and "
-        "pgmahout_durability: required promotes nobody who may lack some",
+        "a primary that continues alone has commits that no standby has, and pgmahout_durability: "
+        "required never promotes a standby that may lack commits",
         "set pgmahout_durability: preferred, or pgmahout_standbys_lost: block");
 }
 
-// What is set for one role, database or session no inventory can see.
+// Settings of a single role, database or session are not in the inventory and cannot be checked.
 void promise_is_kept(const RuleContext& context) {
   const auto& replication = context.cluster().replication;
   if (replication.synchronous == Synchronous::off || replication.durability != Durability::required)
@@ -72,36 +72,36 @@ void promise_is_kept(const RuleContext& context) {
   for (const auto& [name, value] : context.cluster().postgresql.settings) {
     const auto now = model::lower_case(value);
     if (model::lower_case(name) == "synchronous_commit" && tells_too_early(now))
-      context.refuse(fmt::format("synchronous_commit: {} tells clients of commits that no other "
+      context.refuse(fmt::format("synchronous_commit: {} acknowledges commits that no other "
                                  "node has on disk, and pgmahout_durability: required promises "
                                  "that none of them is ever lost",
                                  value),
-                     "take it out, or set pgmahout_durability: preferred");
+                     "remove it, or set pgmahout_durability: preferred");
     if (model::lower_case(name) == "fsync" && begins_off(now))
-      context.refuse(fmt::format("fsync: {} confirms commits that are on no disk, and "
+      context.refuse(fmt::format("fsync: {} acknowledges commits that are not on disk, and "
                                  "pgmahout_durability: required promises that none of them is "
                                  "ever lost",
                                  value),
-                     "take it out, or set pgmahout_durability: preferred");
+                     "remove it, or set pgmahout_durability: preferred");
   }
 }
 
 constexpr std::array<Rule, 4> kReplicationRules{{
     {"enough-confirmers",
-     "A commit is confirmed by no more nodes than there are beside the primary: otherwise every "
-     "commit waits for ever.",
+     "A commit needs no more confirmations than there are standbys. Otherwise every commit waits "
+     "forever.",
      kConfirmations, enough_confirmers},
     {"failover-possible",
-     "Asynchronous replication goes with pgmahout_durability: preferred: nothing could ever be "
-     "proven, so no failover would ever happen.",
+     "Asynchronous replication needs pgmahout_durability: preferred. Otherwise no failover would "
+     "ever happen.",
      kProof, failover_possible},
     {"nothing-acknowledged-alone",
-     "A primary that may go on without standbys goes with pgmahout_durability: preferred, for it "
-     "has commits that nobody else has.",
+     "A primary that may continue without standbys needs pgmahout_durability: preferred, because "
+     "it has commits that no standby has.",
      kAlone, nothing_acknowledged_alone},
     {"confirmed-is-on-disk",
-     "With pgmahout_durability: required no parameter of PostgreSQL lets a commit be confirmed "
-     "before it is on the disks of as many nodes as are to confirm it.",
+     "With pgmahout_durability: required, no PostgreSQL parameter acknowledges a commit before it "
+     "is on disk on the confirming nodes.",
      kPromise, promise_is_kept},
 }};
 

@@ -6,7 +6,7 @@
 
 namespace pgmahout::inventory::rules {
 
-/// The chapters of the rule book.
+/// The rules, by topic.
 [[nodiscard]] std::span<const Rule> node_rules();
 [[nodiscard]] std::span<const Rule> network_rules();
 [[nodiscard]] std::span<const Rule> version_rules();

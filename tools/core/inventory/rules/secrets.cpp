@@ -86,7 +86,7 @@ bool is_well_known(const Named& secret) {
   const std::string& text = secret.secret->reveal();
   const std::string core = core_of(text);
   if (std::ranges::find(kWords, core) != kWords.end()) return true;
-  // Digits alone are counted through in no time.
+  // Digits alone are quickly brute-forced.
   const bool digits = std::ranges::all_of(
       text, [](char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0; });
   return digits || (!secret.user.empty() && (text == secret.user || core == core_of(secret.user)));
@@ -110,19 +110,19 @@ void not_weak(const RuleContext& context) {
   if (context.bound->policy.allow_weak_passwords) return;
   for (const auto& secret : all_secrets(context.cluster())) {
     if (secret.secret->empty()) continue;
-    // Those of a server that was taken over are in use: another one would lock applications out.
+    // An adopted server's passwords are in use: changing them would lock applications out.
     if (secret.key == kSecrets[6] && !context.cluster().adopt.empty()) continue;
     if (is_well_known(secret))
       refuse(context, secret, "is well known or easily guessed",
-             "make one up: openssl rand -hex 16 (in a lab: pgmahout_allow_weak_passwords: true)");
+             "generate one: openssl rand -hex 16 (in a lab: pgmahout_allow_weak_passwords: true)");
     else if (secret.secret->reveal().size() < kShortest)
       refuse(context, secret, fmt::format("is shorter than {} characters", kShortest),
-             "make one up: openssl rand -hex 16 (in a lab: pgmahout_allow_weak_passwords: true)");
+             "generate one: openssl rand -hex 16 (in a lab: pgmahout_allow_weak_passwords: true)");
   }
 }
 
-// What PostgreSQL takes for a hash that was made elsewhere and stores as it is (crypt.c:
-// get_password_type): nobody could log in with it, and Pgpool-II would send it as a password.
+// PostgreSQL stores such text as a ready-made hash (get_password_type in crypt.c). Pgpool-II would
+// send it as the password, and every login would fail.
 bool looks_hashed(const std::string& text) {
   constexpr std::size_t kMd5Length = 35;
   if (text.starts_with("SCRAM-SHA-256$")) return true;
@@ -134,7 +134,7 @@ void not_hashed(const RuleContext& context) {
   for (const auto& secret : all_secrets(context.cluster()))
     if (looks_hashed(secret.secret->reveal()))
       refuse(context, secret, "is a hash, which PostgreSQL would store as it is",
-             "give the password itself, in a vault: the hash is made from it");
+             "give the password itself, in a vault: the hash is computed from it");
 }
 
 void plain_watchdog_key(const RuleContext& context) {
@@ -147,14 +147,14 @@ void plain_watchdog_key(const RuleContext& context) {
     context.refuse(
         "it holds other characters than letters and digits, which crash the watchdog of "
         "some releases",
-        "make one up: openssl rand -hex 16");
+        "generate one: openssl rand -hex 16");
 }
 
 constexpr std::array<Rule, 5> kSecretRules{{
     {"secrets-not-empty", "No password and no key is empty.", kSecrets, not_empty},
     {"secrets-without-line-breaks",
      "No secret holds a line break or NUL: .pgpass, pool_passwd and "
-     "the others are files of lines.",
+     "the others are line-based.",
      kSecrets, no_line_breaks},
     {"secrets-not-weak",
      "No secret is well known, its user's name, digits alone or shorter than 8 "
@@ -162,7 +162,7 @@ constexpr std::array<Rule, 5> kSecretRules{{
      kStrength, not_weak},
     {"secrets-are-no-hashes", "Passwords are given as they are, not as md5 or SCRAM hashes.",
      kPasswords, not_hashed},
-    {"plain-watchdog-key", "The watchdog's key is of letters and digits.", kWatchdogKey,
+    {"plain-watchdog-key", "The watchdog key has only letters and digits.", kWatchdogKey,
      plain_watchdog_key},
 }};
 

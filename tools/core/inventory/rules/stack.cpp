@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::array<std::string_view, 1> kStack{"pgmahout_stack"};
 
-// Secrets may stay in the vault: the way back to the other stack needs them.
+// Secrets may stay in the vault: converting back to the other stack needs them.
 void rows_of_own_stack(const RuleContext& context) {
   for (const auto& [said, place] : context.bound->places) {
     const auto& setting = *settings::find_setting(said.first);
@@ -23,7 +23,7 @@ void rows_of_own_stack(const RuleContext& context) {
         place,
         fmt::format("{} belongs to the stack {}, and pgmahout_stack is {}", setting.key,
                     model::name_of(*setting.only), model::name_of(context.cluster().stack)),
-        "take the line out");
+        "remove the line");
   }
 }
 
@@ -32,8 +32,8 @@ void patroni_can_serve(const RuleContext& context) {
   if (cluster.nodes.size() < 3)
     context.refuse("etcd needs three nodes to survive the loss of one", "add a node");
   if (!cluster.proxy.wanted)
-    context.refuse("Patroni needs HAProxy to lead clients to the primary",
-                   "take pgmahout_haproxy out");
+    context.refuse("Patroni needs HAProxy to route clients to the primary",
+                   "remove pgmahout_haproxy");
   if (cluster.replication.synchronous == model::Synchronous::priority)
     context.refuse("Patroni chooses the synchronous standbys in no fixed order",
                    "set pgmahout_synchronous to quorum");

@@ -17,7 +17,7 @@ constexpr std::array<std::string_view, 5> kGuard{
     "pgmahout_promotion_wait_ms", "pgmahout_fence_after_ms", "pgmahout_stop_bound_ms",
     "pgmahout_pgpool_settings", "pgmahout_failover_profile"};
 constexpr const char* kHint =
-    "take the timers out of pgmahout_pgpool_settings and choose a profile";
+    "remove the timers from pgmahout_pgpool_settings and choose a profile";
 
 void timers_are_numbers(const RuleContext& context) {
   const auto timers = settings::effective_timers(context.cluster());
@@ -45,7 +45,7 @@ void votes_meet(const RuleContext& context) {
       fmt::format(
           "the slowest health check takes {} s ((retries + 1) x timeout + retries x delay, "
           "and {} s until it begins), but Pgpool-II forgets a vote after {} s, so a majority "
-          "may never meet",
+          "may never be reached",
           slowest.count(), timers->checked_after.count(), settings::kVoteWindow.count()),
       kHint);
 }
@@ -71,7 +71,7 @@ void connect_within_check(const RuleContext& context) {
         kHint);
 }
 
-// Any of them may have broken the sum: the first that somebody set.
+// Any of these settings can break the sum; blame the first that the user has set.
 std::string_view key_at_fault(const RuleContext& context) {
   const auto is_set = [&context](std::string_view key) {
     return context.bound->places.contains({std::string(key), ""});
@@ -87,12 +87,12 @@ void fence_before_promotion(const RuleContext& context) {
   RuleContext about = context;
   about.key = key_at_fault(context);
   about.refuse(
-      fmt::format("a primary that is cut off has ended after {} ms at the slowest "
-                  "(wd_heartbeat_deadtime + wd_interval + fence_after + stop_bound), and another "
-                  "may be promoted after {} ms (promotion_wait): with less than {} ms between, "
-                  "both may be writable at once",
-                  fence.count(), timers->promotion_wait.count(), settings::kFenceMargin.count()),
-      fmt::format("set pgmahout_promotion_wait_ms to {} or more, or take the timers out",
+      fmt::format(
+          "an isolated primary may take {} ms to stop (wd_heartbeat_deadtime + wd_interval + "
+          "fence_after + stop_bound), and a standby may be promoted after {} ms (promotion_wait): "
+          "with a margin of less than {} ms, both may be writable at once",
+          fence.count(), timers->promotion_wait.count(), settings::kFenceMargin.count()),
+      fmt::format("set pgmahout_promotion_wait_ms to {} or more, or remove the custom timers",
                   (fence + settings::kFenceMargin).count()));
 }
 
@@ -102,11 +102,12 @@ constexpr std::array<Rule, 6> kTimerRules{{
      "rules below can be checked.",
      kTimers, timers_are_numbers},
     {"checks-run",
-     "Health checks are on and end: without them only a client's error on the leader "
-     "is seen, which quarantines a node and never fails over.",
+     "Health checks are on and have a timeout. Without them Pgpool-II sees only a client's error "
+     "on the leader, which quarantines a node and never fails over.",
      kTimers, checks_run},
-    {"votes-meet", "The slowest health check is shorter than the 15 seconds that a vote counts.",
-     kTimers, votes_meet},
+    {"votes-meet",
+     "The slowest health check is shorter than the 15 seconds for which a vote is valid.", kTimers,
+     votes_meet},
     {"heartbeat-fits", "The heartbeat's deadtime is at least three times the interval.", kTimers,
      heartbeat_fits},
     {"connect-within-check",
@@ -114,8 +115,8 @@ constexpr std::array<Rule, 6> kTimerRules{{
      "makes it.",
      kTimers, connect_within_check},
     {"fence-before-promotion",
-     "A primary that is cut off is fenced before another may be promoted: otherwise two accept "
-     "commits at once.",
+     "An isolated primary is fenced before a standby may be promoted. Otherwise both accept "
+     "commits.",
      kGuard, fence_before_promotion},
 }};
 

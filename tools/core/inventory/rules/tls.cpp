@@ -27,14 +27,15 @@ void authority_signs(const RuleContext& context) {
   const auto& tls = context.cluster().tls;
   if (tls.authorities.empty()) {
     if (!tls.authority_key.empty())
-      context.refuse("its key is given, and no certificate", "set pgmahout_tls_ca as well");
+      context.refuse("the CA's key is set, but its certificate is not",
+                     "set pgmahout_tls_ca as well");
     return;
   }
   if (!model::validity_of(tls.authorities))
-    return context.refuse("this is no certificate", "give it as PEM, whole and without changes");
+    return context.refuse("this is not a certificate", "give it as PEM, whole and without changes");
   if (!tls.authority_key.empty() && !model::fits(tls.authorities, tls.authority_key))
     context.refuse("pgmahout_tls_ca_key is not the key of its first certificate",
-                   "put the authority that signs first");
+                   "put the signing CA first");
 }
 
 void given_certificates_serve(const RuleContext& context) {
@@ -53,15 +54,17 @@ void given_certificates_serve(const RuleContext& context) {
       context.refuse(node, valid->from > now ? "it is not valid yet" : "it has expired",
                      "give one that is valid today");
     else if (!model::is_signed_by(node.given_certificate, cluster.tls.authorities))
-      context.refuse(node, "none of the authorities in pgmahout_tls_ca has signed it",
-                     "add the authority there, and what lies between the two to the certificate");
+      context.refuse(
+          node, "none of the authorities in pgmahout_tls_ca has signed it",
+          "add its CA there, and append any intermediate certificates to the node's certificate");
     else if (!missing.empty())
       context.refuse(node, fmt::format("it does not name {}", fmt::join(missing, " and ")),
-                     "any node may hold the virtual address: have both in its alternative names");
+                     "any node may hold the virtual address: list both addresses as subject "
+                     "alternative names");
   }
 }
 
-// Each would lock the nodes out of each other at once.
+// Each of these cases would immediately stop the nodes from connecting to each other.
 void required_can_be(const RuleContext& context) {
   const auto& cluster = context.cluster();
   if (!is_required(cluster)) return;
@@ -69,20 +72,21 @@ void required_can_be(const RuleContext& context) {
     const std::string plain = model::lower_case(name);
     if (plain == "ssl" || plain == "ssl_cert_file" || plain == "ssl_key_file")
       return context.refuse(
-          fmt::format("required is not possible beside {} in pgmahout_postgresql_settings", name),
+          fmt::format("required cannot be combined with {} in pgmahout_postgresql_settings", name),
           "give the certificate with pgmahout_tls_certificate and pgmahout_tls_key instead");
   }
   if (cluster.tls.authorities.empty())
-    return context.refuse("required needs an authority, by which the nodes know each other",
-                          "pgmahout passwords --new makes one; until then: offered");
+    return context.refuse(
+        "required needs a certificate authority, so that the nodes can verify each other",
+        "pgmahout passwords --new creates one; until then use offered");
   for (const auto& node : cluster.nodes) {
     if (cluster.tls.authority_key.empty() && node.given_certificate.empty())
-      return context.refuse("nobody can sign the certificate of " + node.name,
+      return context.refuse("there is no CA key to sign the certificate of " + node.name,
                             "set pgmahout_tls_ca_key, or pgmahout_tls_certificate for each host");
     if (node.in_use && !model::is_signed_by(node.postgresql_certificate, cluster.tls.authorities))
       return context.refuse(
           fmt::format("the server on {} has no certificate of the authority yet", node.name),
-          "run site.yml once with pgmahout_tls: offered, which brings it, then with required");
+          "run site.yml once with pgmahout_tls: offered, which installs it, then with required");
   }
 }
 
@@ -90,12 +94,12 @@ constexpr std::array<Rule, 3> kTlsRules{{
     {"tls-authority", "The authority has a certificate, and the key that belongs to it.",
      kAuthority, authority_signs},
     {"tls-given-certificates",
-     "A certificate from elsewhere is valid, has its key, names the node and the virtual address, "
+     "A supplied certificate is valid, has its key, names the node and the virtual address, "
      "and a trusted authority has signed it.",
      kGiven, given_certificates_serve},
     {"tls-required",
-     "Nobody has to connect encrypted before every server has a certificate that the others trust.",
-     kRequired, required_can_be},
+     "TLS is required only once every server has a certificate that the others trust.", kRequired,
+     required_can_be},
 }};
 
 }  // namespace

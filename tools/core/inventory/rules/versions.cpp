@@ -17,12 +17,12 @@ constexpr std::array<std::string_view, 1> kVersion{"pgmahout_pgpool_version"};
 constexpr model::Version k47{4, 7, 0};
 constexpr model::Version k42{4, 2, 0};
 
-// "4.6" names the branch: which release it will be, the repository decides.
+// "4.6" names only the branch; the repository decides the release.
 void heartbeat_works(const RuleContext& context) {
   if (model::hears_no_heartbeat(context.cluster().pgpool.version))
     context.warn(
-        "Pgpool-II 4.6.0 to 4.6.2 (Debian 13 has 4.6.1) hear no heartbeats, so pgmahout-guard "
-        "alone notices a lost host; with 4.6.3 or later both do");
+        "Pgpool-II 4.6.0 to 4.6.2 (Debian 13 has 4.6.1) receive no heartbeats, so only "
+        "pgmahout-guard notices a lost host; with 4.6.3 or later both do");
 }
 
 void ipv6_works(const RuleContext& context) {
@@ -43,17 +43,16 @@ void maintained(const RuleContext& context) {
   if (context.cluster().pgpool.version < k42)
     context.warn(
         "Pgpool-II 4.1 is no longer maintained: two leaders after a lost beacon is one of "
-        "the faults that were never mended in it");
+        "the bugs that were never fixed in it");
 }
 
 constexpr std::array<Rule, 3> kVersionRules{{
-    {"heartbeat-works", "Warned about: Pgpool-II 4.6.0 to 4.6.2, whose heartbeat is broken.",
+    {"heartbeat-works", "Pgpool-II 4.6.0 to 4.6.2 give a warning: their heartbeat is broken.",
      kVersion, heartbeat_works},
     {"ipv6-works",
-     "Nodes have IPv6 addresses only with Pgpool-II 4.7, whose watchdog is the first "
-     "to speak it.",
-     kIpv6, ipv6_works, model::Stack::pgpool},
-    {"maintained", "Warned about: a Pgpool-II that nobody mends.", kVersion, maintained},
+     "IPv6 node addresses need Pgpool-II 4.7, whose watchdog is the first to support them.", kIpv6,
+     ipv6_works, model::Stack::pgpool},
+    {"maintained", "An unmaintained Pgpool-II gives a warning.", kVersion, maintained},
 }};
 
 }  // namespace
