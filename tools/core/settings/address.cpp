@@ -16,7 +16,7 @@ bool bit_of(const Address& address, int index) {
 }  // namespace
 
 std::optional<Address> parse_address(const std::string& text) {
-  // inet_pton stops at a NUL byte and would take the rest for nothing.
+  // inet_pton would ignore everything after a NUL byte.
   if (text.find('\0') != std::string::npos) return std::nullopt;
   Address address;
   if (::inet_pton(AF_INET, text.c_str(), address.bytes.data()) == 1) return address;

@@ -28,9 +28,9 @@ struct Network {
   int prefix = 0;
 
   [[nodiscard]] bool contains(const Address& address) const;
-  /// All host bits 0: the name of the network itself, no host's address.
+  /// All host bits 0: the network address, which no host can have.
   [[nodiscard]] bool is_base(const Address& address) const;
-  /// All host bits 1: in IPv4 the broadcast address, no host's address.
+  /// All host bits 1: in IPv4 the broadcast address, which no host can have.
   [[nodiscard]] bool is_broadcast(const Address& address) const;
 };
 

@@ -15,7 +15,7 @@ namespace pgmahout::settings {
 
 namespace {
 
-// YAML 1.1 reads a bare off as false; where off is a choice, nothing else can be meant by it.
+// YAML 1.1 reads an unquoted off as false. If off is one of the choices, false means off.
 std::optional<std::string> as_choice(const Value& value,
                                      std::span<const std::string_view> choices) {
   const auto* flag = std::get_if<bool>(&value.data);
@@ -102,7 +102,7 @@ struct Apply {
 Complaints apply(const Setting& setting, const ValuePtr& value, Target& target) {
   Complaints complaints;
   if (value->is_null()) {
-    complaints.push_back({value->place, "has no value", "give it one or take the line out"});
+    complaints.push_back({value->place, "has no value", "give it a value or remove the line"});
     return complaints;
   }
   std::visit(Apply{value, target, complaints}, setting.type);
@@ -119,7 +119,7 @@ void apply_default(const Setting& setting, Target& target) {
   if (setting.required || is_container) return;
   const auto value =
       std::make_shared<const Value>(Value{.data = std::string(setting.default_text)});
-  // A default that does not fit its own type is a fault of the table; a test applies them all.
+  // An invalid default is a bug in the table; a test applies all defaults.
   (void)apply(setting, value, target);
 }
 

@@ -20,32 +20,31 @@ constexpr std::array kBackupRows{
         .type = TextType{&form::kBackupTarget,
                          [](Target& t, std::string v) { t.cluster->backup.target = std::move(v); }},
         .default_text = "",
-        .doc = "Where backups go: a bucket in an object store that speaks S3, like "
-               "https://s3.example.com/bucket; a directory that every node has mounted; "
-"or one on another host of the inventory, like ssh://10.0.0.190/srv/backups. "
-               "Empty: there are no backups, for only you know a place that survives the "
-               "nodes."},
+        .doc = "The backup repository: an S3 bucket (https://s3.example.com/bucket), a directory "
+               "that every node has mounted, or a directory on another inventory host "
+               "(ssh://10.0.0.190/srv/backups). Empty: no backups, because only you know a "
+               "location that survives the loss of the nodes."},
     Setting{.key = "pgmahout_backup_key",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
               t.cluster->backup.key = std::move(v);
             }},
             .default_text = "",
-            .doc = "The access key of the object store, by which it knows us."},
+            .doc = "Access key ID for the S3 object store that holds the backups."},
     Setting{.key = "pgmahout_backup_secret",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
               t.cluster->backup.secret = std::move(v);
             }},
             .default_text = "",
-            .doc = "The secret that belongs to it, by which it believes us."},
+            .doc = "Secret access key that belongs to pgmahout_backup_key."},
     Setting{
         .key = "pgmahout_backup_region",
         .scope = Scope::cluster,
         .type = TextType{&form::kAnything,
                          [](Target& t, std::string v) { t.cluster->backup.region = std::move(v); }},
-        .default_text = "the one in the address of Amazon's hosts, else us-east-1",
-        .doc = "The region of the object store. Most stores but Amazon's take any.",
+        .default_text = "the region in an Amazon host name, else us-east-1",
+        .doc = "Region of the object store. Most stores other than Amazon's accept any region.",
         .derive =
             [](Target& t) {
               const auto store = parse_object_store(t.cluster->backup.target);
@@ -58,16 +57,16 @@ constexpr std::array kBackupRows{
                                t.cluster->backup.authorities = std::move(v);
                              }},
             .default_text = "",
-            .doc = "Certificates of those that have signed the object store's. Empty: those that "
-                   "the nodes' systems trust."},
+            .doc = "CA certificates for verifying the object store. Empty: the nodes' system "
+                   "trust store."},
     Setting{.key = "pgmahout_backup_passphrase",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
               t.cluster->backup.passphrase = std::move(v);
             }},
-            .default_text = "made from pgmahout_password_key",
-            .doc = "Encrypts the backups. Without it, or the key that it is made from, nothing can "
-                   "be restored: keep a copy of the inventory and its vault elsewhere.",
+            .default_text = "derived from pgmahout_password_key",
+            .doc = "Encrypts the backups. A restore needs this passphrase or the key it is "
+                   "derived from, so keep a copy of the inventory and its vault elsewhere.",
             .derive =
                 [](Target& t) {
                   t.cluster->backup.passphrase = derived_backup_passphrase(*t.cluster);
@@ -80,8 +79,8 @@ constexpr std::array kBackupRows{
                                t.cluster->backup.full = model::parse_schedule(text).value();
                              }},
             .default_text = "Sun 01:00",
-            .doc = "When everything is backed up, by the nodes' clocks. Once a week, when few "
-                   "people work."},
+            .doc = "Schedule of full backups, by the nodes' clocks. Weekly by default, at a quiet "
+                   "time."},
     Setting{.key = "pgmahout_backup_diff",
             .scope = Scope::cluster,
             .type = TextType{&form::kSchedule,
@@ -90,8 +89,8 @@ constexpr std::array kBackupRows{
                                t.cluster->backup.difference = model::parse_schedule(text).value();
                              }},
             .default_text = "Mon..Sat 01:00",
-            .doc = "When the files are that have changed since. Daily, so that a restore has "
-                   "little WAL to replay."},
+            .doc = "Schedule of differential backups (files changed since the full backup). Daily "
+                   "by default, so that a restore has little WAL to replay."},
     Setting{.key = "pgmahout_backup_trial",
             .scope = Scope::cluster,
             .type = TextType{&form::kSchedule,
@@ -100,8 +99,9 @@ constexpr std::array kBackupRows{
                                t.cluster->backup.trial = model::parse_schedule(text).value();
                              }},
             .default_text = "Sat 03:00",
-            .doc = "When the data of some moment are brought back beside the cluster, checked and "
-                   "thrown away again. Once a week: a backup that nobody has restored is a hope."},
+            .doc = "Schedule of test restores: the data is restored to a point in time beside the "
+                   "cluster, checked and deleted. Weekly by default, because an untested backup "
+                   "may not restore."},
     Setting{.key = "pgmahout_backup_keep_days",
             .scope = Scope::cluster,
             .type = IntegerType{1, kLongestKept,
@@ -109,7 +109,8 @@ constexpr std::array kBackupRows{
                                   t.cluster->backup.keep_days = static_cast<int>(v);
                                 }},
             .default_text = "14",
-            .doc = "How many days back one can restore. Two weeks, for mistakes are found late."},
+            .doc = "How many days back you can restore. Two weeks by default, because mistakes "
+                   "are noticed late."},
     Setting{.key = "pgmahout_backup_processes",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMostProcesses,
@@ -117,7 +118,8 @@ constexpr std::array kBackupRows{
                                   t.cluster->backup.processes = static_cast<int>(v);
                                 }},
             .default_text = "2",
-            .doc = "How many files are compressed at a time. Few, for the node has other work."},
+            .doc = "How many files are compressed in parallel. Low by default, because the node "
+                   "has other work."},
     Setting{.key = "pgmahout_archive_timeout",
             .scope = Scope::cluster,
             .type =
@@ -127,8 +129,9 @@ constexpr std::array kBackupRows{
                       t.cluster->postgresql.archive_timeout = static_cast<int>(v);
                     }},
             .default_text = "60 with pgmahout_backup_target, else 0",
-            .doc = "Seconds after which WAL is archived though its file is not full: as much may "
-                   "be lost with all nodes together. 0: when it is full.",
+            .doc = "Seconds after which a WAL segment is archived even if it is not full. This "
+                   "much may be lost if all nodes are lost together. 0: archive only full "
+                   "segments.",
             .derive =
                 [](Target& t) {
                   t.cluster->postgresql.archive_timeout =

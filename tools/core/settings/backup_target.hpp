@@ -7,12 +7,12 @@
 
 namespace pgmahout::settings {
 
-/// A place in an object store that speaks S3.
+/// A location in an S3-compatible object store.
 struct ObjectStore {
   std::string host;
   std::uint16_t port = 443;
   std::string bucket;
-  std::string folder;  ///< in the bucket, "/" first; empty: the bucket itself
+  std::string folder;  ///< begins with "/"; empty: the top of the bucket
 
   bool operator==(const ObjectStore&) const = default;
 };
@@ -20,15 +20,15 @@ struct ObjectStore {
 /// Reads https://HOST[:PORT]/BUCKET[/FOLDER]; nothing for any other text.
 [[nodiscard]] std::optional<ObjectStore> parse_object_store(std::string_view address);
 
-/// The region in the name of one of Amazon's hosts, else the one that other stores take for any.
+/// The region from an Amazon host name, else us-east-1, which other stores accept.
 [[nodiscard]] std::string region_of(const ObjectStore& store);
 
-/// Whether the host is Amazon's, which wants the bucket in the host's name and not in the path.
+/// Whether the store is Amazon's, which expects the bucket in the host name instead of the path.
 [[nodiscard]] bool is_amazons(const ObjectStore& store);
 
 /// A directory on a host that keeps backups, reached by SSH.
 struct BackupHost {
-  /// Its user there, whom site.yml makes.
+  /// The user on that host; site.yml creates it.
   static constexpr const char* kUser = "pgmahout-backup";
 
   std::string host;

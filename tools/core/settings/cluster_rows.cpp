@@ -24,8 +24,8 @@ constexpr std::array kRows{
             .type = TextType{&form::kClusterName,
                              [](Target& t, std::string v) { t.cluster->name = std::move(v); }},
             .default_text = "pgmahout",
-            .doc = "Name of the cluster in messages and in the nodes' own description. One cluster "
-                   "needs no name of its own."},
+            .doc = "Name of the cluster in messages and in its description on the nodes. With only "
+                   "one cluster, the default is enough."},
     Setting{.key = "pgmahout_stack",
             .scope = Scope::cluster,
             .type = ChoiceType{model::kNames<model::Stack>,
@@ -38,16 +38,15 @@ constexpr std::array kRows{
     Setting{.key = "pgmahout_network",
             .scope = Scope::cluster,
             .type = TextType{&form::kNetwork, set_network},
-            .doc = "The network of the nodes and of the virtual IP address. Who may connect, and "
-                   "the prefix length of the virtual address, follow from it, so it cannot be "
-                   "guessed.",
+            .doc = "The network of the nodes and the virtual address. The access rules and the "
+                   "virtual address's prefix length are derived from it, so it is never guessed.",
             .required = true},
     Setting{.key = "pgmahout_vip",
             .scope = Scope::cluster,
             .type = TextType{&form::kAddress,
                              [](Target& t, std::string v) { t.cluster->vip = std::move(v); }},
-            .doc = "The virtual IP address that clients connect to; it follows the watchdog's "
-                   "leader. A free address of the network: nobody but you knows one.",
+            .doc = "The virtual IP address that clients connect to; it follows the watchdog "
+                   "leader. Choose an unused address in pgmahout_network.",
             .required = true},
     Setting{
         .key = "pgmahout_vip_interface",
@@ -55,21 +54,19 @@ constexpr std::array kRows{
         .type = TextType{&form::kInterface,
                          [](Target& t, std::string v) { t.cluster->vip_interface = std::move(v); }},
         .default_text = "",
-        .doc = "Network device that the virtual address is put on. Empty: on each node the "
-               "device that holds the node's own address, for device names differ between "
-               "machines."},
-    Setting{.key = "pgmahout_repository",
-            .scope = Scope::cluster,
-            .type = ChoiceType{kRepositories,
-                               [](Target& t, std::size_t v) {
-                                 t.cluster->repository = static_cast<model::Repository>(v);
-                               }},
-            .default_text = "pgdg",
-            .doc =
-                "Where packages come from: the PostgreSQL project's own repositories (pgdg), the "
-                "distribution, or whatever the hosts already have configured (none). pgdg is "
-                "the default because distributions carry one major version each and old "
-                "releases of Pgpool-II."},
+        .doc = "Network device for the virtual address. Empty: the device that holds each node's "
+               "own address, because device names differ between machines."},
+    Setting{
+        .key = "pgmahout_repository",
+        .scope = Scope::cluster,
+        .type = ChoiceType{kRepositories,
+                           [](Target& t, std::size_t v) {
+                             t.cluster->repository = static_cast<model::Repository>(v);
+                           }},
+        .default_text = "pgdg",
+        .doc = "Package source: the PostgreSQL project's repositories (pgdg), the distribution, or "
+               "the sources already configured on the hosts (none). pgdg is the default because "
+               "distributions ship only one major version and old Pgpool-II releases."},
     Setting{.key = "pgmahout_firewall",
             .scope = Scope::cluster,
             .type = ChoiceType{kFirewalls,
@@ -77,17 +74,17 @@ constexpr std::array kRows{
                                  t.cluster->firewall = std::string(kFirewalls.at(v));
                                }},
             .default_text = "auto",
-            .doc = "Which firewall is opened for the cluster's ports. auto takes the one that runs "
-                   "on the host and leaves a host without one alone."},
-    Setting{
-        .key = "pgmahout_known_hosts_file",
-        .scope = Scope::cluster,
-        .type =
-            TextType{&form::kHomePath,
-                     [](Target& t, std::string v) { t.cluster->known_hosts_file = std::move(v); }},
-        .default_text = "~/.ssh/known_hosts",
-        .doc = "Pinned SSH host keys on the controller. The default is the file that ssh itself "
-               "uses, so that a host that you have logged in to is known."},
+            .doc = "The firewall in which the cluster's ports are opened. auto uses the one "
+                   "running on the host, and changes nothing on a host without one."},
+    Setting{.key = "pgmahout_known_hosts_file",
+            .scope = Scope::cluster,
+            .type = TextType{&form::kHomePath,
+                             [](Target& t, std::string v) {
+                               t.cluster->known_hosts_file = std::move(v);
+                             }},
+            .default_text = "~/.ssh/known_hosts",
+            .doc = "File with the pinned SSH host keys on the controller. The default is ssh's own "
+                   "file, so hosts that you have logged in to are already known."},
     Setting{.key = "pgmahout_failover_profile",
             .scope = Scope::cluster,
             .type = ChoiceType{kProfileNames,
@@ -96,15 +93,15 @@ constexpr std::array kRows{
                                      static_cast<model::FailoverProfile>(v);
                                }},
             .default_text = "balanced",
-            .doc = "From which every timer is derived (see the table below). fast suits machines "
-                   "that never pause; safe rides out live migrations and snapshots; balanced is "
-                   "the default because a needless failover costs more than a few seconds."},
+            .doc = "Selects all timers (see the table below). fast suits machines that never "
+                   "pause; safe tolerates live migrations and snapshots. balanced is the default "
+                   "because a needless failover costs more than a few seconds of waiting."},
     Setting{.key = "pgmahout_allow_weak_passwords",
             .scope = Scope::cluster,
             .type = BooleanType{[](Target& t, bool v) { t.policy->allow_weak_passwords = v; }},
             .default_text = "false",
-            .doc = "Accepts short and well-known passwords. For throw-away labs only: whoever "
-                   "guesses the superuser's password owns the hosts."},
+            .doc = "Accepts short and well-known passwords. For throw-away labs only: a guessed "
+                   "superuser password gives control of the hosts."},
 };
 
 }  // namespace

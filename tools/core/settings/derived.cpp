@@ -14,7 +14,7 @@ namespace pgmahout::settings {
 
 namespace {
 
-// What the user's own parameters say, or else the given number.
+// The user's value of the parameter, or `otherwise`.
 std::int64_t number_of(const model::Pgpool& pgpool, const std::string& name,
                        std::int64_t otherwise) {
   const auto found = pgpool.settings.find(name);
@@ -24,7 +24,7 @@ std::int64_t number_of(const model::Pgpool& pgpool, const std::string& name,
   return number;
 }
 
-// A parameter that needs a restart does not change, then, while a cluster has three to five nodes.
+// Keeps max_connections, which needs a restart, constant for three to five nodes.
 constexpr std::size_t kRoomForNodes = 5;
 
 std::int64_t pools(const model::Cluster& cluster, std::size_t nodes) {
@@ -32,7 +32,7 @@ std::int64_t pools(const model::Cluster& cluster, std::size_t nodes) {
          cluster.pgpool.max_pool;
 }
 
-// Another one for each purpose, of which none tells the key.
+// A different secret for each purpose; none of them reveals the key.
 model::Secret derived_secret(const model::Cluster& cluster, std::string_view purpose) {
   constexpr std::size_t kDigits = 32;
   const std::string& key = cluster.pgpool.password_key.reveal();

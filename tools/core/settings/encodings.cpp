@@ -18,7 +18,7 @@ constexpr std::array<std::string_view, 35> kEncodings{
     "KOI8U",      "ISO_8859_5",   "EUC_JP",  "EUC_CN",  "ISO_8859_6",   "ISO_8859_7",
     "ISO_8859_8", "EUC_JIS_2004", "EUC_KR",  "EUC_TW",  "MULE_INTERNAL"};
 
-// Other names, without what is no letter and no digit.
+// Aliases, reduced to letters and digits.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 13> kOtherNames{
     {{"unicode", "UTF8"},
      {"iso88591", "LATIN1"},

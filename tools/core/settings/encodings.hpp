@@ -13,7 +13,7 @@ namespace pgmahout::settings {
 /// PostgreSQL's name of an encoding that a database can have, found by any spelling (utf-8).
 [[nodiscard]] std::optional<std::string_view> encoding_named(std::string_view text);
 
-/// The encoding that a database of that locale must have; nothing where every one will do.
+/// The encoding that this locale requires of a database; nullopt if any encoding works.
 [[nodiscard]] std::optional<std::string_view> encoding_of_locale(std::string_view locale);
 
 /// Whether it is C, POSIX, or names a locale together with an encoding that a database can have.

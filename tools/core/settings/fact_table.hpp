@@ -7,7 +7,7 @@
 
 namespace pgmahout::settings {
 
-/// The facts of that parameter, in any case of its name, at that version; null when there are none.
+/// The facts of that parameter (case-insensitive) in that version; null if there are none.
 [[nodiscard]] const ParameterFacts* find_facts(std::span<const FactRow> rows, std::string_view name,
                                                int version);
 

@@ -7,9 +7,9 @@ namespace pgmahout::settings {
 
 namespace {
 
-// The most nodes that a cluster has, but one.
+// The maximum number of nodes, minus the primary.
 constexpr std::int64_t kMostConfirmations = 14;
-// Ten minutes: whoever waits longer for a failover has a person do it.
+// Ten minutes: beyond that, a failover might as well be manual.
 constexpr std::int64_t kLongestWaitMs = 600'000;
 
 constexpr std::array kFailoverRows{
@@ -21,11 +21,10 @@ constexpr std::array kFailoverRows{
                                      static_cast<model::Synchronous>(v);
                                }},
             .default_text = "quorum",
-            .doc = "Who confirms a commit before the client hears of it: nobody but the primary "
-                   "(off), any so many of the other nodes (quorum) or the first so many of them in "
-                   "the order of their ids (priority), as many as "
-                   "pgmahout_synchronous_confirmations says. quorum is the default because a "
-                   "commit then outlives the primary, and the slowest node holds nobody up."},
+            .doc = "Which standbys must confirm a commit before the client gets its answer: none "
+                   "(off), any N (quorum), or the first N by node id (priority). N is "
+                   "pgmahout_synchronous_confirmations. quorum is the default because commits then "
+                   "survive the loss of the primary, and the slowest standby does not delay them."},
     Setting{.key = "pgmahout_synchronous_confirmations",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMostConfirmations,
@@ -33,24 +32,24 @@ constexpr std::array kFailoverRows{
                                   t.cluster->replication.confirmations = static_cast<int>(v);
                                 }},
             .default_text = "1",
-            .doc = "How many other nodes confirm each commit. Every further one lets one more node "
-                   "be silent when a failover proves that nothing is lost, and one less be away "
-                   "before commits wait. 1 is the default because three nodes then go on "
-                   "committing without one of their standbys."},
-    Setting{.key = "pgmahout_durability",
-            .scope = Scope::cluster,
-            .type = ChoiceType{model::kNames<model::Durability>,
-                               [](Target& t, std::size_t v) {
-                                 t.cluster->replication.durability =
-                                     static_cast<model::Durability>(v);
-                               }},
-            .default_text = "required",
-            .doc = "What a failover does that cannot prove that every acknowledged commit is kept: "
-                   "it refuses and is tried again when a missing node answers (required), or "
-                   "promotes and states what may be lost (preferred). The proof takes answers from "
-                   "all nodes but the lost primary and pgmahout_synchronous_confirmations - 1 "
-                   "more: of three nodes with one confirmation, from both others. required is the "
-                   "default because an outage ends, but a lost commit is gone."},
+            .doc = "How many standbys must confirm each commit. With each additional confirmation, "
+                   "a failover tolerates one more silent node, but commits tolerate one missing "
+                   "standby fewer. 1 is the default because three nodes then keep committing with "
+                   "one standby down."},
+    Setting{
+        .key = "pgmahout_durability",
+        .scope = Scope::cluster,
+        .type = ChoiceType{model::kNames<model::Durability>,
+                           [](Target& t, std::size_t v) {
+                             t.cluster->replication.durability = static_cast<model::Durability>(v);
+                           }},
+        .default_text = "required",
+        .doc =
+            "What a failover does if it cannot prove that every acknowledged commit is kept. "
+            "required: refuse, and retry when a missing node answers. preferred: promote, and "
+            "report what may be lost. The proof needs answers from all standbys except "
+            "pgmahout_synchronous_confirmations - 1: with three nodes and one confirmation, from "
+            "both. required is the default because an outage ends, but a lost commit is gone."},
     Setting{.key = "pgmahout_standbys_lost",
             .scope = Scope::cluster,
             .type = ChoiceType{model::kNames<model::StandbysLost>,
@@ -59,10 +58,10 @@ constexpr std::array kFailoverRows{
                                      static_cast<model::StandbysLost>(v);
                                }},
             .default_text = "block",
-            .doc = "What a primary does when too few standbys are left to confirm: commits wait "
-                   "(block), or it goes on alone and says so (degrade, which needs "
-                   "pgmahout_durability: preferred). block is the default because commits that "
-                   "nobody else has are lost with the primary."},
+            .doc = "What the primary does when too few standbys are left to confirm commits. "
+                   "block: commits wait. degrade: it continues alone and reports that (needs "
+                   "pgmahout_durability: preferred). block is the default because unconfirmed "
+                   "commits are lost with the primary."},
     Setting{.key = "pgmahout_restart",
             .scope = Scope::cluster,
             .type = ChoiceType{model::kNames<model::Restart>,
@@ -70,13 +69,12 @@ constexpr std::array kFailoverRows{
                                  t.cluster->restart = static_cast<model::Restart>(v);
                                }},
             .default_text = "first",
-            .doc = "What becomes of a primary whose PostgreSQL has crashed: it is restarted in "
-                   "place (first), another node takes its place (never), or whichever lets clients "
-                   "write sooner (quickest). quickest replaces it when more WAL is left to replay "
-                   "than a takeover takes, and only where both standbys prove that nothing is "
-                   "lost. `pgmahout init` writes quickest; first is the default because it is what "
-                   "clusters without this line have always done. A primary whose disk is full is "
-                   "replaced in all cases, for it could not write."},
+            .doc =
+                "What happens when the primary's PostgreSQL crashes. first: restart it in place. "
+                "never: fail over. quickest: fail over if replaying the WAL would take longer and "
+                "both standbys prove that nothing is lost, else restart. `pgmahout init` writes "
+                "quickest; first is the default so that existing clusters keep their behaviour. A "
+                "primary with a full disk is always replaced, because it could not write."},
     Setting{.key = "pgmahout_rejoin",
             .scope = Scope::cluster,
             .type = ChoiceType{model::kNames<model::Rejoin>,
@@ -84,11 +82,10 @@ constexpr std::array kFailoverRows{
                                  t.cluster->rejoin = static_cast<model::Rejoin>(v);
                                }},
             .default_text = "clone",
-            .doc =
-                "How a node whose data went another way than the primary's comes back by itself: "
-                "rewound only (rewind); rewound, or else copied afresh (clone); not at all "
-                "(manual). clone is the default because a cluster that waits for a person to get "
-                "its standby back is one fault from an outage."},
+            .doc = "How a node that has diverged from the primary rejoins automatically. rewind: "
+                   "only by rewinding. clone: by rewinding, else by a fresh copy. manual: it does "
+                   "not. clone is the default because a cluster that waits for an administrator to "
+                   "restore a standby is one fault away from an outage."},
     Setting{.key = "pgmahout_fence_after_ms",
             .scope = Scope::cluster,
             .type = IntegerType{0, kLongestWaitMs,
@@ -96,19 +93,20 @@ constexpr std::array kFailoverRows{
                                   t.cluster->guard_timers.fence_after_ms = static_cast<int>(v);
                                 }},
             .default_text = "0",
-            .doc = "How many milliseconds a primary that has neither the watchdog's quorum nor a "
-                   "standby that answers goes on before its guard stops it. 0: the profile's, "
-                   "which fits the profile's other timers (see the table below)."},
-    Setting{.key = "pgmahout_stop_bound_ms",
-            .scope = Scope::cluster,
-            .type = IntegerType{0, kLongestWaitMs,
-                                [](Target& t, std::int64_t v) {
-                                  t.cluster->guard_timers.stop_bound_ms = static_cast<int>(v);
-                                }},
-            .default_text = "0",
-            .doc = "Within how many milliseconds such a server has ended: it is told to stop at "
-                   "once and then killed. 0: the profile's, which fits the profile's other "
-                   "timers."},
+            .doc = "Milliseconds that the guard waits before it stops a primary that has neither "
+                   "the watchdog's quorum nor a responding standby. 0: the profile's value, which "
+                   "matches its other timers (see the table below)."},
+    Setting{
+        .key = "pgmahout_stop_bound_ms",
+        .scope = Scope::cluster,
+        .type = IntegerType{0, kLongestWaitMs,
+                            [](Target& t, std::int64_t v) {
+                              t.cluster->guard_timers.stop_bound_ms = static_cast<int>(v);
+                            }},
+        .default_text = "0",
+        .doc =
+            "Milliseconds within which a fenced server must have stopped: it gets an immediate "
+            "shutdown and is then killed. 0: the profile's value, which matches its other timers."},
     Setting{.key = "pgmahout_promotion_wait_ms",
             .scope = Scope::cluster,
             .type = IntegerType{0, kLongestWaitMs,
@@ -116,10 +114,9 @@ constexpr std::array kFailoverRows{
                                   t.cluster->guard_timers.promotion_wait_ms = static_cast<int>(v);
                                 }},
             .default_text = "0",
-            .doc =
-                "How many milliseconds after the old primary was last known to be in touch "
-                "another may be promoted when the old one may still run and acknowledge commits. "
-                "It must exceed the slowest fence by 500. 0: the profile's, which does."},
+            .doc = "Milliseconds from the last known contact with the old primary until a standby "
+                   "may be promoted, if the old primary may still be acknowledging commits. It "
+                   "must exceed the slowest fence by 500. 0: the profile's value, which does."},
 };
 
 }  // namespace

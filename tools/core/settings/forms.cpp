@@ -11,7 +11,7 @@ namespace pgmahout::settings::form {
 
 namespace {
 
-// NAMEDATALEN - 1: PostgreSQL cuts longer names, and then finds another one than was meant.
+// NAMEDATALEN - 1: PostgreSQL truncates longer names, which may then match the wrong object.
 constexpr std::size_t kNameLength = 63;
 // IFNAMSIZ - 1 of the Linux kernel.
 constexpr std::size_t kInterfaceLength = 15;
@@ -90,7 +90,7 @@ bool is_size(const std::string& text) {
 
 bool is_wal_size(const std::string& text) { return text == "-1" || is_size(text); }
 
-// It is a part of paths and of a unit's name.
+// The name becomes part of paths and of a systemd unit's name.
 bool is_instance(const std::string& text) {
   return is_cluster_name(text) && std::isalnum(static_cast<unsigned char>(text.front())) != 0;
 }

@@ -16,11 +16,10 @@ constexpr std::array kMonitoringRows{
                                  t.cluster->monitoring.kind = static_cast<model::Monitors>(v);
                                }},
             .default_text = "off",
-            .doc = "exporters: every node tells a Prometheus how it is, yours or the one that "
-                   "site.yml sets up on the hosts of the group monitoring. prometheus: every node "
-                   "also runs one, with a page to look at and an Alertmanager. pgmahout "
-                   "init writes prometheus; off opens no new port on the hosts of an older "
-                   "inventory."},
+            .doc = "exporters: every node exports metrics, for your Prometheus or the one that "
+                   "site.yml installs on the hosts of the group monitoring. prometheus: every node "
+                   "also runs Prometheus, a status page and Alertmanager. pgmahout init writes "
+                   "prometheus; off is the default so that existing clusters open no new ports."},
     Setting{.key = "pgmahout_monitoring_network",
             .scope = Scope::cluster,
             .type = TextType{&form::kNetwork,
@@ -28,8 +27,8 @@ constexpr std::array kMonitoringRows{
                                t.cluster->monitoring.network = std::move(v);
                              }},
             .default_text = "pgmahout_network",
-            .doc = "From where people and a Prometheus may look, beside the nodes themselves: "
-                   "nothing there asks for a login.",
+            .doc = "The network from which browsers and Prometheus may reach the monitoring ports, "
+                   "in addition to the nodes. These ports require no login.",
             .derive = [](Target& t) { t.cluster->monitoring.network = t.cluster->network; }},
     Setting{.key = "pgmahout_monitoring_user",
             .scope = Scope::cluster,
@@ -38,8 +37,8 @@ constexpr std::array kMonitoringRows{
                                t.cluster->monitoring.user = std::move(v);
                              }},
             .default_text = "prometheus",
-            .doc = "Role of PostgreSQL that reads its statistics. It has no password and logs in "
-                   "on the node itself only."},
+            .doc = "The PostgreSQL role that reads the statistics. It has no password and can log "
+                   "in only locally."},
     Setting{.key = "pgmahout_node_exporter_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -48,8 +47,8 @@ constexpr std::array kMonitoringRows{
                                       static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "9100",
-            .doc = "Port at which a node tells of itself and of its machine. The usual one of "
-                   "node_exporter: choose another where the host runs one of its own."},
+            .doc = "Port of the node's and the machine's metrics. The standard port of "
+                   "node_exporter; choose another if the host already runs one."},
     Setting{.key = "pgmahout_postgres_exporter_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -58,7 +57,7 @@ constexpr std::array kMonitoringRows{
                                       static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "9187",
-            .doc = "Port of PostgreSQL's statistics. The usual one of postgres_exporter."},
+            .doc = "Port of PostgreSQL's metrics. The standard port of postgres_exporter."},
     Setting{.key = "pgmahout_prometheus_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -67,7 +66,7 @@ constexpr std::array kMonitoringRows{
                                       static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "9090",
-            .doc = "Port of Prometheus and of the page that shows the cluster. Its usual one."},
+            .doc = "Port of Prometheus and of the cluster's status page. The standard port."},
     Setting{.key = "pgmahout_alertmanager_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -76,7 +75,7 @@ constexpr std::array kMonitoringRows{
                                       static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "9093",
-            .doc = "Port of Alertmanager, where alerts are silenced. Its usual one."},
+            .doc = "Port of Alertmanager, where you silence alerts. The standard port."},
     Setting{.key = "pgmahout_alertmanager_peer_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -85,25 +84,25 @@ constexpr std::array kMonitoringRows{
                                       static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "9094",
-            .doc = "Port at which the nodes' Alertmanagers agree on who sends a message. Their "
-                   "usual one; it answers the nodes only."},
+            .doc = "Port on which the Alertmanagers agree which of them sends a notification. The "
+                   "standard port; only the nodes can reach it."},
     Setting{.key = "pgmahout_alert_receivers",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
               t.cluster->monitoring.receivers = std::move(v);
             }},
             .default_text = "",
-            .doc = "Who is told of alerts, with commas between them: mail addresses, and the "
-                   "addresses of webhooks (https://...), which often hold a key. Empty: alerts "
-                   "stand on the page and reach nobody."},
+            .doc =
+                "Comma-separated alert receivers: mail addresses and webhook URLs (https://...), "
+                "which often contain a key. Empty: alerts appear only on the status page."},
     Setting{.key = "pgmahout_alert_heartbeat",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
               t.cluster->monitoring.heartbeat = std::move(v);
             }},
             .default_text = "",
-            .doc = "A webhook that is called every minute while all goes on. A service elsewhere "
-                   "misses the call, and tells you, on the day when all nodes are dark."},
+            .doc = "A webhook that is called every minute. An external service can then alert you "
+                   "when the calls stop because all nodes are down."},
     Setting{.key = "pgmahout_mail_server",
             .scope = Scope::cluster,
             .type = TextType{&form::kAnything,
@@ -111,8 +110,8 @@ constexpr std::array kMonitoringRows{
                                t.cluster->monitoring.mail.address = std::move(v);
                              }},
             .default_text = "",
-            .doc = "The server that takes mail for the receivers, with its port: "
-                   "smtp.example.com:587. It must speak TLS."},
+            .doc = "SMTP server for alert mail, with its port: smtp.example.com:587. It must "
+                   "support TLS."},
     Setting{.key = "pgmahout_mail_user",
             .scope = Scope::cluster,
             .type = TextType{&form::kAnything,
@@ -120,7 +119,7 @@ constexpr std::array kMonitoringRows{
                                t.cluster->monitoring.mail.user = std::move(v);
                              }},
             .default_text = "",
-            .doc = "Who logs in at the mail server. Empty: it asks nobody who he is."},
+            .doc = "User name at the mail server. Empty: no authentication."},
     Setting{.key = "pgmahout_mail_password",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
@@ -135,8 +134,7 @@ constexpr std::array kMonitoringRows{
                          [](Target& t,
                             std::string v) { t.cluster->monitoring.mail.sender = std::move(v); }},
         .default_text = "pgmahout@ the mail server's name",
-        .doc = "Whom the mail is from. Many servers take only mail from an address of their "
-               "own.",
+        .doc = "Sender address of alert mail. Many servers accept only their own addresses.",
         .derive =
             [](Target& t) {
               auto& mail = t.cluster->monitoring.mail;

@@ -7,7 +7,7 @@ namespace pgmahout::settings {
 
 namespace {
 
-// More than this is no key that anybody meant; it bounds the quadratic work below.
+// No real key is longer; bounds the quadratic work below.
 constexpr std::size_t kMaximumLength = 100;
 
 using Row = std::vector<std::size_t>;

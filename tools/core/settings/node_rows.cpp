@@ -39,16 +39,16 @@ constexpr std::array kAnsibleRows{
                                   t.node->controller_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "22",
-            .doc = "The SSH port at which the controller reaches it. Not set: what ~/.ssh/config "
-                   "says counts, too. Ansible's own variable.",
+            .doc = "The SSH port that the controller connects to. If it is not set, ~/.ssh/config "
+                   "also applies. Ansible's own variable.",
             .derive = [](Target& t) { t.node->controller_port = 0; }},
     Setting{.key = "ansible_user",
             .scope = Scope::node,
             .type = TextType{&form::kAnything,
                              [](Target& t, std::string v) { t.node->ssh_user = std::move(v); }},
             .default_text = "",
-            .doc = "The user to log in as, who may use sudo. Empty: the user who runs the command, "
-                   "as with ssh. Ansible's own variable."},
+            .doc = "The SSH user, which must be allowed to use sudo. Empty: the current user, as "
+                   "with ssh. Ansible's own variable."},
     Setting{.key = "ansible_ssh_private_key_file",
             .scope = Scope::node,
             .type = TextType{&form::kAnything,
@@ -88,7 +88,7 @@ constexpr std::array kAnsibleRows{
                                t.node->ssh_words.extra_args = std::move(v);
                              }},
             .default_text = "",
-            .doc = "More of them, after the others. Ansible's own variable."},
+            .doc = "Options for the controller's ssh, after all others. Ansible's own variable."},
 };
 
 constexpr std::array kNodeRows{
@@ -97,28 +97,27 @@ constexpr std::array kNodeRows{
         .scope = Scope::node,
         .type = IntegerType{0, 127,
                             [](Target& t, std::int64_t v) { t.node->id = static_cast<int>(v); }},
-        .default_text = "the host's place in the group postgres, from 0",
-        .doc = "Number of the node in Pgpool-II, as backend and in the watchdog. Set it before "
-               "you reorder hosts: a node keeps its number until another one leaves.",
+        .default_text = "the host's position in the group postgres, from 0",
+        .doc = "The node's backend and watchdog number in Pgpool-II. Set it before you reorder "
+               "hosts: a node must keep its number until another node is removed.",
         .derive = [](Target& /*target*/) {}},
     Setting{.key = "pgmahout_role",
             .scope = Scope::node,
             .type = ChoiceType{kRoles,
                                [](Target& t, std::size_t v) { t.node->initial_primary = v == 0; }},
-            .default_text = "standby, and primary for node 0 when no host says primary",
-            .doc = "Who is primary when the cluster is first made. Never afterwards: then the live "
-                   "cluster is asked.",
+            .default_text = "standby; primary for node 0 if no host is set to primary",
+            .doc = "Chooses the primary when the cluster is created. Afterwards it is ignored and "
+                   "the running cluster is asked.",
             .derive = [](Target& t) { t.node->initial_primary = false; }},
     Setting{.key = "pgmahout_address",
             .scope = Scope::node,
             .type = TextType{&form::kAddress,
                              [](Target& t, std::string v) { t.node->address = std::move(v); }},
             .default_text = "ansible_host",
-            .doc =
-                "The node's address in pgmahout_network. An address and not a name, because "
-                "name servers fail too, and Pgpool-II compares addresses as text. Most hosts "
-                "are managed through the address that they also serve on. A name in ansible_host "
-                "is looked up on the controller.",
+            .doc = "The node's address in pgmahout_network. It is not a name, because DNS can fail "
+                   "too and Pgpool-II compares addresses as text. The default fits most hosts, "
+                   "which are managed through their service address. A name in ansible_host is "
+                   "resolved on the controller.",
             .derive = [](Target& t) { t.node->address = t.node->ssh_host; }},
     Setting{.key = "pgmahout_ssh_port",
             .scope = Scope::node,
@@ -127,8 +126,8 @@ constexpr std::array kNodeRows{
                                   t.node->ssh_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "ansible_port",
-            .doc = "The port of the node's own sshd, which the other nodes use. Set it where the "
-                   "controller comes in by another one, such as a forwarded port.",
+            .doc = "The port of the node's sshd, which the other nodes connect to. Set it if the "
+                   "controller uses a different port, such as a forwarded one.",
             .derive =
                 [](Target& t) {
                   constexpr std::uint16_t kUsual = 22;
@@ -140,27 +139,27 @@ constexpr std::array kNodeRows{
             .type = TextType{&form::kSlotName,
                              [](Target& t, std::string v) { t.node->slot_name = std::move(v); }},
             .default_text = "the host's name in lower case, other characters as \"_\"",
-            .doc = "The node's replication slot on whoever is primary.",
+            .doc = "Name of the node's replication slot on the current primary.",
             .derive = [](Target& t) { t.node->slot_name = slot_name_of(t.node->name); },
             .only = model::Stack::pgpool},
-    Setting{.key = "pgmahout_backend_weight",
-            .scope = Scope::node,
-            .type = NumberType{0, 1000000, [](Target& t, double v) { t.node->backend_weight = v; }},
-            .default_text = "1",
-            .doc = "The node's share of balanced reads, in proportion to the others'. Equal "
-                   "machines take equal shares.",
-            .only = model::Stack::pgpool},
+    Setting{
+        .key = "pgmahout_backend_weight",
+        .scope = Scope::node,
+        .type = NumberType{0, 1000000, [](Target& t, double v) { t.node->backend_weight = v; }},
+        .default_text = "1",
+        .doc =
+            "The node's relative share of load-balanced reads. The default suits equal machines.",
+        .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_watchdog_priority",
             .scope = Scope::node,
             .type = IntegerType{1, 1000,
                                 [](Target& t, std::int64_t v) {
                                   t.node->watchdog_priority = static_cast<int>(v);
                                 }},
-            .default_text = "128 less the node's number",
-            .doc = "Which of those that could lead the watchdog does: the higher number. Whoever "
-                   "leads goes on. No two nodes should have the same: when both were started in "
-                   "the same second, each refuses the other, and an election takes 12 seconds "
-                   "or more instead of 6.",
+            .default_text = "128 minus the node id",
+            .doc = "The highest priority wins a watchdog election; an existing leader stays "
+                   "leader. Keep the values distinct: two equal nodes started in the same second "
+                   "refuse each other, and the election takes 12 seconds or more instead of 6.",
             .derive = [](Target& t) { t.node->watchdog_priority = kHighestPriority - t.node->id; },
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_memory_mb",
@@ -179,26 +178,25 @@ constexpr std::array kNodeRows{
 };
 
 constexpr std::array kPlaybookRows{
-    Setting{
-        .key = "pgmahout_package",
-        .scope = Scope::playbook,
-        .type = PlaybookType{"path"},
-        .default_text = "the one of this build, else the one that the installed package carries",
-        .doc = "Package (.deb or .rpm) of our tools that is installed on the nodes."},
+    Setting{.key = "pgmahout_package",
+            .scope = Scope::playbook,
+            .type = PlaybookType{"path"},
+            .default_text =
+                "the package of this build, else the one shipped with the installed package",
+            .doc = "The pgmahout package (.deb or .rpm) to install on the nodes."},
     Setting{.key = "pgmahout_packages",
             .scope = Scope::playbook,
             .type = PlaybookType{"list of names"},
             .default_text = "[]",
-            .doc = "Further packages that every node gets, such as postgresql-17-postgis-3 for an "
-                   "extension. Taken off the list, a package stays installed."},
+            .doc = "Additional packages for every node, such as postgresql-17-postgis-3 for an "
+                   "extension. A package that you remove from the list stays installed."},
     Setting{.key = "pgmahout_tablespaces",
             .scope = Scope::playbook,
             .type = PlaybookType{"list of paths"},
             .default_text = "[]",
-            .doc =
-                "Directories that every node gets for tablespaces. A standby stops at CREATE "
-                "TABLESPACE, and at each start, where its directory is missing: name it here and "
-                "run site.yml before that statement."},
+            .doc = "Tablespace directories to create on every node. List a directory here and run "
+                   "site.yml before CREATE TABLESPACE: without it, a standby stops at that "
+                   "statement and at every start."},
     Setting{.key = "pgmahout_command",
             .scope = Scope::playbook,
             .type = PlaybookType{"path"},
@@ -214,8 +212,9 @@ constexpr std::array kPlaybookRows{
             .scope = Scope::playbook,
             .type = PlaybookType{"boolean"},
             .default_text = "true",
-            .doc = "Whether watchdog, heartbeat and PCP answer the cluster's nodes only. Pgpool-II "
-                   "has had faults by which a stranger who reaches them takes the lead."},
+            .doc =
+                "Restricts the watchdog, heartbeat and PCP ports to the cluster's nodes. Pgpool-II "
+                "has had bugs that let an attacker with access to these ports become leader."},
     Setting{.key = "pgmahout_restart_primary",
             .scope = Scope::playbook,
             .type = PlaybookType{"boolean"},
@@ -223,20 +222,19 @@ constexpr std::array kPlaybookRows{
             .doc = "Whether a run may restart the primary for a parameter that needs it, which "
                    "interrupts writes for some seconds. Meant for one run: -e "
                    "pgmahout_restart_primary=true."},
-    Setting{.key = "pgmahout_adopt_restart",
-            .scope = Scope::playbook,
-            .type = PlaybookType{"boolean"},
-            .default_text = "false",
-            .doc = "Whether a run may restart the server of pgmahout_adopt, which it has to do "
-                   "once; on a terminal it asks. Meant for one run: -e "
-                   "pgmahout_adopt_restart=true."},
+    Setting{
+        .key = "pgmahout_adopt_restart",
+        .scope = Scope::playbook,
+        .type = PlaybookType{"boolean"},
+        .default_text = "false",
+        .doc = "Whether a run may restart the server of pgmahout_adopt, which is needed once. On a "
+               "terminal the run asks. Meant for one run: -e pgmahout_adopt_restart=true."},
     Setting{.key = "pgmahout_replace_data",
             .scope = Scope::playbook,
             .type = PlaybookType{"boolean"},
             .default_text = "false",
-            .doc = "Whether a run may copy standbys afresh whose data directory holds something "
-                   "else: what was there is lost. Meant for one run: -e "
-                   "pgmahout_replace_data=true."},
+            .doc = "Whether a run may clone a standby whose data directory holds other data, which "
+                   "is then lost. Meant for one run: -e pgmahout_replace_data=true."},
 };
 
 }  // namespace

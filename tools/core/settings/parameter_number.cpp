@@ -15,7 +15,7 @@ namespace {
 
 struct Unit {
   std::string_view name;
-  double size;  // in the smallest of its kind
+  double size;  // in bytes or microseconds
 };
 
 constexpr std::array<Unit, 5> kSizes{
@@ -35,8 +35,8 @@ double size_of(std::string_view unit) {
   return std::ranges::find(units_beside(unit), unit, &Unit::name)->size;
 }
 
-// The number in front, and where it ends. An integer may be octal or hexadecimal; what goes on as a
-// fraction or is too long for one is read again as a real number.
+// Parses the leading number and sets `end`. An integer may be octal or hexadecimal. If it has a
+// fraction or an exponent, or overflows, it is parsed again as a real number.
 double front(const std::string& text, bool integer, char** end) {
   errno = 0;
   if (integer) {
@@ -54,7 +54,7 @@ std::string_view trimmed(std::string_view text) {
   return text.substr(first, text.find_last_not_of(kBlanks) - first + 1);
 }
 
-// A fraction is rounded to the next smaller unit, if there is one: 30.1GB is so many MB.
+// Rounds a fraction to the next smaller unit, if there is one: 30.1GB to whole MB.
 std::optional<double> convert(double number, std::string_view from, std::string_view to) {
   if (to.empty()) return std::nullopt;
   const auto units = units_beside(to);

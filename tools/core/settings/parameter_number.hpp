@@ -8,12 +8,12 @@
 
 namespace pgmahout::settings {
 
-/// The number that both servers read from a value, in the parameter's own unit: "1.5GB" is 1536 to
-/// a parameter that counts MB. Nothing where they refuse it; its range is not looked at.
+/// Parses a value as PostgreSQL and Pgpool-II do, into the parameter's unit: "1.5GB" is 1536 for a
+/// parameter in MB. Nullopt if they would reject the syntax. The range is not checked.
 [[nodiscard]] std::optional<double> read_number(const ParameterFacts& facts,
                                                 const std::string& value);
 
-/// So much of the unit as a person writes it: 16 of 8kB are 128kB, 3600 s are 1h.
+/// Formats an amount in the largest exact unit: 16 x 8kB is 128kB, 3600 s is 1h.
 [[nodiscard]] std::string amount(double number, std::string_view unit);
 
 /// Whether the unit is one of memory.

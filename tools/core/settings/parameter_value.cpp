@@ -16,10 +16,10 @@ namespace pgmahout::settings {
 
 namespace {
 
-// What people write for a unit. An "m" is MB or minutes, by what the parameter counts.
+// Common misspellings of a unit. "m" means MB or minutes, depending on the parameter.
 struct Alias {
   std::string_view unit;
-  std::string_view written;  // in small letters, each between blanks
+  std::string_view written;  // lower case, each surrounded by spaces
 };
 
 constexpr std::array<Alias, 5> kSizeAliases{{{"B", " b byte bytes "},
@@ -71,7 +71,7 @@ std::string_view unit_meant(std::string_view unit, const std::string& written) {
   return is_size(unit) ? look(kSizeAliases) : look(kTimeAliases);
 }
 
-// A comma for a point; 1,000 may as well be a thousand.
+// Replaces a decimal comma by a point, unless it may be a thousands separator (1,000).
 std::string with_point(std::string text) {
   const auto comma = text.find(',');
   if (comma == std::string::npos) return text;
@@ -85,7 +85,7 @@ bool fits(const ParameterFacts& facts, const std::string& value) {
   return number && *number >= facts.least && *number <= facts.most;
 }
 
-// The same value as the server writes it; empty when nobody can know what was meant.
+// The value in the server's spelling; empty if the intent is unclear.
 std::string meant(const ParameterFacts& facts, const std::string& value) {
   std::string text = with_point(value);
   const auto unit = text.find_last_of("0123456789.") + 1;
@@ -105,7 +105,7 @@ std::string_view kind_of(const ParameterFacts& facts) {
 
 std::string units_of(const ParameterFacts& facts) {
   if (facts.unit.empty()) return "write a plain number, without a unit";
-  return fmt::format("its units are {}, in this spelling; a number alone counts {}",
+  return fmt::format("its units are {}, in this spelling; a bare number is in units of {}",
                      is_size(facts.unit) ? "B, kB, MB, GB and TB" : "us, ms, s, min, h and d",
                      facts.unit);
 }
@@ -113,7 +113,7 @@ std::string units_of(const ParameterFacts& facts) {
 WrongValue unreadable(const ParameterFacts& facts, std::string_view server,
                       const std::string& value) {
   const std::string right = meant(facts, value);
-  std::string what = fmt::format("{} is no {}", quoted(value), kind_of(facts));
+  std::string what = fmt::format("{} is not a {}", quoted(value), kind_of(facts));
   if (!right.empty()) what += fmt::format("; {} writes it {}", server, right);
   return {std::move(what), units_of(facts)};
 }
@@ -122,7 +122,7 @@ WrongValue beyond(const ParameterFacts& facts, std::string_view server, const st
                   bool small) {
   const std::string limit = amount(small ? facts.least : facts.most, facts.unit);
   const std::string range = small ? limit + " or more" : limit + " at most";
-  return {fmt::format("{} is too {}; {} takes {}", quoted(value), small ? "small" : "great", server,
+  return {fmt::format("{} is too {}; {} takes {}", quoted(value), small ? "small" : "large", server,
                       range),
           facts.unit.empty() ? "write " + range : units_of(facts)};
 }
@@ -144,9 +144,9 @@ std::optional<WrongValue> wrong_word(const ParameterFacts& facts, std::string_vi
   auto words = split(facts.words);
   std::erase(words, "");
   const std::string near = nearest(plain, words);
-  return WrongValue{fmt::format("{} is no value of it; {} takes {}", quoted(value), server,
-                                fmt::join(words, ", ")),
-                    near.empty() ? "choose one of them" : fmt::format("did you mean {}?", near)};
+  return WrongValue{
+      fmt::format("{} is not valid; {} takes {}", quoted(value), server, fmt::join(words, ", ")),
+      near.empty() ? "choose one of them" : fmt::format("did you mean {}?", near)};
 }
 
 }  // namespace

@@ -8,13 +8,13 @@
 
 namespace pgmahout::settings {
 
-/// Why a server would not take a value, and what it takes.
+/// Why a server would reject a value, and what it accepts.
 struct WrongValue {
-  std::string what;  ///< "4G" is no size; PostgreSQL writes it 4GB
+  std::string what;  ///< "4G" is not a size; PostgreSQL writes it 4GB
   std::string hint;
 };
 
-/// What is wrong with the value of a parameter with these facts; nothing when the server takes it.
+/// Checks a value against the parameter's facts; nullopt if the server accepts it.
 [[nodiscard]] std::optional<WrongValue> wrong_value(const ParameterFacts& facts,
                                                     std::string_view server,
                                                     const std::string& value);

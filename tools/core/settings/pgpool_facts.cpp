@@ -7,7 +7,7 @@ namespace {
 
 constexpr double kMostLong = 0x1p63;
 
-// What any version from 4.1 on takes. 4.1 knows no units and reads the digits in front of one.
+// Values that some version from 4.1 on accepts. 4.1 has no units and reads only the digits.
 // clang-format off
 constexpr FactRow kPgpoolFacts[] = {
     {flag(),

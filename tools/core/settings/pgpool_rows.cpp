@@ -18,9 +18,9 @@ constexpr std::array kPgpoolServerRows{
             .scope = Scope::cluster,
             .type = TextType{&form::kPgpoolVersion, set_version},
             .default_text = "4.3",
-            .doc = "Version of Pgpool-II, with the release number when a certain one is meant "
-                   "(4.6.7). Parameters differ between versions and unknown ones are ignored "
-                   "silently, so it must be the installed one. 4.3 is what Debian 12 carries.",
+            .doc = "Version of Pgpool-II, optionally with the release number (4.6.7). It must "
+                   "match the installed version, because parameters differ between versions and "
+                   "unknown ones are silently ignored. The default is the version in Debian 12.",
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pgpool_port",
             .scope = Scope::cluster,
@@ -30,7 +30,8 @@ constexpr std::array kPgpoolServerRows{
                                 }},
             .default_text = "9999",
             .doc = "Port that clients connect to, on each node and on the virtual address. "
-                   "Pgpool-II's usual one; always written, for some packages compile in another.",
+                   "Pgpool-II's standard port; always set explicitly, because some packages "
+                   "compile in another.",
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pcp_port",
             .scope = Scope::cluster,
@@ -39,7 +40,7 @@ constexpr std::array kPgpoolServerRows{
                                   t.cluster->pgpool.pcp_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "9898",
-            .doc = "Port of Pgpool-II's control protocol (PCP). Its usual one.",
+            .doc = "Port of Pgpool-II's control protocol (PCP). The standard port.",
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_watchdog_port",
             .scope = Scope::cluster,
@@ -48,7 +49,7 @@ constexpr std::array kPgpoolServerRows{
                                   t.cluster->pgpool.watchdog_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "9000",
-            .doc = "TCP port on which the watchdogs talk to each other. Its usual one.",
+            .doc = "TCP port on which the watchdogs talk to each other. The standard port.",
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_heartbeat_port",
             .scope = Scope::cluster,
@@ -57,7 +58,7 @@ constexpr std::array kPgpoolServerRows{
                                   t.cluster->pgpool.heartbeat_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "9694",
-            .doc = "UDP (not TCP) port of the watchdog's heartbeat. Its usual one.",
+            .doc = "UDP (not TCP) port of the watchdog's heartbeat. The standard port.",
             .only = model::Stack::pgpool},
     Setting{
         .key = "pgmahout_pgpool_user",
@@ -65,14 +66,14 @@ constexpr std::array kPgpoolServerRows{
         .type = TextType{&form::kRoleName,
                          [](Target& t, std::string v) { t.cluster->pgpool.user = std::move(v); }},
         .default_text = "pgpool",
-        .doc = "The role of health checks and replication checks, and the PCP user. No "
+        .doc = "The role for health checks and replication checks, and the PCP user. It is not a "
                "superuser: pg_monitor is enough."},
     Setting{.key = "pgmahout_pgpool_password",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
               t.cluster->pgpool.password = std::move(v);
             }},
-            .doc = "Password of that role. No default: a known password is none.",
+            .doc = "Password of pgmahout_pgpool_user. No default, because it would be public.",
             .required = true},
     Setting{.key = "pgmahout_watchdog_key",
             .scope = Scope::cluster,
@@ -80,8 +81,8 @@ constexpr std::array kPgpoolServerRows{
               t.cluster->pgpool.watchdog_key = std::move(v);
             }},
             .doc = "Shared key of the watchdogs: letters and digits only, since other characters "
-                   "crash some releases. No default: whoever reaches the watchdog port without it "
-                   "can join and force a failover.",
+                   "crash some releases. No default: without a secret key, any host that reaches "
+                   "the watchdog port can join and force a failover.",
             .required = true,
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_password_key",
@@ -93,16 +94,16 @@ constexpr std::array kPgpoolServerRows{
                    "certificates of etcd and Patroni are derived from it. No "
                    "default: it would protect nothing.",
             .required = true},
-    // Behind the key that it is made from.
+    // Must follow pgmahout_password_key, from which the default is derived.
     Setting{
         .key = "pgmahout_pcp_password",
         .scope = Scope::cluster,
         .type = SecretType{[](Target& t, model::Secret v) {
           t.cluster->pgpool.pcp_password = std::move(v);
         }},
-        .default_text = "made from pgmahout_password_key",
-        .doc = "Password of the PCP user, who may detach nodes and stop Pgpool-II. No role of "
-               "PostgreSQL has it.",
+        .default_text = "derived from pgmahout_password_key",
+        .doc = "Password of the PCP user, which may detach nodes and stop Pgpool-II. No PostgreSQL "
+               "role uses it.",
         .derive =
             [](Target& t) { t.cluster->pgpool.pcp_password = derived_pcp_password(*t.cluster); },
         .only = model::Stack::pgpool},
@@ -116,8 +117,8 @@ constexpr std::array kPoolRows{
                                   t.cluster->pgpool.num_init_children = static_cast<int>(v);
                                 }},
             .default_text = "32",
-            .doc = "Clients that one Pgpool-II serves at a time. Its own default; it multiplies "
-                   "with max_pool and the number of nodes into max_connections.",
+            .doc = "Clients that one Pgpool-II serves at a time. Pgpool-II's own default. "
+                   "Multiplied by max_pool and the number of nodes, it determines max_connections.",
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_max_pool",
             .scope = Scope::cluster,
@@ -126,18 +127,19 @@ constexpr std::array kPoolRows{
                                   t.cluster->pgpool.max_pool = static_cast<int>(v);
                                 }},
             .default_text = "2",
-            .doc = "Cached connections (pairs of user and database) of each of those. Half of "
-                   "Pgpool-II's own default: few applications use more than two, and every one "
-                   "costs connections of PostgreSQL on every node.",
+            .doc = "Cached connections (pairs of user and database) per Pgpool-II process. Half of "
+                   "Pgpool-II's own default: few applications use more than two, and each costs "
+                   "PostgreSQL connections on every node.",
             .only = model::Stack::pgpool},
-    Setting{.key = "pgmahout_balance_reads",
-            .scope = Scope::cluster,
-            .type = BooleanType{[](Target& t, bool v) { t.cluster->pgpool.balance_reads = v; }},
-            .default_text = "true",
-            .doc = "Whether Pgpool-II sends reads to standbys, too, where a row that was just "
-                   "written may be missing. pgmahout init writes false; who wants it asks "
-                   "pgmahout_read_port instead.",
-            .only = model::Stack::pgpool},
+    Setting{
+        .key = "pgmahout_balance_reads",
+        .scope = Scope::cluster,
+        .type = BooleanType{[](Target& t, bool v) { t.cluster->pgpool.balance_reads = v; }},
+        .default_text = "true",
+        .doc =
+            "Whether Pgpool-II also sends reads to standbys, where a row that was just written may "
+            "be missing. pgmahout init writes false; use pgmahout_read_port to read from standbys.",
+        .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pgpool_settings",
             .scope = Scope::cluster,
             .type = ParametersType{[](Target& t, model::Parameters v) {
@@ -145,8 +147,8 @@ constexpr std::array kPoolRows{
             }},
             .default_text = "{}",
             .doc =
-                "Parameters of pgpool.conf, which win over computed ones; a number, unit or "
-                "word that Pgpool-II would not take is refused. Empty: nothing needs to be said.",
+                "Parameters for pgpool.conf; they override the computed ones. Numbers, units and "
+                "words that Pgpool-II would not accept are refused. Usually none are needed.",
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pool_hba",
             .scope = Scope::cluster,
@@ -154,8 +156,8 @@ constexpr std::array kPoolRows{
               t.cluster->pgpool.hba_rules = std::move(v);
             }},
             .default_text = "[]",
-            .doc = "Further lines of pool_hba.conf, with the fields of pgmahout_postgresql_hba. "
-                   "Empty: everybody with a SCRAM password.",
+            .doc = "Additional lines for pool_hba.conf, with the fields of "
+                   "pgmahout_postgresql_hba. Empty: any role with a SCRAM password may connect.",
             .only = model::Stack::pgpool},
 };
 

@@ -6,11 +6,11 @@ namespace pgmahout::settings {
 namespace {
 
 constexpr double kMostReal = std::numeric_limits<double>::max();
-// Where on and off are words among others, the whole other words for them are too.
+// An enum with on and off also accepts these synonyms, written in full.
 constexpr std::string_view kSwitch = "true|false|yes|no|1|0";
 
-// What pg_settings says, and the words that it keeps to itself. A compression or a way of input and
-// output that only some builds have is in here.
+// The values from pg_settings, plus the accepted words that it does not list. Includes compression
+// and I/O methods that only some builds have.
 // clang-format off
 constexpr FactRow kPostgresqlFacts[] = {
     {flag(),

@@ -16,7 +16,7 @@ std::string version_directory(const Target& target, const char* name) {
          name;
 }
 
-// "/data//x/" becomes "/data/x": what lies beside a directory is found by its name.
+// "/data//x/" becomes "/data/x", because the paths of its siblings are derived from its name.
 std::string plain_path(std::string text) {
   const auto path = std::filesystem::path(std::move(text)).lexically_normal();
   return (path.has_filename() ? path : path.parent_path()).string();
@@ -30,8 +30,8 @@ constexpr std::array kServerRows{
                                  t.cluster->postgresql.version = {static_cast<int>(v) + 13, 0, 0};
                                }},
             .default_text = "15",
-            .doc = "Major version of PostgreSQL. 15 is what Debian 12 carries, so that the "
-                   "distribution's and the PostgreSQL project's packages both have it."},
+            .doc = "Major version of PostgreSQL. The default is the version in Debian 12, so both "
+                   "the distribution and the PostgreSQL project have packages for it."},
     Setting{.key = "pgmahout_postgresql_instance",
             .scope = Scope::cluster,
             .type = TextType{&form::kInstance,
@@ -39,18 +39,17 @@ constexpr std::array kServerRows{
                                t.cluster->postgresql.instance = std::move(v);
                              }},
             .default_text = "main",
-            .doc = "What postgresql-common of Debian and Ubuntu calls the server on every node. "
-                   "main is the name that its packages use; a server that is taken over may have "
-                   "another."},
+            .doc = "The server's name in postgresql-common (Debian and Ubuntu) on every node. The "
+                   "packages use main; an adopted server may have another name."},
     Setting{.key = "pgmahout_adopt",
             .scope = Scope::cluster,
             .type = TextType{&form::kAnything,
                              [](Target& t, std::string v) { t.cluster->adopt = std::move(v); }},
             .default_text = "",
-            .doc = "The node whose PostgreSQL, in use, the cluster is made from. Then "
-                   "pgmahout_postgresql_hba and pgmahout_pool_hba alone decide who may connect, as "
-                   "on that server. Empty: a new cluster is made, for everybody in the network who "
-                   "has a password."},
+            .doc =
+                "The node whose running PostgreSQL the cluster is built from. Only "
+                "pgmahout_postgresql_hba and pgmahout_pool_hba then control access, as on that "
+                "server. Empty: create a new cluster, open to password logins from the network."},
     Setting{.key = "pgmahout_postgresql_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -68,10 +67,10 @@ constexpr std::array kServerRows{
                            t.cluster->postgresql.data_directory = plain_path(std::move(v));
                          }},
         .default_text = "/data1/pgsql/<version>/data",
-        .doc = "The data directory. Below /data1 because databases belong on a file system of "
-               "their own, and with the version in it so that an upgrade finds room beside. The "
-               "directory above it becomes PostgreSQL's, which makes copies there: one that is in "
-               "use by others, or is the system's, is refused.",
+        .doc = "The data directory. The default is below /data1 because databases belong on their "
+               "own file system, and contains the version to leave room for an upgrade. PostgreSQL "
+               "becomes the owner of the parent directory and creates clones there, so a shared or "
+               "system directory is refused as the parent.",
         .derive =
             [](Target& t) { t.cluster->postgresql.data_directory = version_directory(t, "data"); }},
     Setting{.key = "pgmahout_postgresql_archive_directory",
@@ -81,8 +80,8 @@ constexpr std::array kServerRows{
                                t.cluster->postgresql.archive_directory = plain_path(std::move(v));
                              }},
             .default_text = "/data1/pgsql/<version>/archive",
-            .doc = "Where finished WAL segments are archived. Beside the data directory, never in "
-                   "it: base backups would copy it.",
+            .doc = "Where finished WAL segments are archived. It is beside the data directory, "
+                   "never inside it, because base backups would copy it.",
             .derive =
                 [](Target& t) {
                   t.cluster->postgresql.archive_directory = version_directory(t, "archive");
@@ -94,7 +93,7 @@ constexpr std::array kServerRows{
                                t.cluster->postgresql.superuser = std::move(v);
                              }},
             .default_text = "postgres",
-            .doc = "The superuser that initdb makes. The name that every tool assumes."},
+            .doc = "The superuser that initdb creates. The default is the name that tools assume."},
     Setting{.key = "pgmahout_superuser_from_network",
             .scope = Scope::cluster,
             .type = BooleanType{[](Target& t, bool v) {
@@ -102,14 +101,14 @@ constexpr std::array kServerRows{
             }},
             .default_text = "true",
             .doc = "Whether the superuser may log in from the whole network. pgmahout init writes "
-                   "false: from the nodes only, and from where pgmahout_postgresql_hba and "
-                   "pgmahout_pool_hba let him in."},
+                   "false: only from the nodes and from hosts that pgmahout_postgresql_hba and "
+                   "pgmahout_pool_hba allow."},
     Setting{.key = "pgmahout_postgres_password",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
               t.cluster->postgresql.superuser_password = std::move(v);
             }},
-            .doc = "Password of the superuser. No default: a known password is none.",
+            .doc = "Password of the superuser. No default, because it would be public.",
             .required = true},
     Setting{.key = "pgmahout_replication_user",
             .scope = Scope::cluster,
@@ -118,14 +117,14 @@ constexpr std::array kServerRows{
                                t.cluster->postgresql.replication_user = std::move(v);
                              }},
             .default_text = "repl",
-            .doc = "The role that standbys stream with. A role of its own, so that a standby's "
-                   "password file opens nothing else."},
+            .doc = "The role that standbys use for streaming. It is a separate role, so that a "
+                   "standby's password file gives no other access."},
     Setting{.key = "pgmahout_replication_password",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
               t.cluster->postgresql.replication_password = std::move(v);
             }},
-            .doc = "Password of the replication role. No default: a known password is none.",
+            .doc = "Password of the replication role. No default, because it would be public.",
             .required = true},
 };
 
@@ -139,8 +138,8 @@ constexpr std::array kLimitRows{
             .default_text = "0",
             .doc = "max_connections of PostgreSQL. 0: computed as nodes x num_init_children x "
                    "max_pool + 20, for at least five nodes, rounded up to a multiple of 50, at "
-                   "least 100. That is enough when every Pgpool-II has filled its pools, with room "
-                   "for people and tools, and a fourth or fifth node needs no restart."},
+                   "least 100. That covers full pools on every Pgpool-II plus users and tools, and "
+                   "adding a fourth or fifth node needs no restart."},
     Setting{.key = "pgmahout_max_wal_senders",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumBackends,
@@ -166,22 +165,21 @@ constexpr std::array kLimitRows{
                                t.cluster->postgresql.archive_size = std::move(v);
                              }},
             .default_text = "-1",
-            .doc =
-                "The most that each node's archive of WAL may take; the oldest is deleted first. "
-                "It serves nodes that come back, and is no backup. Without a limit (-1) it grows "
-                "until its disk has less than 2 GB and a tenth of its space left. pgmahout init "
-                "writes 10GB; -1 is the "
-                "default because clusters without this line have kept everything."},
-    Setting{.key = "pgmahout_max_slot_wal_keep_size",
-            .scope = Scope::cluster,
-            .type = TextType{&form::kWalSize,
-                             [](Target& t, std::string v) {
-                               t.cluster->postgresql.max_slot_wal_keep_size = std::move(v);
-                             }},
-            .default_text = "10GB",
-            .doc = "How much WAL the slot of a dead standby may hold back. Without a limit (-1) it "
-                   "fills the primary's disk; with one the standby is cloned again if it stays "
-                   "away longer."},
+            .doc = "Maximum size of each node's WAL archive; the oldest WAL is deleted first. The "
+                   "archive serves rejoining nodes and is not a backup. Without a limit (-1) it "
+                   "grows until its disk has less than 2 GB and less than 10% free. pgmahout init "
+                   "writes 10GB; -1 is the default so that existing clusters keep their WAL."},
+    Setting{
+        .key = "pgmahout_max_slot_wal_keep_size",
+        .scope = Scope::cluster,
+        .type = TextType{&form::kWalSize,
+                         [](Target& t, std::string v) {
+                           t.cluster->postgresql.max_slot_wal_keep_size = std::move(v);
+                         }},
+        .default_text = "10GB",
+        .doc =
+            "How much WAL the slot of a dead standby may retain. Without a limit (-1) it fills the "
+            "primary's disk. With a limit, a standby that stays away too long is cloned again."},
 };
 
 constexpr std::array kContentRows{
@@ -191,45 +189,45 @@ constexpr std::array kContentRows{
               t.cluster->postgresql.settings = std::move(v);
             }},
             .default_text = "{}",
-            .doc = "Parameters of postgresql.conf, which win over computed ones; a number, unit or "
-                   "word that PostgreSQL would not take is refused. Empty: memory settings follow "
-                   "the host's memory, the rest is PostgreSQL's default."},
+            .doc = "Parameters for postgresql.conf; they override the computed ones. Numbers, "
+                   "units and words that PostgreSQL would not accept are refused. Empty: memory "
+                   "settings follow the host's memory, and the rest keeps PostgreSQL's defaults."},
     Setting{.key = "pgmahout_postgresql_hba",
             .scope = Scope::cluster,
             .type = HbaRulesType{[](Target& t, std::vector<model::HbaRule> v) {
               t.cluster->postgresql.hba_rules = std::move(v);
             }},
             .default_text = "[]",
-            .doc = "Further lines of pg_hba.conf: mappings of type, database, user, address, "
-                   "method and options. Empty: the cluster's own roles, and everybody from "
-                   "pgmahout_network with a SCRAM password."},
+            .doc = "Additional lines for pg_hba.conf: mappings of type, database, user, address, "
+                   "method and options. Empty: the cluster's own roles may connect, and so may any "
+                   "role from pgmahout_network with a SCRAM password."},
     Setting{.key = "pgmahout_users",
             .scope = Scope::cluster,
             .type = UsersType{[](Target& t, std::vector<model::DatabaseUser> v) {
               t.cluster->postgresql.users = std::move(v);
             }},
             .default_text = "[]",
-            .doc = "Further login roles: mappings of name, password, attributes (a list like "
-                   "CREATEDB) and groups (roles that it is a member of). A role whose password "
-                   "nobody knows has password_hash instead, what pg_authid holds of it for MD5."},
+            .doc = "Additional login roles: mappings of name, password, attributes (a list, such "
+                   "as CREATEDB) and groups (roles that it is a member of). If the password is "
+                   "unknown, give password_hash instead: the MD5 hash from pg_authid."},
     Setting{.key = "pgmahout_databases",
             .scope = Scope::cluster,
             .type = DatabasesType{[](Target& t, std::vector<model::Database> v) {
               t.cluster->postgresql.databases = std::move(v);
             }},
             .default_text = "[]",
-            .doc =
-                "Databases to make: mappings of name and owner (by default the superuser), and "
-                "if wanted locale (like de_DE.UTF-8; made on every node), encoding and template. "
-                "These three count when the database is made: one that exists is left as it is."},
+            .doc = "Databases to create: mappings of name and owner (default: the superuser), and "
+                   "optionally locale (such as de_DE.UTF-8; generated on every node), encoding and "
+                   "template. The last three apply only at creation; an existing database is not "
+                   "changed."},
     Setting{.key = "pgmahout_extensions",
             .scope = Scope::cluster,
             .type = ExtensionsType{[](Target& t, std::vector<model::Extension> v) {
               t.cluster->postgresql.extensions = std::move(v);
             }},
             .default_text = "[]",
-            .doc = "Extensions to make: mappings of name and database. pgpool_recovery is always "
-                   "made."},
+            .doc = "Extensions to create: mappings of name and database. pgpool_recovery is always "
+                   "created."},
 };
 
 }  // namespace

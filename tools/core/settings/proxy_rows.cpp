@@ -13,9 +13,9 @@ constexpr std::array kProxyRows{
         .scope = Scope::cluster,
         .type = BooleanType{[](Target& t, bool v) { t.cluster->proxy.wanted = v; }},
         .default_text = "`false`; `true` with Patroni",
-        .doc = "Whether every node runs HAProxy, with a port that always leads to the primary "
-               "and one that leads to standbys. pgmahout init writes true; false opens no new "
-               "port on the hosts of an older inventory.",
+        .doc = "Whether every node runs HAProxy, with one port for the primary and one for "
+               "standbys. pgmahout init writes true; false is the default so that existing "
+               "clusters open no new ports.",
         .derive =
             [](Target& t) { t.cluster->proxy.wanted = t.cluster->stack == model::Stack::patroni; }},
     Setting{.key = "pgmahout_write_port",
@@ -25,8 +25,8 @@ constexpr std::array kProxyRows{
                                   t.cluster->proxy.write_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "5000",
-            .doc = "Port that leads to the primary, on each node and on the virtual address. The "
-                   "usual one where HAProxy stands before PostgreSQL."},
+            .doc = "Port that routes to the primary, on each node and on the virtual address. The "
+                   "usual port for HAProxy in front of PostgreSQL."},
     Setting{.key = "pgmahout_read_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -34,7 +34,7 @@ constexpr std::array kProxyRows{
                                   t.cluster->proxy.read_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "5001",
-            .doc = "Port that leads to a standby, or to the primary when no standby serves."},
+            .doc = "Port that routes to a standby, or to the primary if no standby is available."},
     Setting{.key = "pgmahout_handover_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -42,8 +42,8 @@ constexpr std::array kProxyRows{
                                   t.cluster->proxy.handover_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "5002",
-            .doc = "Port at which a node takes over clients that came to another one. The next "
-                   "free one."},
+            .doc = "Port on which a node accepts clients forwarded by another node. The default is "
+                   "the next free port."},
     Setting{.key = "pgmahout_stats_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -51,8 +51,8 @@ constexpr std::array kProxyRows{
                                   t.cluster->proxy.statistics_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "8404",
-            .doc = "Port of HAProxy's statistics, a page for people and /metrics for Prometheus. "
-                   "The one that HAProxy's own examples have."},
+            .doc = "Port of HAProxy's statistics page and of its /metrics for Prometheus. The "
+                   "default is from HAProxy's own examples."},
     Setting{.key = "pgmahout_health_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -60,8 +60,8 @@ constexpr std::array kProxyRows{
                                   t.cluster->proxy.health_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "8008",
-            .doc = "Port at which each node says whether its server is the primary. Patroni's, "
-                   "whose paths it has."},
+            .doc = "Port on which each node reports whether its server is the primary. It uses "
+                   "Patroni's standard port and URL paths."},
     Setting{.key = "pgmahout_read_max_lag",
             .scope = Scope::cluster,
             .type = TextType{&form::kSize,
@@ -69,18 +69,20 @@ constexpr std::array kProxyRows{
                                t.cluster->proxy.most_behind = std::move(v);
                              }},
             .default_text = "10MB",
-            .doc = "How far behind a standby may be that pgmahout_read_port leads to. In bytes and "
-                   "not in seconds, for on an idle cluster nobody is late."},
-    Setting{.key = "pgmahout_client_networks",
-            .scope = Scope::cluster,
-            .type = TextType{&form::kNetworks,
-                             [](Target& t, std::string v) {
-                               const std::string networks = std::move(v);
-                               t.cluster->proxy.networks = words_between_commas(networks);
-                             }},
-            .default_text = "",
-            .doc = "From where clients may come to these ports. PostgreSQL sees HAProxy, not the "
-                   "client, so its own rules cannot tell. Empty: from pgmahout_network."},
+            .doc = "Maximum replication lag of a standby behind pgmahout_read_port. It is in "
+                   "bytes, not seconds, because standbys of an idle cluster are not behind."},
+    Setting{
+        .key = "pgmahout_client_networks",
+        .scope = Scope::cluster,
+        .type = TextType{&form::kNetworks,
+                         [](Target& t, std::string v) {
+                           const std::string networks = std::move(v);
+                           t.cluster->proxy.networks = words_between_commas(networks);
+                         }},
+        .default_text = "",
+        .doc =
+            "Networks that may connect to HAProxy's ports. pg_hba.conf cannot decide this, because "
+            "PostgreSQL sees HAProxy's address, not the client's. Empty: pgmahout_network."},
 };
 
 }  // namespace

@@ -27,9 +27,9 @@ class Record {
     for (const Entry& entry : *map_) {
       if (std::ranges::find(names, entry.key) != names.end()) continue;
       const std::string near = nearest(entry.key, names);
-      // Of a password that holds a comma, YAML makes a field.
+      // The field is not named: YAML parses the text after a comma in a password as a field.
       complaints_->push_back({entry.place, "has an unknown field",
-                              near.empty() ? fmt::format("known are {}", fmt::join(names, ", "))
+                              near.empty() ? fmt::format("known fields: {}", fmt::join(names, ", "))
                                            : fmt::format("did you mean {}?", near)});
     }
   }
@@ -91,7 +91,7 @@ class Record {
     return {};
   }
 
-  /// About the value of a field that is there.
+  /// Adds a complaint at the position of the field's value.
   void complain(std::string_view name, std::string what, std::string hint = {}) {
     const ValuePtr value = find(*map_, name);
     complaints_->push_back({value ? value->place : *place_, std::move(what), std::move(hint)});
@@ -127,7 +127,7 @@ bool is_parameter_name(const std::string& name) {
   });
 }
 
-// PostgreSQL would refuse them only when everything else is made already.
+// PostgreSQL would reject these only after everything else has been created.
 void check_contents(const model::Database& database, Record& record) {
   const auto demanded = encoding_of_locale(database.locale);
   if (demanded && !database.encoding.empty() && database.encoding != *demanded &&
@@ -135,13 +135,14 @@ void check_contents(const model::Database& database, Record& record) {
     record.complain("encoding",
                     fmt::format("encoding must be {} for the locale {}, not {}", *demanded,
                                 database.locale, database.encoding),
-                    "take it out: the locale says it");
+                    "remove it: the locale determines the encoding");
   const bool is_copy = !database.template_name.empty() && database.template_name != "template0";
   if (is_copy && (!database.locale.empty() || !database.encoding.empty()))
-    record.complain("template",
-                    fmt::format("template {} gives the database its own locale and encoding",
-                                database.template_name),
-                    "take it out, or locale and encoding: these can be chosen with template0 only");
+    record.complain(
+        "template",
+        fmt::format("template {} gives the database its own locale and encoding",
+                    database.template_name),
+        "remove the template, or remove locale and encoding: only template0 lets you choose them");
 }
 
 }  // namespace
@@ -195,7 +196,7 @@ model::Extension read_extension(const Value::Map& map, const Place& place, Compl
 
 namespace {
 
-// Only of parameters that the server splits at commas, and of names that need no quotes there.
+// Only for parameters that the server splits at commas, and names that need no quotes.
 std::optional<std::string> list_text(const std::string& parameter, const Value::List& items) {
   if (!parameter.ends_with("preload_libraries")) return std::nullopt;
   std::string text;
@@ -227,7 +228,7 @@ model::Parameters read_parameters(const Value& value, Complaints& complaints) {
   for (const Entry& entry : *value.map()) {
     const auto text = parameter_text(entry);
     if (!is_parameter_name(entry.key))
-      complaints.push_back({entry.place, "holds something that is no name of a parameter", {}});
+      complaints.push_back({entry.place, "has an invalid parameter name", {}});
     else if (!text || !form::kAnything.fits(*text))
       complaints.push_back({entry.value->place, "must have a plain value for every parameter", {}});
     else

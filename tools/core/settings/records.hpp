@@ -5,8 +5,8 @@
 
 namespace pgmahout::settings {
 
-/// Readers of one mapping of a list setting. What is wrong is added to `complaints`; then the
-/// returned record is not complete.
+/// Each reads one item of a list setting. Errors are added to `complaints`, and the returned record
+/// is then incomplete.
 [[nodiscard]] model::HbaRule read_hba_rule(const Value::Map& map, const Place& place,
                                            Complaints& complaints);
 [[nodiscard]] model::DatabaseUser read_user(const Value::Map& map, const Place& place,

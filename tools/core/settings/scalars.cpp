@@ -12,7 +12,7 @@ namespace pgmahout::settings {
 namespace {
 
 constexpr std::size_t kShownLength = 60;
-// What is shorter keeps nobody out, and tells little of a longer one.
+// Shorter text is useless as a password and reveals little of a longer one.
 constexpr std::size_t kShortestSecret = 6;
 
 template <typename Number>
@@ -91,7 +91,7 @@ bool is_harmless(std::string_view text) {
 }
 
 std::string shown(std::string_view text) {
-  return is_harmless(text) ? fmt::format("\"{}\"", text) : "what stands there";
+  return is_harmless(text) ? fmt::format("\"{}\"", text) : "the given value";
 }
 
 std::string shown(const Value& value) {

@@ -13,7 +13,7 @@ namespace pgmahout::settings {
 /// The prefix of every variable of ours in an inventory.
 constexpr std::string_view kPrefix = "pgmahout_";
 
-/// Whose variable it is: all nodes must agree, each node has its own, or only playbooks read it.
+/// cluster: the same on all nodes. node: per node. playbook: read only by the playbooks.
 enum class Scope : std::uint8_t { cluster, node, playbook };
 
 /// One row of the table: it parses, validates and documents one variable.
@@ -37,7 +37,7 @@ struct Setting {
 /// The known key that a misspelt one most likely means; empty when none is near.
 [[nodiscard]] std::string nearest_setting(std::string_view key);
 
-/// Something wrong with a value: where, what and what would be right.
+/// An error in a value, with its position and a hint.
 struct Complaint {
   Place place;
   std::string what;

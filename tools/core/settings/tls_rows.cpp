@@ -17,9 +17,9 @@ constexpr std::array kTlsRows{
                                  t.cluster->tls.mode = static_cast<model::TlsMode>(v);
                                }},
             .default_text = "offered",
-            .doc = "Whether connections are encrypted. required: nobody connects in clear, and the "
-                   "nodes verify each other; pgmahout init writes this. offered: whoever asks for "
-                   "it gets it, which locks no client of an older cluster out."},
+            .doc = "Whether connections are encrypted. required: always, and the nodes verify each "
+                   "other; pgmahout init writes this. offered: the client chooses; this is the "
+                   "default so that clients of existing clusters keep working."},
     Setting{.key = "pgmahout_tls_ca",
             .scope = Scope::cluster,
             .type = TextType{&form::kCertificates,
@@ -27,17 +27,17 @@ constexpr std::array kTlsRows{
                                t.cluster->tls.authorities = std::move(v);
                              }},
             .default_text = "",
-            .doc = "Certificates of the authorities whose servers are trusted, the one that signs "
-                   "the nodes' first. Empty: each server signs its own, which encrypts and proves "
-                   "nothing."},
+            .doc = "Certificates of the trusted CAs, beginning with the CA that signs the nodes' "
+                   "certificates. Empty: each server uses a self-signed certificate, which "
+                   "encrypts but proves no identity."},
     Setting{.key = "pgmahout_tls_ca_key",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
               t.cluster->tls.authority_key = std::move(v);
             }},
             .default_text = "",
-            .doc = "Key of the first of them, in the vault: site.yml signs the servers' "
-                   "certificates with it. It never leaves the controller."},
+            .doc = "Private key of the first CA in pgmahout_tls_ca, kept in the vault. site.yml "
+                   "signs the servers' certificates with it. It never leaves the controller."},
     Setting{.key = "pgmahout_tls_names",
             .scope = Scope::cluster,
             .type = TextType{&form::kServerNames,
@@ -46,8 +46,9 @@ constexpr std::array kTlsRows{
                                t.cluster->tls.names = words_between_commas(names);
                              }},
             .default_text = "",
-            .doc = "Further names and addresses by which clients reach the cluster, such as "
-                   "db.example.com. The nodes' own and the virtual address are always in."},
+            .doc = "Additional names and addresses for the certificates, by which clients reach "
+                   "the cluster, such as db.example.com. The nodes' own and the virtual address "
+                   "are always included."},
     Setting{.key = "pgmahout_tls_certificate",
             .scope = Scope::node,
             .type = TextType{&form::kCertificates,
@@ -55,15 +56,15 @@ constexpr std::array kTlsRows{
                                t.node->given_certificate = std::move(v);
                              }},
             .default_text = "",
-            .doc = "The node's certificate with its chain, where another authority than the "
-                   "cluster's own has signed it. Most often \"{{ lookup('file', 'certificates/' ~ "
+            .doc = "The node's certificate with its chain, if a CA other than the cluster's own "
+                   "has signed it. Typically \"{{ lookup('file', 'certificates/' ~ "
                    "inventory_hostname ~ '.pem') }}\"."},
     Setting{
         .key = "pgmahout_tls_key",
         .scope = Scope::node,
         .type = SecretType{[](Target& t, model::Secret v) { t.node->given_key = std::move(v); }},
         .default_text = "",
-        .doc = "Key of that certificate, without a passphrase."},
+        .doc = "Private key of pgmahout_tls_certificate, without a passphrase."},
 };
 
 }  // namespace

@@ -11,7 +11,7 @@
 
 namespace pgmahout::settings {
 
-/// What settings say about how strict the checks are; no part of the cluster itself.
+/// Settings that control how strict the validation is; not part of the cluster.
 struct Policy {
   bool allow_weak_passwords = false;
 };

@@ -14,7 +14,7 @@ bool equal_lists(const Value::List& left, const Value::List& right) {
                             [](const auto& one, const auto& other) { return equal(*one, *other); });
 }
 
-// With an index, for a hostile mapping may have hundreds of thousands of keys.
+// Uses an index, because a hostile mapping may have hundreds of thousands of keys.
 bool equal_maps(const Value::Map& left, const Value::Map& right) {
   if (left.size() != right.size()) return false;
   std::unordered_map<std::string_view, const Value*> index;

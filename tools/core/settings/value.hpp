@@ -13,13 +13,13 @@
 
 namespace pgmahout::settings {
 
-/// Where something stands in an input file. The file's name is shared by all places of that file.
+/// A position in an input file. All positions of one file share its name.
 struct Place {
   std::shared_ptr<const std::string> file;  ///< null: it comes from no file (a default)
   int line = 0;                             ///< from 1; 0 is unknown
   int column = 0;                           ///< from 1; 0 is unknown
 
-  /// The same as an error carries it; nullopt when there is no file.
+  /// The position for an error; nullopt if there is no file.
   [[nodiscard]] std::optional<model::SourcePosition> position() const;
 };
 
@@ -34,16 +34,16 @@ struct Entry {
   ValuePtr value;
 };
 
-/// What an input file says, with the place where it says so. It knows nothing of what is meant.
+/// A parsed YAML or JSON value with its source position.
 struct Value {
   using List = std::vector<ValuePtr>;
   using Map = std::vector<Entry>;  ///< keys are unique and in the file's order
 
   std::variant<std::monostate, bool, std::int64_t, double, std::string, List, Map> data;
   Place place;
-  bool vault = false;      ///< the text is an Ansible vault envelope, not yet opened
-  bool unsafe = false;     ///< marked !unsafe: braces in it are no references
-  std::size_t weight = 1;  ///< number of values in it when every alias is written out
+  bool vault = false;      ///< the text is an Ansible vault envelope, still encrypted
+  bool unsafe = false;     ///< marked !unsafe: braces in it are not references
+  std::size_t weight = 1;  ///< number of values in it with all aliases expanded
 
   [[nodiscard]] bool is_null() const { return std::holds_alternative<std::monostate>(data); }
   [[nodiscard]] const std::string* text() const { return std::get_if<std::string>(&data); }
@@ -54,13 +54,13 @@ struct Value {
 /// The value of that key of a mapping, or null when there is none.
 [[nodiscard]] ValuePtr find(const Value::Map& map, std::string_view key);
 
-/// Same content, wherever it stands.
+/// Compares content and ignores source positions.
 [[nodiscard]] bool equal(const Value& left, const Value& right);
 
-/// What a person calls that kind of value: "a list", "a boolean", ...
+/// The value's kind for messages: "a list", "a boolean", ...
 [[nodiscard]] std::string_view kind_name(const Value& value);
 
-/// One variable of a host: where its name stands and what it is.
+/// One variable of a host: the position of its name, and its value.
 struct Variable {
   Place place;
   ValuePtr value;
