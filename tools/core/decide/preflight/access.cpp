@@ -43,7 +43,7 @@ Outcome judge_sudo(const PreflightSituation& situation) {
     Outcome outcome;
     if (probe.privilege != model::Privilege::refused) return outcome;
     const std::string said = probe.sudo_error.empty() ? "" : ": " + probe.sudo_error;
-    outcome.fail("user " + probe.user + " does not become root by sudo -n" + said);
+    outcome.fail("user " + probe.user + " cannot become root with sudo -n" + said);
     return outcome;
   });
 }

@@ -4,7 +4,7 @@ namespace pgmahout::decide {
 
 namespace {
 
-// "2.14.18", "2.19.0b1": what is behind the numbers does not count.
+// Drops a suffix: "2.19.0b1" becomes "2.19.0".
 std::string numbers_of(const std::string& version) {
   const auto end = version.find_first_not_of("0123456789.");
   std::string numbers = version.substr(0, end);
@@ -12,7 +12,7 @@ std::string numbers_of(const std::string& version) {
   return numbers;
 }
 
-// The first three numbers; nothing where they cannot be read.
+// Parses the first three numbers.
 model::Result<model::Version> version_of(const std::string& text) {
   std::string numbers = numbers_of(text);
   std::size_t dots = 0;
@@ -31,7 +31,7 @@ Outcome judge_ansible(const PreflightSituation& situation) {
   Outcome outcome;
   const auto version = version_of(here.ansible_version);
   if (!version)
-    outcome.fail("ansible-playbook does not say its version (wanted: " + window + ")" +
+    outcome.fail("ansible-playbook does not report its version (wanted: " + window + ")" +
                  (here.error.empty() ? "" : ": " + here.error));
   else if (*version < limits.ansible_at_least || *version >= limits.ansible_below)
     outcome.fail("ansible-core is " + here.ansible_version + ", wanted: " + window);

@@ -16,11 +16,11 @@ Outcome judge_one(const std::string& directory, const MachineProbe& probe) {
   if (probe.data == DataState::foreign)
     outcome.fail(directory + " is not empty and holds no PostgreSQL data");
   if (probe.data == DataState::unknown)
-    outcome.add(Verdict::skipped, directory + " may not be looked into");
+    outcome.add(Verdict::skipped, directory + " is not readable");
   return outcome;
 }
 
-// Nodes by the cluster whose data they hold.
+// Node names by the system identifier of their data.
 std::map<std::string, std::vector<std::string>> data_holders(const model::Preflight& seen) {
   std::map<std::string, std::vector<std::string>> found;
   for (const auto& [name, probe] : seen.nodes)
@@ -47,7 +47,7 @@ Outcome judge_data(const PreflightSituation& situation) {
 Outcome judge_obstacles(const PreflightSituation& situation) {
   return each_machine(situation, [](const Node& /*node*/, const MachineProbe& probe) {
     Outcome outcome;
-    if (!probe.obstacles_known) outcome.add(Verdict::skipped, "only root's Python can look for it");
+    if (!probe.obstacles_known) outcome.add(Verdict::skipped, "this check needs root and Python");
     for (const auto& obstacle : probe.obstacles) outcome.fail(obstacle);
     return outcome;
   });

@@ -10,23 +10,23 @@
 
 namespace pgmahout::decide {
 
-/// A system that the roles know, by Ansible's name and by ID of /etc/os-release.
+/// An operating system that the roles support, by Ansible's name and by the ID in /etc/os-release.
 struct SupportedSystem {
   std::string_view distribution;  ///< "Debian"
   std::string_view os_id;         ///< "debian"
-  std::string_view versions;      ///< majors with blanks between: "12 13"
-  std::string_view older;         ///< those for which pgmahout_package has to be the user's own
+  std::string_view versions;      ///< major versions, separated by spaces: "12 13"
+  std::string_view older;         ///< versions that need a pgmahout_package built by the user
 };
 
-/// A collection that the roles use: from that version on, below that major one.
+/// A collection that the roles use, with its minimum version and first unsupported major version.
 struct NeededCollection {
   std::string_view name;
   model::Version at_least;
   int below = 0;
 };
 
-/// What the roles ask for as well (roles/preflight, roles/cluster_facts, requirements.yml); a unit
-/// test reads their files and holds both together.
+/// The same limits as in roles/preflight, roles/cluster_facts and requirements.yml. A unit test
+/// reads those files and checks that they agree.
 struct PreflightLimits {
   std::int64_t memory_mb = 900;            ///< preflight_minimum_memory_mb
   std::int64_t free_mb = 1024;             ///< preflight_minimum_free_mb
@@ -50,8 +50,7 @@ struct PreflightLimits {
 /// The first number of "12", "22.04" or "9.3".
 [[nodiscard]] std::string major_of(const std::string& version);
 
-/// The package's versions begin so: "15" of PostgreSQL, "4.3" of Pgpool-II; an epoch does not
-/// count.
+/// Whether a package version, ignoring its epoch, belongs to the branch, such as "15" or "4.3".
 [[nodiscard]] bool is_of_branch(const std::string& version, const std::string& branch);
 
 }  // namespace pgmahout::decide

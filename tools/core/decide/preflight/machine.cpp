@@ -38,7 +38,7 @@ std::string in_seconds(std::int64_t milliseconds) {
          " s";
 }
 
-// Names of the machines by what they say of themselves.
+// Node names by the value that they report.
 using Sayers = std::map<std::string, std::vector<std::string>>;
 
 Sayers sayers(const PreflightSituation& situation, std::string MachineProbe::*what) {
@@ -65,8 +65,8 @@ Outcome judge_system(const PreflightSituation& situation) {
     Outcome outcome;
     judge_release(probe, outcome);
     if (!is_supported_architecture(probe.architecture))
-      outcome.fail("it is a machine of type " + probe.architecture);
-    if (probe.init != "systemd") outcome.fail("its first process is " + probe.init);
+      outcome.fail("its architecture is " + probe.architecture);
+    if (probe.init != "systemd") outcome.fail("its init process is " + probe.init);
     return outcome;
   });
 }
@@ -83,7 +83,7 @@ Outcome judge_host_name(const PreflightSituation& situation) {
   return each_machine(situation, [](const Node& /*node*/, const MachineProbe& probe) {
     Outcome outcome;
     if (!probe.host_name_resolves)
-      outcome.add(Verdict::warn, "nobody there knows the name " + probe.host_name);
+      outcome.add(Verdict::warn, "it cannot resolve its own name " + probe.host_name);
     return outcome;
   });
 }
@@ -105,7 +105,7 @@ Outcome judge_space(const PreflightSituation& situation) {
       if (free < situation.limits.free_mb)
         outcome.fail(path + " has " + std::to_string(free) + " MiB free, " +
                      std::to_string(situation.limits.free_mb) + " are needed");
-    if (probe.free_mb.empty()) outcome.fail("it does not say what space is free");
+    if (probe.free_mb.empty()) outcome.fail("it did not report its free space");
     return outcome;
   });
 }
@@ -116,23 +116,23 @@ Outcome judge_clocks(const PreflightSituation& situation) {
   for (const auto& [name, probe] : situation.seen.nodes)
     if (probe && probe->clock_offset_ms) clocks.emplace(*probe->clock_offset_ms, name);
   if (clocks.empty()) {
-    outcome.add(Verdict::skipped, "no machine says what time it is");
+    outcome.add(Verdict::skipped, "no machine reported its time");
     return outcome;
   }
   const auto& [first, slow] = *clocks.begin();
   const auto& [last, fast] = *clocks.rbegin();
-  // Unsigned, for what a machine says may be any number.
+  // Unsigned to avoid overflow: a machine may report any number.
   const auto apart = static_cast<std::uint64_t>(last) - static_cast<std::uint64_t>(first);
   if (apart <= static_cast<std::uint64_t>(situation.limits.clocks_apart_ms)) return outcome;
   constexpr std::uint64_t kMost = 1ULL << 62U;
   outcome.fail("the clock of " + fast + " is " +
                in_seconds(static_cast<std::int64_t>(std::min(apart, kMost))) +
-               " ahead of that of " + slow + "; allowed are " +
+               " ahead of that of " + slow + "; the limit is " +
                in_seconds(situation.limits.clocks_apart_ms));
   return outcome;
 }
 
-// None is well: site.yml installs one. A container has the clock of its host.
+// No time service is fine: site.yml installs one, and a container uses its host's clock.
 Outcome judge_time_service(const PreflightSituation& situation) {
   return each_machine(situation, [](const Node& /*node*/, const MachineProbe& probe) {
     Outcome outcome;

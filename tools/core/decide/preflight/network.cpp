@@ -43,14 +43,14 @@ bool is_port_of_monitoring(const model::Monitoring& monitoring, int port) {
          (port == monitoring.node_exporter_port || port == monitoring.postgres_exporter_port);
 }
 
-// The manager's program that is to listen there; empty: none.
+// The cluster manager's program that should listen on this port; empty if none.
 std::string_view manager_at(const model::Cluster& cluster, const model::ListeningSocket& socket) {
   for (const auto& port : model::traits_of(cluster).ports)
     if (port.number == socket.port && port.protocol == socket.protocol) return port.program;
   return {};
 }
 
-// A PostgreSQL of other data keeps ours from its port as any stranger does.
+// A PostgreSQL with another data directory blocks the port like any other program.
 bool is_ours(const model::Cluster& cluster, const model::ListeningSocket& socket) {
   const auto& postgresql = cluster.postgresql;
   if (is_port_of_proxy(cluster.proxy, socket.port))
@@ -87,10 +87,11 @@ Outcome judge_address(const PreflightSituation& situation) {
   return each_machine(situation, [&](const Node& node, const MachineProbe& probe) {
     Outcome outcome;
     if (!has_address(probe, node.address))
-      outcome.fail("it has not " + node.address + ", but " + addresses_of(probe.addresses));
+      outcome.fail("it does not have the address " + node.address + ", only " +
+                   addresses_of(probe.addresses));
     if (!has_device(probe, situation.cluster.vip_interface))
       outcome.fail("it has no device " + situation.cluster.vip_interface +
-                   " with an address, which is to hold the virtual IP");
+                   " with an address, which the virtual IP needs");
     return outcome;
   });
 }
@@ -104,7 +105,7 @@ Outcome judge_peers(const PreflightSituation& situation) {
       if (found == probe.peers.end())
         outcome.add(Verdict::skipped, "it did not try to reach " + other.name);
       else if (!found->second.empty())
-        outcome.fail("it does not reach " + other.name + " (" + other.address + " port " +
+        outcome.fail("it cannot reach " + other.name + " (" + other.address + " port " +
                      std::to_string(other.ssh_port) + "): " + found->second);
     }
     return outcome;
@@ -117,8 +118,8 @@ bool has_link(const PreflightSituation& situation, const std::string& link) {
   });
 }
 
-// Whoever of ours holds the VIP is the leader. A silent node may be it, so its silence decides. One
-// that has taken it while we asked is known by its device.
+// A node that holds the VIP is the leader, which is fine. A silent node may be the holder, so then
+// the check only warns. A node that took the VIP during the probe is recognised by its MAC address.
 Outcome judge_vip(const PreflightSituation& situation) {
   const auto& cluster = situation.cluster;
   const auto holds = [&](const auto& entry) {
@@ -136,7 +137,7 @@ Outcome judge_vip(const PreflightSituation& situation) {
                   "a machine with the hardware address " + probe.vip_answered_by + " answers at " +
                       cluster.vip +
                       (all_answered ? ", and none of the nodes holds it"
-                                    : "; it may be a node that did not answer us"));
+                                    : "; it may be a node that did not answer"));
     return outcome;
   });
 }
@@ -144,10 +145,10 @@ Outcome judge_vip(const PreflightSituation& situation) {
 Outcome judge_ports(const PreflightSituation& situation) {
   return each_machine(situation, [&](const Node& /*node*/, const MachineProbe& probe) {
     Outcome outcome;
-    if (!probe.sockets_known) outcome.add(Verdict::skipped, "it has no ss(8) that could tell");
+    if (!probe.sockets_known) outcome.add(Verdict::skipped, "ss(8) is not installed");
     for (const auto& socket : probe.sockets) {
       if (!is_wanted(situation.cluster, socket) || is_ours(situation.cluster, socket)) continue;
-      // Without root nobody tells whose a socket is: it may be ours.
+      // Without root the socket's owner is unknown, and it may be ours.
       const bool unknown = socket.process.empty();
       if (unknown && probe.privilege == model::Privilege::refused) continue;
       outcome.fail((unknown ? "an unknown program" : name_of(socket)) + " listens at " +

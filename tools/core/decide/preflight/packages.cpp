@@ -14,7 +14,7 @@ using model::Node;
 using model::PackageState;
 using model::Verdict;
 
-/// A package by the name that this manager gives it, and the branch of it that is wanted.
+/// A package, by its name in this package manager, and the required branch.
 struct Wanted {
   std::string package;
   std::string branch;
@@ -29,7 +29,7 @@ std::vector<Wanted> wanted_of(const model::Cluster& cluster, const std::string& 
       std::to_string(pgpool.major_number) + "." + std::to_string(pgpool.minor_number);
   if (manager == "dnf")
     return {{"postgresql" + major + "-server", major}, {"pgpool-II-pg" + major, branch}};
-  // Debian has the extensions for PostgreSQL 13 of Pgpool-II 4.1 only.
+  // For PostgreSQL 13, Debian ships only the extensions of Pgpool-II 4.1.
   const bool has_choice = cluster.repository == model::Repository::pgdg || major != "13";
   return {{"postgresql-" + major, major},
           {"pgpool2", branch},
@@ -56,9 +56,9 @@ std::string list_of(std::vector<std::string> versions) {
   return text.empty() ? "none" : text;
 }
 
-// What an interrupted read of the sources did not show may be there all the same; and where the
-// PostgreSQL project's source is configured by site.yml only, a mirror that a variable of the role
-// names is not known here.
+// Only a warning if the package may exist after all:
+// - reading the sources failed partway
+// - the source is pgdg, which site.yml configures, possibly with a mirror that is unknown here
 Verdict verdict_on_missing(const model::Cluster& cluster, const PackageState& packages) {
   const bool unsure =
       !packages.source_error.empty() || cluster.repository == model::Repository::pgdg;
@@ -146,7 +146,7 @@ Outcome judge_upgrades(const PreflightSituation& situation) {
   return each_machine(situation, [](const Node& /*node*/, const MachineProbe& probe) {
     Outcome outcome;
     if (probe.packages.upgrades_itself)
-      outcome.add(Verdict::warn, "it upgrades packages without anybody asking");
+      outcome.add(Verdict::warn, "unattended package upgrades are enabled");
     return outcome;
   });
 }

@@ -9,8 +9,7 @@ namespace pgmahout::decide {
 /// Every rule, in the order of the report.
 [[nodiscard]] std::span<const PreflightRule> preflight_rules();
 
-/// Judges what the machines said before anything of ours was on them: every rule once. Pure: the
-/// same situation, the same verification.
+/// Applies every rule once to the probes taken from the machines before installation. Pure.
 [[nodiscard]] model::Verification judge_preflight(const PreflightSituation& situation);
 
 }  // namespace pgmahout::decide

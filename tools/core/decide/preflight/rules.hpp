@@ -8,17 +8,17 @@
 #include "model/cluster.hpp"
 #include "model/preflight.hpp"
 
-// The judges of the rules, one file a subject; preflight.cpp holds the table that names them.
+// The check functions, one file per subject. preflight.cpp has the table of rules.
 namespace pgmahout::decide {
 
-/// All that a rule may look at.
+/// The input of every rule.
 struct PreflightSituation {
   const model::Cluster& cluster;
   const model::Preflight& seen;
   PreflightLimits limits;
 };
 
-/// A named check: what holds when it is ok, what to do when it does not, and who judges.
+/// A named check. `title` states what holds when it passes; `remedy` says what to do when it fails.
 struct PreflightRule {
   std::string_view id;
   std::string_view title;
@@ -26,8 +26,8 @@ struct PreflightRule {
   Outcome (*judge)(const PreflightSituation&);
 };
 
-/// Judges every machine that answered, the node's name going before the evidence; one that did not
-/// is skipped, because the rule node.reach tells that.
+/// Checks every machine that answered and prefixes the evidence with the node's name. Other
+/// machines are skipped, because the rule node.reach reports them.
 [[nodiscard]] Outcome each_machine(
     const PreflightSituation& situation,
     const std::function<Outcome(const model::Node&, const model::MachineProbe&)>& judge);
