@@ -12,67 +12,66 @@
 
 namespace pgmahout::model {
 
-/// Names of the records in a node's state directory: the last backup that it has seen, and the last
-/// trial restore that it has made.
+/// Records in a node's state directory: the last backup it has seen, and its last test restore.
 inline constexpr const char* kBackupRecord = "backup.json";
 inline constexpr const char* kTrialRecord = "trial.json";
 
 /// What a backup holds.
 enum class BackupKind : std::uint8_t {
   full,         ///< everything
-  difference,   ///< the files that have changed since the last full one
-  incremental,  ///< those that have changed since the last one of any kind
+  difference,   ///< the files changed since the last full backup
+  incremental,  ///< the files changed since the last backup of any kind
 };
 
 /// "full", "diff", "incr", as pgBackRest calls them.
 inline constexpr std::array<std::string_view, 3> kBackupKinds{"full", "diff", "incr"};
 
-/// One backup that is whole.
+/// A completed backup.
 struct KeptBackup {
   std::string label;
   BackupKind kind = BackupKind::full;
   std::int64_t began = 0;  ///< seconds since 1970
   std::int64_t ended = 0;
-  Lsn begin;                       ///< of the WAL that it needs
-  WalPosition end;                 ///< of that WAL: no restore with it ends before
+  Lsn begin;                       ///< start of the WAL that it needs
+  WalPosition end;                 ///< end of that WAL: the earliest restore target
   std::uint64_t bytes = 0;         ///< of the data
-  std::uint64_t stored_bytes = 0;  ///< that it takes itself, compressed
+  std::uint64_t stored_bytes = 0;  ///< its own compressed size in the repository
   bool damaged = false;            ///< some pages had wrong checksums
-  std::uint64_t segment_bytes = kUsualSegmentBytes;  ///< of a WAL file, by the name of its first
+  std::uint64_t segment_bytes = kUsualSegmentBytes;  ///< size of a WAL file, derived from its first
 
   bool operator==(const KeptBackup&) const = default;
 };
 
-/// The moment that data are brought back to.
+/// The recovery target of a restore.
 struct RestoreTarget {
   enum class By : std::uint8_t {
-    latest,  ///< the last that is there
-    time,    ///< with its zone
-    name,    ///< that was marked
+    latest,  ///< the end of the archived WAL
+    time,    ///< a timestamp with its time zone
+    name,    ///< a named restore point
     lsn,
   };
   By by = By::latest;
   std::string text;
-  std::optional<Lsn> marked;  ///< where a name lies; nothing: nobody knows, or it is no name
+  std::optional<Lsn> marked;  ///< LSN of the restore point; nullopt: unknown, or not by name
 
   bool operator==(const RestoreTarget&) const = default;
 };
 
-/// All that are there, the oldest first.
+/// All backups in the repository, oldest first.
 using KeptBackups = std::vector<KeptBackup>;
 
-/// A WAL file among the backups.
+/// A WAL file in the repository.
 struct KeptWal {
   std::string name;       ///< as PostgreSQL calls it
-  std::int64_t came = 0;  ///< seconds since 1970
+  std::int64_t came = 0;  ///< when it was archived, in seconds since 1970
 };
 
-/// A time that one cannot go back to, for WAL of it is missing; seconds since 1970.
+/// A period that cannot be restored to because its WAL is missing. Seconds since 1970.
 struct BackupHole {
   std::int64_t from = 0;
-  std::int64_t to = 0;  ///< 0: it lasts still
+  std::int64_t to = 0;  ///< 0: the gap is still open
   Lsn begin;            ///< where the WAL before it ends
-  Lsn end;              ///< of the next backup behind it
+  Lsn end;              ///< of the first backup after the gap
 
   [[nodiscard]] bool is_open() const { return to == 0; }
   bool operator==(const BackupHole&) const = default;
@@ -80,11 +79,11 @@ struct BackupHole {
 
 using BackupHoles = std::vector<BackupHole>;
 
-/// The backups and holes of one cluster, along one way through its timelines.
+/// The backups and WAL gaps of one cluster along one timeline history.
 struct BackupSurvey {
-  KeptBackups backups;  ///< also those beside that way
+  KeptBackups backups;  ///< including those on other branches
   TimelineHistory way;
-  Timeline newest;  ///< that any WAL there is of
+  Timeline newest;  ///< the highest timeline in the archive
   BackupHoles holes;
 };
 

@@ -11,7 +11,7 @@
 
 namespace pgmahout::model {
 
-/// What the file of pinned host keys says of a key that a machine shows.
+/// How a host's key compares with the file of pinned host keys.
 enum class HostKeyState : std::uint8_t { pinned, unknown, changed };
 
 /// A machine's host key.
@@ -19,25 +19,25 @@ struct HostKey {
   std::string node;
   std::string fingerprint;  ///< "SHA256:..."
   std::string type;         ///< "ssh-ed25519"
-  std::string line;         ///< of the file of pinned keys, without newline
+  std::string line;         ///< for the file of pinned keys, without newline
   HostKeyState state = HostKeyState::unknown;
 
   bool operator==(const HostKey&) const = default;
 };
 
-/// How the login of one machine came to be as Ansible needs it.
+/// The state of the SSH login that Ansible needs on one host.
 struct LoginOutcome {
   std::string node;
   std::string user;
-  bool key_works = false;     ///< the key lets that user in
-  bool key_added = false;     ///< by us, now
+  bool key_works = false;     ///< the user can log in with the key
+  bool key_added = false;     ///< by this run
   bool becomes_root = false;  ///< root, or sudo without a password
-  bool sudo_added = false;    ///< by us, now
+  bool sudo_added = false;    ///< by this run
 
   bool operator==(const LoginOutcome&) const = default;
 };
 
-/// What one host said at the end of a playbook.
+/// One host's line in the recap of a playbook.
 struct HostRecap {
   int ok = 0;
   int changed = 0;
@@ -56,40 +56,40 @@ struct TaskFailure {
   bool operator==(const TaskFailure&) const = default;
 };
 
-/// How a playbook ran.
+/// The result of a playbook run.
 struct PlaybookRun {
   int exit_status = 0;
   bool interrupted = false;
-  std::string log;  ///< path of all that it said
+  std::string log;  ///< path of its full output
   std::int64_t took_ms = 0;
-  std::map<std::string, HostRecap> recap;                   ///< by host; as far as it came
+  std::map<std::string, HostRecap> recap;                   ///< by host; partial after an abort
   std::map<std::string, std::vector<std::string>> changed;  ///< names of tasks, by host
   std::vector<TaskFailure> failures;
 };
 
-/// After how long a client gives up a host that has lost power; without them it may wait for hours.
+/// Client timeouts for a host that has lost power. Without them a client may wait for hours.
 struct ClientTimers {
   std::int64_t connect_seconds = 0;
-  std::int64_t idle_seconds = 0;  ///< without a word before the host is asked for a sign of life
-  std::int64_t interval_seconds = 0;  ///< between two such questions
-  int count = 0;                      ///< of questions without an answer
-  std::int64_t unanswered_ms = 0;     ///< for what was sent and not confirmed
+  std::int64_t idle_seconds = 0;      ///< before the first keepalive probe
+  std::int64_t interval_seconds = 0;  ///< between keepalive probes
+  int count = 0;                      ///< unanswered probes before giving up
+  std::int64_t unanswered_ms = 0;     ///< limit for unacknowledged data
 };
 
-/// How clients connect; a password is never in it.
+/// Connection strings for clients, without passwords.
 struct ConnectionText {
   std::string psql;
   std::string uri;
   std::string jdbc;
-  std::string reads;       ///< psql, for who only reads; empty: there is no such port
-  std::string servers;     ///< psql, past the virtual address: whichever server writes
-  bool authority = false;  ///< they name ca.crt, by which clients know the servers
+  std::string reads;       ///< psql, for read-only clients; empty: no read port
+  std::string servers;     ///< psql, bypassing the virtual IP: finds the writable server
+  bool authority = false;  ///< they name ca.crt, with which clients verify the servers
 };
 
-/// All that a bootstrap did, as far as it came.
+/// The results of the bootstrap steps that ran.
 struct Bootstrap {
   std::string cluster;
-  bool check = false;  ///< nothing was to be changed
+  bool check = false;  ///< dry run
   std::vector<HostKey> host_keys;
   std::vector<LoginOutcome> logins;
   std::optional<Verification> preflight;

@@ -11,7 +11,7 @@
 
 namespace pgmahout::model {
 
-/// Something that must hold before a cluster is changed on purpose, and whether it does.
+/// A check that must pass before a planned change, and its result.
 struct Precondition {
   std::string what;  ///< what must hold, "every node answers"
   bool holds = false;
@@ -19,25 +19,25 @@ struct Precondition {
   std::string next;      ///< what to do about it; empty when it holds
 };
 
-/// A precondition that holds where a question was answered, and else tells the error.
+/// A precondition that holds if `answer` has a value, and otherwise reports its error.
 template <typename T>
 [[nodiscard]] Precondition holds_if(const Result<T>& answer, const std::string& what) {
   if (answer) return {.what = what, .holds = true};
   return {.what = what, .evidence = answer.error().what, .next = answer.error().hint};
 }
 
-/// A change that somebody wants, before it is made.
+/// A requested change, before it is carried out.
 struct Proposal {
   std::string command;  ///< "switchover"
   std::string cluster;
-  std::string from;  ///< the node that gives its place up; empty: none does
-  std::string to;    ///< the node that is to be changed, or to be primary
+  std::string from;  ///< the primary that steps down; empty: none
+  std::string to;    ///< the node to change or promote
   std::vector<Precondition> preconditions;
   std::vector<std::string> steps;  ///< what will be done, one sentence each
-  std::string nothing_to_do;       ///< why not; empty: there is something to do
-  std::optional<Update> update;    ///< the packages, when these are what changes
+  std::string nothing_to_do;       ///< why no change is needed; empty: one is needed
+  std::optional<Update> update;    ///< set for a package update
 
-  /// Whether everything holds that must.
+  /// Whether all preconditions hold.
   [[nodiscard]] bool allowed() const {
     return std::ranges::all_of(preconditions, &Precondition::holds);
   }
@@ -46,8 +46,8 @@ struct Proposal {
 /// How a change ended.
 struct ChangeResult {
   std::string what;                     ///< "postgres2 is primary now"
-  std::string primary;                  ///< who is primary afterwards
-  std::optional<std::int64_t> took_ms;  ///< from the order to the end
+  std::string primary;                  ///< the primary afterwards
+  std::optional<std::int64_t> took_ms;  ///< from request to completion
 };
 
 }  // namespace pgmahout::model

@@ -14,8 +14,8 @@
 
 namespace pgmahout::model {
 
-/// A line of a journal: where it stands, when it was written, by which run of an operation. Times
-/// are texts whose order is that of the times ("2026-03-01T12:00:00.123Z").
+/// The origin of a journal entry: node, time and operation. Timestamps sort chronologically as text
+/// ("2026-03-01T12:00:00.123Z").
 struct JournalPlace {
   std::string node;
   std::string at;
@@ -24,7 +24,7 @@ struct JournalPlace {
   bool operator==(const JournalPlace&) const = default;
 };
 
-/// What a failover certified. The optional ones it did not know.
+/// The certificate of a failover. An optional field is empty if the failover did not know it.
 struct CertifiedFailover {
   JournalPlace place;
   std::string from;
@@ -33,16 +33,17 @@ struct CertifiedFailover {
   Loss loss = Loss::unknown;
   std::string proof;
   std::optional<Timeline> timeline;
-  std::optional<TimelineSwitch> parent;      ///< where the timeline left which
-  std::optional<std::int64_t> heard_ms_ago;  ///< a standby the old primary, as it began
-  std::optional<std::int64_t> gap_ms;        ///< from then to the certificate
-  std::optional<Timeline> gave_up;  ///< the cluster went back to an earlier moment, and left it
-  std::string gave_up_of;           ///< the identifier of the data that it was of
+  std::optional<TimelineSwitch> parent;  ///< the parent timeline and the fork position
+  std::optional<std::int64_t>
+      heard_ms_ago;                    ///< from last contact with the old primary to the start
+  std::optional<std::int64_t> gap_ms;  ///< from that contact to the certificate
+  std::optional<Timeline> gave_up;     ///< the timeline abandoned by a point-in-time restore
+  std::string gave_up_of;              ///< the system identifier of that timeline
 
   bool operator==(const CertifiedFailover&) const = default;
 };
 
-/// A failover that promoted a node, whether it came to certify it or not.
+/// A failover that promoted a node, with or without a certificate.
 struct NotedPromotion {
   JournalPlace place;
   std::string to;
@@ -50,7 +51,7 @@ struct NotedPromotion {
   bool operator==(const NotedPromotion&) const = default;
 };
 
-/// A failover that promoted nobody.
+/// A failover that promoted no node.
 struct RefusedFailover {
   JournalPlace place;
   std::string reason;
@@ -58,14 +59,14 @@ struct RefusedFailover {
   bool operator==(const RefusedFailover&) const = default;
 };
 
-/// WAL that a node had past a fork and gave up when it rejoined.
+/// WAL past a fork that a node discarded when it rejoined.
 struct UndoneWal {
   JournalPlace place;
-  Timeline timeline;  ///< the newest one that it had
+  Timeline timeline;  ///< the node's newest timeline
   Lsn from;           ///< the fork
   Lsn to;
   std::uint64_t bytes = 0;
-  std::optional<std::uint64_t> transactions;  ///< nothing: nobody could count them
+  std::optional<std::uint64_t> transactions;  ///< nullopt: they could not be counted
   std::string kept;                           ///< the directory with a copy; empty: none
 
   bool operator==(const UndoneWal&) const = default;
@@ -80,16 +81,16 @@ struct HistoryFile {
   bool operator==(const HistoryFile&) const = default;
 };
 
-/// The server of a node, when it answers.
+/// The timeline and role of a server that answers.
 struct ServerTimeline {
   Timeline timeline;
   bool in_recovery = false;
-  bool elected = false;  ///< a failover began its timeline, or initdb
+  bool elected = false;  ///< its timeline was created by a failover or by initdb
 
   bool operator==(const ServerTimeline&) const = default;
 };
 
-/// What one node knows of the past.
+/// The history that one node has recorded.
 struct NodeHistory {
   std::vector<CertifiedFailover> failovers;
   std::vector<NotedPromotion> promotions;
@@ -97,43 +98,43 @@ struct NodeHistory {
   std::vector<UndoneWal> undone;
   std::vector<HistoryFile> files;
   std::optional<ServerTimeline> server;
-  std::string since;      ///< when the oldest line that was read was written; empty: none was
-  bool complete = false;  ///< since is when the journal began: nothing older was thrown away
-  std::int64_t not_understood = 0;  ///< lines and files: torn, or of another version
+  std::string since;                ///< time of the oldest entry read; empty: none
+  bool complete = false;            ///< the journal starts at `since`: no older entry was discarded
+  std::int64_t not_understood = 0;  ///< lines and files that are torn or of another version
 
   bool operator==(const NodeHistory&) const = default;
 };
 
-/// What every node that was asked said, or why it said nothing.
+/// The history or the error of each node that was asked, by name.
 using NodeHistories = std::map<std::string, Result<NodeHistory>>;
 
 /// How a timeline began.
 enum class TimelineOrigin : std::uint8_t {
   initdb,
   failover,
-  by_hand,  ///< somebody promoted a standby past the tools
-  unknown,  ///< no certificate; but there may have been one that nobody could be asked for
+  by_hand,  ///< a standby was promoted without pgmahout
+  unknown,  ///< no certificate was found, but one may be on an unavailable node
 };
 
 /// One timeline of the cluster, and the change of primary that began it.
 struct TimelineChange {
-  std::optional<Timeline> timeline;  ///< nothing: certified, and nobody says which it was
+  std::optional<Timeline> timeline;  ///< nullopt: certified, but the number is unknown
   std::optional<TimelineSwitch> parent;
-  std::string began_at;  ///< empty: nobody knows
+  std::string began_at;  ///< empty: unknown
   TimelineOrigin origin = TimelineOrigin::unknown;
   bool present = false;    ///< the primary writes it now
-  bool abandoned = false;  ///< the present one does not descend from it
-  std::string from;        ///< the primary before; empty: nobody knows
-  std::string to;          ///< the primary from then on; empty: nobody knows
+  bool abandoned = false;  ///< the current timeline does not descend from it
+  std::string from;        ///< the old primary; empty: unknown
+  std::string to;          ///< the new primary; empty: unknown
   std::string why;
-  std::optional<Loss> loss;  ///< what the certificate says; nothing: there is none
+  std::optional<Loss> loss;  ///< from the certificate; nullopt: there is none
   std::string proof;
   std::optional<std::int64_t> heard_ms_ago;
   std::optional<std::int64_t> gap_ms;
   std::string operation_id;
-  std::vector<UndoneWal> undone;  ///< what nodes gave up that went past the fork
-  int refused_before = 0;         ///< failovers that promoted nobody, since the change before
-  std::string last_refusal;       ///< why the last of them did not
+  std::vector<UndoneWal> undone;  ///< WAL past the fork that nodes discarded
+  int refused_before = 0;         ///< failovers refused since the previous change
+  std::string last_refusal;       ///< the reason of the last one
 
   bool operator==(const TimelineChange&) const = default;
 };
@@ -150,7 +151,7 @@ struct SilentNode {
 struct ClusterHistory {
   std::string cluster;
   std::vector<TimelineChange> timelines;
-  int refused_since = 0;  ///< failovers that promoted nobody, since the last change
+  int refused_since = 0;  ///< failovers refused since the last change
   std::string last_refusal;
   std::vector<std::string> remarks;  ///< contradictions, and what could not be read
   std::vector<SilentNode> silent;
@@ -158,7 +159,7 @@ struct ClusterHistory {
   bool operator==(const ClusterHistory&) const = default;
 };
 
-/// No answer as soon as one node is silent: what is told may not be all.
+/// no_answer if any node did not answer, because the history may then be incomplete.
 [[nodiscard]] inline ExitCode exit_code(const ClusterHistory& history) {
   return history.silent.empty() ? ExitCode::ok : ExitCode::no_answer;
 }

@@ -6,7 +6,7 @@
 
 namespace pgmahout::model {
 
-/// What an option is followed by.
+/// The kind of argument that an option takes.
 enum class OptionValue : std::uint8_t { none, file, node, other };
 
 /// One option of a command.
@@ -21,11 +21,11 @@ struct CommandHelp {
   std::string name;
   std::string help;
   std::vector<OptionHelp> options;
-  bool takes_nodes = false;        ///< names of nodes stand behind it
-  std::vector<std::string> words;  ///< else one of these, if any
+  bool takes_nodes = false;        ///< its arguments are node names
+  std::vector<std::string> words;  ///< otherwise the allowed arguments, if any
 };
 
-/// Everything that one may type behind a program's name.
+/// All options and commands of a program.
 struct CommandLine {
   std::string program;
   std::vector<OptionHelp> options;

@@ -10,11 +10,11 @@ namespace {
 
 Error missing(const std::string& label) {
   return {.kind = ErrorKind::invalid,
-          .what = "pg_controldata's output has no sensible \"" + label + "\"",
+          .what = "pg_controldata's output has no valid \"" + label + "\"",
           .hint = "is it of the same major version as the data directory?"};
 }
 
-// Neither is there on a server that has never been in recovery: then they are "0/0" and "0".
+// A server that has never been in recovery prints "0/0" and "0".
 WalPosition parse_min_recovery(const std::string& output) {
   const std::string timeline = control_value(output, "Min recovery ending loc's timeline");
   const auto number = parse_timeline(timeline);

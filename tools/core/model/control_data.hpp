@@ -11,21 +11,21 @@
 
 namespace pgmahout::model {
 
-/// What a data directory's control file says; true of a server that does not run.
+/// The content of a data directory's control file. Reliable only while the server is stopped.
 struct ControlData {
   SystemIdentifier system_identifier;
-  bool shut_down = false;    ///< stopped in order as a primary: its WAL ends with the checkpoint
+  bool shut_down = false;    ///< cleanly shut down as a primary: its WAL ends with the checkpoint
   bool was_standby = false;  ///< it was in recovery when it last ran
-  bool consistent = false;   ///< stopped in order, as a primary or in recovery: no crash recovery
+  bool consistent = false;   ///< cleanly shut down in either role: needs no crash recovery
   WalPosition checkpoint;    ///< where the latest checkpoint record begins
-  Lsn redo;                  ///< from where a server that crashed replays its WAL
+  Lsn redo;                  ///< where crash recovery starts
   /// How far a standby must replay before it is consistent, and on which timeline; after a
   /// promotion that was not followed by a checkpoint, the new timeline. All 0: not in recovery.
   WalPosition min_recovery;
   std::uint64_t wal_segment_bytes = 0;
   bool checksums = false;         ///< data pages have checksums
   bool hint_bits_logged = false;  ///< wal_log_hints was on
-  /// What its primary had of the parameters of which a hot standby needs as much.
+  /// The primary's values of the parameters that must be at least as high on a hot standby.
   std::map<std::string, std::int64_t> limits;
 
   /// The timeline that its WAL ends on, as far as the control file knows.
@@ -40,7 +40,7 @@ struct ControlData {
 /// naming the line that is missing or not understood.
 [[nodiscard]] Result<ControlData> parse_control_data(const std::string& output);
 
-/// The value behind "label:" in that output.
+/// The value after "label:" in that output; empty if there is none.
 [[nodiscard]] std::string control_value(const std::string& output, const std::string& label);
 
 }  // namespace pgmahout::model

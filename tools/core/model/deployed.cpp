@@ -25,7 +25,7 @@ void for_each_deployed(auto& cluster, const auto& visit) {
   visit("pgmahout_pgpool_port", cluster.pgpool.port);
   visit("pgmahout_backup_target", cluster.backup.target);
   visit("pgmahout_haproxy", cluster.proxy.wanted);
-  if (!cluster.proxy.wanted) return;  // the nodes are not told its ports then
+  if (!cluster.proxy.wanted) return;  // its ports are not deployed then
   visit("pgmahout_write_port", cluster.proxy.write_port);
   visit("pgmahout_read_port", cluster.proxy.read_port);
 }
@@ -42,7 +42,7 @@ std::string setting_text(const Value& value) {
     return value;
 }
 
-// A newer node may report a word that this release does not know: the value stays then.
+// A newer node may report an enumerator unknown to this release. The value is kept then.
 template <typename Value>
 void read_setting(const std::string& text, Value& value) {
   if constexpr (std::is_enum_v<Value>) {
@@ -81,7 +81,7 @@ std::vector<std::string> take_deployed_settings(Cluster& cluster, const Reports&
     read_setting(*deployed, value);
     if (setting_text(value) != written)
       replaced.push_back(key + " is \"" + *deployed + "\" on the nodes; the inventory's \"" +
-                         written + "\" counts from the next run of site.yml");
+                         written + "\" takes effect with the next run of site.yml");
   });
   return replaced;
 }

@@ -9,7 +9,7 @@
 
 namespace pgmahout::model {
 
-/// The settings by which commands judge a cluster and connect to it, as text by their names.
+/// The settings that commands need to check a cluster and connect to it, as text by name.
 [[nodiscard]] std::map<std::string, std::string> deployed_settings(const Cluster& cluster);
 
 /// Gives the cluster the values that the last run of site.yml left on the nodes. They differ after

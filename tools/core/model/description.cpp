@@ -13,7 +13,7 @@ namespace {
 
 using nlohmann::json;
 
-// Grows with every change that an older node could not read.
+// Increment with every change that an older node could not read.
 constexpr int kFormat = 1;
 
 json rules_to_json(const std::vector<model::HbaRule>& rules) {
@@ -28,7 +28,7 @@ json rules_to_json(const std::vector<model::HbaRule>& rules) {
   return list;
 }
 
-// People may have written keys into them, and no tool on a node reads those that are left out.
+// User-defined values may contain keys. No tool on a node reads the masked ones.
 json settings_to_json(const model::Parameters& settings) {
   json object = json::object();
   for (const auto& [name, value] : settings) object[name] = shown_value(name, value);
@@ -73,7 +73,7 @@ json postgresql_to_json(const model::Postgresql& postgresql) {
               {"databases", json::array()},
               {"extensions", json::array()}};
   if (postgresql.archive_timeout > 0) object["archive_timeout"] = postgresql.archive_timeout;
-  // Left out where it is the usual one, for tools before it was there know no other.
+  // Omitted for the default, the only instance that older tools know.
   if (postgresql.instance != "main") object["instance"] = postgresql.instance;
   for (const auto& database : postgresql.databases)
     object["databases"].push_back({{"name", database.name}, {"owner", database.owner}});
@@ -120,7 +120,7 @@ json backup_to_json(const model::Backup& backup) {
           {"processes", backup.processes}};
 }
 
-// Only the ports that something listens at.
+// Only the ports in use.
 json monitoring_to_json(const model::Monitoring& monitoring) {
   json object{{"kind", name_of(monitoring.kind)},
               {"network", monitoring.network},
@@ -134,7 +134,7 @@ json monitoring_to_json(const model::Monitoring& monitoring) {
   return object;
 }
 
-// Left out where the nodes' own port says it as well, for older tools know no other.
+// controller_port is omitted when it equals ssh_port, the only port that older tools know.
 bool has_other_way_in(const model::Node& node) {
   constexpr std::uint16_t kUsual = 22;
   const auto port = node.controller_port == 0 ? kUsual : node.controller_port;
@@ -239,7 +239,7 @@ model::Pgpool pgpool_from_json(const json& object) {
           .hba_rules = rules_from_json(object.at("hba_rules"))};
 }
 
-// Not there: no HAProxy is wanted, or the description is older than that.
+// Absent: HAProxy is off, or the description predates this key.
 model::Proxy proxy_from_json(const json& object) {
   if (object.is_null()) return {};
   return {.wanted = true,
@@ -259,7 +259,7 @@ model::Patroni patroni_from_json(const json& object) {
           .etcd_peer_port = number<std::uint16_t>(object, "etcd_peer_port")};
 }
 
-// Not there: nothing watches the cluster, or the description is older than that.
+// Absent: monitoring is off, or the description predates this key.
 model::Monitoring monitoring_from_json(const json& object) {
   if (object.is_null()) return {};
   const auto port = [&](const char* name, std::uint16_t usual) {
@@ -278,11 +278,11 @@ model::Monitoring monitoring_from_json(const json& object) {
 
 model::Schedule schedule(const json& text) {
   const auto parsed = model::parse_schedule(text.get<std::string>());
-  if (!parsed) throw std::out_of_range("a backup's days and time are not understood");
+  if (!parsed) throw std::out_of_range("a backup schedule is invalid");
   return *parsed;
 }
 
-// Not there: no backups are wanted, or the description is older than that.
+// Absent: backups are off, or the description predates this key.
 model::Backup backup_from_json(const json& object) {
   if (object.is_null()) return {};
   return {.target = object.at("target"),
@@ -315,8 +315,7 @@ model::Node node_from_json(const json& object) {
           .ssh_host_keys = object.at("ssh_host_keys")};
 }
 
-// Descriptions of version 0.1.0 know "restart_first" alone, and its tools read that one still while
-// a cluster is being upgraded.
+// Version 0.1.0 writes only "restart_first", and its tools still read that key during an upgrade.
 model::Restart restart_from_json(const json& object) {
   const auto restart = object.find("restart");
   if (restart != object.end()) return value_of<model::Restart>(*restart);
@@ -356,8 +355,8 @@ model::Cluster cluster_from_json(const json& object) {
 
 model::Error invalid(const std::string& why) {
   return {.kind = model::ErrorKind::invalid,
-          .what = "this is no description of a cluster: " + why,
-          .hint = "run site.yml again, which writes it anew"};
+          .what = "invalid cluster description: " + why,
+          .hint = "run site.yml again to rewrite it"};
 }
 
 }  // namespace

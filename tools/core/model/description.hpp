@@ -7,9 +7,9 @@
 
 namespace pgmahout::model {
 
-/// The nodes' own description of their cluster, /etc/pgmahout/cluster.json. It holds no secret:
-/// what runs on a node reads passwords from the password files there, and of the user's settings
-/// whatever may hold one is left out.
+/// The cluster description on the nodes, /etc/pgmahout/cluster.json. It holds no secrets: the tools
+/// read passwords from the node's password files, and user-defined settings that may contain a
+/// secret are masked.
 [[nodiscard]] nlohmann::json to_json(const Cluster& cluster);
 
 /// The cluster that to_json() described; secrets are empty. Errors: invalid.

@@ -4,7 +4,7 @@
 
 namespace pgmahout::model {
 
-// What is merely worth knowing is no fault.
+// Notes do not count as problems.
 ExitCode exit_code(const Diagnoses& diagnoses) {
   if (diagnoses.nobody_answers) return ExitCode::no_answer;
   const bool wrong = std::ranges::any_of(

@@ -9,21 +9,21 @@
 #include "model/error.hpp"
 #include "model/exit_code.hpp"
 
-// Times are milliseconds since the round began, by the clock of the machine that runs the drill;
-// those of steps count from the break.
+// Times are milliseconds since the start of the round, by the clock of the machine that runs the
+// drill. The times of steps count from the injected fault.
 namespace pgmahout::model {
 
-/// How a cluster is broken on purpose.
+/// The fault that a drill injects.
 enum class DrillScenario : std::uint8_t { crash, power, partition, leader, switchover };
 
-/// What became of one number that was to be written.
+/// The outcome of writing one number.
 enum class WriteOutcome : std::uint8_t {
-  acknowledged,  ///< a promise of the cluster
-  refused,       ///< somebody said no, or there was no connection: it was not written
-  unknown,       ///< sent, and no answer that can be relied on
+  acknowledged,  ///< the cluster confirmed the commit
+  refused,       ///< rejected, or no connection: certainly not written
+  unknown,       ///< sent, but without a reliable answer
 };
 
-/// One number of the ledger, or a connection that was not had: then it has no number, 0.
+/// One write of the ledger. A failed connection attempt has the number 0.
 struct LedgerEntry {
   std::int64_t number = 0;
   std::int64_t sent_ms = 0;
@@ -33,15 +33,15 @@ struct LedgerEntry {
   bool operator==(const LedgerEntry&) const = default;
 };
 
-/// What a node's server is, as its agent sees it.
+/// The role of a node's server, as its agent sees it.
 enum class SeenRole : std::uint8_t {
   down,     ///< it does not answer
   standby,  ///< in recovery
   primary,  ///< not in recovery
-  unknown,  ///< the agent itself is not heard
+  unknown,  ///< the agent itself does not answer
 };
 
-/// One look at one node, timed by its arrival.
+/// One poll of one node, timed by the arrival of its answer.
 struct NodeSample {
   int node = 0;  ///< its id
   std::int64_t at_ms = 0;
@@ -52,10 +52,10 @@ struct NodeSample {
   bool operator==(const NodeSample&) const = default;
 };
 
-/// One transaction that a node's own server committed, which is what writable means here.
+/// A transaction committed on a node's own server. This is the drill's test for "writable".
 struct NodeCommit {
   int node = 0;
-  std::int64_t begun_ms = 0;  ///< its arrival, less what the node says that it took
+  std::int64_t begun_ms = 0;  ///< arrival time minus the duration that the node reports
   std::int64_t ended_ms = 0;
   std::uint32_t timeline = 0;
 
@@ -65,19 +65,19 @@ struct NodeCommit {
 /// Everything that was seen and done in one round.
 struct DrillRecord {
   std::vector<std::string> nodes;  ///< by id
-  int broken = 0;                  ///< the node that was hurt
-  int primary = 0;                 ///< who was primary before
-  int vip_holder = -1;             ///< who had the virtual IP before; -1: nobody
+  int broken = 0;                  ///< the node that the fault hit
+  int primary = 0;                 ///< the primary before the fault
+  int vip_holder = -1;             ///< holder of the virtual IP before the fault; -1: none
   std::int64_t broke_ms = 0;
-  std::optional<std::int64_t> mended_ms;   ///< when what was set up had ended; nothing: no need
-  std::optional<std::int64_t> healthy_ms;  ///< all was well again; nothing: it was not
+  std::optional<std::int64_t> mended_ms;   ///< when the fault was removed; nullopt: not needed
+  std::optional<std::int64_t> healthy_ms;  ///< when the cluster was healthy again; nullopt: never
   std::int64_t ended_ms = 0;
   std::vector<LedgerEntry> ledger;
   std::vector<NodeSample> samples;
   std::vector<NodeCommit> commits;
 };
 
-/// The rows that one node has of the ledger; ranges are closed and in order.
+/// The ledger rows on one node. Ranges are inclusive and sorted.
 struct LedgerRows {
   struct Range {
     std::int64_t from = 0;
@@ -86,12 +86,12 @@ struct LedgerRows {
     bool operator==(const Range&) const = default;
   };
   std::vector<Range> numbers;
-  std::vector<std::int64_t> doubled;  ///< there more than once
+  std::vector<std::int64_t> doubled;  ///< present more than once
 
   bool operator==(const LedgerRows&) const = default;
 };
 
-/// The time without an acknowledgement in which the break fell.
+/// The period without an acknowledged write around the fault.
 struct DrillGap {
   std::int64_t from_ms = 0;
   std::int64_t to_ms = 0;
@@ -101,7 +101,7 @@ struct DrillGap {
   bool operator==(const DrillGap&) const = default;
 };
 
-/// Something that a round waits to see; its time counts from the break.
+/// An event that a round waits for. Its time counts from the fault.
 struct DrillStep {
   std::string id;    ///< stable, "first_acknowledged"
   std::string what;  ///< for people
@@ -110,7 +110,7 @@ struct DrillStep {
   bool operator==(const DrillStep&) const = default;
 };
 
-/// A time for which something stayed as it was.
+/// A period without a change of state.
 struct DrillSpan {
   std::int64_t from_ms = 0;
   std::int64_t to_ms = 0;
@@ -119,7 +119,7 @@ struct DrillSpan {
   bool operator==(const DrillSpan&) const = default;
 };
 
-/// What a node was, all through the round.
+/// The states of one node during the round.
 struct DrillLane {
   std::string node;
   std::vector<DrillSpan> roles;
@@ -128,7 +128,7 @@ struct DrillLane {
   bool operator==(const DrillLane&) const = default;
 };
 
-/// Numbers that were promised and are not on a node that was asked.
+/// Acknowledged numbers that are missing on a node.
 struct LostOnNode {
   std::string node;
   std::vector<std::int64_t> numbers;
@@ -136,13 +136,13 @@ struct LostOnNode {
   bool operator==(const LostOnNode&) const = default;
 };
 
-/// One round, judged.
+/// The evaluation of one round.
 struct DrillRound {
   int number = 1;
-  std::string broken;    ///< the node that was hurt
-  std::string broke_at;  ///< what the controller's clock said at the break
+  std::string broken;    ///< the node that the fault hit
+  std::string broke_at;  ///< time of the fault, by the controller's clock
   std::string primary_before;
-  std::string primary_after;  ///< empty: nobody, or nobody knows
+  std::string primary_after;  ///< empty: none or unknown
   std::int64_t broke_ms = 0;
   std::optional<std::int64_t> mended_ms;
   std::int64_t ended_ms = 0;
@@ -151,21 +151,21 @@ struct DrillRound {
   std::int64_t refused = 0;
   std::int64_t unknown = 0;
   std::vector<LostOnNode> lost;       ///< nodes that lack nothing are left out
-  std::vector<std::int64_t> doubled;  ///< there more than once, on any node
-  std::int64_t two_writers = 0;       ///< commits beside those of another writer
+  std::vector<std::int64_t> doubled;  ///< present more than once, on any node
+  std::int64_t two_writers = 0;       ///< commits made while another node was writable
   std::vector<DrillStep> steps;
-  bool healthy = false;              ///< all is as it was before
-  std::vector<std::string> remarks;  ///< what a person should know of it
+  bool healthy = false;              ///< the cluster has fully recovered
+  std::vector<std::string> remarks;  ///< for the user
   std::vector<DrillLane> lanes;
   std::vector<std::int64_t> writes;  ///< acknowledged in each tenth of a second
 
-  /// Nothing was lost or doubled, nobody wrote beside another, and it healed.
+  /// No write was lost or duplicated, only one node wrote at a time, and the cluster recovered.
   [[nodiscard]] bool is_well() const {
     return healthy && !gap.open && lost.empty() && doubled.empty() && two_writers == 0;
   }
 };
 
-/// Least, middle and most of what several rounds measured, in milliseconds.
+/// Minimum, median and maximum over several rounds, in milliseconds.
 struct DrillStatistic {
   std::string id;
   std::string what;
@@ -188,7 +188,7 @@ struct DrillReport {
   std::optional<Error> error;  ///< why it ended early
 };
 
-/// What of an earlier report is compared.
+/// The figures of an earlier report, for comparison.
 struct DrillFigures {
   std::string cluster;
   std::string scenario;
@@ -206,11 +206,10 @@ struct DrillFigures {
 /// "down", "standby", "primary", "unknown".
 [[nodiscard]] std::string_view to_string(SeenRole role);
 
-/// 0: every round is well; 8: interrupted; 4: refused before anything was broken; else 1.
+/// 0: every round passed; 8: interrupted; 4: refused before any fault was injected; else 1.
 [[nodiscard]] ExitCode exit_code(const DrillReport& report);
 
-/// How many numbers are missing on any node; one that several nodes lack counts
-/// once.
+/// The count of distinct numbers that are missing on at least one node.
 [[nodiscard]] std::int64_t lost_numbers(const DrillRound& round);
 
 }  // namespace pgmahout::model

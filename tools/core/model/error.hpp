@@ -13,11 +13,11 @@ enum class ErrorKind : std::uint8_t {
   usage,        ///< the command line is wrong
   invalid,      ///< the inventory or another input file is wrong
   refused,      ///< a rule forbids it; nothing was done
-  failed,       ///< the world said no; everything is as it was before
+  failed,       ///< the operation failed; everything is as it was before
   incomplete,   ///< it broke after the point of no return; running again completes it
-  no_answer,    ///< the other side did not answer: neither done nor failed is known
+  no_answer,    ///< the other side did not answer: the outcome is unknown
   interrupted,  ///< a signal ended it
-  internal,     ///< a fault of ours
+  internal,     ///< a bug in pgmahout
 };
 
 /// A place in an input file; lines and columns count from 1, 0 means unknown.
@@ -29,19 +29,19 @@ struct SourcePosition {
   bool operator==(const SourcePosition&) const = default;
 };
 
-/// One failure, told so that a person can act: what, where, while doing which command, what next.
+/// One failure, with what the user needs to act on it.
 struct Error {
   ErrorKind kind = ErrorKind::failed;
   std::string what;                     ///< one sentence, lower case, no final period
-  std::string node;                     ///< the host it happened on or speaks of; empty: none
+  std::string node;                     ///< the host concerned; empty: none
   std::string command;                  ///< what was being run; never holds a secret
-  std::string hint;                     ///< what to do next; empty: nothing sensible to say
+  std::string hint;                     ///< what to do next; empty: no advice
   std::optional<SourcePosition> where;  ///< the place in the input, when input is at fault
 
   bool operator==(const Error&) const = default;
 };
 
-/// All failures of one look at something (an inventory): never empty when it is an error.
+/// All errors of one validation, e.g. of an inventory. Never empty when returned as a failure.
 using Errors = std::vector<Error>;
 
 template <typename T>

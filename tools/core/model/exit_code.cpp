@@ -9,18 +9,17 @@ namespace {
 constexpr std::array<ExitCodeRow, 10> kRows{{
     {ExitCode::ok, "ok", "done, or nothing to do"},
     {ExitCode::not_as_it_should_be, "not-as-it-should-be",
-     "the question was answered and the answer is bad: a check failed, a difference was found"},
+     "the command ran, but a check failed or a difference was found"},
     {ExitCode::usage, "usage", "the command line is wrong; nothing was done"},
     {ExitCode::invalid_input, "invalid-input",
      "the inventory or another input file is wrong; nothing was done"},
     {ExitCode::refused, "refused", "a rule forbids it; nothing was done"},
-    {ExitCode::failed, "failed", "it failed before the point of no return; all is as before"},
+    {ExitCode::failed, "failed", "it failed before the point of no return; nothing was changed"},
     {ExitCode::incomplete, "incomplete",
      "it failed after the point of no return; run it again to complete it"},
-    {ExitCode::no_answer, "no-answer",
-     "a host did not answer in time; neither done nor failed is known"},
+    {ExitCode::no_answer, "no-answer", "a host did not answer in time; the outcome is unknown"},
     {ExitCode::interrupted, "interrupted", "a signal ended it; run it again to complete it"},
-    {ExitCode::internal, "internal", "a fault in pgmahout itself"},
+    {ExitCode::internal, "internal", "a bug in pgmahout"},
 }};
 
 }  // namespace

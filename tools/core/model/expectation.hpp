@@ -9,12 +9,12 @@
 
 namespace pgmahout::model {
 
-/// How often the kernel sends again what nobody answers, and which groups may call hosts by ICMP:
-/// the names that sysctl has for them.
+/// sysctl names: the number of TCP retransmissions, and the groups that may send ICMP echo
+/// requests.
 constexpr const char* kTcpRetries = "net.ipv4.tcp_retries2";
 constexpr const char* kPingGroups = "net.ipv4.ping_group_range";
-/// After how many seconds of silence the kernel asks the other side of a connection for a sign of
-/// life, how far apart the questions are, and after how many without an answer it gives up.
+/// TCP keepalive: idle seconds before the first probe, seconds between probes, and unanswered
+/// probes before the kernel gives up.
 constexpr const char* kKeepaliveTime = "net.ipv4.tcp_keepalive_time";
 constexpr const char* kKeepaliveInterval = "net.ipv4.tcp_keepalive_intvl";
 constexpr const char* kKeepaliveProbes = "net.ipv4.tcp_keepalive_probes";
@@ -29,7 +29,7 @@ struct ExpectedFile {
   bool secret = false;
 };
 
-/// What the rendered files of one node promise.
+/// The state that one node's rendered files define.
 struct NodeExpectation {
   Layout layout;
   std::vector<ExpectedFile> files;
@@ -38,11 +38,11 @@ struct NodeExpectation {
   Parameters kernel;      ///< of the file of sysctl.d
 };
 
-/// What verify holds the live cluster against: node name to its promise.
+/// What verify compares the live cluster with, by node name.
 struct Expectation {
   std::string version;  ///< of pgmahout itself
   std::map<std::string, NodeExpectation> nodes;
-  /// What must lie between the end of a primary that is cut off and the promotion of another.
+  /// The required time between the stop of an isolated primary and the promotion of a standby.
   std::int64_t fence_margin_ms = 0;
 };
 

@@ -15,13 +15,13 @@ struct FoundInstance {
   std::string name;     ///< empty: none
   std::string state;    ///< online, down, online,recovery, ...
 
-  /// As people write it: 15/main.
+  /// Debian's notation: 15/main.
   [[nodiscard]] std::string title() const { return version + "/" + name; }
 };
 
 struct FoundParameter {
-  std::string value;    ///< as SHOW tells it, with its unit
-  bool is_set = false;  ///< somebody has set it; else it is PostgreSQL's default
+  std::string value;    ///< as SHOW prints it, with its unit
+  bool is_set = false;  ///< false: PostgreSQL's default
 };
 
 /// A role that may log in.
@@ -29,15 +29,15 @@ struct FoundRole {
   std::string name;
   bool superuser = false;
   bool replication = false;
-  Secret stored;  ///< what pg_authid holds of its password; empty: it has none
+  Secret stored;  ///< its password as stored in pg_authid; empty: none
 };
 
-/// A PostgreSQL in use, as it is found before anything is done with it.
+/// An existing PostgreSQL server, as found before any change.
 struct FoundServer {
   std::string sudo_error;                ///< why the login may not become root; empty: it may
-  std::vector<FoundInstance> instances;  ///< all that the machine has
-  FoundInstance instance;                ///< the one that the rest is about
-  std::string error;                     ///< what it said in place of an answer
+  std::vector<FoundInstance> instances;  ///< all instances on the host
+  FoundInstance instance;                ///< the one that the fields below describe
+  std::string error;                     ///< why it could not be queried
   std::string package;                   ///< version of its package
   std::string pgpool_package;            ///< version of Pgpool-II that the machine would install
   std::string follows;                   ///< of a standby: the address of its primary
@@ -46,15 +46,15 @@ struct FoundServer {
   int port = 0;
   int sessions = 0;  ///< clients that are connected now
   std::string data_directory;
-  std::map<std::string, FoundParameter> parameters;  ///< names in small letters
+  std::map<std::string, FoundParameter> parameters;  ///< by lower-case name
   std::vector<HbaRule> rules;                        ///< in their order
   std::vector<FoundRole> roles;
   std::set<std::string> taken_names;  ///< of all roles
   std::vector<std::string> logical_slots;
   std::vector<std::string> standbys;          ///< that stream from it now
-  std::set<std::string> extension_packages;   ///< that its databases need beside the server's own
-  std::vector<std::string> unpackaged_files;  ///< that they need and no package has brought
-  std::vector<std::string> unread_databases;  ///< whose extensions could not be asked for
+  std::set<std::string> extension_packages;   ///< that its databases need besides the server's
+  std::vector<std::string> unpackaged_files;  ///< that they need and no package provides
+  std::vector<std::string> unread_databases;  ///< whose extensions could not be listed
   bool pgpool_runs = false;
 };
 

@@ -6,7 +6,7 @@ namespace pgmahout::model {
 
 namespace {
 
-// The guard looks four times a second, or a second apart when the server is slow.
+// The guard polls four times a second, or once a second when the server is slow.
 constexpr std::int64_t kFresh = 1500;
 
 }  // namespace

@@ -6,12 +6,12 @@
 
 namespace pgmahout::model {
 
-/// The name of the record, which lies beside the server's socket: there SELinux lets the server
-/// read it, and it does not outlive a boot.
+/// The record's name. It is stored next to the server's socket, where SELinux lets the server read
+/// it and a reboot removes it.
 inline constexpr const char* kHeardRecord = ".pgmahout-heard";
 
-/// What the guard of a standby notes all the time: until when its primary was heard. In
-/// milliseconds since the boot, for a clock that is set must make nobody believe in a long silence.
+/// When a standby last heard from its primary, as its guard records continuously. Times are
+/// milliseconds since boot, so that a step of the wall clock cannot look like a long silence.
 struct Heard {
   std::int64_t written = 0;  ///< when this was noted
   std::int64_t last = 0;     ///< when the primary was last heard
@@ -23,8 +23,8 @@ struct Heard {
 /// The record's text.
 [[nodiscard]] std::string to_text(const Heard& heard);
 
-/// How long the primary has been silent at that uptime: nothing when the record is not fresh, when
-/// a WAL receiver ran (that one is asked itself) or when it cannot be read.
+/// Milliseconds for which the primary has been silent at that uptime. nullopt if the record is
+/// stale or unreadable, or if a WAL receiver was running (the caller queries the receiver then).
 [[nodiscard]] std::optional<std::int64_t> silence_by(const std::string& record,
                                                      std::int64_t uptime);
 

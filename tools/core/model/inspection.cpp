@@ -2,6 +2,6 @@
 
 namespace pgmahout::model {
 
-Error not_asked() { return {.kind = ErrorKind::no_answer, .what = "nobody asked"}; }
+Error not_asked() { return {.kind = ErrorKind::no_answer, .what = "not queried"}; }
 
 }  // namespace pgmahout::model

@@ -14,7 +14,7 @@
 
 namespace pgmahout::model {
 
-/// What a machine says of itself and the inventory need not say.
+/// Facts gathered from a host, which the inventory need not state.
 struct Facts {
   OsFamily os_family = OsFamily::debian;
   std::string os_version;
@@ -55,11 +55,11 @@ struct ArchiverState {
   std::string mode;  ///< off, on, always
   std::int64_t archived = 0;
   std::int64_t failed = 0;
-  bool failing = false;  ///< the last try of all failed
+  bool failing = false;  ///< the most recent attempt failed
   std::string last_failed_wal;
 };
 
-/// What PostgreSQL on one node says.
+/// The state of PostgreSQL on one node.
 struct PostgresqlState {
   bool in_recovery = false;
   std::string server_version;  ///< "15.8"
@@ -87,7 +87,7 @@ struct BackendRow {
   std::string replication_state;
 };
 
-/// What Pgpool-II on one node says.
+/// The state of Pgpool-II on one node.
 struct PgpoolState {
   std::string version;                            ///< "4.3.5"
   std::map<std::string, std::string> parameters;  ///< PGPOOL SHOW ALL
@@ -109,11 +109,11 @@ struct WatchdogState {
   std::vector<WatchdogMember> members;
 };
 
-/// What the kernel of one node knows of heartbeats; docs/verify.md says how it is measured.
+/// Heartbeat traffic as one node's kernel sees it. docs/verify.md says how it is measured.
 struct HeartbeatState {
   std::vector<std::string> bound_to;  ///< local addresses of UDP sockets on the heartbeat port
   int receivers = 0;                  ///< heartbeat receiver processes
-  double seconds = 0;                 ///< how long it was listened
+  double seconds = 0;                 ///< duration of the measurement
   std::int64_t heard = 0;             ///< datagrams that arrived in that time
 };
 
@@ -124,8 +124,8 @@ struct UnitState {
   std::string before_start;  ///< ExecStartPre as systemd has read it, one command a line
 };
 
-/// A file on a node, or the lack of it. Of a file in a folder that the agent may not enter only
-/// the path is known, and it counts as present.
+/// A file on a node, or its absence. A file in a directory that the agent may not enter counts as
+/// present, and only its path is known.
 struct FileState {
   std::string path;
   bool present = false;
@@ -141,14 +141,14 @@ enum class LoginKind : std::uint8_t {
   wrong_password,  ///< through the virtual IP with a password that is not the user's
 };
 
-/// How one try to log in ended.
+/// The result of one login attempt.
 struct LoginState {
   LoginKind kind = LoginKind::vip;
   std::string user;
   std::string target;  ///< address
   bool accepted = false;
   bool password_asked = false;  ///< false with accepted: let in without a password
-  std::string failure;          ///< the server's or libpq's words; empty when accepted
+  std::string failure;          ///< the server's or libpq's message; empty when accepted
 };
 
 /// Where a port of HAProxy on the node leads to.
@@ -159,34 +159,34 @@ struct PortState {
   std::string failure;
 };
 
-/// What a node has noted of the backups; times as "2026-03-01T12:00:00.000Z", empty: none yet.
+/// A node's backup records. Times are like "2026-03-01T12:00:00.000Z"; empty: none yet.
 struct BackupState {
-  std::string made;         ///< when the last one ended that it has seen
-  std::string tried;        ///< when its last trial restore ended
-  std::string trial_wrong;  ///< why that was no proof; empty: it was
+  std::string made;         ///< end of the last backup that it has seen
+  std::string tried;        ///< end of its last test restore
+  std::string trial_wrong;  ///< why that test failed; empty: it passed
 };
 
-/// The error of an answer that nobody asked for.
+/// The placeholder error for a part that was not queried.
 [[nodiscard]] Error not_asked();
 
-/// Everything that one node says. A part that could not be asked holds the reason.
+/// The inspection of one node. A part that could not be queried holds the error.
 struct NodeInspection {
   std::string agent_version;
   Facts facts;
   std::vector<std::string> addresses;  ///< every IP address that the node holds now
   std::string pgpool_node_id;          ///< content of that file; empty: no such file
   std::string fenced;                  ///< why the node is fenced; empty: it is not
-  std::string paused;  ///< since when and why it replaces no lost primary; empty: it does
+  std::string paused;  ///< since when and why automatic failover is paused; empty: it is on
   std::map<std::string, std::string> kernel;  ///< sysctl's name: the kernel's value now
   std::vector<std::int64_t> groups;           ///< numbers of the groups of the OS user postgres
   std::vector<UnitState> units;
   std::vector<FileState> files;  ///< of the expectation and the layout, our executables
   std::map<std::string, std::string> pool_passwords;  ///< user: AES, TEXT, md5, other
-  std::vector<std::string> repaired;  ///< security holes that the packages' changelogs name
-  /// Whether the rules that close the internal ports are loaded; nothing where there are none.
+  std::vector<std::string> repaired;  ///< vulnerabilities fixed according to the changelogs
+  /// Whether the firewall rules for the internal ports are loaded; nullopt if the node has none.
   std::optional<bool> internal_ports_closed;
   HeartbeatState heartbeat;
-  /// What the guard and a failover run with on this node, the profile's filled in.
+  /// The effective timers of the guard and of a failover on this node.
   Result<GuardTimers> guard_timers = std::unexpected(not_asked());
   std::vector<LoginState> logins;
   std::vector<PortState> ports;
@@ -196,7 +196,7 @@ struct NodeInspection {
   Result<WatchdogState> watchdog = std::unexpected(not_asked());
   Result<PatroniState> patroni = std::unexpected(not_asked());
   Result<EtcdState> etcd = std::unexpected(not_asked());
-  Result<std::vector<Way>> ways = std::unexpected(not_asked());  ///< a question of its own
+  Result<std::vector<Way>> ways = std::unexpected(not_asked());  ///< queried separately
 };
 
 /// A transaction written through the virtual IP, and which standbys have replayed it.
@@ -205,12 +205,12 @@ struct WriteProbe {
   std::map<std::string, Result<bool>> seen;  ///< node: whether it is committed there
 };
 
-/// What every node said, at one moment. It is not changed after it was made.
+/// An immutable snapshot of the inspections of all nodes.
 struct Inspection {
-  std::int64_t day = 0;                                 ///< when that was, in days since 1970
+  std::int64_t day = 0;                                 ///< its date, in days since 1970
   std::map<std::string, Result<NodeInspection>> nodes;  ///< by name
   Result<WriteProbe> write = std::unexpected(not_asked());
-  Result<BackupHoles> holes = std::unexpected(not_asked());  ///< in the WAL of the backups
+  Result<BackupHoles> holes = std::unexpected(not_asked());  ///< gaps in the archived WAL
 };
 
 }  // namespace pgmahout::model

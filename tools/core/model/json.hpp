@@ -9,18 +9,18 @@
 #include <type_traits>
 #include <utility>
 
-// JSON that was written by another program, another version, or by a machine that lost power.
+// Helpers for untrusted JSON: from another program or version, or torn by a power loss.
 namespace pgmahout::model {
 
-/// Reads such a text. What is no JSON comes out as discarded, which is of no type; so does what is
-/// nested deeper than anything of ours, because copying and printing recurse.
+/// Returns a discarded value, which has no type, if the text is invalid or nested deeper than any
+/// document of ours. The depth is limited because copying and printing recurse.
 [[nodiscard]] nlohmann::json parse_json(std::string_view text);
 
-/// One line of text. Bytes that are no UTF-8, as they stand in what servers say, are replaced:
-/// dump() would throw at them, in the middle of a failover.
+/// Serialises to one line. Invalid UTF-8, as found in server messages, is replaced: dump() would
+/// throw, possibly in the middle of a failover.
 [[nodiscard]] std::string to_line(const nlohmann::json& json);
 
-/// The value when it is of that type and fits into it; nlohmann casts and cuts numbers instead.
+/// The value if it has that type and fits into it. nlohmann would cast and truncate numbers.
 template <typename Value>
 [[nodiscard]] std::optional<Value> exactly(const nlohmann::json& json) {
   if constexpr (std::is_same_v<Value, bool>) {
@@ -40,7 +40,7 @@ template <typename Value>
   return std::nullopt;
 }
 
-/// That field of an object, or `otherwise` when it is missing or no such value. Never throws.
+/// That field of an object, or `otherwise` if it is missing or does not fit the type. Never throws.
 template <typename Value>
 [[nodiscard]] Value field(const nlohmann::json& object, const char* name, Value otherwise) {
   const auto found = object.find(name);
@@ -48,8 +48,8 @@ template <typename Value>
   return exactly<Value>(*found).value_or(std::move(otherwise));
 }
 
-/// That whole number of an object; throws std::out_of_range when it does not fit, for use where a
-/// whole document is refused at the first fault, and nlohmann's exception when it is missing.
+/// An integer field, for documents that are rejected at the first error. Throws std::out_of_range
+/// if it does not fit, and nlohmann's exception if it is missing.
 template <typename Number>
 [[nodiscard]] Number number(const nlohmann::json& object, const char* name) {
   const auto value = exactly<Number>(object.at(name));
@@ -57,8 +57,7 @@ template <typename Number>
   return *value;
 }
 
-/// That enumerator of an object, written as its number; throws as number() does beyond the last
-/// one.
+/// An enumerator stored as its number. Throws like number(), also for a value above `last`.
 template <typename Enumeration>
 [[nodiscard]] Enumeration enumerator(const nlohmann::json& object, const char* name,
                                      Enumeration last) {

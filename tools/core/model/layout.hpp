@@ -7,9 +7,9 @@
 
 namespace pgmahout::model {
 
-/// Where things are on a node: what packaging decides. Debian's postgresql-common keeps the
-/// configuration outside the data directory; elsewhere we do the same with a directory of our own,
-/// because pg_rewind and pg_basebackup copy whatever lies in the data directory.
+/// Paths and unit names on a node, which depend on the packaging. Debian's postgresql-common keeps
+/// the configuration outside the data directory. Elsewhere we do the same with our own directory,
+/// because pg_rewind and pg_basebackup copy everything in the data directory.
 struct Layout {
   std::string postgresql_bin;      ///< directory of postgres, pg_basebackup, pg_rewind
   std::string postgresql_conf;     ///< directory of postgresql.conf and pg_hba.conf
@@ -26,21 +26,21 @@ struct Layout {
   std::string libexec = "/usr/libexec/pgmahout";     ///< our executables
   std::string etc = "/etc/pgmahout";                 ///< our configuration on the node
   std::string tls = "/etc/pgmahout/tls";             ///< directory of the certificates below
-  std::string state = "/var/lib/pgmahout";           ///< what the node must know after a crash
+  std::string state = "/var/lib/pgmahout";           ///< state that must survive a crash
   std::string guard_service = "pgmahout-guard";      ///< systemd unit without ".service"
-  std::string heal_service = "pgmahout-heal";        ///< the same
-  std::string proxy_service = "pgmahout-proxy";      ///< the same, of HAProxy
-  std::string archive_service = "pgmahout-archive";  ///< the same, of WAL for the backups
-  std::string backup_service = "pgmahout-backup";    ///< the same, and of its timer
-  std::string metrics_service = "pgmahout-metrics";  ///< the same, of what the node tells of itself
-  std::string metrics_directory = "/run/pgmahout-metrics";       ///< in memory, where that stands
-  std::string node_exporter_service = "pgmahout-node-exporter";  ///< as above
-  std::string postgres_exporter_service = "pgmahout-postgres-exporter";  ///< the same
-  std::string prometheus_service = "pgmahout-prometheus";                ///< the same
-  std::string alertmanager_service = "pgmahout-alertmanager";            ///< the same
-  std::string network_conf = "/etc/sysctl.d/61-pgmahout-network.conf";   ///< for the kernel
-  std::string linger = "/var/lib/systemd/linger/postgres";  ///< there: the user's services stay
-  std::string internal_ports = "/etc/pgmahout/internal_ports.nft";  ///< rules that close them
+  std::string heal_service = "pgmahout-heal";        ///< unit of automatic repair
+  std::string proxy_service = "pgmahout-proxy";      ///< unit of HAProxy
+  std::string archive_service = "pgmahout-archive";  ///< unit that pushes WAL to the repository
+  std::string backup_service = "pgmahout-backup";    ///< unit and timer of backups
+  std::string metrics_service = "pgmahout-metrics";  ///< unit that writes the node's metrics
+  std::string metrics_directory = "/run/pgmahout-metrics";  ///< their files, in memory
+  std::string node_exporter_service = "pgmahout-node-exporter";
+  std::string postgres_exporter_service = "pgmahout-postgres-exporter";
+  std::string prometheus_service = "pgmahout-prometheus";
+  std::string alertmanager_service = "pgmahout-alertmanager";
+  std::string network_conf = "/etc/sysctl.d/61-pgmahout-network.conf";  ///< for the kernel
+  std::string linger = "/var/lib/systemd/linger/postgres";  ///< keeps the user's services running
+  std::string internal_ports = "/etc/pgmahout/internal_ports.nft";  ///< firewall rules
   std::string ip_command;                                           ///< absolute path of ip(8)
   std::string arping_command;                                       ///< absolute path of arping(8)
   std::string ss_command;                                           ///< absolute path of ss(8)
@@ -49,29 +49,27 @@ struct Layout {
       arbiter_service;  ///< the unit that takes part in the quorum; empty: none on this node
 };
 
-/// What pgBackRest is told on the node, secrets in it.
+/// The path of pgBackRest's configuration on the node. The file contains secrets.
 [[nodiscard]] std::string backup_options(const Layout& layout);
 
-/// What prints the rules that close the internal ports, where they are loaded; for root only.
+/// The command that prints the loaded firewall rules for the internal ports. It needs root.
 [[nodiscard]] inline std::vector<std::string> show_internal_rules() {
   return {"/usr/sbin/nft", "list", "table", "inet", "pgmahout"};
 }
 
-/// The certificates of those whose servers are trusted, and each server's own with its key.
+/// The trusted CA certificates, and each server's certificate with its key.
 inline constexpr const char* kAuthoritiesFile = "/ca.crt";
 inline constexpr const char* kPostgresqlCertificateFile = "/postgresql.pem";
 inline constexpr const char* kPgpoolCertificateFile = "/pgpool.pem";
 
-/// The authority of the connections between etcd, Patroni and our tools, and the node's
-/// certificate.
+/// The CA and the node's certificate for connections between etcd, Patroni and our tools.
 inline constexpr const char* kMembersAuthorityFile = "/members.crt";
 inline constexpr const char* kMemberCertificateFile = "/member.pem";
 
 inline constexpr const char* kPatroniService = "pgmahout-patroni";
 inline constexpr const char* kEtcdService = "pgmahout-etcd";
 
-/// The authorities that must have signed a server before one logs in there; empty: nobody is
-/// verified.
+/// The CA file with which servers are verified before a login; empty: they are not verified.
 [[nodiscard]] std::string authorities_file(const Cluster& cluster, const Layout& layout);
 
 /// The layout of that node under that cluster's versions.

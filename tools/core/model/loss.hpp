@@ -5,10 +5,10 @@
 
 namespace pgmahout::model {
 
-/// What is known of commits that clients were told of and that the new primary does not have.
+/// Whether the new primary lacks commits that were acknowledged to clients.
 enum class Loss : std::uint8_t {
-  none,     ///< proven: there are none
-  unknown,  ///< there may be some: nothing proves the contrary
+  none,     ///< proven: no commit is lost
+  unknown,  ///< no proof either way
   certain,  ///< the old primary has WAL that the new one lacks
 };
 

@@ -12,7 +12,7 @@ constexpr std::int64_t kSecondsOfMinute = 60;
 constexpr std::int64_t kSecondsOfHour = 60 * kSecondsOfMinute;
 constexpr std::int64_t kSecondsOfDay = 24 * kSecondsOfHour;
 
-/// Takes a text apart from its front on; after the first misfit nothing fits any more.
+/// Consumes a text from the front. After the first mismatch is_whole() stays false.
 class Parts {
  public:
   explicit Parts(std::string_view text) : rest_(text) {}

@@ -11,7 +11,7 @@
 
 namespace pgmahout::model {
 
-/// How much a running server has to do, and what grows unseen until it stops the server.
+/// A running server's load, and the values that can grow unnoticed until they stop it.
 struct Vitals {
   std::int64_t connections = 0;  ///< of clients
   std::int64_t connections_limit = 0;
@@ -20,16 +20,16 @@ struct Vitals {
   std::int64_t commits_waiting = 0;     ///< for a standby's confirmation
   std::int64_t wal_to_archive = 0;      ///< files
   bool archiving_fails = false;
-  std::optional<std::int64_t> slot_limit_bytes;  ///< nothing: slots may keep any amount of WAL
+  std::optional<std::int64_t> slot_limit_bytes;  ///< nullopt: slots may keep any amount of WAL
 };
 
 /// What a failover would cost if the primary were lost now.
 struct FailoverNow {
   bool possible = false;
-  std::int64_t loss_bytes = 0;  ///< WAL that no standby has; 0 when it is proven that none matters
+  std::int64_t loss_bytes = 0;  ///< WAL that no standby has; 0 if it is proven to be harmless
 };
 
-/// All that a node tells Prometheus of itself.
+/// The metrics that a node exports to Prometheus.
 struct NodeMetrics {
   std::string cluster;
   std::string node;
@@ -41,7 +41,7 @@ struct NodeMetrics {
   Result<Vitals> vitals = std::unexpected(not_asked());
   std::optional<FailoverNow> failover;  ///< only a primary knows
   std::vector<DiskSpace> disks;
-  std::optional<ClusterStatus> all;  ///< the whole cluster: whoever leads tells of it
+  std::optional<ClusterStatus> all;  ///< the whole cluster; only the leader reports it
 };
 
 }  // namespace pgmahout::model

@@ -51,13 +51,13 @@ template <typename Enumeration>
   return kNames<Enumeration>.at(static_cast<std::size_t>(value));
 }
 
-/// The value of that name; throws std::out_of_range when there is none, for use where a whole
-/// document is refused at the first fault.
+/// The value of that name, for documents that are rejected at the first error. Throws
+/// std::out_of_range if there is none.
 template <typename Enumeration>
 [[nodiscard]] Enumeration value_of(const std::string& name) {
   const auto& names = kNames<Enumeration>;
   const auto found = std::ranges::find(names, name);
-  if (found == names.end()) throw std::out_of_range("\"" + name + "\" is no known name");
+  if (found == names.end()) throw std::out_of_range("\"" + name + "\" is not a known name");
   return static_cast<Enumeration>(found - names.begin());
 }
 

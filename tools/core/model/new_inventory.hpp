@@ -8,7 +8,7 @@
 
 namespace pgmahout::model {
 
-/// A host of a cluster that is about to be written down.
+/// A host of a new inventory.
 struct NewNode {
   std::string name;
   std::string address;
@@ -16,22 +16,22 @@ struct NewNode {
   bool operator==(const NewNode&) const = default;
 };
 
-/// A server in use that the cluster is made from, as the inventory describes it.
+/// An existing server that the cluster adopts, as the inventory describes it.
 struct AdoptedServer {
   std::string node;
   std::string repository;
   std::string pgpool_version;
   Postgresql postgresql;
   std::string pgpool_user;
-  int num_init_children = 0;  ///< 0: as many as always
+  int num_init_children = 0;  ///< 0: the default
   std::vector<HbaRule> pool_rules;
   std::vector<std::string> packages;  ///< of its extensions
-  std::vector<std::string> changes;   ///< parameters that get another value by the restart
-  std::vector<std::string> notes;     ///< what is not kept, or has to be known
+  std::vector<std::string> changes;   ///< parameters that the restart will change
+  std::vector<std::string> notes;     ///< what is not kept, and other remarks
 };
 
-/// What a new inventory shall say; every field is filled in and by itself correct. The first node
-/// is primary when the cluster is first made.
+/// The content of a new inventory. Every field is set and valid on its own. The first node is the
+/// initial primary.
 struct NewInventory {
   std::string cluster_name;
   std::vector<NewNode> nodes;
@@ -42,17 +42,17 @@ struct NewInventory {
   std::string synchronous;
   std::string stack;
   std::string ssh_user;
-  std::optional<AdoptedServer> adopted;  ///< nothing: a new server is made
+  std::optional<AdoptedServer> adopted;  ///< nullopt: a new server is created
 };
 
-/// An inventory that was written, without any secret of it.
+/// An inventory that was written, without its secrets.
 struct MadeInventory {
   NewInventory inventory;
   std::string directory;               ///< as it was given
   std::vector<std::string> files;      ///< relative to the directory
   std::string vault_password_file;     ///< where the vault's password is
-  bool vault_password_is_new = false;  ///< it was made up, so its file is of the directory
-  std::vector<std::string> warnings;   ///< what the rules say that is no refusal
+  bool vault_password_is_new = false;  ///< it was generated, and its file is in the directory
+  std::vector<std::string> warnings;   ///< from validation
 };
 
 }  // namespace pgmahout::model

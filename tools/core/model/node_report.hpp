@@ -35,63 +35,63 @@ struct SlotUse {
   std::optional<std::int64_t> retained_bytes;  ///< WAL that is kept for it
 };
 
-/// What a running server says of itself and of those that follow it.
+/// What a running server reports about itself and its standbys.
 struct ServerReport {
   ServerState state;
   std::string version;         ///< "15.8"
-  bool replay_paused = false;  ///< somebody called pg_wal_replay_pause()
+  bool replay_paused = false;  ///< by pg_wal_replay_pause()
   std::optional<std::int64_t>
-      replay_age_ms;              ///< of what is received and not replayed; caught up: 0
+      replay_age_ms;              ///< age of WAL received but not replayed; caught up: 0
   std::string synchronous_names;  ///< synchronous_standby_names as it is in force
   std::vector<StandbyRow> standbys;
   std::vector<SlotUse> slots;
-  std::vector<std::string> in_clear;  ///< "app from 10.0.0.7": clients that do not encrypt
+  std::vector<std::string> in_clear;  ///< unencrypted clients: "app from 10.0.0.7"
 };
 
-/// The last change of primary that a node's journal tells of.
+/// The last change of primary in a node's journal.
 struct ChangeNote {
   std::string at;  ///< "2026-03-01T12:00:00.123Z"
   std::string from;
   std::string to;
   std::string loss;                    ///< none, unknown, certain
-  std::optional<std::int64_t> gap_ms;  ///< that nobody was primary; nothing: nobody knows
+  std::optional<std::int64_t> gap_ms;  ///< time without a primary; nullopt: unknown
 };
 
-/// How a node gets on with what it has to do for the backups.
+/// The state of a node's backups and WAL archiving.
 struct BackupNote {
   std::string kind;           ///< of the last backup that it has seen; empty: none
-  std::string ended;          ///< when that was whole
-  std::string failing_since;  ///< it cannot make the one that is due; empty: it could, or need not
+  std::string ended;          ///< when that backup completed
+  std::string failing_since;  ///< since when the due backup fails; empty: it does not
   std::string why;
-  std::string wal_waits_since;  ///< WAL does not get there; empty: it does
+  std::string wal_waits_since;  ///< since when WAL cannot be archived; empty: it can
   std::string why_it_waits;
   std::int64_t waiting_bytes = 0;
-  std::string room_ends;  ///< when that WAL will have taken all its room; empty: nobody can tell
-  bool dropped = false;   ///< it has, and some is deleted
-  std::string surveyed;   ///< when this node last looked for missing WAL; empty: never
-  std::string since;      ///< the earliest moment that one could restore to then
-  std::string hole_from;  ///< of the last hole; empty: there was none
-  std::string hole_to;    ///< empty: it lasts still
+  std::string room_ends;  ///< when the waiting WAL will reach its size limit; empty: unknown
+  bool dropped = false;   ///< the limit was reached, and WAL was deleted
+  std::string surveyed;   ///< when this node last checked for missing WAL; empty: never
+  std::string since;      ///< the earliest possible restore target at that time
+  std::string hole_from;  ///< start of the last WAL gap; empty: none
+  std::string hole_to;    ///< empty: the gap is still open
   std::string now;        ///< by the node's clock
 };
 
-/// The last time that a node brought data back for proof.
+/// A node's last test restore.
 struct TrialNote {
   std::string at;      ///< when it ended
-  std::string moment;  ///< that the data were of
-  int seconds = 0;     ///< that it took
-  std::string wrong;   ///< why they are no proof; empty: they were whole
+  std::string moment;  ///< the restore target
+  int seconds = 0;     ///< its duration
+  std::string wrong;   ///< why it failed; empty: it passed
 };
 
-/// The data of an earlier moment that a node has, to lead the cluster with.
+/// A point-in-time restore on this node, from which the cluster will continue.
 struct GoingBack {
   std::string moment;
-  bool ready = false;      ///< they are whole
-  std::uint32_t left = 0;  ///< the timeline that this node led and gives up for them; 0: none
-  std::string of;          ///< and the identifier of the data that it was of
+  bool ready = false;      ///< the restore is complete
+  std::uint32_t left = 0;  ///< the timeline that this node abandons as primary; 0: none
+  std::string of;          ///< the system identifier of that timeline
 };
 
-/// What one node says when it is asked how it is. A part that could not be asked holds the reason.
+/// One node's status report. A part that could not be queried holds the error.
 struct NodeReport {
   std::string agent_version;
   bool postmaster = false;  ///< a server runs, whether it answers or not
@@ -101,19 +101,19 @@ struct NodeReport {
   std::vector<UnitState> units;  ///< PostgreSQL's, Pgpool-II's and the guard's
   bool holds_vip = false;
   Result<WatchdogView> watchdog = std::unexpected(not_asked());
-  Result<Beliefs> beliefs = std::unexpected(not_asked());  ///< of the Pgpool-II of this node
+  Result<Beliefs> beliefs = std::unexpected(not_asked());  ///< the local Pgpool-II's view
   std::optional<ChangeNote> last_change;
-  std::vector<Way> ways;  ///< to every node; none: nobody has tried them of late
-  std::optional<std::int64_t> certificate_days;  ///< until PostgreSQL's ends; none: it has none
-  std::optional<BackupNote> backup;              ///< none: the cluster has no place for backups
-  std::optional<TrialNote> trial;                ///< none: it has made none
-  std::optional<GoingBack> going_back;           ///< none: its data are the cluster's
+  std::vector<Way> ways;                         ///< to every node; empty: not checked recently
+  std::optional<std::int64_t> certificate_days;  ///< until PostgreSQL's expires; none: it has none
+  std::optional<BackupNote> backup;              ///< none: the cluster has no repository
+  std::optional<TrialNote> trial;                ///< none: no test restore yet
+  std::optional<GoingBack> going_back;           ///< none: no restore in progress
   std::optional<int> pool_free;  ///< clients that Pgpool-II can still take; none: it does not run
-  std::vector<std::string> keeps_out;           ///< why sshd here would not let the nodes' user in
+  std::vector<std::string> keeps_out;           ///< why this sshd would reject the nodes' user
   std::map<std::string, std::string> settings;  ///< see deployed_settings; older nodes report none
 };
 
-/// What every node said, at about one moment, by id.
+/// A snapshot of the reports of all nodes, by id.
 struct Reports {
   std::vector<Result<NodeReport>> nodes;
 };

@@ -9,9 +9,9 @@ namespace pgmahout::model {
 /// What the Patroni of one node reports.
 struct PatroniState {
   std::string version;
-  std::string leader;                  ///< the node that holds the key; empty: none
+  std::string leader;                  ///< the node that holds the leader key; empty: none
   std::vector<std::string> members;    ///< the nodes that run or stream
-  std::vector<std::string> differing;  ///< settings in etcd that are not the inventory's
+  std::vector<std::string> differing;  ///< settings in etcd that differ from the inventory
   bool paused = false;
 };
 

@@ -7,8 +7,8 @@ namespace pgmahout::model {
 /// The name of the record in the state directory of a node.
 inline constexpr const char* kPauseRecord = "paused.json";
 
-/// Somebody has paused automatic failover: as long as the record is there, this node replaces no
-/// primary by itself. Fencing, healing and failovers by hand go on.
+/// Automatic failover is paused on this node while the record exists. Fencing, repair and manual
+/// failovers still work.
 struct Pause {
   std::string reason;
   std::string since;  ///< wall clock, for people
@@ -19,7 +19,7 @@ struct Pause {
 /// The record's text.
 [[nodiscard]] std::string to_text(const Pause& pause);
 
-/// What to_text() wrote. A record that cannot be read is a pause all the same: somebody wanted it.
+/// Reads what to_text() wrote. An unreadable record still counts as a pause.
 [[nodiscard]] Pause parse_pause(const std::string& text);
 
 }  // namespace pgmahout::model

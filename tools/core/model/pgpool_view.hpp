@@ -5,7 +5,7 @@
 
 namespace pgmahout::model {
 
-/// What Pgpool-II believes of one node of the cluster.
+/// Pgpool-II's view of one node.
 struct BackendBelief {
   int id = -1;
   bool up = false;
@@ -16,11 +16,11 @@ struct BackendBelief {
 
 using Beliefs = std::vector<BackendBelief>;
 
-/// What the watchdog of one node says of its cluster, as far as it knows.
+/// One watchdog's view of the watchdog cluster.
 struct WatchdogView {
   bool quorum = false;
-  bool leader = false;      ///< it leads that cluster: it runs the commands of a failover
-  std::string leader_host;  ///< address of whoever does; empty: nobody
+  bool leader = false;      ///< this watchdog leads, so it runs the failover commands
+  std::string leader_host;  ///< address of the leader; empty: none
 };
 
 }  // namespace pgmahout::model

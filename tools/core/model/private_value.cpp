@@ -17,7 +17,7 @@ const std::regex& compiled(std::string_view pattern) {
   return pattern == kPrivateParameter ? parameter : option;
 }
 
-// Where the private part of the line begins; its size when it has none.
+// The offset of the line's private part; the line's size if it has none.
 std::size_t begin_of_private(std::string_view pattern, const std::string& line) {
   std::smatch found;
   if (!std::regex_search(line, found, compiled(pattern))) return line.size();

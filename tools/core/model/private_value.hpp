@@ -5,25 +5,25 @@
 
 namespace pgmahout::model {
 
-/// What stands where a value was that may hold a secret.
+/// The placeholder for a value that may contain a secret.
 inline constexpr std::string_view kNotShown = "(not shown)";
 
-/// Regular expressions (those that C++ and Python have in common, in any case) that match the part
-/// of a line before a value that may hold a secret: free text that the user alone knows, as
-/// commands, connection strings and the settings of extensions. Both servers' parameters are
-/// written like that, and the options of access rules.
+/// Regular expressions for the part of a line before a value that may contain a secret:
+/// user-defined free text such as commands, connection strings and the settings of extensions. The
+/// first is for parameters of PostgreSQL and Pgpool-II, the second for options of HBA rules. They
+/// are matched case-insensitively and must work in both C++ and Python.
 inline constexpr std::string_view kPrivateParameter =
     R"(^\s*(\w*(_command|_cmd|conninfo|authkey|password)\d*\s*=\s*)"
     R"(|\w+(\.\w+)*\.\w*(key|secret|pass|token|salt)\w*\s*=\s*)"
-    // Of extensions, unless it is a number or a short word.
+    // Settings of extensions, unless the value is a number or a short word.
     R"(|\w+(\.\w+)+\s*=\s*(?!\s*'?([a-z_]{1,10}|-?[0-9.]+[a-z]{0,3})'?\s*$)))";
 inline constexpr std::string_view kPrivateOption = R"(\w*(passw|secret|token|key)\w*=)";
 
-/// Which of them holds for the lines of a configuration file; empty: they hide nothing.
+/// The pattern that applies to that configuration file; empty: it has nothing to mask.
 [[nodiscard]] std::string_view private_in(std::string_view path);
 
-/// The two texts of a configuration file with marks in place of such values, which differ where the
-/// values do: a person sees which line changes.
+/// Two versions of a configuration file with such values masked. The masks differ where the values
+/// differ, so that a diff still shows the changed line.
 struct ShownTexts {
   std::string before;
   std::string after;

@@ -26,7 +26,7 @@ std::optional<int> parse_day(std::string_view text) {
   return static_cast<int>(found - kDayNames.begin());
 }
 
-// "Wed", or "Fri..Mon", which goes over the end of the week.
+// "Wed", or a range like "Fri..Mon", which may wrap around the week.
 std::optional<std::uint8_t> parse_stretch(std::string_view text) {
   const auto dots = text.find("..");
   const auto from = parse_day(text.substr(0, dots));
@@ -71,7 +71,7 @@ std::optional<int> parse_time(std::string_view text) {
 }
 
 bool is_on(const Schedule& schedule, std::int64_t day) {
-  constexpr std::int64_t kFirstDay = 4;  // the first of 1970 was a Thursday
+  constexpr std::int64_t kFirstDay = 4;  // 1970-01-01 was a Thursday
   const auto of_week = static_cast<unsigned int>((day + kFirstDay) % kDays);
   return ((schedule.days >> of_week) & 1U) != 0;
 }

@@ -7,9 +7,9 @@
 
 namespace pgmahout::model {
 
-/// Days of the week and a time on them, as "Mon..Sat 01:00" says it.
+/// Days of the week and a time of day, e.g. "Mon..Sat 01:00".
 struct Schedule {
-  std::uint8_t days = 0;  ///< a bit each, from Sunday on; 0: never
+  std::uint8_t days = 0;  ///< one bit per day, bit 0 is Sunday; 0: never
   int minute = 0;         ///< of the day
 
   bool operator==(const Schedule&) const = default;
@@ -19,11 +19,11 @@ struct Schedule {
 /// other text.
 [[nodiscard]] std::optional<Schedule> parse_schedule(std::string_view text);
 
-/// The same way back.
+/// The inverse of parse_schedule().
 [[nodiscard]] std::string to_string(const Schedule& schedule);
 
-/// The latest of its moments up to now; nothing when it never comes. Both count minutes since the
-/// first of 1970, by the clock on the wall.
+/// The latest scheduled time up to `now`; nullopt for "never". Both are wall-clock minutes since
+/// 1970.
 [[nodiscard]] std::optional<std::int64_t> last_moment(const Schedule& schedule, std::int64_t now);
 
 }  // namespace pgmahout::model

@@ -9,22 +9,23 @@ namespace pgmahout::model {
 
 namespace {
 
-// How the names of secrets end, in small letters, but for a server's number behind it, as in
-// "health_check_password0". "passfile" and the like name a file.
+// Lower-case suffixes of the names of secrets. A server number may follow, as in
+// "health_check_password0". "passfile" and the like only name a file.
 constexpr std::array<std::string_view, 7> kNames{"password", "passwords", "passwd", "authkey",
                                                  "secret",   "secrets",   "_key"};
-// The same for words of sentences and of options ("--repo1-cipher-pass"): they need a sign behind.
+// Suffixes that also occur in prose or options ("--repo1-cipher-pass"). They count only with a
+// separator such as "=" before the value.
 constexpr std::array<std::string_view, 21> kNamesWithSign{
     "token",         "tokens",    "credential", "credentials", "apikey",    "pwd",
     "_pass",         "-pass",     "-key",       "accountkey",  "accesskey", "secretkey",
     "sharedkey",     "masterkey", "privatekey", "signature",   "_sig",      "cookie",
     "authorization", "storepass", "keypass"};
-// Such as are a name as a whole only: "compass" is none, nor is "design".
+// These count only as whole names, so that "compass" and "design" do not match.
 constexpr std::array<std::string_view, 3> kWholeNames{"pass", "passin", "sig"};
 // What precedes "user:password" in commands.
 constexpr std::array<std::string_view, 5> kUserOptions{"-u", "-U", "--user", "--proxy-user",
                                                        "--http-user"};
-// Where a hashed or encrypted password begins.
+// Prefixes of hashed or encrypted passwords.
 constexpr std::array<std::string_view, 3> kHashes{"SCRAM-SHA-256$", "$ANSIBLE_VAULT;", "AES"};
 constexpr std::size_t kMd5Digits = 32;
 
@@ -35,7 +36,7 @@ std::string replaced(std::string text, std::string_view part) {
   return text;
 }
 
-// Every character of `which` doubled or with a mark before it.
+// Puts `mark` before every character that is in `which`.
 std::string escaped(const std::string& text, std::string_view which, char mark) {
   std::string result;
   for (const char letter : text) {
@@ -60,7 +61,7 @@ bool is_word(char letter) {
   return std::isalnum(static_cast<unsigned char>(letter)) != 0 || letter == '_';
 }
 
-// A line break or a tab as JSON and logs write it: what follows is a word of its own.
+// Whether an escaped line break or tab, as in JSON and logs, starts here. It separates words.
 bool is_escape(std::string_view text, std::size_t at) {
   return at + 1 < text.size() && text[at] == '\\' &&
          std::string_view("nrt").find(text[at + 1]) != std::string_view::npos;
@@ -86,7 +87,7 @@ bool ends_as_any(std::string_view word, const std::array<std::string_view, Size>
   });
 }
 
-// "ssl_passphrase_command" tells how to come by it, and often the thing itself.
+// "passphrase" counts anywhere in a name: ssl_passphrase_command often contains the secret itself.
 bool names_a_secret(std::string_view word, bool has_sign) {
   word = word.substr(0, word.find_last_not_of("0123456789") + 1);
   const auto is_whole = [&](std::string_view name) { return equal_ignoring_case(word, name); };
@@ -99,8 +100,8 @@ std::size_t skip(std::string_view text, std::size_t at, std::string_view letters
   return std::min(text.find_first_not_of(letters, at), text.size());
 }
 
-// The end of ''value'', as a quoted value stands within a quoted one; `from` itself when it is the
-// empty value, or none of that kind.
+// The end of ''value'', a quoted value nested in another. Returns `from` for an empty value or any
+// other form.
 std::size_t end_of_doubled(std::string_view text, std::size_t from) {
   const std::string_view quotes = text.substr(from, 2);
   if (quotes.size() < 2 || quotes[0] != quotes[1]) return from;
@@ -113,8 +114,7 @@ std::size_t end_of_doubled(std::string_view text, std::size_t from) {
   return end == std::string_view::npos ? text.size() : end + 2;
 }
 
-// The end of what is quoted there by one sign, in which the sign is doubled or has a mark before
-// it.
+// The end of a quoted string, in which the quote is escaped by doubling or by a backslash.
 std::size_t end_of_quoted(std::string_view text, std::size_t from) {
   const char quote = text[from];
   for (std::size_t at = from + 1; at < text.size(); ++at) {
@@ -128,7 +128,7 @@ std::size_t end_of_quoted(std::string_view text, std::size_t from) {
   return text.size();
 }
 
-// The same for a list or an object of JSON.
+// The end of a JSON array or object.
 std::size_t end_of_structure(std::string_view text, std::size_t from) {
   int depth = 0;
   for (std::size_t at = from; at < text.size(); ++at) {
@@ -139,8 +139,8 @@ std::size_t end_of_structure(std::string_view text, std::size_t from) {
   return text.size();
 }
 
-// The same for $$value$$ and $x$value$x$ of SQL, and for \"value\" in a text that was quoted
-// before; `from` itself when none of them is there.
+// The end of SQL's $$value$$ or $x$value$x$, or of \"value\" within a quoted text. Returns `from`
+// if none of them starts there.
 std::size_t end_of_rarely_quoted(std::string_view text, std::size_t from) {
   auto last = from + 1;
   while (text[from] == '$' && last < text.size() && is_word(text[last])) ++last;
@@ -152,8 +152,8 @@ std::size_t end_of_rarely_quoted(std::string_view text, std::size_t from) {
   return end == std::string_view::npos ? text.size() : end + mark.size();
 }
 
-// The same for one without quotes. In a connection string within quotes a quote is doubled; one
-// with a mark before it ends the string that the whole stands in.
+// The end of an unquoted value. In a quoted connection string a doubled quote belongs to the value,
+// while \" ends the enclosing string.
 std::size_t end_of_unquoted(std::string_view text, std::size_t from, bool in_json) {
   const std::string_view stops = in_json ? " \t\n\r,]}" : " \t\n\r'\"";
   for (std::size_t at = from;; at += 2) {
@@ -164,8 +164,8 @@ std::size_t end_of_unquoted(std::string_view text, std::size_t from, bool in_jso
   }
 }
 
-// The end of a value that begins there, and whether it is one at all: what follows a name without a
-// sign between must be quoted, as in SQL, or else it is a sentence that speaks of passwords.
+// The end of the value that starts there; `from` if there is none. Without a separator the value
+// must be quoted, as in SQL. Otherwise the text is only prose about passwords.
 std::size_t end_of_value(std::string_view text, std::size_t from, bool has_sign, bool in_json) {
   const auto start = text.substr(from, 3);  // E'...' and U&'...' of SQL
   std::size_t at = from;
@@ -186,15 +186,15 @@ bool is_option(std::string_view text, std::size_t begin) {
   return text[begin] == '-';
 }
 
-// Where the value of a name that ends there begins, and what says that it is one.
+// Where the value after a name starts, and how it is introduced.
 struct ValuePlace {
   std::size_t at = 0;
   bool has_sign = false;
   bool in_json = false;  // the name is in double quotes
 };
 
-// A quote that is passed over opens a value, unless a sign comes after it. An option may have a
-// blank for a sign, as "--password x" and "sshpass -p x".
+// A quote after the name opens the value, unless "=" or ":" follows it. Options may use a blank as
+// the separator, as in "--password x" and "sshpass -p x".
 ValuePlace place_of_value(std::string_view text, std::size_t begin, std::size_t end) {
   const auto sign = skip(text, end, " \t\"\\");
   if (sign < text.size() && (text[sign] == '=' || text[sign] == ':'))
@@ -206,8 +206,7 @@ ValuePlace place_of_value(std::string_view text, std::size_t begin, std::size_t 
   return {next, has_value && is_option(text, begin)};
 }
 
-// The end of what follows "Bearer" or "Authorization:" there; `end` itself when the word is
-// neither.
+// The end of the credentials after "Bearer" or "Authorization:"; `end` for any other word.
 std::size_t end_of_authorization(std::string_view text, std::string_view word, std::size_t end) {
   const bool is_header = equal_ignoring_case(word, "authorization") && text.substr(end, 1) == ":";
   const auto value = skip(text, is_header ? end + 1 : end, " \t");
@@ -218,7 +217,8 @@ std::size_t end_of_authorization(std::string_view text, std::string_view word, s
   return last == value ? end : last;
 }
 
-// Takes name = value, "name": value, name 'value' that begin there, or nothing.
+// Copies the word at `at`, and scrubs its value if it names a secret: name = value, "name": value
+// or name 'value'. Returns the next position.
 std::size_t take_assignment(std::string_view text, std::size_t at, std::string& result) {
   std::size_t end = at;
   while (end < text.size() && is_word(text[end])) ++end;
@@ -247,7 +247,7 @@ bool is_md5(std::string_view word) {
          });
 }
 
-// Its first line and the lines of digits that follow, however far they are indented.
+// A vault document is a header line and lines of hex digits, at any indentation.
 std::size_t end_of_vault(std::string_view text, std::size_t at) {
   const auto line = std::min(text.find('\n', at), text.size());
   return skip(text, line, "0123456789abcdefABCDEF \t\n\\");
@@ -279,8 +279,8 @@ std::size_t end_of_private_key(std::string_view text, std::size_t at) {
   return std::min(text.find('\n', last), text.size());
 }
 
-// The end of user:password in scheme://user:password@host, which may have an @ itself; `at` itself
-// where "://" is not.
+// The end of user:password in scheme://user:password@host; `at` if there is none. The password may
+// contain "@".
 std::size_t end_of_credentials(std::string_view text, std::size_t at) {
   constexpr std::string_view kScheme = "://";
   if (!text.substr(at).starts_with(kScheme)) return at;
@@ -291,7 +291,7 @@ std::size_t end_of_credentials(std::string_view text, std::size_t at) {
   if (colon == std::string_view::npos || (last != std::string_view::npos && last < colon))
     return at;
   if (last != std::string_view::npos) return from + last;
-  // A password may have a slash itself. What begins with a digit is a port.
+  // A password may contain a slash too. A digit after the colon indicates a port.
   const auto rest = text.substr(from, text.find_first_of(" \t\n'\"", from) - from);
   last = rest.rfind('@');
   const bool is_port =
@@ -299,7 +299,7 @@ std::size_t end_of_credentials(std::string_view text, std::size_t at) {
   return last == std::string_view::npos || is_port ? at : from + last;
 }
 
-// Takes the password of "-u user:password" that begins there, or nothing.
+// Scrubs the password of "-u user:password". Returns `at` if no such option starts there.
 std::size_t take_user_option(std::string_view text, std::size_t at, std::string& result) {
   if (!begins_word(text, at) || (at > 0 && text[at - 1] == '-')) return at;
   for (const std::string_view option : kUserOptions) {
@@ -317,7 +317,7 @@ std::size_t take_user_option(std::string_view text, std::size_t at, std::string&
   return at;
 }
 
-// Takes the value of "$1 = 'value'" that begins there, as a server logs what a statement was given.
+// Scrubs the value of "$1 = 'value'", the form in which PostgreSQL logs bind parameters.
 std::size_t take_parameter(std::string_view text, std::size_t at, std::string& result) {
   const auto end = skip(text, at + 1, "0123456789");
   constexpr std::string_view kSign = " = '";
@@ -325,14 +325,14 @@ std::size_t take_parameter(std::string_view text, std::size_t at, std::string& r
   const auto value = end + kSign.size() - 1;
   result += text.substr(at, value - at);
   result += kScrubbed;
-  // Within it a quote is doubled, and anything else may stand, line breaks too.
+  // Quotes are doubled in the value. Any other character may occur, including line breaks.
   auto last = text.find('\'', value + 1);
   while (last != std::string_view::npos && text.substr(last + 1, 1) == "'")
     last = text.find('\'', last + 2);
   return last == std::string_view::npos ? text.size() : last + 1;
 }
 
-// What takes a secret away as a whole, whatever stands around it.
+// The end of a secret that is recognisable without a name: a private key or a hash.
 std::size_t end_of_bare_secret(std::string_view text, std::size_t at) {
   const auto key = end_of_private_key(text, at);
   return key != at ? key : end_of_hash(text, at);

@@ -6,7 +6,7 @@ namespace pgmahout::model {
 
 namespace {
 
-// The same names as in text, of which a value is taken away.
+// Whether the value of this name would be scrubbed in plain text.
 bool has_secret_name(const std::string& name) {
   const std::string line = name + ": x";
   return without_secret_shapes(line) != line;

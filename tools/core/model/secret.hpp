@@ -5,8 +5,8 @@
 
 namespace pgmahout::model {
 
-/// A password or key. It has no operator<<, no formatter and no conversion, so it cannot slip into
-/// a log, an error or a JSON document; whoever needs the text says so with reveal().
+/// A password or key. It has no operator<<, formatter or conversion, so it cannot slip into a log,
+/// an error or a JSON document. Callers must use reveal().
 class Secret {
  public:
   Secret() = default;

@@ -17,11 +17,11 @@ namespace pgmahout::model {
 namespace {
 
 constexpr std::int64_t kDay = 86400;
-// Nobody has to think of them: site.yml renews a server's certificate long before its end, and who
-// runs it once in six years is not cut off.
+// Long enough to need no attention: site.yml renews a server certificate long before it expires,
+// even if it is run only once in six years.
 constexpr std::int64_t kAuthorityDays = 30LL * 365;
 constexpr std::int64_t kServerDays = 10LL * 365;
-// A host whose clock is behind would take a fresh certificate for one of the future.
+// Backdated, or a host whose clock is behind would reject a new certificate as not yet valid.
 constexpr std::int64_t kEarlier = 30 * kDay;
 
 template <auto Function>
@@ -43,7 +43,7 @@ struct FreeChain {
 };
 using Chain = std::unique_ptr<STACK_OF(X509), FreeChain>;
 
-Error no_help() { return {.what = "libcrypto does not make the certificate"}; }
+Error no_help() { return {.what = "libcrypto cannot create the certificate"}; }
 
 Bio reader(const std::string& text) {
   return Bio(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
@@ -68,7 +68,7 @@ Certificate first_certificate(const std::string& text) {
   return all.empty() ? nullptr : std::move(all.front());
 }
 
-// Without a passphrase: libcrypto would ask the terminal for one.
+// Without this callback libcrypto would prompt on the terminal for a passphrase.
 int no_passphrase(char* /*buffer*/, int /*size*/, int /*writing*/, void* /*data*/) { return -1; }
 
 Key read_key(const Secret& text) {
@@ -94,7 +94,7 @@ std::string alternative_names(const ServerNames& server) {
   return text;
 }
 
-// What is signed, and by whom.
+// The content of a certificate before it is signed.
 struct Draft {
   std::string name;
   std::int64_t days;
@@ -106,7 +106,7 @@ struct Draft {
 constexpr std::int64_t kSeededSince = 1'580'428'800;
 constexpr std::int64_t kSeededDays = 100LL * 365;
 
-// Ed25519 needs no random number for a signature either.
+// Seeded keys are Ed25519, whose signatures are deterministic too.
 Key key_for(const Draft& draft) {
   if (draft.seed.empty()) return Key(EVP_EC_gen("P-256"));
   const std::string& seed = draft.seed.reveal();
@@ -116,7 +116,7 @@ Key key_for(const Draft& draft) {
 
 bool set_name(X509* certificate, const std::string& name) {
   X509_NAME* subject = X509_get_subject_name(certificate);
-  // The field holds 64 characters at most; nobody reads it where names stand beside it.
+  // The CN holds at most 64 characters. Clients ignore it when there are alternative names.
   const std::string text = name.substr(0, 64);
   return X509_NAME_add_entry_by_txt(subject, "CN", MBSTRING_UTF8,
                                     reinterpret_cast<const unsigned char*>(text.data()),
@@ -158,7 +158,7 @@ Result<Certified> as_text(X509* certificate, EVP_PKEY* key) {
   return Certified{written(shown.get()), Secret(written(hidden.get()))};
 }
 
-// Signed by the issuer; without one, by itself.
+// Self-signed if `issuer` is null.
 Result<Certified> signed_draft(const Draft& draft, X509* issuer, EVP_PKEY* issuer_key,
                                std::int64_t now) {
   const Key key = key_for(draft);
@@ -248,12 +248,13 @@ Result<Certified> new_certificate(const Certified* authority, const ServerNames&
   const Certificate issuer = first_certificate(authority->certificate);
   const Key key = read_key(authority->key);
   if (!issuer || !key || X509_check_private_key(issuer.get(), key.get()) != 1)
-    return std::unexpected(Error{.kind = ErrorKind::invalid,
-                                 .what = "the authority's key does not fit its certificate"});
+    return std::unexpected(
+        Error{.kind = ErrorKind::invalid,
+              .what = "the certificate authority's key does not match its certificate"});
   return signed_draft(draft, issuer.get(), key.get(), now);
 }
 
-// Whether it is still valid is another question: the answer here would change by itself.
+// Ignores expiry, so that the result does not change over time.
 bool is_signed_by(const std::string& certificate, const std::string& authorities) {
   auto chain = read_certificates(certificate);
   if (chain.empty()) return false;
@@ -294,8 +295,8 @@ Result<Validity> validity_of(const std::string& certificate) {
   const Certificate first = first_certificate(certificate);
   if (!first)
     return std::unexpected(Error{.kind = ErrorKind::invalid,
-                                 .what = "there is no certificate in it",
-                                 .hint = "it begins with -----BEGIN CERTIFICATE-----"});
+                                 .what = "it contains no certificate",
+                                 .hint = "a certificate begins with -----BEGIN CERTIFICATE-----"});
   return Validity{.from = seconds_of(X509_get0_notBefore(first.get())),
                   .until = seconds_of(X509_get0_notAfter(first.get()))};
 }

@@ -16,35 +16,35 @@ struct Certified {
   Secret key;
 };
 
-/// What clients may call a server, each an address or a name.
+/// The host names and addresses by which clients reach a server.
 struct ServerNames {
   std::vector<std::string> names;
-  /// libpq before 15 looks for addresses among the names only.
+  /// libpq before 15 looks for addresses only among the DNS names.
   bool addresses_are_names = false;
 };
 
-/// What clients and the other nodes call the servers of that node: any of them may hold the virtual
-/// address.
+/// The names by which clients and other nodes reach that node's servers. They include the virtual
+/// IP, which any node may hold.
 [[nodiscard]] ServerNames server_names(const Cluster& cluster, const Node& node);
 
-/// A new authority that signs the servers of one cluster. Times are in seconds since 1970.
+/// A new certificate authority (CA) for one cluster's servers. Times are seconds since 1970.
 /// Errors: failed.
 [[nodiscard]] Result<Certified> new_authority(const std::string& cluster_name, std::int64_t now);
 
-/// A new certificate for a server, signed by that authority; by itself, where there is none.
-/// Errors: invalid, the authority's key does not fit its certificate; failed.
+/// A new server certificate, signed by that CA, or self-signed if `authority` is null.
+/// Errors: invalid (the CA's key does not match its certificate), failed.
 [[nodiscard]] Result<Certified> new_certificate(const Certified* authority,
                                                 const ServerNames& server, std::int64_t now);
 
-/// An authority that is the same, byte for byte, for the same seed of 32 bytes: so it can be
-/// rendered, and nothing has to be stored. Errors: failed.
+/// A CA derived from a 32-byte seed. The same seed gives the same bytes, so the CA can be rendered
+/// and need not be stored. Errors: failed.
 [[nodiscard]] Result<Certified> seeded_authority(const Secret& seed);
 
-/// The same of a certificate that serves as a server's and as a client's.
+/// A certificate for both server and client use, derived from a seed in the same way.
 [[nodiscard]] Result<Certified> seeded_member(const Certified& authority, const Secret& seed,
                                               const ServerNames& names);
 
-/// Whether one of these authorities has signed the certificate, or a chain that it brings along.
+/// Whether one of these CAs signed the certificate, directly or through its attached chain.
 [[nodiscard]] bool is_signed_by(const std::string& certificate, const std::string& authorities);
 
 /// The first certificate of the text alone.

@@ -4,12 +4,12 @@
 
 namespace pgmahout::model {
 
-/// What the service manager says of PostgreSQL's unit.
+/// The state of PostgreSQL's unit in the service manager.
 enum class ServiceState : std::uint8_t {
   running,
-  changing,  ///< on its way up or down
+  changing,  ///< starting or stopping
   stopped,   ///< on purpose, or never started
-  failed,    ///< it ended by itself, or could not start
+  failed,    ///< it exited unexpectedly or could not start
 };
 
 }  // namespace pgmahout::model

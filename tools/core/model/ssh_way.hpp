@@ -6,32 +6,32 @@
 
 namespace pgmahout::model {
 
-/// What an inventory lets Ansible say to ssh, as it is written there. It may hold a password, so it
-/// stands in no message and no document.
+/// Ansible's ssh arguments, as written in the inventory. They may contain a password, so they must
+/// not appear in any message or document.
 struct SshWords {
   std::string args;         ///< ansible_ssh_args
   std::string common_args;  ///< ansible_ssh_common_args
   std::string extra_args;   ///< ansible_ssh_extra_args
 };
 
-/// A command that carries a connection by its standard input and output: ssh through a jump host,
-/// or the user's ProxyCommand.
+/// A proxy command that relays a connection over its standard input and output: ssh through a jump
+/// host, or the user's ProxyCommand.
 struct SshCarrier {
-  std::vector<std::string> argv;  ///< empty: there is none, TCP leads to the machine
+  std::vector<std::string> argv;  ///< empty: none, the connection is direct
   std::string name;               ///< for messages, "the jump host gate"
-  std::string hint;               ///< what to try when it does not get there
+  std::string hint;               ///< what to try when it cannot connect
 
   bool operator==(const SshCarrier&) const = default;
 };
 
-/// How the controller reaches a machine, as its ssh resolves what Ansible says.
+/// How the controller reaches a host, as its ssh resolves Ansible's arguments.
 struct SshWay {
   std::string host;
   std::uint16_t port = 22;
   std::string user;
   std::string key_alias;               ///< the name of the host key; empty: host and port
-  std::vector<std::string> key_files;  ///< private keys in the place of the usual ones
-  std::string agent;                   ///< socket of the SSH agent; empty: the usual one
+  std::vector<std::string> key_files;  ///< private keys that replace the default ones
+  std::string agent;                   ///< socket of the SSH agent; empty: the default
   SshCarrier carrier;
 };
 

@@ -21,7 +21,7 @@ StackTraits pgpool_traits(const Cluster& cluster) {
           .arbiters = cluster.nodes};
 }
 
-// A fourth member of etcd would survive no more faults than three do.
+// Four etcd members tolerate no more failures than three.
 StackTraits patroni_traits(const Cluster& cluster) {
   const auto& patroni = cluster.patroni;
   const std::size_t members = cluster.nodes.size() >= 5 ? 5 : 3;

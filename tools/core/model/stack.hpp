@@ -9,7 +9,7 @@
 
 namespace pgmahout::model {
 
-/// The stack that a row of a table belongs to; nothing: all of them.
+/// The stack that a table row applies to; nullopt: all stacks.
 using OnlyFor = std::optional<Stack>;
 
 [[nodiscard]] inline bool applies(OnlyFor only, const Cluster& cluster) {
@@ -24,15 +24,15 @@ struct ManagerPort {
   std::string_view protocol = "tcp";
 };
 
-/// What common code has to know of a cluster's manager.
+/// The properties of a cluster manager that common code depends on.
 struct StackTraits {
   std::string manager;       ///< its name in messages
-  std::string arbiter;       ///< what makes a node the leader, as a column of the status
+  std::string arbiter;       ///< what elects the leader; a column title in the status
   std::string vip_service;   ///< the unit that moves the virtual IP
   std::string failover_log;  ///< the unit whose journal explains a failover
   std::vector<ManagerPort> ports;
   std::uint16_t client_port = 0;  ///< where applications write, on the virtual IP
-  std::uint16_t login_port = 0;   ///< where a node reaches the primary there, as any role
+  std::uint16_t login_port = 0;   ///< where nodes reach the primary on the virtual IP, as any role
   std::span<const Node> arbiters;
   /// It starts PostgreSQL itself, chooses the synchronous standbys and keeps slots on all nodes.
   bool runs_server = false;

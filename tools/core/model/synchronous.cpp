@@ -6,7 +6,7 @@ namespace pgmahout::model {
 
 namespace {
 
-// As syncrep_scanner.l reads it: in double quotes any character, a double quote doubled.
+// Quoted as syncrep_scanner.l expects: double quotes around it, and doubled within it.
 std::string quoted(const std::string& name) {
   std::string text = "\"";
   for (const char c : name) text += c == '"' ? std::string("\"\"") : std::string(1, c);

@@ -8,7 +8,7 @@
 
 namespace pgmahout::model {
 
-/// What initdb drew: the same on every node of one cluster, different in any other cluster.
+/// Assigned by initdb: the same on all nodes of a cluster, and different in any other cluster.
 struct SystemIdentifier {
   std::uint64_t value = 0;
 

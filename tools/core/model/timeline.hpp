@@ -27,7 +27,7 @@ struct TimelineSwitch {
   bool operator==(const TimelineSwitch&) const = default;
 };
 
-/// How a timeline came to be: all its ancestors with the positions where they were left.
+/// A timeline's ancestors, with the positions at which each was left.
 struct TimelineHistory {
   Timeline timeline;                      ///< the one whose ancestors these are
   std::vector<TimelineSwitch> ancestors;  ///< oldest first; empty for timeline 1

@@ -27,11 +27,11 @@ struct ServicePackages {
   std::set<std::string> packages;
 };
 
-/// What a machine says of the cluster's packages; nothing of it was changed by asking.
+/// The state of the cluster's packages on a host, queried without changing it.
 struct PackageLook {
   std::string manager;                           ///< apt, dnf; empty: neither
-  bool is_root = false;                          ///< the question was asked as root
-  bool interrupted = false;                      ///< a run of dpkg was cut off
+  bool is_root = false;                          ///< the query ran as root
+  bool interrupted = false;                      ///< a run of dpkg was interrupted
   std::map<std::string, std::string> installed;  ///< version by package
   std::vector<std::string> held;                 ///< by apt-mark hold
   std::vector<PackageChange> changes;            ///< that apt would make, also of other packages
@@ -43,13 +43,13 @@ struct PackageLook {
   ServicePackages postgresql;
   ServicePackages pgpool;
   ServicePackages pgmahout;
-  bool whole = false;  ///< it came to its end
+  bool whole = false;  ///< the query ran to completion
 };
 
-/// What each machine said, by the node's name.
+/// By node name.
 using PackageLooks = std::map<std::string, Result<PackageLook>>;
 
-/// pgmahout's own package for the nodes, on the machine that the command runs on.
+/// pgmahout's own package for the nodes, on the controller.
 struct NodePackage {
   std::string version;  ///< empty: there is no package
   std::string sha256;
@@ -59,7 +59,7 @@ struct NodePackage {
 struct NodeUpdate {
   std::string node;
   std::vector<PackageChange> packages;
-  bool completes = false;  ///< first what a cut run of dpkg has left
+  bool completes = false;  ///< first finish an interrupted run of dpkg
   bool postgresql = false;
   bool pgpool = false;
   bool pgmahout = false;
@@ -68,7 +68,7 @@ struct NodeUpdate {
 /// New packages for a cluster: the nodes in their order, the primary last.
 struct Update {
   std::vector<NodeUpdate> nodes;
-  std::string gives_place;  ///< the primary, when its PostgreSQL restarts; else empty
+  std::string gives_place;  ///< the primary, if its PostgreSQL must restart; else empty
 };
 
 }  // namespace pgmahout::model

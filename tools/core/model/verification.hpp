@@ -12,9 +12,9 @@ namespace pgmahout::model {
 /// How one check ended, from best to worst.
 enum class Verdict : std::uint8_t {
   ok,
-  skipped,    ///< could not be judged because another check failed; that one tells the fault
-  warn,       ///< works, and somebody should look
-  no_answer,  ///< a node that matters did not answer: neither good nor bad is known
+  skipped,    ///< not evaluated because another check failed and reports the cause
+  warn,       ///< works, but needs attention
+  no_answer,  ///< a relevant node did not answer, so the result is unknown
   fail,
 };
 
@@ -30,17 +30,17 @@ struct CheckResult {
   std::string remedy;                 ///< what to do next; empty when ok
 };
 
-/// Every check once, in the order in which a person wants to read them.
+/// All checks, in display order.
 struct Verification {
   std::string cluster;
   std::vector<CheckResult> checks;
 };
 
-/// How many checks ended so.
+/// The number of checks with that verdict.
 [[nodiscard]] int count(const Verification& verification, Verdict verdict);
 
-/// 1 when a check failed, else 7 when somebody did not answer, else 0: warnings and skipped checks
-/// do not count, because a skipped check always stands beside a failed one.
+/// 1 if a check failed, else 7 if a node did not answer, else 0. Warnings do not count. Nor do
+/// skipped checks, which always accompany a failed one.
 [[nodiscard]] ExitCode exit_code(const Verification& verification);
 
 }  // namespace pgmahout::model

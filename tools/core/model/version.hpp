@@ -23,8 +23,8 @@ struct Version {
 /// "4.3", or "4.3.5" when there is a patch number; "15" when there is only a major one.
 [[nodiscard]] std::string to_string(const Version& version);
 
-/// Whether that release of Pgpool-II binds its receiver of heartbeats to the loopback device.
-/// Debian 13 has such a one.
+/// Whether that Pgpool-II release binds its heartbeat receiver to the loopback device, as the one
+/// in Debian 13 does.
 [[nodiscard]] constexpr bool hears_no_heartbeat(const Version& pgpool) {
   return pgpool >= Version{4, 6, 0} && pgpool < Version{4, 6, 3};
 }

@@ -10,7 +10,7 @@ namespace pgmahout::model {
 
 namespace {
 
-// The middle of a name counts parts of this size.
+// The middle third of a WAL file name counts units of this size.
 constexpr std::uint64_t kLogFile = std::uint64_t{1} << 32U;
 
 }  // namespace
@@ -55,7 +55,7 @@ WalFile file_on(const TimelineHistory& way, std::uint64_t number, std::uint64_t 
 
 std::int64_t wal_kilobytes(const std::string& size) {
   std::size_t end = 0;
-  // More terabytes than any disk has, which 64 bits can count.
+  // The cap prevents an overflow, even in terabytes.
   auto kilobytes = std::min(std::stoll(size, &end), 1'000'000'000LL);
   if (kilobytes < 0) return -1;
   const auto unit = size.substr(end);

@@ -11,11 +11,11 @@ namespace pgmahout::model {
 
 inline constexpr std::uint64_t kUsualSegmentBytes = std::uint64_t{16} << 20U;
 
-/// A part of a WAL file's name as a number; nothing for what is none.
+/// Parses a part of a WAL file name; nullopt if it is not hexadecimal.
 [[nodiscard]] std::optional<std::uint64_t> parse_hex(std::string_view text);
 
-/// The number of a WAL file among all of them, e.g. 2 of "000000010000000000000002" with files of
-/// 16 MiB, and its timeline.
+/// A WAL file's timeline and segment number, e.g. 2 for "000000010000000000000002" with 16 MiB
+/// segments.
 struct WalFile {
   Timeline timeline;
   std::uint64_t number = 0;
@@ -23,22 +23,23 @@ struct WalFile {
   bool operator==(const WalFile&) const = default;
 };
 
-/// Nothing for any other name.
+/// nullopt if this is not the name of a WAL file.
 [[nodiscard]] std::optional<WalFile> parse_wal_name(std::string_view name,
                                                     std::uint64_t segment_bytes);
 
 /// The name that parse_wal_name() reads.
 [[nodiscard]] std::string wal_name(const WalFile& file, std::uint64_t segment_bytes);
 
-/// The timeline that wrote that position of the way. After a restore a history may name timelines
-/// that began behind the place where the next one begins: these wrote none of it.
+/// The timeline of that history that wrote that position. After a restore a history may list
+/// timelines that began later than their successor. Those wrote none of its WAL.
 [[nodiscard]] Timeline timeline_at(const TimelineHistory& way, Lsn position);
 
-/// The file of that number on the way. A file in which a timeline was left is whole on the next.
+/// The file with that segment number in that history. A segment with a timeline switch is complete
+/// only on the new timeline.
 [[nodiscard]] WalFile file_on(const TimelineHistory& way, std::uint64_t number,
                               std::uint64_t segment_bytes);
 
-/// A size as PostgreSQL reads sizes of WAL, where a number alone means megabytes; -1 stays -1.
+/// Parses a WAL size as PostgreSQL does, where a bare number means megabytes. -1 stays -1.
 [[nodiscard]] std::int64_t wal_kilobytes(const std::string& size);
 
 }  // namespace pgmahout::model

@@ -6,7 +6,7 @@ namespace pgmahout::model {
 
 namespace {
 
-// The timeline at that place of the way, and where it was left: nowhere when it is the present one.
+// One timeline of a history, and where it was left (nullopt for the current one).
 struct Leg {
   Timeline timeline;
   std::optional<Lsn> left;
@@ -38,7 +38,7 @@ Lineage lineage_of(const WalPosition& position, const TimelineHistory& own,
   const auto shared = std::min(own.ancestors.size(), history.ancestors.size());
   for (std::size_t index = 0; index < shared; ++index)
     if (own.ancestors[index] != history.ancestors[index]) return Lineage::unknown;
-  // One timeline has one way that led to it.
+  // The same timeline cannot have two different histories.
   if (own.timeline == history.timeline && own.ancestors.size() != history.ancestors.size())
     return Lineage::unknown;
   return lineage_of(position, history);

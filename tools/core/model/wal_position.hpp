@@ -8,8 +8,8 @@
 
 namespace pgmahout::model {
 
-/// How far a node has come. It has no `<`: whether one node is ahead of another depends on where
-/// their timelines parted, so only lineage_of() with a history answers that.
+/// A node's position in the WAL. It has no `<`: which node is ahead depends on where their
+/// timelines forked, so use lineage_of() with a history.
 struct WalPosition {
   Timeline timeline;
   Lsn lsn;
@@ -17,9 +17,9 @@ struct WalPosition {
   bool operator==(const WalPosition&) const = default;
 };
 
-/// How a position stands to a timeline whose history is known.
+/// How a position relates to a timeline history.
 enum class Lineage : std::uint8_t {
-  ancestor,  ///< it lies on the way to that timeline: a standby there can simply follow
+  ancestor,  ///< it is part of that history: a standby there can simply follow
   diverged,  ///< it went past the fork: it holds WAL that the timeline does not have
   unknown,   ///< its timeline does not appear in the history at all
 };
@@ -27,13 +27,13 @@ enum class Lineage : std::uint8_t {
 /// Whether a node at this position can follow the timeline of this history by streaming.
 [[nodiscard]] Lineage lineage_of(const WalPosition& position, const TimelineHistory& history);
 
-/// The same for a node whose own history is known: two timelines of one number that parted from
-/// different places (two promotions that knew nothing of each other) are no lineage.
+/// The same for a node whose own history is known. Two independent promotions can create the same
+/// timeline number at different fork positions. The result is then unknown.
 [[nodiscard]] Lineage lineage_of(const WalPosition& position, const TimelineHistory& own,
                                  const TimelineHistory& history);
 
-/// Where two ways parted: the last timeline that both went, and the position where the first of
-/// them left it. Nothing when both are on one timeline, or have none in common.
+/// Where two histories fork: their last common timeline, and the earlier position at which one of
+/// them left it. nullopt if both are on the same timeline or have none in common.
 [[nodiscard]] std::optional<WalPosition> fork_of(const TimelineHistory& one,
                                                  const TimelineHistory& other);
 
