@@ -9,7 +9,7 @@ class Addresses {
  public:
   virtual ~Addresses() = default;
 
-  /// The network device that has exactly that address, written in any way; empty: none has.
+  /// The network device that has that address, in any notation; empty: none.
   [[nodiscard]] virtual std::string device_with(const std::string& address) = 0;
 };
 

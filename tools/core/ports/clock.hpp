@@ -8,19 +8,19 @@ namespace pgmahout::ports {
 using Duration = std::chrono::milliseconds;
 using TimePoint = std::chrono::steady_clock::time_point;
 
-/// Monotonic time, so that a clock set by hand or by NTP ends no wait early or late.
+/// Monotonic time, so that a step of the wall clock neither shortens nor extends a wait.
 class Clock {
  public:
   virtual ~Clock() = default;
   [[nodiscard]] virtual TimePoint now() const = 0;
   virtual void sleep_for(Duration duration) = 0;
-  /// The same, but a request to stop ends it. A clock that nobody waits for need not hear it.
+  /// Like sleep_for(), but a stop request ends it. A clock that does not really wait may ignore it.
   virtual void sleep_unless_stopped(Duration duration, const std::stop_token& /*stop*/) {
     sleep_for(duration);
   }
-  /// Since the machine booted, the same for every process on it, and what /proc/uptime says.
+  /// Time since boot, as in /proc/uptime. It is the same for all processes of a host.
   [[nodiscard]] virtual Duration uptime() const = 0;
-  /// What a calendar on the wall says: for people to read, never to wait by.
+  /// For display only, never for timeouts.
   [[nodiscard]] virtual std::chrono::system_clock::time_point wall_time() const = 0;
 };
 
@@ -34,20 +34,19 @@ class SystemClock : public Clock {
   [[nodiscard]] std::chrono::system_clock::time_point wall_time() const override;
 };
 
-/// By when a whole operation must have ended, or that it was told to stop. It is handed down, and
-/// each call takes its own cap or what is left, whichever is less. It refers to the clock, which
-/// must outlive it.
+/// The time limit and stop request of a whole operation. It is passed down, and each call uses its
+/// own limit or the remaining time, whichever is less. The clock must outlive it.
 class Deadline {
  public:
   Deadline(Clock& clock, Duration duration, std::stop_token stop = {});
 
-  [[nodiscard]] bool over() const;                    ///< time is up, or it was told to stop
-  [[nodiscard]] bool stopped() const;                 ///< it was told to stop
+  [[nodiscard]] bool over() const;                    ///< time is up, or a stop was requested
+  [[nodiscard]] bool stopped() const;                 ///< a stop was requested
   [[nodiscard]] Duration remaining() const;           ///< never negative; 0 when stopped
   [[nodiscard]] Deadline within(Duration cap) const;  ///< the same, but at most cap from now
   /// Milliseconds for poll(2), short enough to notice a stop.
   [[nodiscard]] int poll_timeout() const;
-  /// So long, but not beyond its end or a stop.
+  /// Sleeps that long, but not past the deadline or a stop request.
   void sleep(Duration longest) const;
   [[nodiscard]] Clock& clock() const { return *clock_; }
 
@@ -59,8 +58,8 @@ class Deadline {
   std::stop_token stop_;
 };
 
-/// Asks again and again, with pauses, until done() says true or the deadline is over; returns
-/// what it said last. done() is always asked at least once.
+/// Polls done() until it returns true or the deadline is over, and returns its last result. done()
+/// is called at least once.
 template <typename Done>
 [[nodiscard]] bool wait_until(Done&& done, const Deadline& deadline, Duration pause) {
   while (!done()) {

@@ -7,24 +7,23 @@
 
 namespace pgmahout::ports {
 
-/// Does several pieces of work at the same time. What waits for other machines goes through it, so
-/// that one dark host costs its own time only, and so that a simulated world can do the same work
-/// in an order that it chooses.
+/// Runs tasks concurrently. All waiting for other hosts goes through it, so that an unreachable
+/// host delays no other, and so that the simulation can choose the order of the tasks.
 class Crew {
  public:
   virtual ~Crew() = default;
 
-  /// Returns when every piece has ended. Pieces share nothing that they write.
+  /// Returns when all tasks have finished. Tasks must not share data that they write.
   virtual void run(const std::vector<std::function<void()>>& pieces) = 0;
 };
 
-/// One thread for each piece.
+/// One thread per task.
 class Threads : public Crew {
  public:
   void run(const std::vector<std::function<void()>>& pieces) override;
 };
 
-/// What the function makes of each item, in the items' order, all at once.
+/// Applies the function to all items concurrently. The results are in the items' order.
 template <typename Items, typename Function>
 [[nodiscard]] auto at_once(Crew& crew, const Items& items, const Function& function) {
   using Answer = decltype(function(*std::begin(items)));

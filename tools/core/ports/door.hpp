@@ -5,16 +5,16 @@
 
 namespace pgmahout::ports {
 
-/// The way into a machine before anything is set up there: looked at, and never changed.
+/// Read-only probes of a host's SSH access, before anything is set up there.
 class Door {
  public:
   virtual ~Door() = default;
 
-  /// The host key that the machine shows, whether or not it is pinned. Nobody logs in.
+  /// The key that the host presents, pinned or not. Does not log in.
   [[nodiscard]] virtual model::Result<model::HostKey> host_key(const Target& target,
                                                                const Deadline& deadline) = 0;
-  /// Whether the machine lets the endpoint's user in with its key or password; false: it says no.
-  /// Errors: no answer, or a host key that is not the pinned one (refused).
+  /// Whether the host accepts the key or password of the endpoint's user.
+  /// Errors: no_answer; refused if the host key is not the pinned one.
   [[nodiscard]] virtual model::Result<bool> lets_in(const Target& target,
                                                     const Deadline& deadline) = 0;
 };

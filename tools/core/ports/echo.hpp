@@ -8,17 +8,17 @@
 
 namespace pgmahout::ports {
 
-/// Calls another host without asking any program there.
+/// Pings another host, without depending on any program there.
 class Echo {
  public:
   virtual ~Echo() = default;
 
-  /// Sends a call and does not wait for the answer. A network that takes no calls is silence, not
-  /// an error. Errors: this machine does not let us call at all.
+  /// Sends an echo request without waiting for the reply. A network failure shows as silence, not
+  /// as an error. Errors: this host does not permit us to ping.
   [[nodiscard]] virtual model::Result<void> call(const std::string& address) = 0;
-  /// Whether an answer to any call came since this was asked last.
+  /// Whether any reply has arrived since the last call of heard().
   [[nodiscard]] virtual bool heard(const std::string& address) = 0;
-  /// Whether the host answers to a TCP connection in time; to be refused is an answer.
+  /// Whether the host answers a TCP connection attempt in time. A refusal is an answer.
   [[nodiscard]] virtual bool answers(const std::string& address, std::uint16_t port,
                                      const Deadline& deadline) = 0;
 };

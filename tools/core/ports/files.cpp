@@ -24,7 +24,7 @@ std::unexpected<model::Error> cannot(const std::string& what, const fs::path& pa
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::failed,
       .what = fmt::format("cannot {} {}: {}", what, path.string(), std::strerror(reason)),
-      .hint = reason == ENOSPC ? "make room and run it again" : ""});
+      .hint = reason == ENOSPC ? "free some disk space and run it again" : ""});
 }
 
 model::Result<void> write_all(const FileDescriptor& file, std::string_view rest,
@@ -45,14 +45,14 @@ fs::path draft_of(const fs::path& path) {
 model::Result<FileDescriptor> write_draft(const fs::path& draft, std::string_view content) {
   FileDescriptor file(
       open(draft.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600));
-  if (!file.is_open()) return cannot("make", draft, errno);
-  // One that a killed process left may have another mode.
-  if (fchmod(file.get(), 0600) != 0) return cannot("protect", draft, errno);
+  if (!file.is_open()) return cannot("create", draft, errno);
+  // A file left by a killed process may have another mode.
+  if (fchmod(file.get(), 0600) != 0) return cannot("set the mode of", draft, errno);
   if (auto done = write_all(file, content, draft); !done) return std::unexpected(done.error());
   return file;
 }
 
-// Writing is begun for all before the first is waited for: the disk then works on them together.
+// Starts writeback of all files before the first fsync, so that the disk handles them together.
 model::Result<void> write_drafts(const std::vector<FileContent>& files) {
   std::vector<FileDescriptor> open_files;
   for (const auto& [path, content] : files) {
@@ -117,7 +117,7 @@ model::Result<void> replace_files(const std::vector<FileContent>& files) {
 model::Result<void> create_file(const fs::path& path, std::string_view content, unsigned int mode) {
   const FileDescriptor file(
       open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, mode));
-  if (!file.is_open()) return cannot("make", path, errno);
+  if (!file.is_open()) return cannot("create", path, errno);
   if (auto done = write_all(file, content, path); !done) return done;
   if (fsync(file.get()) != 0) return cannot("fsync", path, errno);
   return {};
@@ -128,7 +128,7 @@ model::Result<void> make_directories(const fs::path& path) {
   if (const fs::path above = path.parent_path(); above != path)
     if (auto made = make_directories(above); !made) return made;
   if (mkdir(path.c_str(), 0700) != 0 && errno != EEXIST)
-    return cannot("make the directory", path, errno);
+    return cannot("create the directory", path, errno);
   return {};
 }
 

@@ -12,46 +12,46 @@ namespace pgmahout::ports {
 /// The whole content of a file that is at most 16 MiB. Does not wait for a FIFO's writer.
 [[nodiscard]] model::Result<std::string> read_file(const std::filesystem::path& path);
 
-/// A file and what shall be in it.
+/// A file and its intended content.
 struct FileContent {
   std::filesystem::path path;
   std::string_view content;
 };
 
-/// Gives each file its content and mode 0600. All are on disk under other names before the first is
-/// renamed, so that a full disk changes nothing; after a crash each has the old content or the new,
-/// nothing in between. What a killed process left is used again.
+/// Writes each file with mode 0600. All are synced under temporary names before the first rename,
+/// so that a full disk changes nothing. After a crash each file has either its old or its new
+/// content. Temporary files left by a killed process are reused.
 [[nodiscard]] model::Result<void> replace_files(const std::vector<FileContent>& files);
 
 /// The same for one file.
 [[nodiscard]] model::Result<void> write_file(const std::filesystem::path& path,
                                              std::string_view content);
 
-/// Makes a file that is not there yet, with that mode less the umask. Durable on return, but for
-/// the name: see sync_directory.
+/// Creates a new file with that mode, less the umask. The content is durable on return; the name
+/// needs sync_directory().
 [[nodiscard]] model::Result<void> create_file(const std::filesystem::path& path,
                                               std::string_view content, unsigned int mode);
 
-/// Makes the directory and those above it that are missing, with mode 0700.
+/// Creates the directory and any missing parents, with mode 0700.
 [[nodiscard]] model::Result<void> make_directories(const std::filesystem::path& path);
 
-/// Makes what a directory lists durable: names that were made, renamed or removed in it.
+/// Makes the creation, renaming and removal of the directory's entries durable.
 [[nodiscard]] model::Result<void> sync_directory(const std::filesystem::path& directory);
 
-/// Makes `from` take the place of `to`. When both are directories with content they change places
-/// in one step where the filesystem can do that; elsewhere `to` is first renamed to `aside`.
-/// Returns true when the former content of `to` is now at `from`, false when it is at `aside` or
-/// there was none. Durable on return.
+/// Replaces `to` with `from`. If `to` is a non-empty directory, the two are swapped atomically
+/// where the filesystem supports it; elsewhere `to` is first renamed to `aside`. Returns true if
+/// the former content of `to` is now at `from`, false if it is at `aside` or there was none.
+/// Durable on return.
 [[nodiscard]] model::Result<bool> exchange(const std::filesystem::path& from,
                                            const std::filesystem::path& to,
                                            const std::filesystem::path& aside);
 
-/// Copies a file that is not there yet, with its time of last change. Durable on return, but for
-/// the name: see sync_directory.
+/// Copies to a new file and keeps the modification time. The content is durable on return; the name
+/// needs sync_directory().
 [[nodiscard]] model::Result<void> copy_file(const std::filesystem::path& from,
                                             const std::filesystem::path& to);
 
-/// Removes a file or a directory with all that is in it; one that is not there is no error.
+/// Removes a file or directory recursively. A missing path is no error.
 [[nodiscard]] model::Result<void> remove_tree(const std::filesystem::path& path);
 
 }  // namespace pgmahout::ports

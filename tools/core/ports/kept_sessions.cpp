@@ -11,7 +11,7 @@ std::string key_of(const SqlTarget& target) {
 
 }  // namespace
 
-/// A session while somebody uses it. It goes back when it is let go.
+/// A session in use. It returns to the pool on destruction.
 class KeptSessions::Lent : public SqlSession {
  public:
   Lent(KeptSessions& owner, SqlTarget target, Session session, bool is_old)
@@ -71,7 +71,7 @@ KeptSessions::Session KeptSessions::take(const SqlTarget& target) {
   return found == idle_.end() ? nullptr : std::move(idle_.extract(found).mapped());
 }
 
-// Of two that were in use at once the second is closed, after the lock: that may take its time.
+// A surplus session is closed after the lock is released, because closing may be slow.
 void KeptSessions::keep(const SqlTarget& target, Session session) {
   const std::lock_guard lock(mutex_);
   idle_[key_of(target)].swap(session);

@@ -9,21 +9,21 @@
 
 namespace pgmahout::ports {
 
-/// Sessions that stay open for whoever asks the same servers again and again: a login costs a
-/// server a process of its own each time. For questions alone. What a kept session does not answer
-/// in half of the time is asked once more, over a new one: the server may have restarted, or the
-/// network have lost what was on its way. An open session is still served when the postmaster
-/// hangs, so it proves nothing to whoever wants to know whether clients get in.
+/// A connection pool for polling, because each login costs the server a new process. Use it for
+/// read-only queries only: if a reused session gives no result in half of the time, the query is
+/// repeated on a new one, since the server may have restarted or packets may have been lost. An
+/// open session still works while the postmaster hangs, so it does not prove that clients can
+/// connect.
 class KeptSessions : public Sql {
  public:
   explicit KeptSessions(Sql& sql) : sql_(sql) {}
 
-  /// A session that nobody uses at the moment, or a new one. When it is let go it is kept, one for
-  /// each target, unless its last answer was an error.
+  /// An idle session, or a new one. On destruction it returns to the pool, which keeps one per
+  /// target, unless its last query failed.
   [[nodiscard]] model::Result<std::unique_ptr<SqlSession>> connect(
       const SqlTarget& target, const Deadline& deadline) override;
 
-  /// Closes those that nobody uses: whoever asks next logs in.
+  /// Closes the idle sessions, so that the next caller logs in again.
   void end();
 
  private:

@@ -6,14 +6,14 @@
 
 namespace pgmahout::ports {
 
-/// How one try to open a session ended.
+/// The result of one login attempt.
 struct LoginAnswer {
   bool accepted = false;
   bool password_asked = false;  ///< the server asked for the password and got it
   std::string failure;          ///< why not; empty when accepted
 };
 
-/// Opens a session and closes it again: what counts is only whether the door opens, and how.
+/// Opens a session and closes it again, only to test whether and how the login succeeds.
 class Login {
  public:
   virtual ~Login() = default;

@@ -22,8 +22,8 @@ bool reads(const std::string& text, const char* format, std::tm& into) {
   return rest != nullptr && *rest == '\0';
 }
 
-// mktime() finds out by itself whether it is summer, and mends a day that a month does not have;
-// such a day was not meant.
+// mktime() determines daylight saving time itself. It also normalises a day that the month does not
+// have, which is_a_day() detects.
 system_clock::time_point as_time(std::tm parts) {
   parts.tm_isdst = -1;
   return system_clock::from_time_t(std::mktime(&parts));
@@ -45,13 +45,13 @@ model::Result<WallTime> moment_named(const std::string& moment, const Clock& clo
   parts.tm_sec = 0;
   const bool daily = moment.size() <= 5;
   if (!known || !reads(moment, daily ? "%H:%M" : "%Y-%m-%dT%H:%M", parts) || !is_a_day(parts))
-    return no_moment(moment, "is no moment");
+    return no_moment(moment, "is not a valid time");
   auto at = as_time(parts);
   if (at < now && daily) {
     ++parts.tm_mday;
     at = as_time(parts);
   }
-  if (at < now) return no_moment(moment, "is over");
+  if (at < now) return no_moment(moment, "is in the past");
   return at;
 }
 
@@ -63,17 +63,19 @@ std::string in_words(WallTime moment) {
   return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
 }
 
-// Not by a deadline: monotonic time stands still while a laptop sleeps.
+// Not a Deadline: monotonic time stands still while a laptop sleeps.
 model::Result<void> wait_for(WallTime moment, Clock& clock, const std::stop_token& stop) {
   constexpr Duration kPause{200};
   while (!stop.stop_requested() && clock.wall_time() < moment) clock.sleep_for(kPause);
   if (stop.stop_requested())
-    return std::unexpected(model::Error{.kind = model::ErrorKind::interrupted,
-                                        .what = "interrupted before it began; nothing was done"});
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::interrupted,
+                     .what = "interrupted before the start; nothing was changed"});
   if (clock.wall_time() - moment <= kTooLate) return {};
-  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
-                                      .what = in_words(moment) + " is over, nothing was done",
-                                      .hint = "the answer came too late, or this machine slept"});
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::refused,
+                   .what = in_words(moment) + " has passed; nothing was changed",
+                   .hint = "the confirmation came too late, or this machine was suspended"});
 }
 
 }  // namespace pgmahout::ports

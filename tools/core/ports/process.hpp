@@ -8,23 +8,23 @@
 
 namespace pgmahout::ports {
 
-/// Makes this process independent of who started it: every signal unblocked and at its default,
-/// SIGPIPE ignored (a write then says EPIPE), descriptors above 2 closed, 0 to 2 open.
-/// Pgpool-II starts its commands with nearly every signal blocked and with its listening sockets
-/// open: left so, nothing of ours could be ended and no restart of Pgpool-II could bind its ports.
+/// Drops the state inherited from the parent: unblocks and resets all signals, ignores SIGPIPE
+/// (writes then fail with EPIPE), closes descriptors above 2 and opens 0 to 2. Pgpool-II starts its
+/// commands with nearly all signals blocked and its listening sockets open. Otherwise our process
+/// could not be stopped, and a restarted Pgpool-II could not bind its ports.
 void detach_from_parent();
 
-/// Does the work in a child process, and returns its exit status when it has ended, or 0 as soon as
-/// it calls what it is given: whoever waits for this process may go on then. When this process ends
-/// before that the child is told to stop. The work is done, and lets go, in the thread it began in.
+/// Runs `work` in a child process. Returns its exit status, or 0 as soon as it calls let_go(), so
+/// that our own caller need not wait for the rest. If this process exits before that, the child
+/// gets SIGTERM. `work` must run, and call let_go(), in the thread that it started in.
 [[nodiscard]] int run_ahead(const std::function<int(const std::function<void()>& let_go)>& work);
 
-/// Takes the lock of that file, made if need be, or says who is in the way (kind refused). The
-/// lock goes with the process, however that ends; the file stays.
+/// Locks that file, creating it if needed. Kind refused: another process holds the lock. The lock
+/// is released however the process exits; the file remains.
 [[nodiscard]] model::Result<FileDescriptor> lock_file(const std::string& path,
                                                       const std::string& purpose);
 
-/// True when nobody reads this descriptor any more: the pipe or socket behind it is closed.
+/// Whether the other end of this pipe or socket is closed.
 [[nodiscard]] bool reader_is_gone(int descriptor);
 
 }  // namespace pgmahout::ports

@@ -52,7 +52,7 @@ model::Result<ShellResult> expect_success(model::Result<ShellResult> result, con
   const std::string words = last_words(*result);
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::failed,
-                   .what = fmt::format("the command ended with status {}{}{}", result->exit_status,
+                   .what = fmt::format("the command exited with status {}{}{}", result->exit_status,
                                        words.empty() ? "" : ": ", words),
                    .node = target.node,
                    .command = quote(command.argv)});

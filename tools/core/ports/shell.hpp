@@ -25,11 +25,11 @@ struct SshEndpoint {
   std::string private_key_file;        ///< empty: the SSH agent and the user's default keys
   model::Secret password;              ///< empty: keys only
   std::string known_hosts_file;        ///< the only place where host keys are looked up
-  Duration connect_within{0};          ///< to take the connection; 0: as long as the login may take
+  Duration connect_within{0};          ///< for the TCP connect; 0: the limit of the whole login
   std::string key_alias;               ///< its name in known_hosts_file; empty: host and port
-  std::vector<std::string> key_files;  ///< in the place of the usual ones, for no private_key_file
-  std::string agent;                   ///< socket of the SSH agent; empty: the usual one
-  model::SshCarrier carrier;           ///< brings the connection there, in the place of TCP
+  std::vector<std::string> key_files;  ///< replace the default keys, if no private_key_file
+  std::string agent;                   ///< socket of the SSH agent; empty: the default
+  model::SshCarrier carrier;           ///< a proxy command to use instead of TCP
 
   bool operator==(const SshEndpoint&) const = default;
 };
@@ -40,7 +40,7 @@ struct Target {
   std::optional<SshEndpoint> ssh;  ///< empty: on this machine
 };
 
-/// What runs, and what it gets. Arguments and environment never hold a secret.
+/// A command and its input. Arguments and environment never contain a secret.
 struct Command {
   std::vector<std::string> argv;
   std::string input;                               ///< its standard input, then end of file
@@ -48,11 +48,10 @@ struct Command {
   std::function<void(std::string_view)> on_output_line;  ///< each line of standard output, whole
   std::function<void(std::string_view)> on_error_line;   ///< each line of standard error, whole
   std::size_t output_limit = std::size_t{4} << 20U;      ///< bytes kept of each stream; more is cut
-  Duration to_end{
-      0};  ///< when told to stop it gets SIGINT and so long to end by itself; local only
+  Duration to_end{0};  ///< time to exit after the SIGINT of a stop request; local only
 };
 
-/// A command that ended by itself.
+/// The result of a command that exited by itself.
 struct ShellResult {
   int exit_status = 0;  ///< 128 + n when signal n ended it
   std::string output;
@@ -60,9 +59,10 @@ struct ShellResult {
   bool truncated = false;  ///< output or errors are longer than output_limit
 };
 
-/// Runs commands, here or elsewhere. Three outcomes: a ShellResult (it ended, whatever its
-/// status), an error of kind failed or refused (it certainly never ran), an error of kind
-/// no_answer or interrupted (it may or may not have done its work).
+/// Runs commands locally or remotely. There are three outcomes:
+/// - a ShellResult: the command exited, with any status;
+/// - an error of kind failed or refused: it certainly never ran;
+/// - an error of kind no_answer or interrupted: it may or may not have taken effect.
 class Shell {
  public:
   virtual ~Shell() = default;
@@ -74,7 +74,7 @@ class Shell {
 /// every argument comes out as exactly itself. The only place where arguments are quoted.
 [[nodiscard]] std::string quote(std::span<const std::string> argv);
 
-/// The result again, or an error that tells the command, its exit status and its last words.
+/// Turns a non-zero exit status into an error with the command, the status and its last output.
 [[nodiscard]] model::Result<ShellResult> expect_success(model::Result<ShellResult> result,
                                                         const Target& target,
                                                         const Command& command);

@@ -27,7 +27,7 @@ SignalStop::SignalStop() {
   watcher_ = std::jthread([source = source_](const std::stop_token& end) { watch(end, source); });
 }
 
-// The watcher is woken by one of its own signals, sent to it alone: it then sees that it is to end.
+// A signal sent to the watcher thread alone wakes it, so that it sees the stop request.
 SignalStop::~SignalStop() {
   watcher_.request_stop();
   pthread_kill(watcher_.native_handle(), SIGHUP);

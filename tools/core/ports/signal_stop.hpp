@@ -5,8 +5,8 @@
 
 namespace pgmahout::ports {
 
-/// Turns SIGINT, SIGTERM and SIGHUP into a request to stop, which every Deadline made with its
-/// token notices. Make it before any other thread: they inherit the blocked signals from here.
+/// Turns SIGINT, SIGTERM and SIGHUP into a stop request for every Deadline with its token. Create
+/// it before any other thread, because threads inherit the signal mask that it sets.
 class SignalStop {
  public:
   SignalStop();

@@ -22,8 +22,7 @@ model::Result<Rows> query(Sql& sql, const SqlTarget& target, const Query& query,
   return std::move(all->front());
 }
 
-// Backslashes are ordinary within '...' as long as standard_conforming_strings is on, which we do
-// not rely on: with E'...' they are doubled.
+// Backslashes in '...' depend on standard_conforming_strings, so use E'...' and double them.
 std::string sql_literal(const std::string& text) {
   const bool escape = text.find('\\') != std::string::npos;
   std::string literal = escape ? "E'" : "'";

@@ -22,15 +22,15 @@ struct SqlTarget {
   std::string database = "postgres";
   std::string passfile;          ///< empty: libpq's own rules
   model::Secret password;        ///< empty: by passfile, or none is needed
-  std::string authorities_file;  ///< whose servers are trusted; empty: encrypted if the server can
+  std::string authorities_file;  ///< CA file; empty: unverified TLS if the server offers it
 };
 
-/// One statement; its parameters are $1, $2 ... and travel beside it, never within it.
+/// One statement. Its parameters $1, $2 ... are sent separately, never interpolated.
 struct Query {
   std::string text;
   std::vector<std::optional<std::string>> parameters;
-  /// It is asked again and again over the same connection: the server is to keep its plan, which
-  /// takes it five times as long as the answer. Only without parameters.
+  /// Prepare the statement, because it is repeated on the same connection: planning takes five
+  /// times as long as executing it. Only without parameters.
   bool is_repeated = false;
 };
 
@@ -40,29 +40,28 @@ using Row = std::vector<std::optional<std::string>>;
 struct Rows {
   std::vector<std::string> columns;
   std::vector<Row> rows;
-  /// What the server warned of meanwhile: a commit that gave up waiting for its standbys is told so
-  /// by a warning alone.
+  /// The server's warnings. A commit that gave up waiting for its standbys is reported only as a
+  /// warning.
   std::vector<std::string> warnings;
 };
 
-/// One open connection: what belongs to it in the server (advisory locks, settings) lives as long
-/// as this object, and no longer than the connection.
+/// One open connection. Its server-side state (advisory locks, settings) lasts until this object is
+/// destroyed or the connection breaks.
 class SqlSession {
  public:
   virtual ~SqlSession() = default;
 
-  /// Runs one statement, a transaction of its own. A server that says no: kind failed. One that
-  /// says nothing in time: kind no_answer, and then the statement may still take effect.
+  /// Runs one statement in its own transaction. Kind failed: the server rejected it. Kind
+  /// no_answer: it timed out, and may still take effect.
   [[nodiscard]] virtual model::Result<Rows> run(const Query& query, const Deadline& deadline) = 0;
 };
 
-/// Talks to PostgreSQL (and to Pgpool-II, which speaks the same).
+/// Talks to PostgreSQL or Pgpool-II.
 class Sql {
  public:
   virtual ~Sql() = default;
 
-  /// Opens a connection. The server itself ends each of its statements that takes longer than what
-  /// the deadline leaves now.
+  /// Opens a connection, with statement_timeout set to the deadline's remaining time.
   [[nodiscard]] virtual model::Result<std::unique_ptr<SqlSession>> connect(
       const SqlTarget& target, const Deadline& deadline) = 0;
 

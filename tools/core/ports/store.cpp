@@ -20,11 +20,11 @@ namespace {
 model::Error cannot(const std::string& what, const std::filesystem::path& path) {
   return {.kind = model::ErrorKind::failed,
           .what = fmt::format("cannot {} {}: {}", what, path.string(), std::strerror(errno)),
-          .hint = errno == ENOENT ? "run site.yml again: it makes the directory" : ""};
+          .hint = errno == ENOENT ? "run site.yml again: it creates the directory" : ""};
 }
 
-// Of the directory itself, which needs no space on a full disk. Whoever holds it writes one small
-// file.
+// Locks the directory itself, which works on a full disk. A holder only writes one small file, so
+// the wait is short.
 model::Result<FileDescriptor> lock(const std::filesystem::path& directory) {
   constexpr Duration kPatience{1000};
   constexpr Duration kPause{10};
@@ -67,20 +67,20 @@ model::Result<std::optional<std::string>> FileStore::exchange(const std::string&
   return before ? *before : std::optional(std::string());
 }
 
-// One write(2) for the line: what a crash leaves in part has no newline, and is skipped on reading.
-// The next line begins anew behind it, or both were lost. The first line makes the file, whose name
-// is not durable by fsync of the file alone (fsync(2)).
+// One write(2) per line. A line torn by a crash has no newline, and readers skip it. The next line
+// must start with a newline then, or both would be lost. The first line creates the file, so the
+// directory needs an fsync too (fsync(2)).
 model::Result<void> FileStore::append(const std::string& name, std::string_view line) {
   const auto path = directory_ / name;
   const FileDescriptor file(
       open(path.c_str(), O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW, 0600));
   if (!file.is_open()) return std::unexpected(cannot("open", path));
   struct stat before {};
-  if (fstat(file.get(), &before) != 0) return std::unexpected(cannot("look at", path));
+  if (fstat(file.get(), &before) != 0) return std::unexpected(cannot("stat", path));
   const std::string whole = (ends_torn(file) ? "\n" : "") + std::string(line) + "\n";
   const ssize_t written = ::write(file.get(), whole.data(), whole.size());
   if (written != static_cast<ssize_t>(whole.size())) {
-    if (written >= 0) errno = ENOSPC;  // write(2) says so only to the next one
+    if (written >= 0) errno = ENOSPC;  // only the next write(2) would report it
     return std::unexpected(cannot("write", path));
   }
   if (fdatasync(file.get()) != 0) return std::unexpected(cannot("fsync", path));

@@ -9,7 +9,7 @@
 
 namespace pgmahout::ports {
 
-/// What a node must still know after it lost power: small named records, each durable on return.
+/// Small named records that survive a power loss. Every change is durable on return.
 class Store {
  public:
   virtual ~Store() = default;
@@ -19,23 +19,20 @@ class Store {
   /// Replaces the record as a whole: after a crash it is the old or the new one.
   [[nodiscard]] virtual model::Result<void> write(const std::string& name,
                                                   std::string_view content) = 0;
-  /// The same, and returns what it replaced. Nobody else's exchange comes between: of several at
-  /// once only one is told of the record that was there, or that there was none. A record that
-  /// cannot be read counts as an empty one.
+  /// Like write(), but returns the previous record. It is atomic: of several concurrent callers
+  /// only one sees the original state. An unreadable record counts as empty.
   [[nodiscard]] virtual model::Result<std::optional<std::string>> exchange(
       const std::string& name, std::string_view content) = 0;
-  /// Adds a line to the record; after a crash the line is there as a whole, in part, or not.
+  /// Appends a line. After a crash the line may be complete, partial or missing.
   [[nodiscard]] virtual model::Result<void> append(const std::string& name,
                                                    std::string_view line) = 0;
   /// A record that is not there is no error.
   [[nodiscard]] virtual model::Result<void> remove(const std::string& name) = 0;
-  /// Replaces the record as long as it is the first one; nobody's exchange comes between. Returns
-  /// whether it did.
+  /// Atomically replaces the record if it equals `before`. Returns whether it did.
   [[nodiscard]] virtual model::Result<bool> replace_if(const std::string& name,
                                                        std::string_view before,
                                                        std::string_view after) = 0;
-  /// Removes the record as long as it is that one; nobody's exchange comes between. Returns whether
-  /// there is none now.
+  /// Atomically removes the record if it equals `content`. Returns whether it is absent now.
   [[nodiscard]] virtual model::Result<bool> remove_if(const std::string& name,
                                                       std::string_view content) = 0;
 };

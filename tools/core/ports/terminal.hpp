@@ -7,12 +7,12 @@
 
 namespace pgmahout::ports {
 
-/// The person in front of the command, if there is one.
+/// The user's terminal, if there is one.
 class Terminal {
  public:
   virtual ~Terminal() = default;
 
-  /// Whether a person reads what is asked and can answer it. Without one nothing may be asked.
+  /// Whether a user can see and answer questions. Do not ask any otherwise.
   [[nodiscard]] virtual bool is_terminal() = 0;
   /// Shows the question and returns the line that is typed, without blanks around it; empty: only
   /// Enter was pressed. Errors: interrupted (Ctrl-C, or no more input).

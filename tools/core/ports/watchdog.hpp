@@ -8,7 +8,7 @@
 
 namespace pgmahout::ports {
 
-/// What the watchdog of this node is told of another node.
+/// A report to the local watchdog about another node.
 struct LifeReport {
   int node = 0;  ///< its pgpool_node_id
   bool alive = false;
@@ -20,13 +20,13 @@ class Watchdog {
  public:
   virtual ~Watchdog() = default;
 
-  /// Tells it whether a node lives, as an external life check does. Errors: no_answer when it is
-  /// not known whether it heard us; failed when it does not run or takes no word from us.
+  /// Reports whether a node is alive, as an external life check does. Errors: no_answer if it is
+  /// unknown whether the report arrived; failed if the watchdog is not running or rejects it.
   [[nodiscard]] virtual model::Result<void> report(const LifeReport& report,
                                                    const Deadline& deadline) = 0;
 
-  /// Who is there and who leads, as it sees it. Costs no process, as PCP does, and is answered
-  /// while Pgpool-II is at a failover. Errors: as above.
+  /// The watchdog's view of its members and leader. Unlike PCP this forks no process and works
+  /// while Pgpool-II is in a failover. Errors: as above.
   [[nodiscard]] virtual model::Result<model::WatchdogState> state(const Deadline& deadline) = 0;
 };
 

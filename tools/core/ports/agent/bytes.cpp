@@ -4,7 +4,7 @@ namespace pgmahout::agent {
 
 namespace {
 
-constexpr unsigned kFirstOfTwo = 0xC0;  // in UTF-8, of a character below 0x100: 0xC2 or 0xC3
+constexpr unsigned kFirstOfTwo = 0xC0;  // UTF-8 lead byte below U+0100: 0xC2 or 0xC3
 constexpr unsigned kNext = 0x80;
 constexpr unsigned kPart = 0x3F;
 constexpr unsigned kPartBits = 6;

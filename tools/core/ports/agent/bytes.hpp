@@ -5,11 +5,11 @@
 
 namespace pgmahout::agent {
 
-/// Any bytes as text that JSON can carry: each is the character of its number, so ASCII stays as it
-/// is.
+/// Encodes bytes as text for JSON. Each byte becomes the code point of its value, so ASCII is
+/// unchanged.
 [[nodiscard]] std::string bytes_to_text(std::string_view bytes);
 
-/// The same way back; other characters are none of ours, and left out.
+/// The inverse of bytes_to_text(). Code points above 255 are dropped.
 [[nodiscard]] std::string text_to_bytes(std::string_view text);
 
 }  // namespace pgmahout::agent

@@ -9,7 +9,7 @@ namespace pgmahout::agent {
 
 namespace {
 
-// What the agent's lines have said so far.
+// Parses the agent's output line by line.
 class Conversation {
  public:
   Conversation(const std::string& node, const OnProgress& on_progress)
@@ -29,11 +29,11 @@ class Conversation {
   }
 
  private:
-  // Every operation answers an object, and whoever asked looks for its fields.
+  // Every operation returns an object, and callers rely on that.
   [[nodiscard]] model::Result<nlohmann::json> result(const nlohmann::json& found) const {
     if (found.is_object()) return model::Result<nlohmann::json>(std::in_place, found);
     return std::unexpected(
-        model::Error{.what = "the agent's answer is not understood: it is no object",
+        model::Error{.what = "the agent's answer is invalid: it is not a JSON object",
                      .node = node_,
                      .hint = "is the same version of pgmahout installed on every node?"});
   }
@@ -47,7 +47,7 @@ model::Error no_agent(const ports::ShellResult& result, const ports::Target& tar
                       const ports::Command& command) {
   auto failed = ports::expect_success(result, target, command);
   model::Error error = failed ? model::Error{.kind = model::ErrorKind::no_answer,
-                                             .what = "the agent ended without an answer",
+                                             .what = "the agent exited without an answer",
                                              .node = target.node}
                               : failed.error();
   error.hint = "is pgmahout installed there, and may this user run it as postgres?";

@@ -9,9 +9,8 @@ namespace pgmahout::agent {
 
 using OnProgress = std::function<void(const nlohmann::json&)>;
 
-/// Asks the agent of a machine: sends one request over the command line that runs the agent there,
-/// hands out its progress, and returns its result or its error. Version and deadline (what is left
-/// of ours, in whole seconds) are filled into the request.
+/// Runs a host's agent for one request, passes on its progress, and returns its result or error. It
+/// adds the protocol version and the remaining time, in whole seconds, to the request.
 class Client {
  public:
   Client(ports::Shell& shell, std::vector<std::string> agent_argv)

@@ -13,10 +13,10 @@ inline constexpr int kProtocolVersion = 1;
 /// The name of a kind of error on the wire, e.g. "no_answer".
 [[nodiscard]] std::string_view kind_name(model::ErrorKind kind);
 
-/// {"kind","what","node","command","hint"}: what an agent answers when it could not.
+/// {"kind","what","node","command","hint"}: the agent's answer to a failed request.
 [[nodiscard]] nlohmann::json to_json(const model::Error& error);
 
-/// The error again, on the side that asked; `node` fills in a node that the answer leaves out.
+/// The inverse of to_json(). `node` is used if the answer names no node.
 [[nodiscard]] model::Error error_from_json(const nlohmann::json& json, const std::string& node);
 
 }  // namespace pgmahout::agent

@@ -6,8 +6,8 @@
 
 namespace pgmahout::ports::local {
 
-/// Makes this process that OS user for good, when root runs it: with that user's groups and home,
-/// and no way back. Whoever is that user already stays it; anybody else is refused.
+/// Permanently switches a root process to that OS user, with its groups and home. Does nothing if
+/// the process runs as that user already, and refuses for any other user.
 [[nodiscard]] model::Result<void> become(const std::string& user);
 
 }  // namespace pgmahout::ports::local

@@ -29,11 +29,11 @@ model::Error system_error(const std::string& what) {
 model::Result<Pipe> make_pipe() {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0)
-    return std::unexpected(system_error("cannot make a pipe"));
+    return std::unexpected(system_error("cannot create a pipe"));
   return Pipe{FileDescriptor(ends[0]), FileDescriptor(ends[1])};
 }
 
-// What execve wants, made before fork: between fork and exec nothing may allocate memory.
+// A string array for execve, built before fork: nothing may allocate between fork and exec.
 class Strings {
  public:
   explicit Strings(std::vector<std::string> texts) : texts_(std::move(texts)) {
@@ -61,7 +61,7 @@ struct ChildEnds {
   int input;
   int output;
   int errors;
-  int failure;  // tells errno when exec fails; closed by a successful exec
+  int failure;  // carries errno if exec fails; closed by a successful exec
   pid_t parent;
   bool has_terminal;  // that of the parent
 };
@@ -116,13 +116,13 @@ model::Result<Pipes> make_pipes() {
   return pipes;
 }
 
-// The child's end is there twice, for whoever starts it closes each by itself.
+// The child's end is duplicated, because input and output are closed separately.
 model::Result<Pipes> make_socket() {
   auto pipes = make_pipes();
   if (!pipes) return pipes;
   std::array<int, 2> ends{};
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
-    return std::unexpected(system_error("cannot make a socket"));
+    return std::unexpected(system_error("cannot create a socket"));
   pipes->input = {.read = FileDescriptor(ends[1]), .write = FileDescriptor(ends[0])};
   pipes->output = {.read = FileDescriptor(),
                    .write = FileDescriptor(fcntl(ends[1], F_DUPFD_CLOEXEC, 0))};

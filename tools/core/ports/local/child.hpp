@@ -18,18 +18,18 @@ struct Child {
   FileDescriptor errors;  ///< non-blocking
 };
 
-/// Starts it; an error (kind failed) when the program is not there or cannot be executed. It dies
-/// with the calling thread, so that no command goes on behind the back of a killed agent.
+/// Starts the command. Fails (kind failed) if the program is missing or not executable. The child
+/// dies with the calling thread, so that no command outlives a killed agent.
 [[nodiscard]] model::Result<Child> start_child(const Command& command);
 
-/// Starts one that carries a connection: its standard input and output are one socket, whose other
-/// end is Child::input; Child::output is closed. It has no terminal at which to ask a person.
+/// Starts a proxy command. Its standard input and output are one socket, whose other end is
+/// Child::input; Child::output is closed. It has no terminal, so it cannot prompt the user.
 [[nodiscard]] model::Result<Child> start_carrier(const Command& command);
 
 /// Sends SIGINT to the whole process group, as a terminal does for Ctrl-C; does not wait.
 void interrupt_child(const Child& child);
 
-/// Kills the whole process group and collects the child.
+/// Kills the whole process group and reaps the child.
 void kill_child(const Child& child);
 
 /// Its exit status as a shell counts it, once it has ended; does not wait.

@@ -8,7 +8,7 @@
 
 namespace pgmahout::ports::local {
 
-/// HTTPS by libcurl, for several threads. Connections stay open: the guard asks four times a
+/// Thread-safe HTTPS through libcurl. Connections stay open, because the guard polls four times a
 /// second.
 class CurlHttp : public Http {
  public:

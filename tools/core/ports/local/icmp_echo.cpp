@@ -17,14 +17,14 @@ namespace pgmahout::ports::local {
 
 namespace {
 
-// Type, code, checksum, identifier, number: the kernel fills in the last three but the number.
+// Type, code, checksum, identifier, sequence number. The kernel sets checksum and identifier.
 constexpr std::size_t kHeader = 8;
 
 using AddressList = std::unique_ptr<addrinfo, decltype(&freeaddrinfo)>;
 
 model::Error cannot_call(const std::string& address, const std::string& why) {
-  return {.what = "cannot call " + address + ": " + why,
-          .hint = "does net.ipv4.ping_group_range hold the group of postgres?"};
+  return {.what = "cannot ping " + address + ": " + why,
+          .hint = "does net.ipv4.ping_group_range include the group of postgres?"};
 }
 
 model::Result<AddressList> parse(const std::string& address) {
@@ -69,7 +69,7 @@ model::Result<void> IcmpEcho::call(const std::string& address) {
   return {};
 }
 
-// An error that waits in the socket, such as "no route to host", is no answer.
+// A pending socket error, such as "no route to host", is not a reply.
 bool IcmpEcho::heard(const std::string& address) {
   const auto socket = sockets_.find(address);
   if (socket == sockets_.end() || !socket->second.is_open()) return false;

@@ -7,8 +7,8 @@
 
 namespace pgmahout::ports::local {
 
-/// ICMP echo over the kernel's datagram sockets (icmp(7), ping_group_range), which need no
-/// privilege: the kernel numbers the calls of a socket and hands it the answers to them only.
+/// ICMP echo over datagram sockets (icmp(7), ping_group_range), which need no privilege. The kernel
+/// tags a socket's requests and delivers only their replies to it.
 class IcmpEcho : public Echo {
  public:
   [[nodiscard]] model::Result<void> call(const std::string& address) override;

@@ -47,7 +47,7 @@ void Exchange::write_input() {
 }
 
 void Exchange::read_into(FileDescriptor& file, StreamCapture& capture) {
-  // A full pipe in one go, but no more: a command that never pauses must not outlive its deadline.
+  // Drains a full pipe but no more: a command that never pauses must not outlive its deadline.
   constexpr int kRounds = 16;
   std::array<char, 65536> buffer{};
   for (int round = 0; round < kRounds && file.is_open(); ++round) {
@@ -80,7 +80,7 @@ ShellResult Exchange::finish(int status) {
           .truncated = output_.truncated() || errors_.truncated()};
 }
 
-// Whether a command whose time is up may go on: it was told to end, and has time left for that.
+// The grace period after a stop request: the command gets SIGINT and Command::to_end to exit.
 class Farewell {
  public:
   Farewell(const Child& child, const Command& command, const Deadline& deadline)
@@ -111,8 +111,8 @@ class Farewell {
 
 model::Error ended_by_us(const Target& target, const Command& command, bool stopped) {
   return {.kind = stopped ? model::ErrorKind::interrupted : model::ErrorKind::no_answer,
-          .what = stopped ? "stopped before the command had ended; it was killed"
-                          : "the command did not end in time and was killed",
+          .what = stopped ? "interrupted before the command had finished; it was killed"
+                          : "the command did not finish in time and was killed",
           .node = target.node,
           .command = quote(command.argv)};
 }
@@ -129,7 +129,7 @@ model::Result<ShellResult> LocalShell::run(const Target& target, const Command& 
   }
   Exchange exchange(*child, command);
   Farewell farewell(*child, command, deadline);
-  // A daemon that the command left behind may keep the pipes open: the command's own end counts.
+  // A daemon that the command left behind may keep the pipes open, so wait for the exit, not EOF.
   while (true) {
     if (const auto status = exit_status(*child)) return exchange.finish(*status);
     if (!farewell.may_go_on()) break;

@@ -4,8 +4,8 @@
 
 namespace pgmahout::ports::local {
 
-/// Runs commands on this machine, each in a process group of its own that is killed as a whole at
-/// the deadline. Targets with an SSH endpoint are none of its business.
+/// Runs commands on this host, each in its own process group, which is killed at the deadline. Not
+/// for targets with an SSH endpoint.
 class LocalShell : public Shell {
  public:
   [[nodiscard]] model::Result<ShellResult> run(const Target& target, const Command& command,

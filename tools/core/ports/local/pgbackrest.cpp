@@ -18,12 +18,12 @@ namespace pgmahout::ports::local {
 namespace {
 
 constexpr Duration kToTidyUp{10000};
-// How it ends when a file that it was asked for is not there.
+// pgBackRest's exit status for a missing file.
 constexpr int kNotThere = 1;
-// Of some two million WAL files.
+// Enough for about two million WAL files.
 constexpr std::size_t kLongestList = std::size_t{256} << 20U;
 
-// It knows neither "Z" nor a time without seconds.
+// pgBackRest accepts neither "Z" nor a time without seconds.
 std::string in_its_words(const model::RestoreTarget& target) {
   const auto moment =
       target.by == model::RestoreTarget::By::time ? model::parse_moment(target.text) : std::nullopt;
@@ -31,9 +31,9 @@ std::string in_its_words(const model::RestoreTarget& target) {
   return fmt::format("{:%Y-%m-%d %H:%M:%S}+00", fmt::gmtime(static_cast<std::time_t>(*moment)));
 }
 
-// The last moment is where the WAL ends, and no target.
+// "latest" needs no target: recovery runs to the end of the WAL.
 std::vector<std::string> target_options(const model::RestoreTarget& target) {
-  // By its name PostgreSQL would stop at the first mark that has it.
+  // By LSN, because PostgreSQL would stop at the first restore point of that name.
   if (target.marked)
     return {"--type=lsn", "--target=" + to_string(*target.marked), "--target-exclusive",
             "--target-action=promote"};
@@ -59,8 +59,8 @@ std::vector<std::string> restore_options(const RestoreOrder& order) {
   }
   std::vector<std::string> options{"--target-timeline=" + std::to_string(order.timeline.number),
                                    "--archive-mode=off", "--log-level-console=detail"};
-  // Each tablespace comes back to where the node's own server has it, or beside the new data:
-  // pgBackRest takes no place within them.
+  // Tablespaces go to their existing locations, or next to the new data directory: pgBackRest
+  // rejects locations inside it.
   if (order.in_place)
     options.emplace_back("--delta");
   else
@@ -73,7 +73,7 @@ std::string kind_of(const BackupOrder& order) {
   return std::string(model::kBackupKinds.at(static_cast<std::size_t>(order.kind)));
 }
 
-// Empty: the file has none of that name.
+// Empty if the option is not set.
 std::string option_in(const std::string& options, const std::string& name) {
   std::istringstream lines(options);
   for (std::string line; std::getline(lines, line);)
@@ -83,7 +83,7 @@ std::string option_in(const std::string& options, const std::string& name) {
 
 }  // namespace
 
-// A name of its own for each data's identifier: "stanza" is its word for one cluster's part.
+// One stanza, pgBackRest's section for a cluster, per system identifier.
 std::vector<std::string> PgBackRest::command(const model::SystemIdentifier& cluster) const {
   return {"pgbackrest", "--config=" + place_.options, "--stanza=" + to_string(cluster)};
 }
@@ -113,11 +113,11 @@ model::Result<ShellResult> PgBackRest::run(const Command& command, const Deadlin
 model::Result<ShellResult> PgBackRest::judge(model::Result<ShellResult> result,
                                              const Command& command) const {
   if (!result && result.error().kind == model::ErrorKind::no_answer)
-    result.error().what = "the place of the backups does not answer";
+    result.error().what = "the backup repository does not answer";
   if (!result || result->exit_status == 0) return result;
   auto error = explain_failure(result->errors);
   if (const int signal = result->exit_status - 128; signal == SIGSEGV || signal == SIGABRT)
-    error = {.what = "pgBackRest has crashed, as 2.45 does when the passphrase does not fit",
+    error = {.what = "pgBackRest crashed, as version 2.45 does when the passphrase is wrong",
              .hint = "were the backups made with another pgmahout_backup_passphrase?"};
   error.node = place_.node;
   error.command = quote(command.argv);
@@ -126,7 +126,7 @@ model::Result<ShellResult> PgBackRest::judge(model::Result<ShellResult> result,
 
 model::Result<void> PgBackRest::prepare(const model::SystemIdentifier& cluster,
                                         const Deadline& deadline) {
-  // What is there already is not made again: that would have to wait for a backup to end.
+  // Skip stanza-create if the stanza exists: it would have to wait for a running backup.
   const auto there = list(cluster, deadline);
   if (there) return {};
   if (there.error().kind != model::ErrorKind::refused) return std::unexpected(there.error());
@@ -141,7 +141,7 @@ model::Result<void> PgBackRest::prepare(const model::SystemIdentifier& cluster,
 model::Result<void> PgBackRest::push(const model::SystemIdentifier& cluster,
                                      const std::string& file, const Deadline& deadline) {
   Command order{.argv = command(cluster)};
-  // The lowest level, for the primary's processors do it.
+  // The lowest compression level, because it costs CPU time on the primary.
   append(order.argv,
          {"--pg1-path=" + place_.data_directory, "--compress-level=1", "archive-push", file});
   const auto done = run(order, deadline);
@@ -191,8 +191,8 @@ model::Result<std::vector<model::KeptWal>> PgBackRest::wal(const model::SystemId
   const auto told = run(order, deadline);
   if (!told) return std::unexpected(told.error());
   if (told->truncated)
-    return std::unexpected(model::Error{.what = "the backups hold too many WAL files to list them",
-                                        .node = place_.node});
+    return std::unexpected(
+        model::Error{.what = "the repository has too many WAL files to list", .node = place_.node});
   return parse_archive(told->output);
 }
 
@@ -213,7 +213,8 @@ Command PgBackRest::backup_here(const model::SystemIdentifier& cluster,
   return backup;
 }
 
-// Before 2.55 only that host can make a backup. It gets the passphrase for as long as that takes.
+// Before pgBackRest 2.55 only the repository host can run a backup. It gets the passphrase for the
+// duration of the backup.
 Command PgBackRest::backup_by_host(const model::SystemIdentifier& cluster, const BackupOrder& order,
                                    const std::string& options) const {
   Command backup{.argv = {option_in(options, "cmd-ssh"), "-p",
@@ -227,7 +228,7 @@ Command PgBackRest::backup_by_host(const model::SystemIdentifier& cluster, const
 
 model::Result<void> PgBackRest::make(const model::SystemIdentifier& cluster,
                                      const BackupOrder& order, const Deadline& deadline) {
-  // The file tells the place: after a refused change it names another one than the inventory.
+  // Trust the file: after a refused change it names another repository than the inventory.
   const auto options = read_file(place_.options).value_or("");
   auto backup = option_in(options, "repo1-host").empty() ? backup_here(cluster, order)
                                                          : backup_by_host(cluster, order, options);
@@ -249,7 +250,7 @@ model::Result<void> PgBackRest::catch_up(const model::SystemIdentifier& cluster,
   return {};
 }
 
-// Read as a plain file: "archive-get" wants a data directory that is whole.
+// Read as a plain file, because "archive-get" needs a complete data directory.
 model::Result<std::optional<std::string>> PgBackRest::history(
     const model::SystemIdentifier& cluster, model::Timeline timeline, const Deadline& deadline) {
   const auto text = info(cluster, deadline);

@@ -14,19 +14,19 @@ namespace pgmahout::ports::local {
 /// The server of this machine and how pgBackRest is run for it.
 struct BackupPlace {
   std::string node;     ///< for messages
-  std::string options;  ///< file with what is the same for all its commands, secrets in it
+  std::string options;  ///< configuration file for all commands; contains secrets
   std::string ssh;      ///< program that logs in to the primary
-  std::string locks;    ///< directory, made when it is missing
+  std::string locks;    ///< directory, created if missing
   std::string data_directory;
   std::string socket;  ///< directory of the Unix-domain socket
   std::uint16_t port = 5432;
   std::string superuser;
 };
 
-/// What pgBackRest on another node wants to know of this one's server.
+/// A request of pgBackRest on another node to this node's server.
 struct BackupQuestion {
   std::string about;  ///< "backup": its files; "check": whether it archives
-  int process = 0;    ///< which of those that ask side by side
+  int process = 0;    ///< number of the parallel process that asks
 
   bool operator==(const BackupQuestion&) const = default;
 };
@@ -64,7 +64,7 @@ class PgBackRest : public Backups {
                                             const RestoreOrder& order,
                                             const Deadline& deadline) override;
 
-  /// What this machine runs when pgBackRest on a standby asks it.
+  /// The command that serves a request of pgBackRest on a standby.
   [[nodiscard]] std::vector<std::string> serving(const model::SystemIdentifier& cluster,
                                                  const BackupQuestion& question) const;
 
@@ -87,28 +87,27 @@ class PgBackRest : public Backups {
   BackupPlace place_;
 };
 
-/// Reads what "pgbackrest info --output=json" prints. Kind refused: nothing was ever prepared for
-/// the cluster. What it cannot read there is an error with its own words.
+/// Parses "pgbackrest info --output=json". Kind refused: the repository was never initialised for
+/// the cluster. If pgBackRest cannot read the repository, the error carries its message.
 [[nodiscard]] model::Result<model::KeptBackups> parse_backup_info(const std::string& text);
 
-/// The WAL files in what "pgbackrest repo-ls --output=json" prints of an archive.
+/// The WAL files in the output of "pgbackrest repo-ls --output=json" for an archive.
 [[nodiscard]] std::vector<model::KeptWal> parse_archive(const std::string& text);
 
-/// The clusters in what "info" prints of all of them, those without a backup left out.
+/// The clusters that have a backup, from the output of "info" for all stanzas.
 [[nodiscard]] std::vector<model::SystemIdentifier> clusters_in(const std::string& text);
 
-/// The name of the archive's part in the same text that the newest WAL is in, "15-1".
+/// The id of the newest archive in the output of "info", e.g. "15-1".
 [[nodiscard]] std::string newest_part_in(const std::string& text);
 
-/// The question behind the command that a login wants to run here; nothing when that is another
-/// one.
+/// Parses the command of an SSH login as a pgBackRest request; nullopt for any other command.
 [[nodiscard]] std::optional<BackupQuestion> question_in(std::string_view command);
 
-/// The share in a line like "... backup file base/1/1255 (608KB, 12.34%) checksum ..."; nothing in
-/// any other.
+/// The percentage in a line like "... backup file base/1/1255 (608KB, 12.34%) checksum ...";
+/// nullopt for other lines.
 [[nodiscard]] std::optional<int> percent_in(std::string_view line);
 
-/// The cause in what pgBackRest says of a failure, in one line, and the way out where it is known.
+/// A one-line cause from pgBackRest's error output, with a remedy if one is known.
 [[nodiscard]] model::Error explain_failure(const std::string& text);
 
 }  // namespace pgmahout::ports::local

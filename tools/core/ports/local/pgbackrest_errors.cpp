@@ -14,19 +14,19 @@ struct KnownFailure {
   model::ErrorKind kind = model::ErrorKind::failed;
 };
 
-constexpr const char* kMakeRoom = "make room there, or lower pgmahout_backup_keep_days";
+constexpr const char* kMakeRoom = "free some space there, or lower pgmahout_backup_keep_days";
 constexpr const char* kPassphrase =
-    "were they made with another pgmahout_backup_passphrase, or pgmahout_password_key?";
+    "were the backups made with another pgmahout_backup_passphrase, or pgmahout_password_key?";
 
 constexpr std::array<KnownFailure, 16> kKnownFailures{{
     {"<Code>InvalidAccessKeyId<", "the object store does not know the access key",
      "correct pgmahout_backup_key"},
-    {"<Code>SignatureDoesNotMatch<", "the object store does not accept the key's secret",
+    {"<Code>SignatureDoesNotMatch<", "the object store rejects the secret key",
      "correct pgmahout_backup_secret"},
-    {"<Code>AccessDenied<", "the object store denies the access",
-     "let the key list, read, write and delete in the bucket"},
+    {"<Code>AccessDenied<", "the object store denies access",
+     "allow the key to list, read, write and delete in the bucket"},
     {"<Code>NoSuchBucket<", "the object store has no such bucket",
-     "make it, or correct pgmahout_backup_target"},
+     "create it, or correct pgmahout_backup_target"},
     {"<Code>AuthorizationHeaderMalformed<", "the bucket is in another region",
      "set pgmahout_backup_region"},
     {"<Code>RequestTimeTooSkewed<", "the clocks of the node and the object store are too far apart",
@@ -34,19 +34,19 @@ constexpr std::array<KnownFailure, 16> kKnownFailures{{
     {"QuotaExceeded<", "the object store is full", kMakeRoom},
     {"StorageFull<", "the object store is full", kMakeRoom},
     {"unable to verify certificate", "the object store's certificate is not trusted",
-     "name its authority in pgmahout_backup_ca"},
+     "set its certificate authority in pgmahout_backup_ca"},
     {"for greeting key 'version'", "the hosts have different versions of pgBackRest",
-     "install the same on the nodes and on the host of the backups"},
-    {"Host key verification failed", "ssh finds another host key than the pinned one",
-     "if the host was made anew, run site.yml"},
-    {"Permission denied (publickey", "sshd does not let pgBackRest in",
-     "AllowUsers has to name postgres on nodes, pgmahout-backup on the host of the backups"},
-    {"unable to acquire lock", "another backup is at work", "wait for its end",
+     "install the same version on the nodes and on the backup host"},
+    {"Host key verification failed", "the SSH host key differs from the pinned one",
+     "if the host was reinstalled, run site.yml"},
+    {"Permission denied (publickey", "sshd rejects pgBackRest's login",
+     "AllowUsers must include postgres on the nodes and pgmahout-backup on the backup host"},
+    {"unable to acquire lock", "another backup is running", "wait until it has finished",
      model::ErrorKind::refused},
-    {"is or was the repo encrypted", "the passphrase does not fit", kPassphrase},
-    // A wrong passphrase makes anything of a file.
-    {"ini section should end with", "the passphrase does not fit", kPassphrase},
-    {"key/value found outside of section", "the passphrase does not fit", kPassphrase},
+    {"is or was the repo encrypted", "the passphrase is wrong", kPassphrase},
+    // A wrong passphrase decrypts a file to garbage.
+    {"ini section should end with", "the passphrase is wrong", kPassphrase},
+    {"key/value found outside of section", "the passphrase is wrong", kPassphrase},
 }};
 
 std::string line_at(const std::string& text, std::size_t begin) {

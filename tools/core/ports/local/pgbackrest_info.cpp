@@ -10,12 +10,12 @@ namespace {
 
 using nlohmann::json;
 
-// What its documentation calls the codes of a status.
+// pgBackRest's status codes.
 constexpr int kOk = 0;
 constexpr int kNothing = 1;
 constexpr int kNoBackup = 2;
 
-// pgBackRest does not tell it, but only one size gives a position that file.
+// pgBackRest does not report the segment size, but only one size maps that LSN to that file.
 std::uint64_t segment_bytes_of(const std::string& file, model::Lsn position) {
   const auto fits = [&](std::uint64_t bytes) {
     const auto named = model::parse_wal_name(file, bytes);
@@ -37,7 +37,7 @@ model::KeptBackup kept(const json& row) {
   const auto end = model::parse_lsn(row.at("lsn").at("stop").get<std::string>());
   const auto timeline =
       model::parse_hex(row.at("archive").at("stop").get<std::string>().substr(0, 8));
-  if (!begin || !end || !timeline) throw std::out_of_range("where a backup lies in the WAL");
+  if (!begin || !end || !timeline) throw std::out_of_range("the WAL range of a backup");
   return {.label = row.at("label"),
           .kind = static_cast<model::BackupKind>(kind - model::kBackupKinds.begin()),
           .began = model::number<std::int64_t>(row.at("timestamp"), "start"),
@@ -51,11 +51,12 @@ model::KeptBackup kept(const json& row) {
 }
 
 model::Error nothing_there() {
-  return {.kind = model::ErrorKind::refused,
-          .what = "there is nothing of this cluster at the place of its backups",
-          .hint =
-              "the primary makes it: see journalctl -u pgmahout-archive there; a directory has "
-              "to be mounted on every node"};
+  return {
+      .kind = model::ErrorKind::refused,
+      .what = "the backup repository is not initialised for this cluster",
+      .hint =
+          "the primary initialises it: see journalctl -u pgmahout-archive there; a directory has "
+          "to be mounted on every node"};
 }
 
 model::Error cannot_read(const std::string& why) {
@@ -64,7 +65,7 @@ model::Error cannot_read(const std::string& why) {
   return error;
 }
 
-// So that the rest can be read whatever stands in a message. All else there is ASCII.
+// Messages may contain arbitrary bytes that would break the parser. All other output is ASCII.
 std::string in_ascii(std::string text) {
   std::ranges::replace_if(
       text, [](char letter) { return letter < ' ' || letter > '~'; }, ' ');
@@ -84,8 +85,7 @@ model::Result<model::KeptBackups> read(const json& document) {
 }
 
 std::unexpected<model::Error> not_understood(const std::string& why) {
-  return std::unexpected(
-      model::Error{.what = "what pgBackRest says of its backups is not understood: " + why});
+  return std::unexpected(model::Error{.what = "cannot parse pgBackRest's list of backups: " + why});
 }
 
 }  // namespace
@@ -100,8 +100,8 @@ model::Result<model::KeptBackups> parse_backup_info(const std::string& text) {
   }
 }
 
-// "15-1/0000000100000000/000000010000000000000004-<checksum>.zst": the name is what comes before
-// the checksum. All else that lies there has another form, but for what a full disk has cut short.
+// In "15-1/0000000100000000/000000010000000000000004-<checksum>.zst" the name precedes the
+// checksum. The only other files of this form are the partial ones that a full disk leaves.
 std::vector<model::KeptWal> parse_archive(const std::string& text) {
   constexpr std::size_t kName = 24;
   std::vector<model::KeptWal> files;
@@ -127,7 +127,7 @@ std::vector<model::SystemIdentifier> clusters_in(const std::string& text) {
   return clusters;
 }
 
-// A later major version of PostgreSQL has a part of its own, behind those of before.
+// Each major version of PostgreSQL has its own archive, and the newest is listed last.
 std::string newest_part_in(const std::string& text) {
   const auto document = model::parse_json(in_ascii(text));
   if (!document.is_array() || document.empty()) return "";

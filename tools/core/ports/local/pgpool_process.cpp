@@ -14,7 +14,7 @@ namespace pgmahout::ports::local {
 
 namespace {
 
-// A file that a dead Pgpool-II left behind may name somebody else's process by now.
+// A stale pid file may name an unrelated process.
 bool is_pgpool(int pid) {
   std::ifstream file("/proc/" + std::to_string(pid) + "/comm");
   std::string name;
@@ -27,7 +27,7 @@ std::optional<int> pgpool_process(const model::Layout& layout) {
   return file >> pid && pid > 1 && is_pgpool(pid) ? std::optional(pid) : std::nullopt;
 }
 
-// proc(5): the list is whole only while none of them ends, and who ends needs no signal.
+// proc(5): the list is reliable only while no child exits. An exiting child needs no signal.
 std::vector<int> children_of(int pid) {
   const auto process = std::to_string(pid);
   std::ifstream file("/proc/" + process + "/task/" + process + "/children");
@@ -36,7 +36,7 @@ std::vector<int> children_of(int pid) {
   return children;
 }
 
-// Its processes tell what they do by their titles.
+// Pgpool-II's processes show their role in their titles.
 bool is_called(int pid, std::string_view beginning) {
   std::ifstream file("/proc/" + std::to_string(pid) + "/cmdline");
   std::string title;
@@ -52,7 +52,7 @@ bool waits_for_session(int pid) { return is_called(pid, "pgpool: wait for connec
 // See do_worker_child in pool_worker_child.c.
 bool compares_servers(int pid) { return is_called(pid, "pgpool: worker process"); }
 
-// One process for each, forked by the one that takes the connections.
+// One process per PCP client, forked by the PCP listener.
 std::vector<int> pcp_conversations(int pgpool) {
   const auto children = children_of(pgpool);
   const auto pcp = std::ranges::find_if(children, takes_pcp_connections);
@@ -78,12 +78,13 @@ std::optional<NotedNodes> PgpoolProcess::noted_nodes() {
 model::Result<void> PgpoolProcess::end() {
   const auto pid = pgpool_process(layout_);
   if (pid && kill(*pid, SIGKILL) == 0) return {};
-  return std::unexpected(model::Error{.what = "no Pgpool-II runs by " + layout_.pgpool_pid_file,
-                                      .hint = "see: journalctl -u " + layout_.pgpool_service});
+  return std::unexpected(
+      model::Error{.what = "Pgpool-II is not running according to " + layout_.pgpool_pid_file,
+                   .hint = "see: journalctl -u " + layout_.pgpool_service});
 }
 
-// SIGINT is the one that they obey at once, and leave no lock behind (die in pcp_worker.c); after
-// SIGTERM they wait for their client.
+// PCP workers obey SIGINT at once and leave no lock behind (die in pcp_worker.c). After SIGTERM
+// they wait for their client.
 int PgpoolProcess::end_conversations() {
   const auto pgpool = pgpool_process(layout_);
   const auto conversations = pgpool ? pcp_conversations(*pgpool) : std::vector<int>();
@@ -91,8 +92,8 @@ int PgpoolProcess::end_conversations() {
       std::ranges::count_if(conversations, [](int pid) { return kill(pid, SIGINT) == 0; }));
 }
 
-// The kernel lists the oldest first. By this signal Pgpool-II itself wakes them after a recovery
-// (wakeup_children in pgpool_main.c); one that has no reason to end waits on.
+// The kernel lists the oldest child first. Pgpool-II itself wakes them with SIGUSR2 after a
+// recovery (wakeup_children in pgpool_main.c). A child with no reason to exit keeps waiting.
 int PgpoolProcess::wake_idle_half() {
   const auto pgpool = pgpool_process(layout_);
   auto idle = pgpool ? children_of(*pgpool) : std::vector<int>();
@@ -102,8 +103,8 @@ int PgpoolProcess::wake_idle_half() {
       std::ranges::count_if(idle, [](int pid) { return kill(pid, SIGUSR2) == 0; }));
 }
 
-// The signal of a reload, which it does besides, ends its sleep (do_health_check_child in
-// health_check.c); a check that is under way goes on.
+// SIGHUP interrupts the process's sleep, besides causing a reload (do_health_check_child in
+// health_check.c). A running check continues.
 void PgpoolProcess::check_health(int node) {
   const auto title = "pgpool: health check process(" + std::to_string(node) + ")";
   signal_child(SIGHUP, [&](int pid) { return is_called(pid, title); });
@@ -115,7 +116,7 @@ std::optional<int> PgpoolProcess::free_sessions() {
   return static_cast<int>(std::ranges::count_if(children_of(*pgpool), waits_for_session));
 }
 
-// Pgpool-II itself ends it so after each failover.
+// Pgpool-II itself stops the worker with SIGUSR1 after each failover.
 void PgpoolProcess::end_comparison() { signal_child(SIGUSR1, compares_servers); }
 
 void PgpoolProcess::signal_child(int signal, const std::function<bool(int)>& is_meant) const {

@@ -7,8 +7,7 @@
 
 namespace pgmahout::ports::local {
 
-/// Pgpool-II by the file that its process id stands in. It refers to the layout, which must outlive
-/// it.
+/// Finds Pgpool-II by its pid file. The layout must outlive this object.
 class PgpoolProcess : public LocalPgpool {
  public:
   explicit PgpoolProcess(const model::Layout& layout) : layout_(layout) {}

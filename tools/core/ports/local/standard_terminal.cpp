@@ -23,15 +23,15 @@ std::string line_without_blanks(const std::string& line) {
   return line.substr(first, line.find_last_not_of(" \t\r") - first + 1);
 }
 
-// Waits for input a moment, so that a request to stop is noticed: its signal is blocked here and
-// ends no read. False: nothing yet.
+// Waits only briefly, so that a stop request is noticed: its signal is blocked in this thread and
+// interrupts no read. False: no input yet.
 bool has_input() {
   constexpr int kPauseMs = 100;
   pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
   return ::poll(&input, 1, kPauseMs) > 0;
 }
 
-// What is typed is not shown as long as this lives.
+// Turns terminal echo off for its lifetime.
 class NoEcho {
  public:
   NoEcho() : changed_(::tcgetattr(STDIN_FILENO, &before_) == 0) {
@@ -57,7 +57,7 @@ bool StandardTerminal::is_terminal() {
   return ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1;
 }
 
-// The next line as it was typed, without its end.
+// The next line, without its newline.
 model::Result<std::string> StandardTerminal::line() {
   std::array<char, 4096> block{};
   for (;;) {
@@ -67,7 +67,7 @@ model::Result<std::string> StandardTerminal::line() {
       typed_.erase(0, end + 1);
       return typed;
     }
-    if (stop_.stop_requested()) return no_reply("a signal ended it");
+    if (stop_.stop_requested()) return no_reply("interrupted by a signal");
     if (!has_input()) continue;
     const ssize_t got = ::read(STDIN_FILENO, block.data(), block.size());
     if (got < 0 && errno == EINTR) continue;

@@ -7,10 +7,10 @@
 
 namespace pgmahout::ports {
 
-/// Standard input and standard error: standard output is for the result, which may go elsewhere.
+/// Uses standard input and standard error. Standard output is for results and may be redirected.
 class StandardTerminal : public Terminal {
  public:
-  /// A request to stop ends a question that waits for its answer.
+  /// A stop request cancels a pending question.
   explicit StandardTerminal(std::stop_token stop) : stop_(std::move(stop)) {}
 
   [[nodiscard]] bool is_terminal() override;

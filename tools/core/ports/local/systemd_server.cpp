@@ -31,7 +31,7 @@ std::optional<int> find_postmaster(const std::string& data_directory) {
   return pid;
 }
 
-// Asked many times a second, so what is known already is only looked at again.
+// Called many times a second, so the cached pid is checked first.
 std::optional<int> SystemdServer::postmaster() {
   if (const int known = known_postmaster_; known > 0 && works_in(known, place_.data_directory))
     return known;
@@ -44,7 +44,7 @@ bool SystemdServer::ends_within(const Deadline& deadline) {
   constexpr Duration kBetweenLooks{50};
   const auto pid = postmaster();
   if (!pid) return true;
-  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg): the C library of EL 9 has no name for it
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg): the C library of EL 9 has no wrapper
   const FileDescriptor process(static_cast<int>(syscall(SYS_pidfd_open, *pid, 0)));
   pollfd entry{.fd = process.get(), .events = POLLIN, .revents = 0};
   if (process.is_open() && poll(&entry, 1, static_cast<int>(deadline.remaining().count())) > 0)
@@ -69,7 +69,7 @@ model::Result<model::ControlData> SystemdServer::control_data(const Deadline& de
   return model::parse_control_data(done->output);
 }
 
-// Exactly these words are allowed by sudoers, no others.
+// sudoers allows exactly this command line.
 model::Result<void> SystemdServer::systemctl(const std::string& verb, const Deadline& deadline) {
   const Target here{.node = place_.node};
   const Command command{.argv = {"sudo", "-n", place_.systemctl, verb, place_.unit}};
@@ -87,7 +87,7 @@ model::ServiceState parse_active_state(std::string_view printed) {
   return model::ServiceState::changing;
 }
 
-// "show" answers everybody.
+// "show" needs no privilege.
 model::Result<std::string> SystemdServer::show(const std::string& properties,
                                                const Deadline& deadline) {
   const Target here{.node = place_.node};
@@ -105,9 +105,9 @@ std::string shown_value(const std::string& shown, const std::string& property) {
   return shown.substr(begin, shown.find('\n', begin) - begin);
 }
 
-// After a crash systemd runs the unit's stop command before it calls the service failed, which
-// takes Debian's Perl up to a second on a small machine. Nobody has ordered that stop: there is no
-// job.
+// After a crash systemd runs the unit's stop command before it marks the service as failed.
+// Debian's Perl script takes up to a second for that on a small machine. Unlike a requested stop,
+// this one has no job.
 model::Result<model::ServiceState> SystemdServer::service_state(const Deadline& deadline) {
   const auto shown = show("ActiveState,Job", deadline);
   if (!shown) return std::unexpected(shown.error());
@@ -145,21 +145,22 @@ void SystemdServer::ask_to_stop() {
   if (const auto pid = postmaster()) kill(*pid, SIGINT);
 }
 
-// systemd knows nothing of a server that was started without it: that one is told by hand. Not the
-// others: their unit would count as failed, not as stopped.
+// systemd cannot stop a server that was started outside it, so signal the postmaster too. Do that
+// second: a unit whose server is signalled directly would count as failed, not as stopped.
 model::Result<void> SystemdServer::stop_orderly(const Deadline& deadline) {
   if (auto done = systemctl("stop", deadline); !done) return done;
   ask_to_stop();
   if (gone_within(deadline)) return {};
-  return std::unexpected(
-      model::Error{.kind = model::ErrorKind::failed,
-                   .what = fmt::format("the postmaster in {} does not end", place_.data_directory),
-                   .node = place_.node,
-                   .hint = "its log says what it waits for; in the end: pg_ctl stop -m immediate"});
+  return std::unexpected(model::Error{
+      .kind = model::ErrorKind::failed,
+      .what = fmt::format("the postmaster in {} does not stop", place_.data_directory),
+      .node = place_.node,
+      .hint = "its log says what it waits for; last resort: pg_ctl stop -m immediate"});
 }
 
-// SIGQUIT makes a postmaster end its children at once and leave; one that does not within half of
-// the time is killed. So are its children: frozen ones would keep Patroni waiting for an answer.
+// SIGQUIT makes the postmaster stop its children and exit at once. If it still runs after half of
+// the time, it is killed. So are its children: frozen ones would keep Patroni waiting for an
+// answer.
 model::Result<void> SystemdServer::stop_at_once(const Deadline& deadline) {
   if (const auto pid = postmaster()) {
     kill(*pid, SIGQUIT);
@@ -172,9 +173,9 @@ model::Result<void> SystemdServer::stop_at_once(const Deadline& deadline) {
   if (gone_within(deadline)) return {};
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::no_answer,
-                   .what = "the postmaster does not end, not even by SIGKILL",
+                   .what = "the postmaster does not exit, even after SIGKILL",
                    .node = place_.node,
-                   .hint = "it waits for a disk, most likely: switch the machine off"});
+                   .hint = "it is probably waiting for a disk: power the machine off"});
 }
 
 model::Result<void> SystemdServer::stop(StopMode mode, const Deadline& deadline) {
@@ -191,7 +192,7 @@ bool SystemdServer::has_standby_signal() {
   return fs::exists(fs::path(place_.data_directory) / "standby.signal", failure);
 }
 
-// The server renames it as soon as it has read it (xlogrecovery.c).
+// The server renames backup_label as soon as it has read it (xlogrecovery.c).
 bool SystemdServer::is_fresh_copy() {
   std::error_code failure;
   return fs::exists(fs::path(place_.data_directory) / "backup_label", failure);
@@ -207,7 +208,7 @@ std::optional<std::uint64_t> SystemdServer::free_bytes() {
   return std::min(of_files.available, of_wal.available);
 }
 
-// Files that wait to be used again have names of WAL to come, but were written long ago.
+// By modification time: recycled files have the names of future segments but are old.
 std::string SystemdServer::newest_wal_file() {
   constexpr std::size_t kNameLength = 24;
   std::string newest;

@@ -17,11 +17,11 @@ struct ServerPlace {
   std::string binaries;   ///< directory of pg_controldata
   std::string systemctl;  ///< absolute path, as sudoers names it
   std::string unit;
-  bool supervised = false;  ///< the unit runs a cluster manager, and that runs the server
+  bool supervised = false;  ///< the unit runs a cluster manager, which runs the server
 };
 
-/// A server that systemd starts. Works as the OS user postgres: sudoers allows exactly the start
-/// and the stop of the unit; signals need no more than being that user.
+/// A server that systemd starts, controlled as the OS user postgres. sudoers allows the start and
+/// stop of the unit, and signals need no privilege.
 class SystemdServer : public LocalServer {
  public:
   SystemdServer(Shell& shell, ServerPlace place) : shell_(shell), place_(std::move(place)) {}
@@ -65,12 +65,12 @@ class SystemdServer : public LocalServer {
 /// The value of that property in what "systemctl show" prints; empty when it is not there.
 [[nodiscard]] std::string shown_value(const std::string& shown, const std::string& property);
 
-/// Whether that process works in that directory, as a postmaster and its children do, and others
-/// that merely got its number do not.
+/// Whether that is the process's working directory. This distinguishes a postmaster and its
+/// children from an unrelated process that reuses a pid.
 [[nodiscard]] bool works_in(int process, const std::string& data_directory);
 
-/// The process id of the postmaster that runs in that directory. A stale postmaster.pid, also one
-/// whose number another process has by now, counts for nothing.
+/// The pid of the postmaster that runs in that directory. A stale postmaster.pid is ignored, even
+/// if its pid has been reused.
 [[nodiscard]] std::optional<int> find_postmaster(const std::string& data_directory);
 
 }  // namespace pgmahout::ports::local

@@ -26,19 +26,19 @@ constexpr int kAlive = 2;
 constexpr int kAllNodes = -1;
 
 constexpr std::size_t kHead = 1 + sizeof(std::uint32_t);
-// A cluster of a hundred nodes takes a third of it.
+// A cluster of a hundred nodes needs a third of this.
 constexpr std::size_t kLongestAnswer = 100'000;
 
 model::Error not_heard(model::ErrorKind kind, const std::string& why) {
   return {.kind = kind,
-          .what = "no word with the watchdog of this node: " + why,
-          .hint = "does Pgpool-II run here?"};
+          .what = "cannot talk to the watchdog of this node: " + why,
+          .hint = "is Pgpool-II running here?"};
 }
 
 model::Result<FileDescriptor> connect_to(const std::string& path) {
   sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
   if (path.size() >= sizeof address.sun_path)
-    return std::unexpected(not_heard(model::ErrorKind::failed, "too long a path: " + path));
+    return std::unexpected(not_heard(model::ErrorKind::failed, "the path is too long: " + path));
   path.copy(static_cast<char*>(address.sun_path), path.size());
   FileDescriptor socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): what connect(2) asks for
@@ -78,7 +78,7 @@ model::Result<std::string> hear(const FileDescriptor& socket, const Deadline& de
   return std::unexpected(not_heard(model::ErrorKind::no_answer, "it does not answer"));
 }
 
-// How long the answer is in all, once its head has come.
+// The total length of the answer, once its header has arrived.
 std::optional<std::size_t> whole_length(const std::string& answer) {
   if (answer.size() < kHead) return std::nullopt;
   std::uint32_t length = 0;
@@ -92,16 +92,18 @@ model::Result<std::string> hear_all(const FileDescriptor& socket, const Deadline
     const auto part = hear(socket, deadline);
     if (!part) return part;
     if (part->empty() || answer.size() > kLongestAnswer)
-      return std::unexpected(not_heard(model::ErrorKind::failed, "its answer has no end"));
+      return std::unexpected(
+          not_heard(model::ErrorKind::failed, "its answer is incomplete or too long"));
     answer += *part;
   }
   if (answer.front() != kGood)
-    return std::unexpected(not_heard(model::ErrorKind::failed, "it takes no word with this key"));
-  // It ends with the zero byte of a string in C.
+    return std::unexpected(
+        not_heard(model::ErrorKind::failed, "it rejects the request or its key"));
+  // The JSON is NUL-terminated.
   return answer.substr(kHead, answer.find('\0', kHead) - kHead);
 }
 
-// The words of pcp_watchdog_info.
+// The wording of pcp_watchdog_info.
 std::string quorum_by(int number) {
   if (number == 1) return "QUORUM EXIST";
   if (number == 0) return "QUORUM IS ON THE EDGE";
@@ -129,7 +131,7 @@ model::Result<model::WatchdogState> parse_nodes(std::string_view json) {
   }
 }
 
-// The watchdog closes when it has understood a report. It answers only to reject one.
+// The watchdog closes the connection to accept a report, and answers only to reject it.
 model::Result<void> WatchdogSocket::report(const LifeReport& report, const Deadline& deadline) {
   const auto socket =
       say(path_, packet(kNodeStatusChange, {{"IPCAuthKey", key_.reveal()},
@@ -140,7 +142,7 @@ model::Result<void> WatchdogSocket::report(const LifeReport& report, const Deadl
   const auto answer = hear(*socket, deadline);
   if (!answer) return std::unexpected(answer.error());
   if (answer->empty()) return {};
-  return std::unexpected(not_heard(model::ErrorKind::failed, "it takes no word with this key"));
+  return std::unexpected(not_heard(model::ErrorKind::failed, "it rejects the request or its key"));
 }
 
 model::Result<model::WatchdogState> WatchdogSocket::state(const Deadline& deadline) {

@@ -8,8 +8,8 @@
 
 namespace pgmahout::ports::local {
 
-/// The watchdog's command socket, as Pgpool-II documents it for external life checks: one letter
-/// for the command, the length in network order, and JSON that holds the key. Answers look alike.
+/// The watchdog's command socket, which Pgpool-II documents for external life checks. Requests and
+/// answers are one command letter, the length in network order, and JSON. Requests include the key.
 class WatchdogSocket : public Watchdog {
  public:
   /// directory: wd_ipc_socket_dir; port: the watchdog's, which the socket is named after; key:
@@ -26,7 +26,7 @@ class WatchdogSocket : public Watchdog {
   model::Secret key_;
 };
 
-/// Reads the watchdog's answer to the question for all nodes.
+/// Parses the watchdog's node list.
 [[nodiscard]] model::Result<model::WatchdogState> parse_nodes(std::string_view json);
 
 }  // namespace pgmahout::ports::local

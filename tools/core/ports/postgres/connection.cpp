@@ -24,7 +24,7 @@ std::string trimmed(const char* text) {
   return message;
 }
 
-// The server gives up by itself as well: a statement whose client has gone must not go on.
+// A server-side timeout too, so that a statement does not continue after its client has gone.
 std::string server_options(const Deadline& deadline) {
   return "-c statement_timeout=" + std::to_string(deadline.remaining().count() + 1);
 }
@@ -94,16 +94,16 @@ Connection::Connection(PGconn* connection, std::string node)
   PQsetNoticeReceiver(pg_.get(), hear, warnings_.get());
 }
 
-// To standard error as well, as libpq does by itself.
+// Collects warnings, and prints all notices to standard error as libpq does by default.
 void Connection::hear(void* warnings, const PGresult* said) {
   const char* severity = PQresultErrorField(said, PG_DIAG_SEVERITY_NONLOCALIZED);
   if (severity != nullptr && std::string_view(severity) == "WARNING")
     static_cast<Warnings*>(warnings)->push_back(
         trimmed(PQresultErrorField(said, PG_DIAG_MESSAGE_PRIMARY)));
-  std::cerr << PQresultErrorMessage(said);  // which pgmahout makes plain
+  std::cerr << PQresultErrorMessage(said);  // pgmahout sanitises this stream
 }
 
-// A connection that broke after the statement was sent leaves open whether it took effect.
+// If the connection broke after the statement was sent, it may still have taken effect.
 model::Error Connection::said_no(const std::string& command) const {
   const bool broke = opened_ && PQstatus(pg_.get()) == CONNECTION_BAD;
   return {.kind = broke ? model::ErrorKind::no_answer : model::ErrorKind::failed,
@@ -126,8 +126,8 @@ void Connection::wait(short events, const Deadline& deadline) const {
   poll(&entry, 1, deadline.poll_timeout());
 }
 
-// The socket is asked for anew each time: libpq changes it when it goes from one address or
-// encryption method to the next. Polling on only when it is ready is libpq's rule.
+// libpq changes the socket when it tries the next address or encryption method, so fetch it each
+// time. libpq requires that PQconnectPoll is called only when the socket is ready.
 model::Result<void> Connection::finish_connecting(const Deadline& deadline) {
   PostgresPollingStatusType status = PGRES_POLLING_WRITING;
   while (true) {

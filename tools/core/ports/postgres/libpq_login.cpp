@@ -19,7 +19,7 @@ using Session = std::unique_ptr<PGconn, Finish>;
 // No passfile: a password that is found there would hide that the given one is wrong.
 Session start(const SqlTarget& target, bool physical_replication) {
   const std::string port = std::to_string(target.port);
-  // Else a server that wants encryption would be asked once more without, and its second no told.
+  // Without verify-full libpq would retry unencrypted, and report only that second refusal.
   const bool verified = !target.authorities_file.empty();
   const std::array<const char*, 11> names{
       "host",     "port",        "user",    "dbname",      "password", "application_name",
@@ -45,7 +45,7 @@ std::string failure_of(const PGconn* connection) {
   return text;
 }
 
-// Polls until it is decided; false when the deadline was first.
+// Polls until the attempt succeeds or fails; false at the deadline.
 bool decided(PGconn* connection, const Deadline& deadline) {
   PostgresPollingStatusType status = PGRES_POLLING_WRITING;
   while (status != PGRES_POLLING_OK && status != PGRES_POLLING_FAILED) {

@@ -49,8 +49,8 @@ class Words {
 Carrier::Carrier(const model::SshCarrier& how)
     : thread_([this, how](const std::stop_token& stop) { carry(how, stop); }) {}
 
-// In a thread of its own, which lives as long as the command: the kernel kills a child when the
-// thread that started it ends, and a connection outlives the one that opened it.
+// Runs in its own thread for as long as the command does. The kernel kills the child when the
+// thread that started it exits, and a connection may outlive the thread that opened it.
 void Carrier::carry(const model::SshCarrier& how, const std::stop_token& stop) {
   constexpr int kBetweenLooks = 50;
   auto child =

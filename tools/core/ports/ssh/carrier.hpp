@@ -12,16 +12,17 @@
 
 namespace pgmahout::ports::ssh {
 
-/// The running command that brings a connection to a machine. It is killed with this object, and
-/// with this process however that ends.
+/// A running proxy command. It is killed when this object is destroyed or this process exits for
+/// any reason.
 class Carrier {
  public:
   explicit Carrier(const model::SshCarrier& how);
 
-  /// Our end of the connection; once.
+  /// Our end of the connection. Call it only once.
   [[nodiscard]] model::Result<FileDescriptor> socket() { return socket_.get(); }
 
-  /// Why the connection is not there; once. Nothing: the command goes on, so the fault is not its.
+  /// The command's last error output; nullopt if it still runs, so it is not at fault. Call it only
+  /// once.
   [[nodiscard]] std::optional<std::string> last_words();
 
  private:
@@ -31,7 +32,7 @@ class Carrier {
   std::promise<std::string> ended_;
   std::future<model::Result<FileDescriptor>> socket_ = started_.get_future();
   std::future<std::string> words_ = ended_.get_future();
-  std::jthread thread_;  // the last, for it uses the others
+  std::jthread thread_;  // last, because it uses the other members
 };
 
 }  // namespace pgmahout::ports::ssh

@@ -17,16 +17,16 @@ model::Result<void> Channel::start(const Command& command, const Deadline& deadl
   const int opened = repeat(session_, SSH_AGAIN, deadline,
                             [&] { return ssh_channel_open_session(channel_.get()); });
   if (opened == SSH_AGAIN)
-    return std::unexpected(too_late(target_, deadline, "sshd does not open a session in time"));
+    return std::unexpected(too_late(target_, deadline, "sshd did not open a session in time"));
   if (opened != SSH_OK)
-    return std::unexpected(ssh_error(session_, target_, "sshd opens no session"));
+    return std::unexpected(ssh_error(session_, target_, "sshd refused to open a session"));
   const std::string line = quote(command.argv);
   const int started = repeat(session_, SSH_AGAIN, deadline, [&] {
     return ssh_channel_request_exec(channel_.get(), line.c_str());
   });
   if (started == SSH_OK) return {};
   if (started == SSH_AGAIN) return std::unexpected(lost(command, deadline));
-  return std::unexpected(ssh_error(session_, target_, "sshd does not run the command"));
+  return std::unexpected(ssh_error(session_, target_, "sshd refused to run the command"));
 }
 
 // False when the connection is broken.
@@ -56,8 +56,8 @@ bool Channel::receive(bool from_errors, StreamCapture& capture) {
   return true;
 }
 
-// Looking for data takes in whatever has arrived, also the command's end: then nothing more comes,
-// and there is nothing to wait for.
+// ssh_channel_poll() consumes everything that has arrived, possibly the command's exit too. Then
+// there is nothing left to wait for.
 void Channel::wait(const Deadline& deadline, bool sending) {
   if (ssh_channel_poll(channel_.get(), 0) > 0 || ssh_channel_poll(channel_.get(), 1) > 0) return;
   if (has_ended()) return;
@@ -74,10 +74,10 @@ bool Channel::has_ended() const {
 model::Error Channel::lost(const Command& command, const Deadline& deadline) const {
   const bool broken = !deadline.over();
   auto error = too_late(target_, deadline,
-                        broken ? "the SSH connection broke before the command had ended"
-                               : "the command did not end in time");
+                        broken ? "the SSH connection broke before the command had finished"
+                               : "the command did not finish in time");
   error.command = quote(command.argv);
-  error.hint = "whether it did its work is not known; running it again finds out";
+  error.hint = "the command may or may not have taken effect; run it again to find out";
   return error;
 }
 

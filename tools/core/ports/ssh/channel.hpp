@@ -15,8 +15,8 @@ class Channel {
  public:
   Channel(ssh_session session, const Target& target);
 
-  /// Three outcomes as Shell says. Leaving early closes the channel: the far side sees its
-  /// standard output closed.
+  /// See Shell for the three outcomes. An early return closes the channel, so the remote command
+  /// sees its standard output closed.
   [[nodiscard]] model::Result<ShellResult> run(const Command& command, const Deadline& deadline);
 
  private:

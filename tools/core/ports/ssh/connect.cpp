@@ -77,7 +77,7 @@ int connect_one(FileDescriptor& socket, const addrinfo& address, const Deadline&
   return errno == EINPROGRESS ? wait_connected(socket, deadline) : errno;
 }
 
-// The guard of this node ends what waits for a host that fell silent: that is ECONNABORTED.
+// ECONNABORTED: the local guard kills connections to a host that has stopped answering.
 bool is_silence(int failure) {
   return failure == ETIMEDOUT || failure == EHOSTUNREACH || failure == ENETUNREACH ||
          failure == ECONNABORTED;

@@ -11,7 +11,7 @@ namespace pgmahout::ports::ssh {
 
 namespace {
 
-// Also where the name is hashed.
+// Matches hashed names too.
 bool is_line_of(const std::string& name, const std::string& line) {
   ssh_knownhosts_entry* entry = nullptr;
   if (ssh_known_hosts_parse_line(name.c_str(), line.c_str(), &entry) != SSH_OK) return false;
@@ -33,7 +33,7 @@ FileDescriptor lines_for_stand_in(const std::string& name, const std::string& kn
   for (std::string line; std::getline(lines, line);)
     if (!line.starts_with('@') && is_line_of(name, line))
       text += kStandIn + line.substr(line.find(' ')) + "\n";
-  // Cut short it lacks a key, and the host is refused.
+  // A short write is safe: a key is missing then, and the host is refused.
   (void)!write(file.get(), text.data(), text.size());
   return file;
 }

@@ -6,13 +6,13 @@
 
 namespace pgmahout::ports::ssh {
 
-/// What a host is called towards libssh when libssh refuses its name, as it does for one with "_".
+/// The substitute for a host name that libssh rejects, such as one with "_".
 inline constexpr const char* kStandIn = "pinned";
 
 /// The name under which OpenSSH looks a host up in known_hosts.
 [[nodiscard]] std::string name_in_known_hosts(const std::string& host, unsigned int port);
 
-/// A file in memory with the lines that known_hosts has for that name, as lines of kStandIn.
+/// An in-memory known_hosts file with the entries of that name, renamed to kStandIn.
 [[nodiscard]] FileDescriptor lines_for_stand_in(const std::string& name,
                                                 const std::string& known_hosts_file);
 

@@ -46,7 +46,7 @@ void acknowledge_at_once(int socket) {
   setsockopt(socket, IPPROTO_TCP, TCP_QUICKACK, &kOn, sizeof kOn);
 }
 
-// As the system says it when it cannot connect; ssh hands that on.
+// The system's messages for an unreachable host, which ssh passes on.
 bool tells_of_silence(const std::string& words) {
   return words.contains("timed out") || words.contains("No route to host") ||
          words.contains("Network is unreachable");
@@ -81,15 +81,15 @@ model::Error too_late(const Target& target, const Deadline& deadline, const std:
 }
 
 void Session::Free::operator()(ssh_session session) const {
-  // Not ssh_disconnect: it may wait for a peer that is gone. Closing the socket says enough.
+  // Not ssh_disconnect, which may wait for a peer that is gone. Closing the socket is enough.
   ssh_silent_disconnect(session);
   ssh_free(session);
 }
 
 Session::Session(const Target& target) : target_(target), session_(ssh_new()) {}
 
-// With the connection made, host and port only say by which name known_hosts has the host's key. An
-// alias has no port.
+// We connect the socket ourselves, so host and port only select the known_hosts entry. An alias has
+// no port.
 bool Session::name_host() {
   constexpr unsigned int kUsualPort = 22;
   const SshEndpoint& endpoint = *target_.ssh;
@@ -121,8 +121,7 @@ model::Result<void> Session::configure() {
   return std::unexpected(ssh_error(session, target_, "cannot set up SSH"));
 }
 
-// Whoever carries the connection has to log in on the way, which no limit for taking a connection
-// allows for.
+// connect_within does not apply to a proxy command, which needs time for its own login.
 model::Result<FileDescriptor> Session::reach(const Deadline& deadline) {
   if (!target_.ssh->carrier.argv.empty()) {
     carrier_ = std::make_unique<Carrier>(target_.ssh->carrier);
@@ -133,15 +132,15 @@ model::Result<FileDescriptor> Session::reach(const Deadline& deadline) {
                     patience > Duration::zero() ? deadline.within(patience) : deadline);
 }
 
-// What the carrier says of it; where it says nothing, what was seen at our end.
+// Reports the proxy command's error output if it has exited, and otherwise our own error.
 model::Error Session::not_carried(model::Error error) {
   std::optional<std::string> words;
   if (error.kind == model::ErrorKind::failed) words = carrier_->last_words();
-  if (words) error.what = words->empty() ? "it ended without a word" : *words;
+  if (words) error.what = words->empty() ? "it exited without a message" : *words;
   if (words && tells_of_silence(*words)) error.kind = model::ErrorKind::no_answer;
   const SshEndpoint& endpoint = *target_.ssh;
   error.what =
-      fmt::format("no connection to {} port {} by way of {}: {}", endpoint.host, endpoint.port,
+      fmt::format("no connection to {} port {} through {}: {}", endpoint.host, endpoint.port,
                   endpoint.carrier.name, model::without_secret_shapes(error.what));
   error.hint = endpoint.carrier.hint;
   return error;
@@ -160,7 +159,7 @@ model::Result<void> Session::handshake(const Deadline& deadline) {
   const int result = repeat(session, SSH_AGAIN, deadline, [&] { return ssh_connect(session); });
   if (result == SSH_OK) return {};
   const auto error = result == SSH_AGAIN
-                         ? too_late(target_, deadline, "sshd does not answer in time")
+                         ? too_late(target_, deadline, "sshd did not answer in time")
                          : ssh_error(session, target_, "the SSH handshake failed");
   return std::unexpected(carrier_ ? not_carried(error) : error);
 }
@@ -198,12 +197,12 @@ model::Result<void> Session::by_key_file(const std::string& path, const Deadline
                             [&] { return ssh_userauth_publickey(session, nullptr, key.get()); });
   if (result == SSH_AUTH_SUCCESS) return {};
   if (result == SSH_AUTH_AGAIN)
-    return std::unexpected(too_late(target_, deadline, "sshd does not answer in time"));
+    return std::unexpected(too_late(target_, deadline, "sshd did not answer in time"));
   return std::unexpected(ssh_error(session, target_, "the key " + path + " is not accepted"));
 }
 
-// The files that ssh's configuration names stand for the usual ones, and come before the agent: one
-// with many keys uses up sshd's patience.
+// Key files from ssh's configuration replace the default ones. They are tried before the agent,
+// whose many keys could exhaust sshd's limit on attempts.
 int Session::by_keys(const Deadline& deadline) {
   const auto& files = target_.ssh->key_files;
   for (const auto& file : files)
@@ -231,9 +230,9 @@ model::Result<void> Session::authenticate(const Deadline& deadline) {
     });
   if (result == SSH_AUTH_SUCCESS) return {};
   if (result == SSH_AUTH_AGAIN)
-    return std::unexpected(too_late(target_, deadline, "sshd does not answer in time"));
-  auto error = ssh_error(session, target_, "sshd does not let us in");
-  error.hint = "give a key that it knows, e.g. ansible_ssh_private_key_file, or load the SSH agent";
+    return std::unexpected(too_late(target_, deadline, "sshd did not answer in time"));
+  auto error = ssh_error(session, target_, "sshd rejected the login");
+  error.hint = "set an authorized key, e.g. ansible_ssh_private_key_file, or load the SSH agent";
   return std::unexpected(error);
 }
 

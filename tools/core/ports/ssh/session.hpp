@@ -13,9 +13,8 @@
 
 namespace pgmahout::ports::ssh {
 
-/// One authenticated SSH connection, non-blocking underneath: every step of it is bounded by a
-/// deadline, because libssh itself waits for ever on a peer that stops answering while it
-/// authenticates.
+/// One authenticated SSH connection. It is non-blocking with a deadline on every step, because
+/// libssh would wait forever for a peer that stops answering during authentication.
 class Session {
  public:
   /// Connects, checks the host key against the endpoint's known_hosts file, and authenticates by
@@ -23,19 +22,20 @@ class Session {
   /// refused, with its fingerprint.
   [[nodiscard]] static model::Result<Session> open(const Target& target, const Deadline& deadline);
 
-  /// The host key that the machine shows, and what the endpoint's known_hosts file says of it;
-  /// nobody logs in.
+  /// The key that the host presents, compared with the endpoint's known_hosts file. Does not log
+  /// in.
   [[nodiscard]] static model::Result<model::HostKey> look_at_host_key(const Target& target,
                                                                       const Deadline& deadline);
-  /// Whether open() gets in; false when the machine says no. Other errors are those of open().
+  /// Whether open() can log in; false if the host rejects the login. Other errors are as for
+  /// open().
   [[nodiscard]] static model::Result<bool> lets_in(const Target& target, const Deadline& deadline);
 
   /// Runs one command line over the connection.
   [[nodiscard]] model::Result<ShellResult> run(const Command& command, const Deadline& deadline);
 
-  /// It logged in to that machine, as that user, in that way.
+  /// Whether it was opened with exactly that endpoint.
   [[nodiscard]] bool is_for(const SshEndpoint& endpoint) const;
-  /// Nothing says that the other side has closed it.
+  /// False once the other side is known to have closed it.
   [[nodiscard]] bool is_alive() const;
 
  private:
@@ -56,28 +56,28 @@ class Session {
   [[nodiscard]] int by_keys(const Deadline& deadline);
 
   Target target_;
-  std::unique_ptr<Carrier> carrier_;  // null: TCP leads there
-  FileDescriptor stand_in_;           // known_hosts for libssh, where that refuses the host's name
+  std::unique_ptr<Carrier> carrier_;  // null: a direct connection
+  FileDescriptor stand_in_;           // substitute known_hosts, if libssh rejects the host name
   std::unique_ptr<std::remove_pointer_t<ssh_session>, Free> session_;
 };
 
-/// The key of the machine at the other end, which has shown it in the handshake.
+/// The key that the host presented in the handshake.
 struct ShownKey {
   std::string type;         ///< "ssh-ed25519"
   std::string fingerprint;  ///< "SHA256:..."
 };
 [[nodiscard]] ShownKey shown_key(ssh_session session);
 
-/// Repeats a non-blocking step of libssh until it no longer says "again", the connection's socket
-/// being waited for in between; `again` itself when the deadline is over.
+/// Repeats a non-blocking libssh call while it returns `again`, waiting for the socket in between.
+/// Returns `again` at the deadline.
 [[nodiscard]] int repeat(ssh_session session, int again, const Deadline& deadline,
                          const std::function<int()>& step);
 
-/// An error that carries what libssh said last.
+/// An error with libssh's last message.
 [[nodiscard]] model::Error ssh_error(ssh_session session, const Target& target,
                                      const std::string& what);
 
-/// What is said when the deadline ended something (kind no_answer, or interrupted).
+/// The error for an expired or stopped deadline (kind no_answer or interrupted).
 [[nodiscard]] model::Error too_late(const Target& target, const Deadline& deadline,
                                     const std::string& what);
 

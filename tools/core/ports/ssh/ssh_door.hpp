@@ -4,7 +4,7 @@
 
 namespace pgmahout::ports::ssh {
 
-/// The way in over SSH. Several threads may use it at once.
+/// Probes hosts over SSH. Thread-safe.
 class SshDoor : public Door {
  public:
   [[nodiscard]] model::Result<model::HostKey> host_key(const Target& target,

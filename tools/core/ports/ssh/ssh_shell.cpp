@@ -4,10 +4,10 @@
 
 namespace pgmahout::ports::ssh {
 
-// One that was idle for long may be dead without either side knowing; a new one finds out at once.
+// A connection that was idle for long may be dead unnoticed. A new one detects that at once.
 model::Result<Session> SshShell::take(const Target& target, const Deadline& deadline) {
   constexpr Duration kTrusted{5000};
-  // A machine that does not let us in within this time is not going to.
+  // A login that takes longer than this is not going to succeed.
   constexpr Duration kLogin{15000};
   {
     const std::lock_guard lock(mutex_);

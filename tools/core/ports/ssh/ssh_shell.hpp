@@ -8,10 +8,9 @@
 
 namespace pgmahout::ports::ssh {
 
-/// Runs commands over SSH. A connection whose command has ended in order serves the next command
-/// for the same endpoint: logging in costs more than most commands do. Several threads may use it
-/// at once, each command has a connection for itself. Targets without an endpoint are none of its
-/// business.
+/// Runs commands over SSH. A connection whose command exited normally is reused for the same
+/// endpoint, because a login costs more than most commands. Thread-safe: each running command has
+/// its own connection. Only for targets with an SSH endpoint.
 class SshShell : public Shell {
  public:
   [[nodiscard]] model::Result<ShellResult> run(const Target& target, const Command& command,
