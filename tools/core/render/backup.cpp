@@ -14,20 +14,20 @@ namespace {
 constexpr const char* kAuthorities = "/backup-ca.crt";
 constexpr const char* kLoginToHost = "/ssh_to_backups";
 
-// What is the same wherever the backups go.
+// Options for every kind of repository.
 std::vector<Parameter> usual_options(const model::Backup& backup) {
   return {{"repo1-cipher-type", "aes-256-cbc"},
           {"repo1-retention-full-type", "time"},
           {"repo1-retention-full", std::to_string(backup.keep_days)},
           {"process-max", std::to_string(backup.processes)},
           {"compress-type", "zst"},
-          // Most files of a database are small, and each would be a request of its own.
+          // Most database files are small, and each would otherwise need its own request.
           {"repo1-bundle", "y"},
           {"start-fast", "y"},
-          // It waits twice as long for a place that does not answer.
+          // pgBackRest waits twice this long for a repository that does not answer.
           {"io-timeout", "15"},
           {"log-level-file", "off"},
-          // Newer versions would print their errors among their answers.
+          // Newer versions would mix errors into their standard output.
           {"log-level-stderr", "warn"}};
 }
 
@@ -88,7 +88,7 @@ Files options_file(const Subject& subject) {
                                   .on_change = OnChange::prepare_backups}};
 }
 
-// Each value is one word of the shell.
+// Quotes each value as one shell word.
 model::Result<TemplateData> words_of(const std::vector<Parameter>& values) {
   TemplateData data;
   for (const auto& each : values) {

@@ -4,7 +4,7 @@
 
 namespace pgmahout::render {
 
-// Who runs for ever read it when they began.
+// The long-running services read the description only at their start.
 Files description(const Subject& subject) {
   return std::vector{RenderedFile{.stage = Stage::node,
                                   .destination = subject.layout.etc + "/cluster.json",

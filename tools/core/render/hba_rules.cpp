@@ -32,10 +32,10 @@ std::string missing_field(const model::HbaRule& rule) {
   return "";
 }
 
-// Options are name=value words: their value may be in double quotes already.
+// Options are not quoted: they are name=value words whose values may be in quotes already.
 Result<std::string> one_line(const std::string& text) {
   if (text.find_first_of(std::string("\n\r\0", 3)) == std::string::npos) return text;
-  return std::unexpected(Error{.kind = ErrorKind::invalid, .what = "options hold a line break"});
+  return std::unexpected(Error{.kind = ErrorKind::invalid, .what = "options contain a line break"});
 }
 
 Result<HbaLine> quoted(const model::HbaRule& rule) {
@@ -96,7 +96,7 @@ Result<HbaBlock> with_hashed_roles(const HbaBlock& block, const model::Cluster& 
   return all;
 }
 
-// Who is rejected is rejected in clear, too.
+// "reject" rules must match unencrypted connections too.
 std::vector<HbaBlock> encrypted(std::vector<HbaBlock> blocks, const model::Cluster& cluster) {
   if (cluster.tls.mode != model::TlsMode::required) return blocks;
   for (auto& block : blocks)

@@ -9,8 +9,7 @@
 
 namespace pgmahout::render {
 
-/// A rule whose user and database are names or keywords that are already quoted as the file needs
-/// them.
+/// A rule whose user and database are already quoted for the file.
 struct HbaLine {
   std::string type;
   std::string database;
@@ -26,31 +25,30 @@ struct HbaBlock {
   std::vector<HbaLine> lines;
 };
 
-/// The user's rules, quoted: keywords keep their meaning. Errors of kind invalid: a field that is
-/// missing or that cannot be carried.
+/// The user's rules, quoted so that keywords keep their meaning. Errors of kind invalid: a field is
+/// missing or cannot be written in this format.
 [[nodiscard]] model::Result<HbaBlock> user_rules(const std::vector<model::HbaRule>& rules,
                                                  const std::string& settings_key);
 
-/// The block with a line for MD5 wherever one would have the roles of which only the hash is known
-/// log in by SCRAM, which refuses them.
+/// Adds md5 rules for the roles of which only an MD5 hash is known. The block's SCRAM rules would
+/// reject them.
 [[nodiscard]] model::Result<HbaBlock> with_hashed_roles(const HbaBlock& block,
                                                         const model::Cluster& cluster);
 
 /// "blocks" for a template: each with title and lines.
 [[nodiscard]] TemplateData hba_data(const std::vector<HbaBlock>& blocks);
 
-/// Every address from which the cluster's own connections come: the nodes' and the VIP, each as a
-/// network of one. The VIP is among them because a kernel may choose it as the source address.
+/// The source addresses of the cluster's own connections, as /32 or /128: the nodes' and the VIP,
+/// which a kernel may choose as the source.
 [[nodiscard]] std::vector<std::string> cluster_addresses(const model::Cluster& cluster);
 
 /// 127.0.0.1/32 and ::1/128
 [[nodiscard]] const std::vector<std::string>& loopback_addresses();
 
-/// From where HAProxy hands clients to the server of its own machine: nobody else comes from there.
+/// The source address of HAProxy's connections to the local server. Nothing else uses it.
 inline constexpr const char* kProxySource = "127.0.0.2";
 
-/// The rules with "hostssl" for "host", where nobody may connect in clear; a rule "hostnossl" of
-/// the user's stays.
+/// Replaces "host" with "hostssl" if TLS is required. The user's "hostnossl" rules are kept.
 [[nodiscard]] std::vector<HbaBlock> encrypted(std::vector<HbaBlock> blocks,
                                               const model::Cluster& cluster);
 

@@ -16,8 +16,8 @@ struct RenderedHost {
   std::vector<RenderedFile> files;
 };
 
-/// The files of every node, or of the one named `host` when that is not empty. The first error ends
-/// it; an unknown host is an error of kind usage.
+/// The files of every node, or only of `host` if that is not empty. Stops at the first error. An
+/// unknown host is an error of kind usage.
 [[nodiscard]] model::Result<std::vector<RenderedHost>> render_hosts(const model::Cluster& cluster,
                                                                     const std::string& host);
 

@@ -15,8 +15,7 @@ constexpr std::int64_t kSmallest = 512;  // below this the fractions stop making
 MemorySettings memory_settings(std::int64_t memory_mb, int max_connections) {
   const std::int64_t memory = std::max(memory_mb / kStep * kStep, kSmallest);
   const std::int64_t shared = std::clamp<std::int64_t>(memory / 4, 128, 32 * kGigabyte);
-  // A query may use work_mem several times over; three of them for each connection still fit into
-  // what shared_buffers leaves.
+  // A query may use work_mem several times. Three per connection must fit beside shared_buffers.
   const std::int64_t for_work =
       (memory - shared) / (3 * std::max<std::int64_t>(max_connections, 1));
   const std::int64_t max_wal = std::clamp<std::int64_t>(memory / 2, 1024, 16 * kGigabyte);

@@ -17,9 +17,9 @@ struct MemorySettings {
   bool operator==(const MemorySettings&) const = default;
 };
 
-/// What fits a machine of that memory (MiB; 0 = unknown: what also fits the smallest machine) that
-/// runs PostgreSQL for so many connections and a Pgpool-II beside it. The memory is taken in steps
-/// of 128 MiB, so that another kernel on the same machine does not ask for a restart.
+/// Settings for a host with that much memory (MiB; 0 if unknown: assume the smallest host) that
+/// runs PostgreSQL and Pgpool-II. The memory is rounded down to 128 MiB, so that a kernel update
+/// does not change the settings and force a restart.
 [[nodiscard]] MemorySettings memory_settings(std::int64_t memory_mb, int max_connections);
 
 }  // namespace pgmahout::render

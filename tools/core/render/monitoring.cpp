@@ -30,7 +30,7 @@ Service node_exporter(const Subject& subject) {
           .options = std::move(options)};
 }
 
-// It waits for no lock: else each scrape would leave a session more behind.
+// Without the lock timeout each blocked scrape would leave another session behind.
 Result<Service> postgres_exporter(const Subject& subject) {
   const auto& [cluster, node, layout] = subject;
   Words words{"dbname=postgres",  "sslmode=disable",        "connect_timeout=2",
@@ -80,7 +80,7 @@ Files monitoring(const Subject& subject) {
         model::Error{.kind = model::ErrorKind::invalid,
                      .what = "pgmahout_monitoring: its exporters have no package for this system",
                      .node = subject.node.name,
-                     .hint = "set it to off; pgmahout status --prometheus tells the same"});
+                     .hint = "set it to off; pgmahout status --prometheus reports the same"});
   const auto statistics = postgres_exporter(subject);
   if (!statistics) return std::unexpected(statistics.error());
   if (subject.cluster.monitoring.has_prometheus()) {

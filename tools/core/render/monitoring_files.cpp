@@ -29,7 +29,7 @@ std::string scrape_configs(const model::Cluster& cluster) {
 
 }  // namespace
 
-// What JSON writes YAML reads.
+// A JSON string is valid YAML.
 std::string quote_yaml(const std::string& text) {
   return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }

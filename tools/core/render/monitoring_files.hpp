@@ -7,14 +7,14 @@
 
 namespace pgmahout::render {
 
-/// One file for a Prometheus or what belongs to it.
+/// One file for Prometheus or a related service.
 struct MonitoringFile {
   std::string name;
   std::string content;
 };
 
-/// What a Prometheus needs to watch the cluster, whoever runs it: the jobs, the alerts, what hides
-/// what in an Alertmanager, the page and a dashboard for Grafana.
+/// The files that any Prometheus needs to monitor the cluster: scrape jobs, alerts, Alertmanager
+/// inhibitions, the status page and a Grafana dashboard.
 [[nodiscard]] std::vector<MonitoringFile> monitoring_files(const model::Cluster& cluster);
 
 /// Text for a YAML file, in double quotes.

@@ -8,7 +8,7 @@
 
 namespace pgmahout::render {
 
-/// A service of Debian's packages, run as we need it and beside any that the host has of its own.
+/// Our own instance of a service from Debian's packages, beside any that the host already runs.
 struct Service {
   std::string name;
   std::string description;
@@ -19,7 +19,7 @@ struct Service {
   bool reloads = false;
 };
 
-/// The unit that runs it. Error of kind invalid: an option that systemd cannot carry.
+/// Its systemd unit. Error of kind invalid: an option cannot be written in a unit file.
 [[nodiscard]] model::Result<RenderedFile> unit_of(const Service& service);
 
 }  // namespace pgmahout::render

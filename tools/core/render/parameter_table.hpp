@@ -11,8 +11,8 @@
 
 namespace pgmahout::render {
 
-/// Who may change a parameter and when: the servers' own words. PostgreSQL's are those of
-/// pg_settings.context; boot, init, reload, session and pcp are Pgpool-II's.
+/// When and by which user a parameter can be changed. boot, init, reload, session and pcp are
+/// Pgpool-II's terms; the others are those of pg_settings.context.
 enum class Context : std::uint8_t {
   internal,
   postmaster,
@@ -49,8 +49,8 @@ struct Renamed {
   std::string_view to;
 };
 
-/// Every parameter of one server over its versions. Pgpool-II ignores what it does not know without
-/// a word, so nothing reaches a file that is not in here for the very version.
+/// All parameters of one server across its versions. Pgpool-II silently ignores unknown parameters,
+/// so only those listed here for the exact version are written to a file.
 struct ParameterTable {
   std::string_view product;  ///< for messages: "PostgreSQL"
   std::span<const ParameterRow> rows;

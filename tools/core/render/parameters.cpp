@@ -56,7 +56,7 @@ Parameter* find(std::vector<Section>& sections, std::string_view name, bool igno
   return nullptr;
 }
 
-// What we write ourselves is in the table too, or the table is wrong: then nothing is written.
+// Our own parameters must be in the table too. A missing one is a bug, and nothing is rendered.
 void hold_to_table(const std::vector<Section>& sections, const SettingRules& rules) {
   for (const auto& section : sections)
     for (const auto& parameter : section.parameters)

@@ -20,21 +20,21 @@ struct Parameter {
   bool operator==(const Parameter&) const = default;
 };
 
-/// Lines that belong together. A note is a comment above them: why they are as they are.
+/// A group of related lines. The note is rendered above them as a comment.
 struct Section {
   std::string title;
   std::string note;
   std::vector<Parameter> parameters;
 };
 
-/// A parameter that is not the user's to set, and what to set instead. A name that ends with "*"
-/// stands for every name that begins so, one that ends with "#" for the name with a node's number.
+/// A parameter that the user must not set, and what to set instead. A trailing "*" matches any
+/// suffix, and a trailing "#" a node number.
 struct OwnedParameter {
   std::string_view name;
   std::string_view reason;
 };
 
-/// What decides about a user's own settings.
+/// The rules for validating the user's settings.
 struct SettingRules {
   const ParameterTable& table;
   model::Version version;
@@ -43,9 +43,9 @@ struct SettingRules {
   bool dotted_names = false;      ///< whether extension.parameter is allowed (PostgreSQL)
 };
 
-/// Our sections with the user's settings in them: a setting of a parameter that we write too takes
-/// our value's place, the others make a last section. Errors of kind invalid: an owned parameter, a
-/// parameter that this version does not know.
+/// Merges the user's settings into our sections. They replace our value where we have one, and
+/// otherwise form a last section. Errors of kind invalid: an owned parameter, or one that this
+/// version does not know.
 [[nodiscard]] model::Result<std::vector<Section>> with_settings(std::vector<Section> ours,
                                                                 const model::Parameters& settings,
                                                                 const SettingRules& rules);

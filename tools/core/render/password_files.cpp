@@ -117,8 +117,8 @@ Files pgpass_file(const Subject& subject) {
 Files pcppass_file(const Subject& subject) {
   const auto pcp = pcppass(subject.cluster);
   if (!pcp) return std::unexpected(pcp.error());
-  // What Pgpool-II asks for and what its callers say change side by side: it reads pcp.conf at each
-  // login, and between the two nobody on this node could order it anything.
+  // Same stage as pcp.conf, which Pgpool-II reads at each login: while the two files differ, all
+  // PCP commands on this node fail.
   return std::vector{password_file(subject, Stage::pgpool, "pcppass", *pcp)};
 }
 

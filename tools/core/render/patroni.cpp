@@ -38,7 +38,7 @@ json shared_parameters(const model::Cluster& cluster) {
   return parameters;
 }
 
-// Seconds that a crashed primary gets to come up again before a standby takes its place.
+// Seconds that a crashed primary gets to restart before a failover.
 int start_timeout(model::Restart restart) {
   if (restart == model::Restart::never) return 0;
   return restart == model::Restart::quickest ? 2 : 300;
@@ -135,7 +135,7 @@ Files patroni_files(const Subject& subject) {
        .group = "postgres",
        .content = fill("patroni_base.conf", data),
        .on_change = OnChange::reload_postgresql},
-      // JSON is YAML, and its quoting keeps every name a text.
+      // JSON is valid YAML, and its quoting keeps every name a string.
       {.stage = Stage::postgresql,
        .destination = configuration,
        .content = fill("patroni.yml", {"configuration", patroni_configuration(subject).dump(2)}),
@@ -176,23 +176,24 @@ json patroni_settings(const model::Cluster& cluster) {
   const auto timers = settings::patroni_timers(cluster.failover_profile);
   const auto& replication = cluster.replication;
   const bool synchronous = replication.synchronous != model::Synchronous::off;
-  return {{"ttl", timers.ttl},
-          {"loop_wait", timers.loop_wait},
-          {"retry_timeout", timers.retry_timeout},
-          {"primary_start_timeout", start_timeout(cluster.restart)},
-          {"failsafe_mode", true},
+  return {
+      {"ttl", timers.ttl},
+      {"loop_wait", timers.loop_wait},
+      {"retry_timeout", timers.retry_timeout},
+      {"primary_start_timeout", start_timeout(cluster.restart)},
+      {"failsafe_mode", true},
 
-          // Its 1 MiB would bar every standby after a bulk load. The gate judges what is lost.
-          {"maximum_lag_on_failover", std::int64_t{1} << 40U},
-          {"synchronous_mode", synchronous ? json("quorum") : json(false)},
-          {"synchronous_mode_strict",
-           synchronous && replication.standbys_lost == model::StandbysLost::block},
-          {"synchronous_node_count", replication.confirmations},
-          {"member_slots_ttl", "24h"},
-          // Patroni would drop the slots of subscribers and of other people's tools.
-          {"ignore_slots", {{{"type", "logical"}}, {{"type", "physical"}}}},
-          // pgmahout-heal rewinds, for it keeps the diverged WAL first.
-          {"postgresql", {{"use_pg_rewind", false}, {"parameters", shared_parameters(cluster)}}}};
+      // The default of 1 MiB would bar all standbys after a bulk load. The gate checks for loss.
+      {"maximum_lag_on_failover", std::int64_t{1} << 40U},
+      {"synchronous_mode", synchronous ? json("quorum") : json(false)},
+      {"synchronous_mode_strict",
+       synchronous && replication.standbys_lost == model::StandbysLost::block},
+      {"synchronous_node_count", replication.confirmations},
+      {"member_slots_ttl", "24h"},
+      // Patroni would otherwise drop the slots of subscribers and other tools.
+      {"ignore_slots", {{{"type", "logical"}}, {{"type", "physical"}}}},
+      // pgmahout-heal does the rewind, because it saves the diverged WAL first.
+      {"postgresql", {{"use_pg_rewind", false}, {"parameters", shared_parameters(cluster)}}}};
 }
 
 Files patroni(const Subject& subject) {

@@ -87,7 +87,7 @@ model::Result<std::string> pcp_hash(const model::Secret& password) {
   unsigned int length = 0;
   const std::string& text = password.reveal();
   if (EVP_Digest(text.data(), text.size(), digest.data(), &length, EVP_md5(), nullptr) != 1)
-    return std::unexpected(cannot("make the MD5 hash of pcp.conf"));
+    return std::unexpected(cannot("compute the MD5 hash for pcp.conf"));
   return hexadecimal(digest.data(), length);
 }
 

@@ -8,17 +8,17 @@
 
 namespace pgmahout::render {
 
-/// The longest password, in bytes, whose AES entry Pgpool-II reads back whole: it cuts what stands
-/// between two colons of pool_passwd at 128 characters, "AES" and the base64 text of 80 encrypted
-/// bytes are 111, and the next block of the cipher makes them 131.
+/// The longest password, in bytes, whose AES entry Pgpool-II reads completely. It truncates fields
+/// of pool_passwd at 128 characters. "AES" plus 80 encrypted bytes in base64 are 111 characters,
+/// and one more cipher block makes 131.
 inline constexpr std::size_t kLongestAesPassword = 79;
 
 /// The longest password, in bytes, of a TEXT entry, for the same limit.
 inline constexpr std::size_t kLongestTextPassword = 124;
 
-/// What pg_enc writes behind the colon of pool_passwd: "AES" and base64 of the password, encrypted
-/// by AES-256-CBC with key and vector made of the key text as OpenSSL's EVP_BytesToKey does with
-/// SHA-1, no salt and one round (Pgpool-II's src/utils/ssl_utils.c). No limit of length is checked.
+/// A pool_passwd entry as pg_enc writes it: "AES" and the base64 of the password encrypted with
+/// AES-256-CBC. Key and IV come from EVP_BytesToKey with SHA-1, no salt and one round (Pgpool-II's
+/// src/utils/ssl_utils.c). The length is not checked.
 [[nodiscard]] model::Result<model::Secret> aes_entry(const model::Secret& password,
                                                      const model::Secret& key);
 

@@ -31,7 +31,7 @@ Result<Roles> roles(const model::Cluster& cluster) {
 
 HbaLine local_users() { return {"local", "all", "all", "", kScram, ""}; }
 
-// The inventory's rules for the node's own users come before ours for all of them then.
+// If true, the inventory's "local" rules must precede our catch-all "local" rule.
 bool has_local_rules(const model::Cluster& cluster) {
   return !cluster.adopt.empty() ||
          std::ranges::find(cluster.postgresql.hba_rules, "local", &model::HbaRule::type) !=
@@ -80,8 +80,8 @@ HbaBlock pools(const model::Cluster& cluster) {
   return block;
 }
 
-// Of whoever comes through HAProxy the server does not see the address. What is meant for the nodes
-// alone is not for him, and a rule of the user's for the machine itself could let him in.
+// The server cannot see the address of a client behind HAProxy. Such clients must not get the
+// access reserved for nodes, which a user's rule for localhost could otherwise grant.
 HbaBlock kept_from_proxy(const model::Cluster& cluster, const Roles& role) {
   HbaBlock block{.title = "Whoever comes through HAProxy is no node", .lines = {}};
   if (!cluster.proxy.wanted) return block;
@@ -92,8 +92,8 @@ HbaBlock kept_from_proxy(const model::Cluster& cluster, const Roles& role) {
   return block;
 }
 
-// A server that was taken over lets nobody in whom it did not let in before; but behind Pgpool-II
-// everybody comes from the nodes, whatever its rules say of these.
+// An adopted server admits no client that it did not admit before. The exception is Pgpool-II: its
+// clients all come from the nodes' addresses, whatever the old rules say about those.
 Result<std::vector<HbaBlock>> of_users(const model::Cluster& cluster, const Roles& role) {
   const auto users = user_rules(cluster.postgresql.hba_rules, "pgmahout_postgresql_hba");
   if (!users) return std::unexpected(users.error());

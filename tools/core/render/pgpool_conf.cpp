@@ -14,8 +14,8 @@ using model::Error;
 using model::ErrorKind;
 using model::Result;
 
-// Read at the start only, whatever their context says: the watchdog's processes do not take them up
-// again, and a server's address is compared with what pgpool_status remembers.
+// These need a restart whatever their context says: the watchdog's processes do not reload them,
+// and a server's address is compared with the one in pgpool_status.
 constexpr std::array<std::string_view, 6> kReadAtStart{
     "wd_", "hostname", "pgpool_port", "heartbeat_", "backend_hostname", "backend_port"};
 
@@ -38,17 +38,18 @@ Result<void> possible(const Subject& subject) {
   const auto& [cluster, node, layout] = subject;
   const bool ipv6 = is_ipv6(node.address) || is_ipv6(cluster.vip);
   if (ipv6 && cluster.pgpool.version < model::Version{4, 6, 0})
-    return std::unexpected(Error{
-        .kind = ErrorKind::invalid,
-        .what = "the watchdog of Pgpool-II " + to_string(cluster.pgpool.version) + " knows no IPv6",
-        .hint = "use Pgpool-II 4.6 or later, or IPv4 addresses"});
+    return std::unexpected(Error{.kind = ErrorKind::invalid,
+                                 .what = "the watchdog of Pgpool-II " +
+                                         to_string(cluster.pgpool.version) +
+                                         " does not support IPv6",
+                                 .hint = "use Pgpool-II 4.6 or later, or IPv4 addresses"});
   // The data directory is an argument of failover_command, which a shell reads in double quotes.
   if (cluster.postgresql.data_directory.find_first_of("\"$`\\'\n") != std::string::npos)
-    return std::unexpected(
-        Error{.kind = ErrorKind::invalid,
-              .what = "pgmahout_postgresql_data_directory has a character that pgpool.conf and the "
-                      "shell behind failover_command cannot carry: one of \" $ ` \\ ' or a newline",
-              .hint = "choose a directory without it"});
+    return std::unexpected(Error{
+        .kind = ErrorKind::invalid,
+        .what = "pgmahout_postgresql_data_directory has a character that pgpool.conf and the "
+                "shell behind failover_command cannot handle: one of \" $ ` \\ ' or a newline",
+        .hint = "choose a directory without it"});
   return {};
 }
 

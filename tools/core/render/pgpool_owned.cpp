@@ -6,15 +6,15 @@ namespace pgmahout::render {
 
 namespace {
 
-constexpr std::string_view kNodes = "it follows from the nodes of the inventory";
-constexpr std::string_view kMode = "the cluster is streaming replication and nothing else";
+constexpr std::string_view kNodes = "it is derived from the nodes of the inventory";
+constexpr std::string_view kMode = "the cluster supports only streaming replication";
 constexpr std::string_view kProfile =
     "set it for all nodes, without the number: the timers depend on each other";
-constexpr std::string_view kCommands = "failover and its companions are pgmahout's own executables";
+constexpr std::string_view kCommands = "pgmahout runs its own executables for these commands";
 constexpr std::string_view kUsers = "set pgmahout_pgpool_user and pgmahout_pgpool_password";
 constexpr std::string_view kVip = "set pgmahout_vip, pgmahout_network and pgmahout_vip_interface";
 constexpr std::string_view kPlaces = "the service and the tools on the node depend on it";
-constexpr std::string_view kQuorum = "the votes of the watchdog keep a second primary away";
+constexpr std::string_view kQuorum = "the watchdog's quorum prevents a second primary";
 
 constexpr std::array kPgpoolOwned = std::to_array<OwnedParameter>({
     {"backend_clustering_mode", kMode},
@@ -28,7 +28,7 @@ constexpr std::array kPgpoolOwned = std::to_array<OwnedParameter>({
     {"pcp_port", "set pgmahout_pcp_port"},
     {"wd_port*", "set pgmahout_watchdog_port"},
     {"wd_heartbeat_port", "set pgmahout_heartbeat_port"},
-    {"heartbeat_*", "it follows from the nodes; the port is pgmahout_heartbeat_port"},
+    {"heartbeat_*", "it is derived from the nodes; the port is pgmahout_heartbeat_port"},
     {"wd_priority", "set pgmahout_watchdog_priority for the host"},
     {"wd_authkey", "set pgmahout_watchdog_key"},
     {"use_watchdog", kQuorum},

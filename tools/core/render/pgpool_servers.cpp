@@ -64,8 +64,8 @@ Section pgpool_pools(const Subject& subject) {
           .note = "",
           .parameters = {{"num_init_children", std::to_string(pgpool.num_init_children)},
                          {"max_pool", std::to_string(pgpool.max_pool)},
-                         // With a life time each of them would wake every second to count it. What
-                         // they keep open to the servers ends after five minutes all the same.
+                         // With a lifetime every child would wake once a second to count it. Pooled
+                         // connections still close after five minutes.
                          {"child_life_time", "0"},
                          {"connection_life_time", "300"},
                          {"load_balance_mode", pgpool.balance_reads ? "on" : "off"},
@@ -90,7 +90,7 @@ model::Result<Section> pgpool_checks(const Subject& subject) {
           {"health_check_max_retries", std::to_string(timers.health_check_max_retries)},
           {"health_check_retry_delay", seconds(timers.health_check_retry_delay)},
           {"connect_timeout", std::to_string(timers.connect_timeout.count())},
-          // Where no read goes to a standby nobody needs to know how far behind it is.
+          // The lag of standbys matters only if they serve reads.
           {"sr_check_period", pgpool.balance_reads ? seconds(timers.sr_check_period) : "0"},
           {"sr_check_user", user},
           {"sr_check_password", password->reveal()},

@@ -10,7 +10,7 @@ namespace {
 
 std::string directory_of(const std::string& path) { return path.substr(0, path.rfind('/')); }
 
-// Before 4.2 a node knows itself by other names than the others, so every node's file differs.
+// Before 4.2 the local node has other parameter names than its peers, so each file differs.
 std::vector<Parameter> other_nodes(const Subject& subject) {
   const auto& [cluster, self, layout] = subject;
   std::vector<Parameter> parameters{{"wd_hostname", self.address},

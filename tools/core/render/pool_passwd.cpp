@@ -43,7 +43,8 @@ Result<std::string> line(const std::string& user, const Secret& password, const 
   const auto name = quote_pgpass(user);
   const auto secret = entry(password, key);
   if (user.size() > kLongestUser)
-    return std::unexpected(wrong("the name of user " + user + " is too long", "63 bytes is all"));
+    return std::unexpected(
+        wrong("the name of user " + user + " is too long", "the limit is 63 bytes"));
   if (!name) return name;
   if (!secret) {
     Error error = secret.error();
@@ -83,7 +84,7 @@ Result<std::string> key_text(const model::Cluster& cluster) {
   const bool one_line = key.find_first_of(std::string("\n\r\0", 3)) == std::string::npos;
   if (key.empty() || key.size() > kLongestKey || !one_line)
     return std::unexpected(wrong("pgmahout_password_key must be one line of 1 to 254 bytes",
-                                 "make one with: openssl rand -hex 32"));
+                                 "generate one with: openssl rand -hex 32"));
   return key + "\n";
 }
 
@@ -115,8 +116,8 @@ Files pcp_conf(const Subject& subject) {
   const auto& [cluster, node, layout] = subject;
   if (cluster.pgpool.user.find_first_of(":\n\r") != std::string::npos)
     return std::unexpected(
-        wrong("pgmahout_pgpool_user holds a colon or a line break, which "
-              "pcp.conf cannot carry",
+        wrong("pgmahout_pgpool_user contains a colon or a line break, which "
+              "pcp.conf does not allow",
               "choose a name without it"));
   const auto hash = pcp_hash(cluster.pgpool.pcp_password);
   if (!hash) return std::unexpected(hash.error());

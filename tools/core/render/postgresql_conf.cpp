@@ -18,7 +18,7 @@ namespace pgmahout::render {
 
 namespace {
 
-// State, or what other parts of the cluster rely on. The reason says what to do instead.
+// Runtime state, and parameters that the cluster relies on. The reason says what to do instead.
 constexpr std::array<OwnedParameter, 29> kPostgresqlOwned{{
     {"port", "set pgmahout_postgresql_port"},
     {"data_directory", "set pgmahout_postgresql_data_directory"},
@@ -32,27 +32,27 @@ constexpr std::array<OwnedParameter, 29> kPostgresqlOwned{{
     {"max_wal_senders", "set pgmahout_max_wal_senders"},
     {"max_replication_slots", "set pgmahout_max_replication_slots"},
     {"max_slot_wal_keep_size", "set pgmahout_max_slot_wal_keep_size"},
-    {"primary_conninfo", "it is state: who follows whom is decided while the cluster runs"},
-    {"primary_slot_name", "it is state: set pgmahout_slot_name for the host"},
+    {"primary_conninfo", "it is set at runtime, to point to the current primary"},
+    {"primary_slot_name", "it is set at runtime: set pgmahout_slot_name for the host"},
     {"synchronous_standby_names",
-     "it is state: set pgmahout_synchronous and pgmahout_synchronous_confirmations"},
+     "it is set at runtime: set pgmahout_synchronous and pgmahout_synchronous_confirmations"},
     {"recovery_target*", "a standby follows its primary without a target"},
-    {"promote_trigger_file", "promotion is the work of failover alone"},
+    {"promote_trigger_file", "only a failover may promote a standby"},
     {"archive_mode", "every node archives, so that any of them can be primary"},
-    {"hot_standby", "Pgpool-II must be able to ask the standbys"},
+    {"hot_standby", "Pgpool-II must be able to query the standbys"},
     {"restart_after_crash",
-     "whether a crashed server may start again is asked first: set pgmahout_restart"},
+     "pgmahout decides whether a crashed server may restart: set pgmahout_restart"},
     {"wal_receiver_status_interval",
      "a standby that reports less often looks lost: set pgmahout_failover_profile"},
     {"wal_log_hints", "pg_rewind needs it, and pgmahout_rejoin relies on that"},
     {"full_page_writes", "pg_rewind needs it"},
-    {"password_encryption", "every password of the cluster is for SCRAM"},
+    {"password_encryption", "the cluster's passwords use SCRAM"},
     {"allow_alter_system", "failover sets primary_conninfo with ALTER SYSTEM"},
     {"listen_addresses",
      "the other nodes and the local Pgpool-II must reach the server; restrict "
      "access with pgmahout_postgresql_hba and the firewall"},
     {"tcp_user_timeout",
-     "it would end readers that only pause; dark hosts are noticed by net.ipv4.tcp_retries2"},
+     "it would drop clients that only pause reading; net.ipv4.tcp_retries2 detects dead hosts"},
     {"wal_sender_timeout", "it is derived from pgmahout_failover_profile"},
     {"wal_receiver_timeout", "it is derived from pgmahout_failover_profile"},
 }};
@@ -136,7 +136,7 @@ Section replication(const Subject& subject) {
                      {"recovery_target_timeline", "latest"}}};
 }
 
-// pgBackRest backs a server up only where it finds its own name in the archive_command.
+// pgBackRest backs up a server only if archive_command contains its name.
 std::string archive_command(const Subject& subject) {
   const std::string command = archive_script(subject.layout) + " %p %f || exit 1";
   return subject.cluster.backup.wanted() ? command + " # then pgbackrest has it" : command;
@@ -171,7 +171,7 @@ Section logging() {
                          {"datestyle", "iso, mdy"}}};
 }
 
-// A user's own restore_command keeps the promise that none ends above 125.
+// Wraps the user's restore_command: an exit status above 125 would shut the standby down.
 model::Parameters tamed(model::Parameters settings) {
   for (auto& [name, value] : settings)
     if (name == "restore_command" && !value.empty() && !value.ends_with("|| exit 1"))
@@ -179,7 +179,7 @@ model::Parameters tamed(model::Parameters settings) {
   return settings;
 }
 
-// Debian's own commands read the file as any user, so it is closed only where it has to be.
+// Debian's tools read postgresql.conf as any user, so restrict it only if it contains a secret.
 bool holds_secret(const model::Parameters& settings) {
   return std::ranges::any_of(settings, [](const auto& parameter) {
     const auto& [name, value] = parameter;

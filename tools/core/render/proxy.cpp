@@ -9,21 +9,21 @@ namespace pgmahout::render {
 
 namespace {
 
-// How often a node is asked what its server is. A node that says no is believed at once.
+// The interval of HAProxy's role checks. A negative answer takes effect at once.
 std::chrono::milliseconds between_checks(const settings::Timers& timers) {
   return settings::tolerated_pause(timers) > std::chrono::seconds{5}
              ? std::chrono::milliseconds{500}
              : std::chrono::milliseconds{250};
 }
 
-// One that says nothing is given up after the pause that a failover tolerates: an unanswered check
-// takes the time of two.
+// The number of unanswered checks that covers the pause that a failover tolerates. Each takes two
+// intervals.
 int checks_in_vain(const settings::Timers& timers, std::chrono::milliseconds between) {
   return static_cast<int>(settings::tolerated_pause(timers) / (2 * between)) + 2;
 }
 
-// PostgreSQL does not let through everybody who comes from a node, so HAProxy must not look like
-// one: it hands clients to the HAProxy beside the server, and only that one connects to it.
+// pg_hba.conf restricts connections from node addresses, so HAProxy must not connect from one. It
+// forwards clients to the HAProxy on the server's node, and only that one connects to the server.
 std::string server_line(const Subject& subject, const model::Node& node) {
   const auto& cluster = subject.cluster;
   const bool is_here = node.id == subject.node.id;
@@ -34,8 +34,8 @@ std::string server_line(const Subject& subject, const model::Node& node) {
                      cluster.proxy.health_port);
 }
 
-// HAProxy tries each second: for as long as the profile lets a node pause, and until there is the
-// next primary.
+// HAProxy retries once a second, for the pause that the profile tolerates plus the time until a new
+// primary is ready.
 std::chrono::seconds::rep tries_to_connect(const settings::Timers& timers) {
   constexpr int kUntilTheNext = 2;
   return std::chrono::ceil<std::chrono::seconds>(settings::tolerated_pause(timers)).count() +
@@ -82,7 +82,7 @@ model::Result<std::string> configuration(const Subject& subject) {
   data.set("between_checks", number(between.count()));
   data.set("tries", number(tries_to_connect(*timers)));
   data.set("checks_in_vain", number(checks_in_vain(*timers, between)));
-  // Who reads loses nothing by a standby that is known a little later.
+  // Readers lose nothing if a standby is detected a little later.
   data.set("between_checks_of_standbys", number((4 * between).count()));
   data.set("checks_of_standbys_in_vain", number(checks_in_vain(*timers, 4 * between)));
   data.set("keepalive_idle", number(timers->keepalives_idle.count()));

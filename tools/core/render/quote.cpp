@@ -24,10 +24,10 @@ bool all_of(std::string_view text, std::string_view extra) {
 }
 
 Result<std::string> cannot_carry(std::string_view format, std::string_view what) {
-  return std::unexpected(
-      model::Error{.kind = model::ErrorKind::invalid,
-                   .what = std::string(format) + " cannot carry a value with " + std::string(what),
-                   .hint = "choose a value without it"});
+  return std::unexpected(model::Error{
+      .kind = model::ErrorKind::invalid,
+      .what = std::string(format) + " cannot contain a value with " + std::string(what),
+      .hint = "choose a value without it"});
 }
 
 bool has(std::string_view value, char letter) { return value.find(letter) != value.npos; }
@@ -149,7 +149,7 @@ Result<std::string> quote_pgbackrest(std::string_view value) {
     return cannot_carry("pgbackrest.conf", why);
   const auto is_blank = [](char letter) { return letter == ' ' || letter == '\t'; };
   if (!value.empty() && (is_blank(value.front()) || is_blank(value.back())))
-    return cannot_carry("pgbackrest.conf", "a blank at its begin or end");
+    return cannot_carry("pgbackrest.conf", "a leading or trailing blank");
   return std::string(value);
 }
 

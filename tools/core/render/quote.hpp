@@ -5,17 +5,17 @@
 
 #include "model/error.hpp"
 
-// One quoting function for each format that is rendered. A format that cannot carry a value at all
-// (a newline in .pgpass) gives an error of kind invalid; the message never holds the value, which
-// may be a secret.
+// One quoting function per rendered format. A value that a format cannot represent (a newline in
+// .pgpass) gives an error of kind invalid. The message never contains the value, which may be a
+// secret.
 namespace pgmahout::render {
 
 /// A value of postgresql.conf: bare when its lexer takes it bare, else in single quotes.
 /// NUL cannot be written.
 [[nodiscard]] model::Result<std::string> quote_postgresql(std::string_view value);
 
-/// A value of pgpool.conf. Its lexer knows no escape inside quotes: what stands between the quotes
-/// is the value, backslashes and all, so a single quote and a newline cannot be written.
+/// A value of pgpool.conf. Its lexer has no escapes inside quotes, so backslashes are literal, and
+/// a single quote or a newline cannot be written.
 [[nodiscard]] model::Result<std::string> quote_pgpool(std::string_view value);
 
 /// One token of pg_hba.conf, pool_hba.conf or pg_ident.conf that shall be taken literally: quoted
@@ -34,7 +34,7 @@ namespace pgmahout::render {
 /// A value of a libpq connection string, always in single quotes.
 [[nodiscard]] model::Result<std::string> quote_conninfo(std::string_view value);
 
-/// What stands behind "name=" in a file of pgBackRest, which drops blanks at both ends.
+/// A value in pgBackRest's configuration, which strips leading and trailing blanks.
 [[nodiscard]] model::Result<std::string> quote_pgbackrest(std::string_view value);
 
 /// One word of a command line in sudoers: its special characters and blanks get a backslash.

@@ -33,10 +33,10 @@ enum class OnChange : std::uint8_t {
   reload_pgpool,
   restart_pgpool,
   daemon_reload,
-  restart_guard,  ///< both of our services, after systemd has read its units again
+  restart_guard,  ///< both of our services, after a daemon-reload
   load_network,   ///< the kernel's parameters
   reload_proxy,
-  prepare_backups,  ///< it is proven that they get there
+  prepare_backups,  ///< check that the repository is reachable
   restart_monitoring,
   reload_monitoring,  ///< Prometheus and Alertmanager read their configuration again
   restart_etcd,
@@ -64,8 +64,8 @@ struct RenderedFile {
 };
 
 /// All files of one node, in the order of their stages. Pure: the same cluster gives the same
-/// bytes. Errors of kind invalid: a setting that this version does not know or that is not the
-/// user's to set, a value that its file cannot carry, a network device that nobody named.
+/// bytes. Errors of kind invalid: an unknown or owned setting, a value that its file cannot
+/// represent, an unknown network device for the VIP.
 [[nodiscard]] model::Result<std::vector<RenderedFile>> render_host(const model::Cluster& cluster,
                                                                    const model::Node& node);
 
@@ -76,7 +76,7 @@ struct RenderedFile {
 
 /// The host that keeps the backups, and its files.
 struct BackupHostFiles {
-  std::string host;  ///< as the nodes call it
+  std::string host;  ///< as the nodes address it
   std::uint16_t port = 0;
   std::string user;
   std::string directory;  ///< of this cluster's backups
@@ -84,7 +84,7 @@ struct BackupHostFiles {
   std::vector<RenderedFile> files;
 };
 
-/// Nothing where the backups go to no such host.
+/// nullopt if the repository is not on a backup host.
 [[nodiscard]] model::Result<std::optional<BackupHostFiles>> render_backup_host(
     const model::Cluster& cluster);
 

@@ -4,8 +4,7 @@
 
 #include "model/cluster.hpp"
 
-// What must exist inside the database, beside the files: the cluster's own and what the inventory
-// adds.
+// The objects that must exist in the database: the cluster's own and the inventory's.
 namespace pgmahout::render {
 
 /// Login roles: the superuser, the replication user, Pgpool-II's user, then the inventory's.

@@ -22,11 +22,11 @@ model::Result<std::string> vip_interface(const Subject& subject) {
   if (device.empty())
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::invalid,
-                     .what = "the network device that shall carry the VIP is not known",
+                     .what = "the network device for the VIP is not known",
                      .node = subject.node.name,
                      .hint = "give the machines' facts with --facts, or set pgmahout_interface for "
                              "this host or pgmahout_vip_interface for all"});
-  // Pgpool-II splits if_up_cmd at blanks, and the name stands in sudoers.
+  // Pgpool-II splits if_up_cmd at blanks, and the name appears in sudoers.
   if (device.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
                                "_-.@:") != std::string::npos ||
       device.size() > 15)

@@ -9,18 +9,17 @@
 #include "model/stack.hpp"
 #include "render/render.hpp"
 
-// What the builders of single files share. Each returns the content or the finished files of one
-// topic for the subject.
+// The builders, each of which renders the files of one topic, and their shared helpers.
 namespace pgmahout::render {
 
-/// For whom is rendered.
+/// The node that files are rendered for.
 struct Subject {
   const model::Cluster& cluster;
   const model::Node& node;
   const model::Layout& layout;
 };
 
-/// What a builder gives.
+/// A builder's result.
 using Files = model::Result<std::vector<RenderedFile>>;
 
 /// Where the rendered helper scripts are on the node.
@@ -33,7 +32,7 @@ using Files = model::Result<std::vector<RenderedFile>>;
 /// "10.0.0.1:9100", "[fd00::1]:9100"
 [[nodiscard]] std::string place(const std::string& address, std::uint16_t port);
 
-/// The address as a network of one: with /32 or /128.
+/// The address with /32 or /128.
 [[nodiscard]] std::string host_network(const std::string& address);
 
 /// The device that carries the VIP on the subject's node, or why it is not known.
@@ -56,7 +55,7 @@ using Files = model::Result<std::vector<RenderedFile>>;
 [[nodiscard]] Files sudoers(const Subject& subject);
 /// The kernel's parameters of the network, in sysctl.d
 [[nodiscard]] Files network_conf(const Subject& subject);
-/// Which branch of Pgpool-II apt stays on
+/// apt's pin of the Pgpool-II branch
 [[nodiscard]] Files apt_preferences(const Subject& subject);
 /// systemd drop-ins for the packages' units of PostgreSQL and Pgpool-II
 [[nodiscard]] Files drop_ins(const Subject& subject);
@@ -78,9 +77,9 @@ using Files = model::Result<std::vector<RenderedFile>>;
 [[nodiscard]] Files pcp_conf(const Subject& subject);
 /// HAProxy's configuration and the unit that runs it
 [[nodiscard]] Files proxy(const Subject& subject);
-/// What pgBackRest is told, and the units that run it
+/// pgBackRest's configuration and the units that run it
 [[nodiscard]] Files backup(const Subject& subject);
-/// What tells people how the cluster is without being asked
+/// The exporters, Prometheus and Alertmanager
 [[nodiscard]] Files monitoring(const Subject& subject);
 /// recovery_1st_stage and pgpool_remote_start in the data directory
 [[nodiscard]] Files recovery_scripts(const Subject& subject);

@@ -24,7 +24,7 @@ Result<std::string> command_line(const Words& words) {
 
 }  // namespace
 
-// Whole command lines without a wildcard: `ip` with free arguments would be root.
+// No wildcards: `ip` with arbitrary arguments would amount to root access.
 std::vector<Words> root_commands(const Subject& subject, const std::string& device) {
   const auto& [cluster, node, layout] = subject;
   std::vector<Words> all;
@@ -50,7 +50,7 @@ Files sudoers(const Subject& subject) {
   const auto device = vip_interface(subject);
   if (!device) return std::unexpected(device.error());
   TemplateData list(TemplateData::type::list);
-  // The last is for a look only, and no failover needs it.
+  // The added command only inspects the firewall. No failover needs it.
   auto commands = root_commands(subject, *device);
   commands.push_back(model::show_internal_rules());
   for (const auto& words : commands) {

@@ -7,8 +7,8 @@
 
 namespace pgmahout::render {
 
-/// What the OS user postgres may run as root on that node, whose virtual IP comes to that device:
-/// whole command lines, each word by word.
+/// The exact command lines that the OS user postgres may run as root on that node. `device` is the
+/// network device of the virtual IP.
 [[nodiscard]] std::vector<std::vector<std::string>> root_commands(const Subject& subject,
                                                                   const std::string& device);
 

@@ -9,7 +9,7 @@ namespace pgmahout::render {
 
 namespace {
 
-// A certificate of theirs beside a key of ours, and no server would start.
+// All or nothing: with the user's certificate and our key the server would not start.
 bool says_itself(const model::Parameters& settings) {
   constexpr std::array<std::string_view, 5> kTheirs{"ssl", "ssl_cert_file", "ssl_key_file",
                                                     "ssl_cert", "ssl_key"};
@@ -18,7 +18,7 @@ bool says_itself(const model::Parameters& settings) {
   });
 }
 
-// In one file, so that no server ever reads the key of one beside the certificate of another.
+// One file, so that a server never reads a key and a certificate that do not match.
 std::string as_one_file(const model::Certified& server) {
   const std::string between = server.certificate.ends_with('\n') ? "" : "\n";
   return server.certificate + between + server.key.reveal();
@@ -43,8 +43,8 @@ Section postgresql_tls(const Subject& subject) {
   return section;
 }
 
-// Without ssl_ca_cert: Pgpool-II goes on in clear with a server that declines encryption, so a
-// stranger between the two gains nothing from a certificate that is not looked at.
+// No ssl_ca_cert: Pgpool-II continues unencrypted if a server declines TLS, so verifying the
+// certificate would not stop a man in the middle.
 Section pgpool_tls(const Subject& subject) {
   Section section{.title = "Encryption",
                   .note = "With clients and, where these offer it, with the servers.",

@@ -6,19 +6,19 @@
 
 namespace pgmahout::render {
 
-/// Whether PostgreSQL has the certificate that we bring; the user's own settings go before it.
+/// Whether PostgreSQL uses our certificate. The user's own TLS settings take precedence.
 [[nodiscard]] bool postgresql_has_our_certificate(const model::Cluster& cluster);
-/// The same of Pgpool-II.
+/// The same for Pgpool-II.
 [[nodiscard]] bool pgpool_has_our_certificate(const model::Cluster& cluster);
 
-/// The file that brings PostgreSQL its certificate.
+/// PostgreSQL's certificate and key file.
 [[nodiscard]] RenderedFile postgresql_certificate(const model::Layout& layout,
                                                   const model::Certified& server);
-/// The same of Pgpool-II.
+/// The same for Pgpool-II.
 [[nodiscard]] RenderedFile pgpool_certificate(const model::Layout& layout,
                                               const model::Certified& server);
 
-/// Encryption in postgresql.conf; empty, where the user's settings say all of it.
+/// The TLS section of postgresql.conf; empty if TLS is off or the user configures it.
 [[nodiscard]] Section postgresql_tls(const Subject& subject);
 /// The same in pgpool.conf.
 [[nodiscard]] Section pgpool_tls(const Subject& subject);

@@ -17,7 +17,7 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-// What all that follows is rendered for.
+// The input of the functions below.
 struct Watch {
   const model::Cluster& cluster;
   const model::Layout& layout;
@@ -42,7 +42,7 @@ Service prometheus(const Watch& watch) {
           .reloads = true};
 }
 
-// Only one of them sends each message, as long as they hear each other.
+// As long as the Alertmanagers reach each other, only one sends each notification.
 Service alertmanager(const Watch& watch) {
   const auto& [cluster, layout, watcher] = watch;
   const auto peer_port = cluster.monitoring.alertmanager_peer_port;
@@ -89,7 +89,7 @@ TemplateData rows_of(const Words& words, const std::string& field) {
   for (const auto& word : words) {
     TemplateData row;
     row.set(field, quote_yaml(word));
-    // Of what Alertmanager says to Slack by itself people would have to click to see it.
+    // With Alertmanager's default Slack message, users would have to click to see the alert.
     row.set("title", quote_yaml("{{ .Status }}: {{ .GroupLabels.cluster }}"));
     row.set("text", quote_yaml("{{ range .Alerts }}{{ .Annotations.summary }}\n> "
                                "{{ .Annotations.next }}\n{{ end }}"));

@@ -10,14 +10,14 @@
 
 namespace pgmahout::render {
 
-/// A host whose Prometheus watches the cluster, and whose Alertmanager tells people.
+/// A host that runs Prometheus and Alertmanager for the cluster.
 struct Watcher {
   std::string address;
-  std::vector<std::string> all;  ///< addresses of all that watch, this one among them
-  std::string seen_at;           ///< where people open its page
+  std::vector<std::string> all;  ///< addresses of all such hosts, including this one
+  std::string seen_at;           ///< the address at which users open its web page
 };
 
-/// The configuration of the two and the units that run them. Errors: invalid.
+/// The configuration and units of both. Errors: invalid.
 [[nodiscard]] model::Result<std::vector<RenderedFile>> watcher_files(const model::Cluster& cluster,
                                                                      const model::Layout& layout,
                                                                      const Watcher& watcher);
