@@ -29,7 +29,7 @@ const model::Node* find_self(const model::Cluster& cluster) {
 
 void add_access(CLI::App& command, AccessOptions& options) {
   add_inventory_options(command, options.load,
-                        "Inventory file or directory; without it the cluster of this node");
+                        "Inventory file or directory (default: the cluster of this node)");
 }
 
 std::expected<std::unique_ptr<Access>, model::Errors> Access::open(const AccessOptions& options) {
@@ -45,12 +45,12 @@ std::expected<std::unique_ptr<Access>, model::Errors> Access::open(const AccessO
   return access;
 }
 
-// The agents of the other nodes let in nobody but the user postgres, with that user's key.
+// The agents of the other nodes accept only the user postgres, with that user's key.
 model::Result<void> Access::open_here() {
   if (std::error_code failure; !std::filesystem::exists(kDescription, failure) && !failure)
     return std::unexpected(model::Error{
         .kind = model::ErrorKind::usage,
-        .what = std::string("this machine is no node of a cluster: it has no ") + kDescription,
+        .what = std::string("this machine is not a cluster node: it has no ") + kDescription,
         .hint = "name the inventory with -i"});
   if (const auto done = ports::local::become("postgres"); !done) return done;
   auto cluster = inventory::load_description(kDescription);

@@ -13,18 +13,18 @@
 
 namespace pgmahout::cli {
 
-/// Which cluster a command is about.
+/// Selects the cluster that a command works on.
 struct AccessOptions {
-  inventory::LoadOptions load;  ///< its inventory empty: the cluster of the node that it runs on
+  inventory::LoadOptions load;  ///< without an inventory: the cluster of the local node
 };
 
 /// Adds the options that name an inventory.
 void add_access(CLI::App& command, AccessOptions& options);
 
-/// A cluster and the way to its nodes: from the controller by its inventory, as Ansible reaches
-/// them; or from one of the nodes by that node's own description, as the OS user postgres, whom
-/// root becomes for good then. Opened before any thread is started; neither moved nor copied, for
-/// the way refers to it.
+/// A cluster and the connections to its nodes. There are two modes:
+/// - On the controller, the inventory is read and the nodes are reached as Ansible reaches them.
+/// - On a node, its cluster.json is read, and root permanently becomes the OS user postgres.
+/// Open it before starting any thread. It cannot be moved or copied, because reach() refers to it.
 class Access {
  public:
   [[nodiscard]] static std::expected<std::unique_ptr<Access>, model::Errors> open(
@@ -34,8 +34,8 @@ class Access {
 
   [[nodiscard]] const model::Cluster& cluster() const { return cluster_; }
   [[nodiscard]] agent::Reach reach();
-  /// How every node is now; one that has not answered by then is silent. The first look gives
-  /// cluster() the settings that the nodes run with.
+  /// Polls every node; a node that does not answer within `patience` counts as silent. The first
+  /// call updates cluster() with the settings that the nodes actually run with.
   [[nodiscard]] model::Reports look(std::stop_token stop,
                                     ports::Duration patience = ports::Duration{5000});
   [[nodiscard]] ports::Clock& clock() { return clock_; }
@@ -46,8 +46,8 @@ class Access {
   [[nodiscard]] model::Result<void> open_here();
 
   model::Cluster cluster_;
-  bool here_ = false;          // on a node
-  const model::Node* self_{};  // that node; null: its address is down
+  bool here_ = false;          // running on a node
+  const model::Node* self_{};  // the local node; null if its address is down
   std::once_flag settled_;
   ports::SystemClock clock_;
   ports::MachineShell shell_;

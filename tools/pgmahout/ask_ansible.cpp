@@ -6,7 +6,7 @@ namespace {
 
 constexpr std::string_view kMark = "pgmahout-answer.";
 
-// As roles/cluster_facts/action_plugins does it: only what is ours, and how the hosts are reached.
+// Like roles/cluster_facts/action_plugins: only pgmahout's settings and the connection variables.
 constexpr const char* kExpression =
     "msg=pgmahout-answer.{{ {'host': inventory_hostname, 'nodes': groups['postgres'], "
     "'groups': group_names, 'settings': dict(query('ansible.builtin.varnames', *NAMES) | "
@@ -73,13 +73,12 @@ model::Result<std::vector<std::string>> ask_ansible(ports::Shell& shell,
   const auto result = shell.run({.node = "", .ssh = {}}, command_for(question), deadline);
   if (!result)
     return no_answer(result.error().kind == model::ErrorKind::failed
-                         ? "Ansible, which may know more, is not installed on this machine"
-                         : "Ansible was asked and gave no answer in time");
+                         ? "Ansible might resolve it, but is not installed on this machine"
+                         : "Ansible was asked to resolve it, but did not answer in time");
   auto answers = answers_in(result->output);
-  // Its own words may quote a secret.
-  if (result->exit_status != 0) return no_answer("Ansible was asked, and cannot resolve it either");
-  if (answers.empty())
-    return no_answer("Ansible was asked, and finds no host in the group postgres either");
+  // Ansible's error output is not shown, because it may quote a secret.
+  if (result->exit_status != 0) return no_answer("Ansible cannot resolve it either");
+  if (answers.empty()) return no_answer("Ansible finds no host in the group postgres either");
   return answers;
 }
 

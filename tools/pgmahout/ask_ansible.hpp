@@ -8,8 +8,8 @@
 
 namespace pgmahout::cli {
 
-/// Has Ansible resolve the settings of the hosts of group postgres, by its own command `ansible`,
-/// which connects to none of them. What it says of them goes through a pipe and into no log.
+/// Runs `ansible` to resolve the settings of the hosts in the group postgres. It connects to no
+/// host. The result is read from a pipe and never logged.
 [[nodiscard]] model::Result<std::vector<std::string>> ask_ansible(
     ports::Shell& shell, const inventory::AnsibleQuestion& question,
     const ports::Deadline& deadline);

@@ -34,7 +34,7 @@ model::ExitCode attach(const AttachOptions& options) {
   const auto reports = (*access)->look(stop.token());
   const auto* leader = decide::gather(cluster, reports).leader;
   const Change change{.proposal = decide::propose_attach(cluster, reports, options.node),
-                      .question = "Let Pgpool-II use " + options.node + " again?",
+                      .question = "Attach " + options.node + " to Pgpool-II again?",
                       .make =
                           [&] {
                             return attach_it(
@@ -49,10 +49,10 @@ model::ExitCode attach(const AttachOptions& options) {
 
 void add_attach(CLI::App& app, Action& action) {
   CLI::App* command =
-      app.add_subcommand("attach", "Let Pgpool-II use a node again that it takes for down");
+      app.add_subcommand("attach", "Reattach a node that Pgpool-II has marked as down");
   command->footer("example: pgmahout attach postgres2 -i inventories/proxmox --yes");
   const auto options = std::make_shared<AttachOptions>();
-  command->add_option("node", options->node, "The node")->required();
+  command->add_option("node", options->node, "Node to attach")->required();
   add_change_options(*command, options->change);
   command->callback([options, &action] { action = [options] { return attach(*options); }; });
 }

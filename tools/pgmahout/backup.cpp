@@ -31,7 +31,7 @@ struct BackupOptions {
   std::string name;  // of a mark
 };
 
-/// The cluster, who answers in it, and until when.
+/// Sends requests to the cluster's nodes, each with a time limit; a signal cancels them.
 struct Asked {
   Access& access;
   ports::SignalStop stop;
@@ -54,7 +54,7 @@ struct Asked {
 model::Result<model::KeptBackups> make(const BackupOptions& options, const Asked& asked) {
   const auto pair = asked.pair();
   if (!pair) return std::unexpected(pair.error());
-  const std::string work = pair->maker + " backs up the data of " + pair->primary;
+  const std::string work = pair->maker + " is backing up the data of " + pair->primary;
   std::optional<PassingLine> line(work);
   const auto answer = asked.order(
       pair->maker,
@@ -70,7 +70,7 @@ model::Result<model::KeptBackups> make(const BackupOptions& options, const Asked
   return model::KeptBackups{*made};
 }
 
-// Any node can tell; the first that answers does.
+// Every node can list the backups, so the first answer is used.
 model::ExitCode list(const BackupOptions& options, const Asked& asked) {
   model::Result<nlohmann::json> answer;
   for (const auto& node : asked.access.cluster().nodes) {
@@ -94,7 +94,7 @@ void share_mark(const Asked& asked, nlohmann::json request, const std::string& p
   for (const auto& node : asked.access.cluster().nodes) {
     if (node.name == primary) continue;
     if (const auto done = asked.order(node.name, request, kToFindOut); !done)
-      std::cerr << "warning: " << node.name << " does not know the mark: " << done.error().what
+      std::cerr << "warning: " << node.name << " could not record the mark: " << done.error().what
                 << "\n";
   }
 }
@@ -106,12 +106,12 @@ model::ExitCode mark(const BackupOptions& options, const Asked& asked) {
       asked.order(pair->primary, {{"operation", "mark"}, {"name", options.name}}, kToFindOut);
   if (!answer) return refuse({answer.error()});
   share_mark(asked, *answer, pair->primary);
-  std::cout << "a restore can go back to \"" << options.name << "\", which is at "
+  std::cout << "created the restore point \"" << options.name << "\" at "
             << model::field<std::string>(*answer, "lsn", "?") << "\n";
   return model::ExitCode::ok;
 }
 
-// That it fails is what one wants to know.
+// Runs a test restore. A failed test is a result too, and is reported with its reason.
 model::ExitCode prove(const Asked& asked) {
   const auto pair = asked.pair();
   if (!pair) return refuse({pair.error()});
@@ -124,9 +124,9 @@ model::ExitCode prove(const Asked& asked) {
   const auto wrong = model::field<std::string>(*answer, "wrong", "");
   if (!wrong.empty())
     return refuse({{.kind = model::ErrorKind::failed,
-                    .what = "the data of " + moment + " could not be brought back: " + wrong,
+                    .what = "the test restore to " + moment + " failed: " + wrong,
                     .node = pair->maker}});
-  std::cout << "the backups hold the data of " << moment << ", whole; to see that took "
+  std::cout << "the test restore to " << moment << " succeeded; it took "
             << model::field(*answer, "seconds", 0) << " s\n";
   return model::ExitCode::ok;
 }
@@ -142,7 +142,7 @@ model::Result<void> check(const BackupOptions& options) {
   if (!marks && !options.name.empty())
     return std::unexpected(wrong_words(options.what + " takes no name"));
   if (options.full && options.what != "make")
-    return std::unexpected(wrong_words("--full is about a backup that is made"));
+    return std::unexpected(wrong_words("--full applies only when making a backup"));
   return {};
 }
 
@@ -167,16 +167,16 @@ model::ExitCode backup(const BackupOptions& options) {
 
 void add_backup(CLI::App& app, Action& action) {
   const auto options = std::make_shared<BackupOptions>();
-  CLI::App* command = app.add_subcommand(
-      "backup", "Make a backup, list or try those that there are, or name a moment to go back to");
+  CLI::App* command =
+      app.add_subcommand("backup", "Make, list or test backups, or create a named restore point");
   command->footer(
       "example: pgmahout backup -i inventories/mine\n"
-      "which there are: pgmahout backup list -i inventories/mine\n"
-      "to see that they can be restored: pgmahout backup prove -i inventories/mine\n"
-      "before something risky: pgmahout backup mark before-release-7 -i inventories/mine");
+      "list the backups: pgmahout backup list -i inventories/mine\n"
+      "run a test restore: pgmahout backup prove -i inventories/mine\n"
+      "before a risky change: pgmahout backup mark before-release-7 -i inventories/mine");
   command->add_option("what", options->what, "make (default), list, mark or prove")
       ->check(CLI::IsMember({"make", "list", "mark", "prove"}));
-  command->add_option("name", options->name, "Of the moment that is marked");
+  command->add_option("name", options->name, "Name of the restore point, for mark");
   add_access(*command, options->access);
   command->add_flag("--full", options->full,
                     "Back up everything, not only what has changed since the last full backup");

@@ -25,15 +25,15 @@ namespace {
 using model::ErrorKind;
 using model::ExitCode;
 
-// Longer than the slowest machines and mirrors take; then something is stuck.
+// More than the slowest machines and mirrors need; a longer run is stuck.
 constexpr ports::Duration kForThePlaybook = std::chrono::hours(3);
 constexpr int kToSettleSeconds = 60;
 
 bool was_stopped(BootstrapWork& work) {
   if (!work.stop.stop_requested()) return false;
   work.give_up({{.kind = ErrorKind::interrupted,
-                 .what = "a signal ended it",
-                 .hint = "run it again: it goes on where it was"}});
+                 .what = "interrupted by a signal",
+                 .hint = "run it again to continue"}});
   return true;
 }
 
@@ -44,7 +44,7 @@ void print_table(const BootstrapWork& work, const model::Verification& verificat
 
 // Step 3.
 bool look_at_machines(BootstrapWork& work) {
-  work.tell("looking whether the machines are fit (about half a minute)");
+  work.tell("running the preflight checks (about half a minute)");
   work.result.preflight =
       look_before(work.cluster, {work.shell, work.crew, work.clock, work.stop}, kPreflightSeconds);
   if (was_stopped(work)) return false;
@@ -54,15 +54,15 @@ bool look_at_machines(BootstrapWork& work) {
   if (!plain) print_table(work, *work.result.preflight);
   work.result.exit_code = code;
   if (code == ExitCode::ok) return true;
-  work.tell("the machines are not fit yet; nothing of the cluster was set up");
+  work.tell("the machines did not pass the preflight checks; the cluster was not set up");
   return false;
 }
 
 std::string about_restart(const model::Cluster& cluster) {
   if (cluster.adopt.empty()) return "";
   return " If PostgreSQL on " + cluster.adopt +
-         " is not the cluster's yet, it restarts once, for some seconds; so do its standbys on the "
-         "other nodes.";
+         " is not part of the cluster yet, it restarts once, for a few seconds; so do its standbys "
+         "on the other nodes.";
 }
 
 bool ask_to_begin(BootstrapWork& work) {
@@ -73,7 +73,7 @@ bool ask_to_begin(BootstrapWork& work) {
                                         "?" + about_restart(work.cluster) + " [y/N] ");
   if (!answer) return work.give_up({answer.error()});
   if (*answer == "y" || *answer == "Y" || *answer == "yes") return true;
-  return work.give_up({{.kind = ErrorKind::refused, .what = "not wanted; no cluster was set up"}});
+  return work.give_up({{.kind = ErrorKind::refused, .what = "cancelled; no cluster was set up"}});
 }
 
 // Step 4.
@@ -118,8 +118,8 @@ bool prove(BootstrapWork& work) {
   return true;
 }
 
-// A cluster in use keeps its data. One of today may be what an earlier run has made that was cut
-// off.
+// A cluster in use keeps its data. A cluster less than a day old is replaced, because an
+// interrupted earlier run may have created it.
 ExitCode bring_lost_data(const BootstrapWork& work) {
   constexpr std::chrono::hours kNew{24};
   const auto now = work.clock.wall_time();
@@ -140,21 +140,21 @@ void carry_out(BootstrapWork& work, const std::filesystem::path& playbook) {
   work.result.exit_code = bring_lost_data(work);
 }
 
-// What can be wrong without any machine is looked at before anything is done.
+// Checked before any machine is touched.
 model::Result<void> expect_somebody(const BootstrapOptions& options, ports::Terminal& terminal) {
   if (options.yes || options.check || terminal.is_terminal()) return {};
   return std::unexpected(
       model::Error{.kind = ErrorKind::usage,
-                   .what = "nobody is there to be asked: this is no terminal",
-                   .hint = "add --yes to go on without a question, or --check to change nothing"});
+                   .what = "cannot ask for confirmation without a terminal",
+                   .hint = "add --yes to skip the question, or --check to change nothing"});
 }
 
 ExitCode bootstrap(const BootstrapOptions& options) {
   if (options.json && options.from_backups)
     return refuse(
         {{.kind = ErrorKind::usage,
-          .what = "--json tells nothing of what --from-backups does",
-          .hint = "leave it out, and use pgmahout restore --latest --of last --json then"}});
+          .what = "--json cannot be combined with --from-backups",
+          .hint = "omit --from-backups, then run pgmahout restore --latest --of last --json"}});
   const auto loaded = load_reachable(options.load);
   if (!loaded) return refuse(loaded.error());
   for (const auto& warning : loaded->warnings) std::cerr << "pgmahout: " << warning << "\n";
@@ -174,15 +174,15 @@ ExitCode bootstrap(const BootstrapOptions& options) {
 }
 
 void add_host_key_options(CLI::App& command, BootstrapOptions& options) {
-  command.add_option("--fingerprint", options.fingerprints,
-                     "NODE=SHA256:..., the host key of a machine as its console shows it; again "
-                     "for each");
+  command.add_option(
+      "--fingerprint", options.fingerprints,
+      "Expected host key as NODE=SHA256:..., read at the machine's console; repeat for each node");
   command.add_flag("--accept-new-host-keys", options.accept_new_host_keys,
-                   "Pin whatever unknown machines show; a changed key is refused all the same");
+                   "Pin unknown host keys without asking; a changed key is still refused");
   command.add_option("--login", options.login,
-                     "Whom the password lets in, root for instance; else the inventory's user");
+                     "User for the password login, such as root (default: the inventory's user)");
   command.add_option("--password-file", options.password_file,
-                     "File with that password, readable by you alone; else it is asked for");
+                     "File with that user's password, readable only by you (default: prompt)");
 }
 
 }  // namespace
@@ -202,24 +202,26 @@ void BootstrapWork::tell(const std::string& text) const {
 
 void add_bootstrap(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
-      "bootstrap", "Make a proven cluster of fresh machines: trust, login, look, set up, verify");
+      "bootstrap",
+      "Set up a cluster on fresh machines: host keys, SSH login, preflight, install, verify");
   command->footer(
       "example: pgmahout bootstrap -i inventories/mine\n"
-      "without questions: pgmahout bootstrap -i inventories/mine --yes --password-file FILE "
+      "unattended: pgmahout bootstrap -i inventories/mine --yes --password-file FILE "
       "--fingerprint postgres1=SHA256:...");
   const auto options = std::make_shared<BootstrapOptions>();
   add_inventory_options(*command, options->load)->required();
   add_host_key_options(*command, *options);
-  command->add_option("--playbook", options->playbook,
-                      "site.yml; else the one beside the inventory, in a folder above it, or here");
-  command->add_flag("--from-backups", options->from_backups,
-                    "All machines of an earlier cluster are lost: bring its last data into the new "
-                    "one");
+  command->add_option(
+      "--playbook", options->playbook,
+      "Path of site.yml (default: search beside the inventory, above it, then here)");
+  command->add_flag(
+      "--from-backups", options->from_backups,
+      "After losing all machines of a cluster: restore its latest data into the new one");
   command->add_flag("--check", options->check,
-                    "Say what is missing and what would change, and change nothing");
+                    "Show what is missing and what would change, without changing anything");
   command->add_flag("-y,--yes", options->yes,
-                    "Do it without asking; unknown host keys are not accepted by that");
-  command->add_flag("--json", options->json, "Print what was found and done as JSON");
+                    "Do not ask for confirmation; this does not accept unknown host keys");
+  command->add_flag("--json", options->json, "Print the findings and results as JSON");
   command->callback([options, &action] { action = [options] { return bootstrap(*options); }; });
 }
 

@@ -15,12 +15,12 @@
 
 namespace pgmahout::cli {
 
-/// What the command line says.
+/// The command line of `pgmahout bootstrap`.
 struct BootstrapOptions {
   inventory::LoadOptions load;
   std::vector<std::string> fingerprints;
   bool accept_new_host_keys = false;
-  std::string login;  ///< whom the password lets in; empty: the inventory's own user
+  std::string login;  ///< user for the password login; empty: the inventory's user
   std::optional<std::filesystem::path> password_file;
   std::filesystem::path playbook;
   bool from_backups = false;
@@ -29,32 +29,32 @@ struct BootstrapOptions {
   bool json = false;
 };
 
-/// With what the steps work, and what they have found so far. A step returns whether the next one
-/// may follow; when not, it has said why in `result`.
+/// State shared by the steps, and their results so far. Each step returns whether to continue; if
+/// not, `result` holds the reason.
 struct BootstrapWork {
   const BootstrapOptions& options;
   const model::Cluster& cluster;
   ports::Terminal& terminal;
   ports::Clock& clock;
   std::stop_token stop;
-  std::vector<ports::Target> targets;  ///< as Ansible will log in, in the order of the nodes
+  std::vector<ports::Target> targets;  ///< Ansible's logins, in the order of the nodes
   ports::MachineShell shell;
   ports::ssh::SshDoor door;
   ports::Threads crew;
   model::Bootstrap result;
 
-  /// Ends with these errors, and the exit code of the first. False, for the step to return.
+  /// Records the errors and the exit code of the first one. Returns false, for the step to return.
   bool give_up(model::Errors errors);
-  /// For people who wait; nothing with --json.
+  /// Prints a progress message, except with --json.
   void tell(const std::string& text) const;
 };
 
-/// The machines as the inventory says that Ansible logs in, by key.
+/// The key-based SSH login that Ansible uses for each machine, according to the inventory.
 [[nodiscard]] std::vector<ports::Target> login_targets(const model::Cluster& cluster);
 
-/// Step 1: every host key is pinned, by what the person says of those that are not.
+/// Step 1: pins every host key. The user has to confirm unknown keys.
 [[nodiscard]] bool trust_hosts(BootstrapWork& work);
-/// Step 2: the key lets Ansible's user in everywhere, and that user becomes root.
+/// Step 2: ensures that Ansible's user can log in everywhere by key and become root.
 [[nodiscard]] bool let_ansible_in(BootstrapWork& work);
 
 }  // namespace pgmahout::cli

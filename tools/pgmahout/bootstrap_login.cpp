@@ -32,7 +32,7 @@ std::string who_runs_this() {
   return entry.pw_name;
 }
 
-// The values of those that went well; the errors of the others go into `errors`.
+// Returns the values of the successful answers and appends the failures to `errors`.
 template <typename Value>
 std::vector<Value> parted(std::vector<model::Result<Value>> answers, model::Errors& errors) {
   std::vector<Value> values;
@@ -54,9 +54,9 @@ model::Error unknown_keys(const std::vector<model::HostKey>& keys, model::ErrorK
   return {.kind = kind,
           .what = "the host keys of " + names_of(keys) + " are not pinned",
           .hint =
-              "compare what is shown with each machine's own (at its console: ssh-keygen -lf "
-              "/etc/ssh/ssh_host_ed25519_key.pub); then give --fingerprint NODE=SHA256:... "
-              "for each, or --accept-new-host-keys in a network that you trust"};
+              "compare each fingerprint shown with the machine's own (at its console: ssh-keygen "
+              "-lf /etc/ssh/ssh_host_ed25519_key.pub); then pass --fingerprint NODE=SHA256:... for "
+              "each, or --accept-new-host-keys on a trusted network"};
 }
 
 model::Result<decide::HostKeyTrust> trust_of(const BootstrapOptions& options) {
@@ -69,21 +69,21 @@ model::Result<decide::HostKeyTrust> trust_of(const BootstrapOptions& options) {
   return trust;
 }
 
-// Nothing but the whole word will do, and no option answers for the person.
+// Only the full word "yes" is accepted, and --yes does not answer this question.
 model::Result<void> ask_about(BootstrapWork& work, const std::vector<model::HostKey>& keys) {
   std::cerr << "These host keys are not known yet. Compare each with the machine's own, at its "
                "console:\n  ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\n"
             << report::host_keys_text(keys) << std::flush;
   if (!work.terminal.is_terminal())
     return std::unexpected(unknown_keys(keys, model::ErrorKind::refused));
-  const auto answer = work.terminal.ask("Are they the machines' own? Type yes to pin them: ");
+  const auto answer = work.terminal.ask("Do the fingerprints match? Type yes to pin them: ");
   if (!answer) return std::unexpected(answer.error());
   if (*answer == "yes") return {};
   return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                       .what = "the host keys were not accepted; nothing was done"});
 }
 
-// With --check they are only shown, and nothing behind them can be looked at.
+// With --check unknown keys are only listed, so the machines cannot be checked any further.
 bool show_unknown(BootstrapWork& work, const std::vector<model::HostKey>& unknown) {
   std::cerr << "Not pinned yet:\n" << report::host_keys_text(unknown) << std::flush;
   work.give_up({unknown_keys(unknown, model::ErrorKind::refused)});
@@ -107,10 +107,10 @@ bool is_ready(const model::LoginOutcome& login) { return login.key_works && logi
 
 model::Error not_ready(const model::LoginOutcome& login) {
   return {.kind = model::ErrorKind::refused,
-          .what = login.key_works ? login.user + " does not become root without a password"
-                                  : "no key of yours lets " + login.user + " in",
+          .what = login.key_works ? login.user + " cannot become root without a password"
+                                  : "the user " + login.user + " accepts none of your SSH keys",
           .node = login.node,
-          .hint = "without --check this is set up, with the password"};
+          .hint = "run without --check to set this up with the password"};
 }
 
 bool show_not_ready(BootstrapWork& work) {
@@ -122,7 +122,8 @@ bool show_not_ready(BootstrapWork& work) {
   return false;
 }
 
-// Asked once for all: fresh machines of one kind have one. Empty where nobody can be asked.
+// One password for all machines, as fresh machines of one kind share it. Empty if none is given and
+// there is no terminal.
 model::Result<model::Secret> password_for(BootstrapWork& work) {
   const auto& options = work.options;
   if (options.password_file) return act::read_password_file(*options.password_file);
@@ -135,7 +136,7 @@ model::Result<model::Secret> password_for(BootstrapWork& work) {
   return work.terminal.ask_secret("Password of " + user + " on the machines: ");
 }
 
-// The one that Ansible's ssh will use.
+// The private key that Ansible's ssh will use.
 std::filesystem::path key_file_of(const ports::Target& target) {
   const auto& [named, configured] = std::tie(target.ssh->private_key_file, target.ssh->key_files);
   if (!named.empty()) return named;
@@ -145,7 +146,7 @@ std::filesystem::path key_file_of(const ports::Target& target) {
 
 using PublicKeys = std::map<std::filesystem::path, std::string>;
 
-// One after the other, for several machines may want the same new key.
+// Runs sequentially, because several machines may need the same new key.
 model::Result<PublicKeys> public_keys(BootstrapWork& work) {
   PublicKeys keys;
   const ports::Deadline deadline(work.clock, kToLook, work.stop);
@@ -161,9 +162,9 @@ model::Result<PublicKeys> public_keys(BootstrapWork& work) {
 
 std::string what_was_set_up(const model::LoginOutcome& login) {
   std::string text;
-  if (login.key_added) text = "the key lets " + login.user + " in now";
+  if (login.key_added) text = "the user " + login.user + " accepts your SSH key now";
   if (login.sudo_added)
-    text += (text.empty() ? "" : ", and ") + login.user + " becomes root without a password";
+    text += (text.empty() ? "" : ", and ") + login.user + " can become root without a password";
   return text;
 }
 

@@ -20,10 +20,10 @@ model::Error not_allowed(const model::Proposal& proposal) {
   return {
       .kind = model::ErrorKind::refused,
       .what = proposal.command + " refused, nothing was done: " + report::failed_checks(proposal),
-      .hint = "each says above what to do"};
+      .hint = "each failed check above says what to do"};
 }
 
-// How it ends when it is not made.
+// Reports a change that was refused, cancelled or failed.
 ExitCode end_with(const ChangeOptions& options, const Change& change, const model::Error& error) {
   if (!options.json) return refuse({error});
   const auto code = exit_code(error.kind);
@@ -52,8 +52,8 @@ model::Result<void> ask(const std::string& question, const std::stop_token& stop
   if (!terminal.is_terminal())
     return std::unexpected(model::Error{
         .kind = model::ErrorKind::usage,
-        .what = "nobody is there to be asked: this is no terminal",
-        .hint = "add --yes to go on without a question, or --dry-run to see what would be done"});
+        .what = "cannot ask for confirmation without a terminal",
+        .hint = "add --yes to skip the question, or --dry-run to see what would be done"});
   const auto answer = terminal.ask(question + (word.empty() ? " [y/N] " : " Type " + word + ": "));
   if (!answer) return std::unexpected(answer.error());
   if (word.empty() ? *answer == "y" || *answer == "Y" || *answer == "yes" : *answer == word)
@@ -64,13 +64,13 @@ model::Result<void> ask(const std::string& question, const std::stop_token& stop
 
 void add_change_options(CLI::App& command, ChangeOptions& options) {
   add_access(command, options.access);
-  command.add_option("--facts", options.access.load.facts, "Facts of the hosts (JSON), - is stdin");
-  command.add_flag("--dry-run", options.dry_run, "Say what would be done, and do nothing");
-  command.add_flag("-y,--yes", options.yes, "Do it without asking");
-  command.add_flag("--json", options.json, "Print what was proposed and how it ended as JSON");
+  command.add_option("--facts", options.access.load.facts,
+                     "JSON file with host facts, or - for stdin");
+  command.add_flag("--dry-run", options.dry_run, "Show the plan without changing anything");
+  command.add_flag("-y,--yes", options.yes, "Do not ask for confirmation");
+  command.add_flag("--json", options.json, "Print the plan and the result as JSON");
 }
 
-// It is of no use to try what is refused anyway.
 void rehearse_from(Access& access, const model::Node& node, const std::stop_token& stop,
                    model::Proposal& proposal) {
   if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;

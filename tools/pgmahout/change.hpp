@@ -11,7 +11,7 @@
 
 namespace pgmahout::cli {
 
-/// What every command that changes a cluster takes.
+/// Options common to all commands that change a cluster.
 struct ChangeOptions {
   AccessOptions access;
   bool dry_run = false;
@@ -19,40 +19,41 @@ struct ChangeOptions {
   bool json = false;
 };
 
-/// Adds them.
+/// Adds these options to a command.
 void add_change_options(CLI::App& command, ChangeOptions& options);
 
-/// What a command brings: what it proposes, the question that is asked before, and how it is done.
+/// A change as a command defines it: the proposal, the confirmation question and the action.
 struct Change {
   model::Proposal proposal;
   std::string question;
   std::function<model::Result<model::ChangeResult>()> make;
-  std::stop_token stop;  ///< ends a question that waits for its answer
-  std::string word;      ///< that has to be typed as the answer; empty: yes
+  std::stop_token stop;  ///< cancels the wait for the user's answer
+  std::string word;      ///< the user must type this to confirm; empty: y or yes
 };
 
-/// Shows what is proposed; refuses when something that must hold does not; asks once on a terminal
-/// (--yes answers, and without either it is a usage error); makes the change and tells how it
-/// ended. With --dry-run it is only shown.
+/// Shows the proposal and refuses if a precondition fails. Otherwise asks for confirmation, makes
+/// the change and reports the result. --yes skips the question; with neither --yes nor a terminal
+/// it is a usage error. --dry-run only shows the proposal.
 [[nodiscard]] model::ExitCode carry_through(const ChangeOptions& options, const Change& change);
 
-/// Adds to a proposal in which all holds whether that node can order all the others now: it tries.
+/// Tests whether `node` can send commands to all other nodes now, and adds the result as a
+/// precondition. Skipped if the proposal is already refused or has nothing to do.
 void rehearse_from(Access& access, const model::Node& node, const std::stop_token& stop,
                    model::Proposal& proposal);
 
-/// Adds to such a one whether that node can be stopped and started now.
+/// The same for whether PostgreSQL on `node` can be stopped and started now.
 void rehearse_at(Access& access, const model::Node& node, const std::stop_token& stop,
                  model::Proposal& proposal);
 
-/// Shows what is proposed; nothing with --json. Error: refused, something that must hold does not.
+/// Prints the proposal, except with --json. Errors: refused, if a precondition fails.
 [[nodiscard]] model::Result<void> show_proposal(const ChangeOptions& options,
                                                 const model::Proposal& proposal);
 
-/// Asks a person on the terminal; an error unless the answer is yes, or `word` where there is one.
+/// Asks the user on the terminal. Returns an error unless the answer is yes, or `word` if given.
 [[nodiscard]] model::Result<void> ask(const std::string& question, const std::stop_token& stop,
                                       const std::string& word = "");
 
-/// A step of a change that goes on, for people who wait; not with --json.
+/// Prints a progress message, except with --json.
 void tell_step(const ChangeOptions& options, const std::string& step);
 
 }  // namespace pgmahout::cli

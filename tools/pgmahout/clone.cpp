@@ -48,9 +48,10 @@ model::Result<void> check(const CloneOptions& options, const model::Cluster& clu
     return std::unexpected(
         usage("--max-rate takes kB/s, or a number with k or M, from 32 kB/s to 1 GB/s"));
   if (options.from_backups && !cluster.backup.wanted())
-    return std::unexpected(usage("the cluster has no backups", "leave --from-backups out"));
+    return std::unexpected(usage("the cluster has no backups", "omit --from-backups"));
   if (options.from_backups && !options.max_rate.empty())
-    return std::unexpected(usage("--max-rate is about copies of the primary, not of the backups"));
+    return std::unexpected(
+        usage("--max-rate applies to copies from the primary, not to --from-backups"));
   return {};
 }
 
@@ -70,12 +71,12 @@ model::Result<decide::CloneDecision> decision_in(const model::Result<nlohmann::j
   if (!action)
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::failed,
-                     .what = "it does not say what it would do",
+                     .what = "the node's answer names no known clone action",
                      .hint = "is the same version of pgmahout installed on every node?"});
   return decide::CloneDecision{*action, model::field<std::string>(*answer, "reason", "")};
 }
 
-/// One order to clone, from the question who is primary to the last copy.
+/// One run of `pgmahout clone`, from finding the primary to the last copy.
 class Clone {
  public:
   Clone(const CloneOptions& options, Access& access)
@@ -91,7 +92,7 @@ class Clone {
     if (deadline_.stopped()) return model::ExitCode::interrupted;
     const Change change{.proposal = decide::propose_clone(access_.cluster(), primary, forecasts,
                                                           options_.from_backups),
-                        .question = "Make them standbys of " + primary.value_or("") + "?",
+                        .question = "Make these nodes standbys of " + primary.value_or("") + "?",
                         .make = [&] { return make(*primary); },
                         .stop = stop_.token()};
     return carry_through(options_.change, change);
@@ -108,7 +109,7 @@ class Clone {
     });
   }
 
-  // Every copy is waited for, also when another has failed.
+  // Waits for every copy, even if one has failed.
   [[nodiscard]] model::Result<model::ChangeResult> make(const std::string& primary) {
     const auto begun = access_.clock().now();
     CloneDisplay display(options_.nodes, options_.change.json);
@@ -158,19 +159,22 @@ model::ExitCode run(const CloneOptions& options) {
 
 void add_clone(CLI::App& app, Action& action) {
   auto options = std::make_shared<CloneOptions>();
-  CLI::App* command = app.add_subcommand("clone", "Make nodes standbys of the live primary");
-  command->add_option("nodes", options->nodes, "Nodes to make standbys, all at once")->required();
+  CLI::App* command =
+      app.add_subcommand("clone", "Copy the running primary to nodes and make them its standbys");
+  command->add_option("nodes", options->nodes, "Nodes to clone, in parallel")->required();
   command->footer("example: pgmahout clone postgres3 -i inventories/proxmox --replace");
   add_change_options(*command, options->change);
   command->add_option("--from", options->from, "The primary (default: ask the nodes)");
   command->add_flag("--from-backups", options->from_backups,
-                    "Take the data from the last backup, and spare the primary");
-  command->add_flag("--replace", options->replace,
-                    "Throw away a data directory of this cluster that is no healthy standby");
+                    "Copy from the latest backup, to keep the load off the primary");
+  command->add_flag(
+      "--replace", options->replace,
+      "Discard an existing data directory of this cluster unless it is a healthy standby");
   command->add_flag("--start,!--no-start", options->start,
                     "Start PostgreSQL and wait until it streams (default)");
-  command->add_option("--max-rate", options->max_rate, "Of each copy: kB/s, or a number with k, M");
-  command->add_option("--deadline", options->deadline_seconds, "Seconds that it may take")
+  command->add_option("--max-rate", options->max_rate,
+                      "Rate limit per copy: kB/s, or a number with k or M");
+  command->add_option("--deadline", options->deadline_seconds, "Time limit in seconds")
       ->default_val(43200)
       ->check(CLI::Range(1, 86400));
   command->callback([options, &action] { action = [options] { return run(*options); }; });

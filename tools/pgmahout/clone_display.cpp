@@ -52,7 +52,7 @@ void CloneDisplay::finished(const std::string& node, const model::Result<nlohman
   std::cerr << node << ": " << verdict(answer) << "\n" << std::flush;
 }
 
-// Goes up over what was drawn before and writes every line anew.
+// Moves the cursor up over the previous output and redraws every line.
 void CloneDisplay::draw() {
   if (drawn_) std::cerr << report::lines_up(lines_.size());
   for (const auto& line : lines_)

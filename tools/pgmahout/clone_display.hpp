@@ -11,11 +11,11 @@
 
 namespace pgmahout::cli {
 
-/// Shows several copies at once on standard error: bars on a terminal, else how each ended. All its
-/// members may be called from any thread.
+/// Shows parallel copies on standard error: progress bars on a terminal, otherwise only each
+/// result. Thread-safe.
 class CloneDisplay {
  public:
-  /// Quiet: nothing is shown.
+  /// With `quiet` nothing is shown.
   CloneDisplay(const std::vector<std::string>& nodes, bool quiet);
 
   void progress(const std::string& node, const nlohmann::json& progress);

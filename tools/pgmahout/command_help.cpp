@@ -28,13 +28,13 @@ model::OptionHelp help_of(const CLI::Option& option) {
   return help;
 }
 
-// A group of options has its parent's --help once more.
+// An option group repeats its parent's --help.
 bool has_option(const model::CommandHelp& command, const std::vector<std::string>& names) {
   return std::ranges::find(command.options, names, &model::OptionHelp::names) !=
          command.options.end();
 }
 
-// Groups of options are nameless commands; options without a group are hidden.
+// CLI11 models option groups as nameless commands, and hides options that have no group.
 void add_options(const CLI::App& app, model::CommandHelp& command) {
   for (const CLI::Option* option : app.get_options()) {
     const auto help = help_of(*option);

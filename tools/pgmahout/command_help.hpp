@@ -5,7 +5,7 @@
 
 namespace pgmahout::cli {
 
-/// All that the commands say of themselves, without those that are hidden.
+/// The names, options and help texts of all commands that are not hidden.
 [[nodiscard]] model::CommandLine command_line(const CLI::App& app);
 
 }  // namespace pgmahout::cli

@@ -8,13 +8,13 @@
 
 namespace pgmahout::cli {
 
-/// What main() runs after the command line was read: set by the chosen command's callback.
+/// The function that main() runs after parsing; the chosen command's callback sets it.
 using Action = std::function<model::ExitCode()>;
 
 /// Prints the errors to standard error; the exit code is that of the first.
 [[nodiscard]] model::ExitCode refuse(const model::Errors& errors);
 
-// Each adds one subcommand; its callback sets `action`. One file a command.
+// Each adds one subcommand, whose callback sets `action`. Each command has its own file.
 void add_attach(CLI::App& app, Action& action);
 void add_backup(CLI::App& app, Action& action);
 void add_bootstrap(CLI::App& app, Action& action);

@@ -13,7 +13,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-// A shell that completes shows nothing where nothing can be known: there is no error to tell.
+// Errors are ignored: during completion the shell simply offers no names.
 std::vector<std::string> known_nodes(const inventory::LoadOptions& load) {
   std::vector<std::string> names;
   if (load.inventory.empty()) {
@@ -52,11 +52,10 @@ model::ExitCode complete(const CLI::App& app, const CompletionOptions& options) 
 }  // namespace
 
 void add_completion(CLI::App& app, Action& action) {
-  CLI::App* command =
-      app.add_subcommand("completion", "Print a script that completes what is typed in a shell");
+  CLI::App* command = app.add_subcommand("completion", "Print a shell completion script");
   command->footer("example: source <(pgmahout completion bash)");
   const auto options = std::make_shared<CompletionOptions>();
-  // "nodes" is what those scripts ask for.
+  // The completion scripts call "nodes" to get the node names.
   command->add_option("shell", options->what, "bash, zsh or fish")
       ->required()
       ->check(CLI::IsMember({"bash", "zsh", "fish", "nodes"}));

@@ -31,22 +31,23 @@ struct DiagnoseOptions {
   int deadline_seconds = 45;
 };
 
-// What stands in the way before anybody is asked.
+// Checks the options before any node is contacted.
 std::optional<model::Error> objection(const DiagnoseOptions& options, const Access& access) {
   if (!options.node.empty() && access.cluster().find(options.node) == nullptr)
     return model::Error{.kind = model::ErrorKind::refused,
-                        .what = "the cluster has no " + options.node,
-                        .hint = "pgmahout status names its nodes"};
+                        .what = "the cluster has no node " + options.node,
+                        .hint = "pgmahout status lists the nodes"};
   std::error_code failure;
   if (!options.bundle.empty() &&
       std::filesystem::exists(std::filesystem::symlink_status(options.bundle, failure)))
     return model::Error{.kind = model::ErrorKind::refused,
-                        .what = options.bundle + " is there already",
+                        .what = options.bundle + " already exists",
                         .hint = "name another file; nothing is overwritten"};
   return std::nullopt;
 }
 
-// As `pgmahout verify` does; what it cannot say is told as not seen.
+// Runs the checks of `pgmahout verify`. Returns nothing if they cannot run; the diagnosis then
+// reports them as not seen.
 std::optional<model::Verification> verification_of(const model::Cluster& known,
                                                    const ports::Deadline& deadline) {
   model::Cluster cluster = known;
@@ -109,25 +110,25 @@ model::ExitCode diagnose(const DiagnoseOptions& options) {
 
 void add_diagnose(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
-      "diagnose", "Name what is wrong, with what shows it and the next command; changes nothing");
+      "diagnose",
+      "Show each problem with its evidence and the command to run next; changes nothing");
   const auto options = std::make_shared<DiagnoseOptions>();
   command->footer(
       "example: pgmahout diagnose --all -i inventories/proxmox --bundle diagnosis.tar.gz\n"
       "on a node: pgmahout diagnose postgres2");
-  auto* about = command->add_option_group("about", "what is looked at");
-  about->add_option("node", options->node, "The node that it is about");
+  auto* about = command->add_option_group("about", "What to diagnose");
+  about->add_option("node", options->node, "A single node");
   about->add_flag("--all", options->all, "The whole cluster");
-  about->add_flag("--list", options->list, "Print every diagnosis that there is, as a table")
-      ->group("");
+  about->add_flag("--list", options->list, "Print a table of all known diagnoses")->group("");
   about->require_option(1);
   add_access(*command, options->access);
-  command->add_flag("--json", options->json, "As JSON");
-  command->add_option("--bundle", options->bundle,
-                      "Write a new archive (.tar.gz) with everything that was seen, for who helps; "
-                      "secrets are left out");
+  command->add_flag("--json", options->json, "Print the diagnosis as JSON");
+  command->add_option(
+      "--bundle", options->bundle,
+      "Write everything collected to a new support archive (.tar.gz), without secrets");
   command
       ->add_option("--deadline", options->deadline_seconds,
-                   "Seconds after which a node that has not answered counts as silent")
+                   "Seconds to wait for the nodes to answer")
       ->check(CLI::Range(10, 600))
       ->capture_default_str();
   command->callback([options, &action] { action = [options] { return diagnose(*options); }; });

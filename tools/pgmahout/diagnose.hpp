@@ -10,16 +10,15 @@
 
 namespace pgmahout::cli {
 
-/// What the cluster said when it was looked at.
+/// Everything that diagnose collected from the cluster.
 struct Seen {
   model::Reports reports;
   model::Evidences evidences;
   std::optional<model::Verification> verification;  ///< only from the controller
 };
 
-/// diagnose_bundle.cpp: writes what was seen, the diagnosis and what the nodes are set up to be
-/// into a new archive of that name, without secrets. Errors: refused when it is there already;
-/// failed.
+/// Writes the collected data, the diagnosis and the cluster's configuration to a new archive,
+/// without secrets. Errors: refused if the file exists; failed.
 [[nodiscard]] model::Result<void> write_diagnosis(const std::string& file, Access& access,
                                                   const Seen& seen, const std::string& diagnosis,
                                                   const std::stop_token& stop);

@@ -28,7 +28,7 @@ std::string tail_text(const model::Result<model::LogTail>& tail) {
               : "# " + to_string(tail.error()) + "\n";
 }
 
-// Its logs and files as they are, everything else as one document.
+// A node's logs and files are stored as separate files, and the rest as one JSON document.
 void add_node(const model::Node& node, const model::Result<model::NodeEvidence>& evidence,
               std::vector<act::BundleFile>& files) {
   const std::string folder = "nodes/" + node.name + "/";

@@ -6,7 +6,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-// "{node}" is a place for a name, and a bar would end the cell.
+// Placeholders such as "{node}" become italics. A bar is escaped, or it would end the cell.
 std::string cell_of(std::string_view text) {
   std::string cell;
   for (const char letter : text) {

@@ -4,7 +4,7 @@
 
 namespace pgmahout::cli {
 
-/// The rule book as the table of docs/diagnose.md.
+/// The diagnosis rules as the Markdown table in docs/diagnose.md.
 [[nodiscard]] std::string diagnoses_markdown();
 
 }  // namespace pgmahout::cli

@@ -69,23 +69,22 @@ ExitCode compare_files(const DrillOptions& options) {
   return ExitCode::ok;
 }
 
-// What can be known to be wrong before anybody is asked or hurt.
+// Checks the options before any node is contacted.
 model::Result<void> check_options(const DrillOptions& options) {
   const auto wrong = [](std::string what, std::string hint) {
     return std::unexpected(
         model::Error{.kind = ErrorKind::usage, .what = std::move(what), .hint = std::move(hint)});
   };
   if (options.scenario.empty())
-    return wrong("it is not said how the cluster is to be broken",
-                 "name a scenario, or two reports with --compare");
+    return wrong("no drill scenario was given", "name a scenario, or two reports with --compare");
   if (options.compare.size() > 1)
-    return wrong("two reports are compared without a drill", "leave the scenario away");
+    return wrong("comparing two reports runs no drill", "omit the scenario");
   if (options.access.load.inventory.empty())
-    return wrong("a drill is run from the controller", "name the inventory with -i");
+    return wrong("a drill must be run from the controller", "name the inventory with -i");
   return {};
 }
 
-// Without making it: a drill that is refused leaves nothing behind.
+// Does not create the file, so a refused drill leaves nothing behind.
 bool can_be_written(const std::filesystem::path& file) {
   if (access(file.c_str(), F_OK) == 0) return access(file.c_str(), W_OK) == 0;
   const auto folder = file.has_parent_path() ? file.parent_path() : std::filesystem::path(".");
@@ -116,7 +115,7 @@ class DrillCommand {
          .reports = reports,
          .scenario = order.scenario,
          .steps = agent::drill_steps(order.scenario, order.rounds, order.hold)});
-    // Whoever leads after the blow has to do it.
+    // Any node may be the leader after the failure, so each must be able to run the failover.
     for (const auto& node : access_.cluster().nodes)
       rehearse_from(access_, node, stop_.token(), proposal);
     if (!options_.json) std::cout << report::proposal_text(proposal, report::stdout_style());
@@ -131,7 +130,7 @@ class DrillCommand {
   [[nodiscard]] static model::Error not_well(const model::Proposal& proposal) {
     return {.kind = ErrorKind::refused,
             .what = "drill refused, nothing was broken: " + report::failed_checks(proposal),
-            .hint = "each says above what to do"};
+            .hint = "each failed check above says what to do"};
   }
 
   [[nodiscard]] model::Error other_name() const {
@@ -139,14 +138,14 @@ class DrillCommand {
             .what = "nothing was broken: the cluster's name is " + access_.cluster().name};
   }
 
-  // Before anybody is asked anything; on a terminal the name is typed later.
+  // Runs before any node is contacted. On a terminal, confirm() asks for the name later.
   [[nodiscard]] model::Result<void> check_name() {
     ports::StandardTerminal terminal(stop_.token());
     if (options_.yes_break.empty() && !options_.dry_run && !terminal.is_terminal())
       return std::unexpected(model::Error{
           .kind = ErrorKind::usage,
-          .what = "nobody is there to be asked: this is no terminal",
-          .hint = "name the cluster that may be broken with --yes-break, or see with --dry-run"});
+          .what = "cannot ask for confirmation without a terminal",
+          .hint = "confirm with --yes-break and the cluster's name, or preview with --dry-run"});
     if (!options_.yes_break.empty() && options_.yes_break != access_.cluster().name)
       return std::unexpected(other_name());
     return {};
@@ -156,8 +155,8 @@ class DrillCommand {
     if (!options_.yes_break.empty()) return {};
     ports::StandardTerminal terminal(stop_.token());
     const auto typed = terminal.ask(
-        "This breaks the cluster on purpose, and its clients wait or "
-        "lose their sessions. Type its name to go on: ");
+        "This breaks the cluster on purpose: its clients will wait or lose their sessions. Type "
+        "the cluster's name to continue: ");
     if (!typed) return std::unexpected(typed.error());
     if (*typed != access_.cluster().name) return std::unexpected(other_name());
     return {};
@@ -199,13 +198,13 @@ class DrillCommand {
     const auto style = report::stdout_style();
     std::cout << (options_.json ? report::drill_json(drilled) : report::drill_text(drilled, style));
     if (!options_.html.empty() && !(std::ofstream(options_.html) << report::drill_html(drilled)))
-      std::cerr << "the page could not be written to " << options_.html << "\n";
+      std::cerr << "cannot write the HTML report to " << options_.html << "\n";
     if (!options_.compare.empty()) tell_difference(drilled);
     if (drilled.error) tell_state();
     return exit_code(drilled);
   }
 
-  // Beside the report, which is JSON for programs, it is for people.
+  // With --json the comparison goes to standard error, so that standard output stays valid JSON.
   void tell_difference(const model::DrillReport& drilled) const {
     const auto before = observe::read_figures(options_.compare.front());
     if (!before) return;
@@ -213,10 +212,11 @@ class DrillCommand {
         << report::drill_comparison(*before, decide::figures_of(drilled), report::stdout_style());
   }
 
-  // However it ended early, a person wants to know what is left of the cluster.
+  // After a drill that ended early, the user needs to know what state the cluster is in.
   void tell_state() {
     const auto complaints = decide::complaints_of(access_.cluster(), access_.look({}));
-    std::cerr << (complaints.empty() ? "the cluster is well now\n" : "not well now:\n");
+    std::cerr << (complaints.empty() ? "the cluster is healthy now\n"
+                                     : "the cluster is not healthy now:\n");
     for (const auto& complaint : complaints) std::cerr << "  " << complaint << "\n";
   }
 
@@ -242,31 +242,32 @@ void add_drill(CLI::App& app, Action& action) {
   command->footer(
       "example: pgmahout drill crash -i inventories/staging --dry-run\n"
       "for scripts: pgmahout drill power -i inventories/staging --yes-break NAME --json\n"
-      "two reports: pgmahout drill --compare before.json --compare after.json");
+      "compare two reports: pgmahout drill --compare before.json --compare after.json");
   const auto options = std::make_shared<DrillOptions>();
-  command->add_option("scenario", options->scenario, "How to break it")
+  command->add_option("scenario", options->scenario, "Failure to cause")
       ->check(CLI::IsMember(scenario_names()));
   add_access(*command, options->access);
-  command->add_option("--rounds", options->rounds, "How often, one after the other")
+  command->add_option("--rounds", options->rounds, "Number of consecutive rounds")
       ->check(CLI::Range(1, 100))
       ->capture_default_str();
-  command->add_option("--hold", options->hold_seconds, "Seconds for which a partition lasts")
+  command->add_option("--hold", options->hold_seconds, "Duration of a partition in seconds")
       ->check(CLI::Range(5, 600))
       ->capture_default_str();
   command
       ->add_option("--patience", options->patience_seconds,
-                   "Seconds after which a cluster that is not well again is told as that")
+                   "Seconds to wait for the cluster to become healthy again")
       ->check(CLI::Range(10, 3600))
       ->capture_default_str();
   command->add_option("--yes-break", options->yes_break,
-                      "The name of the cluster that may be broken: nobody is asked then");
-  command->add_option("--html", options->html, "File for a page that shows each round over time");
+                      "Confirm with the cluster's name instead of being asked");
+  command->add_option("--html", options->html,
+                      "Write an HTML report with a chart of each round to this file");
   command
       ->add_option("--compare", options->compare,
-                   "Earlier report (JSON) to show beside this one; given twice nothing is broken")
+                   "Earlier JSON report to compare with; given twice, only compares the two")
       ->allow_extra_args(false);
   command->add_flag("--json", options->json, "Print the report as JSON");
-  command->add_flag("--dry-run", options->dry_run, "Say what would be done, and do nothing");
+  command->add_flag("--dry-run", options->dry_run, "Show the plan without changing anything");
   command->callback(
       [options, &action] { action = [options] { return drill_as_wanted(*options); }; });
 }

@@ -5,8 +5,8 @@
 
 namespace pgmahout::cli {
 
-/// Files are rendered from facts. When nobody gave them the machines are asked; false when not all
-/// of them answered.
+/// Gathers the host facts that rendering needs and adds them to the cluster. Returns false if a
+/// machine did not answer.
 [[nodiscard]] bool complete_facts(model::Cluster& cluster, const agent::Questions& questions);
 
 }  // namespace pgmahout::cli

@@ -27,13 +27,14 @@ std::vector<std::string> steps_of(const decide::Evidence& evidence,
   const auto* lost = evidence.cluster.find(proposal.from);
   if (lost == nullptr) return {};
   auto steps = plan::sentences(plan::secure(lost->id, false, evidence.seen), evidence.cluster);
-  steps.push_back(
-      "compare what they have received, and promote " +
-      (proposal.to.empty() ? std::string("who has most") : proposal.to + ", if nobody has more"));
+  steps.push_back("compare the WAL that the standbys have received, and promote " +
+                  (proposal.to.empty() ? std::string("the most advanced one")
+                                       : proposal.to + ", unless another has more"));
   return steps;
 }
 
-// Whose Pgpool-II leads is told at once; any other node that answers does as well.
+// Prefers the Pgpool-II leader's node, so that the leader learns of the change at once. Any other
+// node that answers can run the failover too.
 const model::Node* executor(const decide::Evidence& evidence) {
   if (evidence.leader != nullptr && evidence.report(*evidence.leader) != nullptr)
     return evidence.leader;
@@ -58,7 +59,7 @@ model::Result<model::ChangeResult> fail_over(const FailoverOptions& options, Acc
                                {"lost", proposal.from},
                                {"to", options.to},
                                {"allow_data_loss", options.allow_data_loss}};
-  tell_step(options.change, "asking " + where.name + " to do it");
+  tell_step(options.change, "running the failover on " + where.name);
   const auto answer = agent::call(access.reach(), where, request,
                                   ports::Deadline(access.clock(), kToFailOver, change.stop));
   if (!answer) return std::unexpected(answer.error());
@@ -90,15 +91,15 @@ model::ExitCode failover(const FailoverOptions& options) {
 
 void add_failover(CLI::App& app, Action& action) {
   CLI::App* command =
-      app.add_subcommand("failover", "Promote a standby by hand, when nobody is primary");
+      app.add_subcommand("failover", "Promote a standby manually when the cluster has no primary");
   command->footer(
       "example: pgmahout failover -i inventories/proxmox --dry-run\n"
       "on a node: pgmahout failover --to postgres3 --allow-data-loss");
   const auto options = std::make_shared<FailoverOptions>();
   add_change_options(*command, options->change);
-  command->add_option("--to", options->to, "Who is preferred among those with equally much");
+  command->add_option("--to", options->to, "Preferred standby among those with the most WAL");
   command->add_flag("--allow-data-loss", options->allow_data_loss,
-                    "Also when it cannot be proven that nothing acknowledged is lost");
+                    "Promote even without proof that all acknowledged commits survive");
   command->callback([options, &action] { action = [options] { return failover(*options); }; });
 }
 

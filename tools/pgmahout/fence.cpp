@@ -9,7 +9,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-// An orderly stop may take half a minute.
+// A clean shutdown may take half a minute.
 constexpr ports::Duration kToHold{70000};
 constexpr ports::Duration kToLetGo{5000};
 
@@ -32,11 +32,11 @@ model::Result<model::ChangeResult> tell_node(const FenceOptions& options, Access
 std::string question_of(const std::string& node, const model::Node* beside) {
   std::string question = "Stop PostgreSQL on " + node + " and keep it down?";
   if (beside == nullptr) return question;
-  return question + " It accepts writes, as " + beside->name + " does: what only " + node +
-         " has written is given up.";
+  return question + " It accepts writes, and so does " + beside->name + ": data written only on " +
+         node + " will be discarded.";
 }
 
-// An agent of before knows no "beside".
+// "beside" is sent only when needed, because older agents do not know it.
 nlohmann::json request_to_hold(const std::string& reason, const model::Node* beside) {
   nlohmann::json request{{"operation", "hold"}, {"reason", reason}};
   if (beside != nullptr) request["beside"] = beside->name;
@@ -74,7 +74,7 @@ model::ExitCode unfence(const FenceOptions& options) {
           [&] {
             return tell_node(options, **access, {{"operation", "let-go"}},
                              ports::Deadline((*access)->clock(), kToLetGo, stop.token()),
-                             options.node + " may come back: see pgmahout status --watch");
+                             options.node + " may rejoin now: see pgmahout status --watch");
           },
       .stop = stop.token()};
   return carry_through(options.change, change);
@@ -83,25 +83,24 @@ model::ExitCode unfence(const FenceOptions& options) {
 }  // namespace
 
 void add_fence(CLI::App& app, Action& action) {
-  CLI::App* command = app.add_subcommand(
-      "fence",
-      "Stop a standby, or one of two nodes that accept writes, and keep it down, over reboots, "
-      "until pgmahout unfence");
+  CLI::App* command = app.add_subcommand("fence",
+                                         "Stop a standby, or one of two primaries, and keep it "
+                                         "down across reboots until pgmahout unfence");
   command->footer(
       "example: pgmahout fence postgres3 -i inventories/proxmox --reason 'new disk' --yes");
   const auto options = std::make_shared<FenceOptions>();
-  command->add_option("node", options->node, "The node")->required();
+  command->add_option("node", options->node, "Node to fence")->required();
   add_change_options(*command, options->change);
-  command->add_option("--reason", options->reason, "Why, for who sees it in pgmahout status")
+  command->add_option("--reason", options->reason, "Reason to show in pgmahout status")
       ->capture_default_str();
   command->callback([options, &action] { action = [options] { return fence(*options); }; });
 }
 
 void add_unfence(CLI::App& app, Action& action) {
-  CLI::App* command = app.add_subcommand("unfence", "End what pgmahout fence began");
+  CLI::App* command = app.add_subcommand("unfence", "Let a fenced node rejoin as a standby");
   command->footer("example: pgmahout unfence postgres3 -i inventories/proxmox --yes");
   const auto options = std::make_shared<FenceOptions>();
-  command->add_option("node", options->node, "The node")->required();
+  command->add_option("node", options->node, "Node to unfence")->required();
   add_change_options(*command, options->change);
   command->callback([options, &action] { action = [options] { return unfence(*options); }; });
 }

@@ -40,7 +40,7 @@ model::ExitCode history(const HistoryOptions& options) {
 
 void add_history(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
-      "history", "Tell the cluster's timelines: when, why, from whom to whom, and what was lost");
+      "history", "Show each change of primary: timeline, time, reason, nodes and data loss");
   const auto options = std::make_shared<HistoryOptions>();
   command->footer(
       "example: pgmahout history -i inventories/proxmox\non a node: pgmahout history --json");
@@ -48,7 +48,7 @@ void add_history(CLI::App& app, Action& action) {
   command->add_flag("--json", options->json, "Print the history as JSON");
   command
       ->add_option("--deadline", options->deadline_seconds,
-                   "Seconds after which a node that has not answered counts as silent")
+                   "Seconds to wait for the nodes to answer")
       ->check(CLI::Range(1, 600))
       ->capture_default_str();
   command->callback([options, &action] { action = [options] { return history(*options); }; });

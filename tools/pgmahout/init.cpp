@@ -23,12 +23,12 @@ struct InitOptions {
   bool json = false;
 };
 
-// Stands for what is asked of the server later.
+// Placeholder until the adopted server reports its real version.
 constexpr const char* kAnyVersion = "17";
 // Long enough for a slow machine; nothing is copied.
 constexpr std::chrono::seconds kToLook{60};
 
-// Its version is asked of the server itself.
+// Takes the settings of the adopted server, including its version, from the server itself.
 std::expected<void, model::Errors> describe_adopted(const InitOptions& options,
                                                     ports::Terminal& terminal, std::stop_token stop,
                                                     model::NewInventory& inventory) {
@@ -42,7 +42,7 @@ std::expected<void, model::Errors> describe_adopted(const InitOptions& options,
   return std::unexpected(model::Errors{
       {.kind = model::ErrorKind::refused,
        .what = "PostgreSQL " + inventory.postgresql_version + " runs there, not " + wanted,
-       .hint = "leave --pg-version out: a cluster is made of what is there"}});
+       .hint = "omit --pg-version: an adopted server keeps its version"}});
 }
 
 model::ExitCode print_made(const model::MadeInventory& made, bool json) {
@@ -51,11 +51,11 @@ model::ExitCode print_made(const model::MadeInventory& made, bool json) {
             << std::flush;
   if (std::cout.good()) return model::ExitCode::ok;
   return refuse({{.kind = model::ErrorKind::incomplete,
-                  .what = "the inventory is made, but standard output cannot be written to",
+                  .what = "the inventory was created, but writing to standard output failed",
                   .hint = "is its disk full?"}});
 }
 
-// What can be wrong without an answer is looked at before anything is asked.
+// The directory and the vault key are checked before the user is asked anything.
 model::ExitCode init(const InitOptions& options) {
   const ports::SignalStop stop;
   const auto target = act::free_place(options.directory);
@@ -84,50 +84,53 @@ model::ExitCode init(const InitOptions& options) {
 
 void add_init(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
-      "init", "Make an inventory, from options or, on a terminal, from a few questions");
+      "init", "Create an inventory from options, or interactively on a terminal");
   command->footer(
       "example: pgmahout init inventories/mine\n"
-      "from a PostgreSQL in use: pgmahout init inventories/mine --adopt postgres1 ...\n"
-      "without questions: pgmahout init inventories/mine --vip 10.0.0.180 "
+      "from a running PostgreSQL: pgmahout init inventories/mine --adopt postgres1 ...\n"
+      "unattended: pgmahout init inventories/mine --vip 10.0.0.180 "
       "--nodes postgres1=10.0.0.181,postgres2=10.0.0.182,postgres3=10.0.0.183");
   const auto options = std::make_shared<InitOptions>();
   auto& said = options->said;
-  command->add_option("directory", options->directory, "Directory to make; never overwritten")
+  command->add_option("directory", options->directory, "Directory to create; never overwritten")
       ->required();
   command->add_option("--nodes", said.nodes,
-                      "Hosts as NAME=ADDRESS,...; the first is primary at first");
-  command->add_option("--vip", said.vip, "Virtual address, a free one of the nodes' network");
+                      "Hosts as NAME=ADDRESS,...; the first is the initial primary");
+  command->add_option("--vip", said.vip, "Virtual IP: an unused address in the nodes' network");
   command->add_option("--network", said.network,
-                      "Network of the nodes; else the /24 (IPv6: /64) of the virtual address");
-  command->add_option("--cluster-name", said.cluster_name, "Name of the cluster; else pgmahout");
+                      "Network of the nodes (default: the virtual IP's /24, or /64 for IPv6)");
+  command->add_option("--cluster-name", said.cluster_name,
+                      "Name of the cluster (default: pgmahout)");
   command->add_option("--pg-version", said.postgresql_version,
-                      "Major version of PostgreSQL; else 17");
+                      "Major version of PostgreSQL (default: 17)");
   command->add_option("--profile", said.profile,
-                      "How soon a node is given up: fast, balanced or safe; else balanced");
+                      "How soon a node counts as failed: fast, balanced (default) or safe");
   command->add_option("--synchronous", said.synchronous,
-                      "Who confirms commits: quorum, priority or off; else quorum");
-  command->add_option("--ssh-user", said.ssh_user, "Who logs in to the hosts; else root");
+                      "Synchronous replication: quorum (default), priority or off");
+  command->add_option("--ssh-user", said.ssh_user, "SSH user on the hosts (default: root)");
   command->add_option("--vault-password-file", options->vault_password_file,
-                      "File with the vault's password; else a new one is made");
+                      "File with the vault's password (default: generate a new one)");
   auto& adopt = options->adopt;
   command->add_option("--adopt", adopt.host,
-                      "Node whose PostgreSQL is in use and becomes the cluster's primary");
-  command->add_option("--stack", said.stack, "Cluster manager: pgpool or patroni; else pgpool")
+                      "Node whose running PostgreSQL becomes the cluster's primary");
+  command->add_option("--stack", said.stack, "Cluster manager: pgpool (default) or patroni")
       ->excludes("--adopt");
-  command->add_option("--instance", adopt.instance, "Which of several servers there, as 15/main")
+  command
+      ->add_option("--instance", adopt.instance,
+                   "Instance to adopt if that node runs several, such as 15/main")
       ->needs("--adopt");
   command
       ->add_option("--passwords", adopt.passwords,
-                   "File with ROLE=PASSWORD for roles whose password only SCRAM knows")
+                   "File of ROLE=PASSWORD lines for roles whose password is stored as SCRAM")
       ->needs("--adopt");
   command->add_option("--lose-slots", adopt.lost_slots, "Logical slots that a failover may lose")
       ->delimiter(',')
       ->needs("--adopt");
   command
       ->add_flag("--keep-trust", adopt.keeps_trust,
-                 "Go on letting in without a password whom that server lets in so")
+                 "Keep the server's pg_hba.conf rules that allow logins without a password")
       ->needs("--adopt");
-  command->add_flag("--json", options->json, "Print what was made as JSON");
+  command->add_flag("--json", options->json, "Print the result as JSON");
   command->callback([options, &action] { action = [options] { return init(*options); }; });
 }
 

@@ -52,11 +52,13 @@ void add_inventory(CLI::App& app, Action& action) {
   command->footer("example: pgmahout inventory -i inventories/mine");
   const auto options = std::make_shared<InventoryOptions>();
   add_inventory_options(*command, options->load)->required();
-  command->add_option("--facts", options->load.facts, "Facts of the hosts (JSON), - is stdin");
+  command->add_option("--facts", options->load.facts, "JSON file with host facts, or - for stdin");
   auto* list = command->add_flag("--list", options->list,
                                  "Print the merged variables of all hosts instead, as "
                                  "ansible-inventory does, but without secrets");
-  command->add_flag("--with-secrets", options->with_secrets, "With secrets, as they are written")
+  command
+      ->add_flag("--with-secrets", options->with_secrets,
+                 "Include secrets, as written in the inventory")
       ->needs(list);
   command->callback([options, &action] {
     action = [options] { return options->list ? list_hosts(*options) : describe(*options); };

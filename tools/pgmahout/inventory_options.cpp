@@ -12,13 +12,13 @@ namespace {
 
 constexpr ports::Duration kToResolve = std::chrono::minutes(2);
 
-// It is read as for site.yml: with the group_vars beside that, and with Ansible's help where it is
-// needed.
+// Reads the inventory as site.yml would: with the group_vars beside the playbook, and through
+// Ansible where our own reader is not enough.
 void use_ansible(inventory::LoadOptions& load) {
   if (const auto playbook = act::find_playbook({}, load.inventory); playbook)
     load.playbook_directory = playbook->parent_path();
   load.ask = [](const inventory::AnsibleQuestion& question) {
-    const PassingLine asking("asking Ansible, which alone understands this inventory");
+    const PassingLine asking("running Ansible to resolve this inventory");
     ports::SystemClock clock;
     ports::local::LocalShell shell;
     return ask_ansible(shell, question, ports::Deadline(clock, kToResolve));
@@ -52,14 +52,14 @@ CLI::Option* add_inventory_options(CLI::App& command, inventory::LoadOptions& lo
       .add_option_function<std::string>(
           "-e,--extra-vars",
           [&load](const std::string& given) { load.extra_vars.push_back(given); },
-          "Variables as for ansible-playbook; again for more. Secrets in a file: @FILE")
+          "Variables as for ansible-playbook; repeatable. Pass secrets in a file: @FILE")
       ->trigger_on_parse();
   command.add_option("--vault-password-file", load.vault_password_file,
                      "File with the vault's password");
   command
       .add_option_function<std::string>(
           "--vault-id", [&load](const std::string& id) { load.vault_ids.push_back(id); },
-          "LABEL@FILE as for ansible-playbook; again for more")
+          "LABEL@FILE as for ansible-playbook; repeatable")
       ->trigger_on_parse();
   return inventory;
 }

@@ -8,7 +8,7 @@ namespace {
 
 int run(int argc, char** argv) {
   using namespace pgmahout;
-  CLI::App app{"Provision, inspect and drive a highly available PostgreSQL cluster.", "pgmahout"};
+  CLI::App app{"Provision, inspect and operate a highly available PostgreSQL cluster.", "pgmahout"};
   app.set_version_flag("--version", PGMAHOUT_VERSION);
   app.require_subcommand(1);
   cli::Action action;
@@ -58,7 +58,7 @@ int main(int argc, char** argv) {
   try {
     return run(argc, argv);
   } catch (const std::exception& error) {
-    std::cerr << "pgmahout: internal fault: " << error.what() << "\n";
+    std::cerr << "pgmahout: internal error: " << error.what() << "\n";
     return pgmahout::model::to_int(pgmahout::model::ExitCode::internal);
   }
 }

@@ -10,8 +10,8 @@ namespace pgmahout::cli {
 
 namespace {
 
-// A dot or an apostrophe at the start of a line would be a request to troff, a plain hyphen becomes
-// one that no shell takes.
+// troff reads a leading dot or apostrophe as a request, and typesets a plain hyphen as a character
+// that shells do not accept.
 std::string for_troff(const std::string& text) {
   std::string result;
   for (const char letter : text) {
@@ -93,12 +93,12 @@ model::ExitCode write_pages(const CLI::App& app, const std::filesystem::path& fo
 
 }  // namespace
 
-// For the build, so nobody else is shown it.
+// Hidden, because only the build uses it.
 void add_manual(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand("manual", "Write the manual pages into a directory");
   command->group("");
   const auto folder = std::make_shared<std::filesystem::path>();
-  command->add_option("directory", *folder, "Where they go")->required();
+  command->add_option("directory", *folder, "Output directory")->required();
   command->callback(
       [folder, &app, &action] { action = [folder, &app] { return write_pages(app, *folder); }; });
 }

@@ -25,11 +25,11 @@ struct MonitoringOptions {
   std::map<std::string, std::string> watchers;  ///< hosts and their addresses
 };
 
-// They hold no secret, and the Prometheus that reads them runs as a user of its own.
+// The files hold no secrets, and Prometheus runs as a different user.
 void let_everybody_read(const fs::path& directory, const std::vector<act::OutputFile>& files) {
   constexpr auto kFile = static_cast<fs::perms>(0644);
   constexpr auto kDirectory = static_cast<fs::perms>(0755);
-  std::error_code not_ours;  // they stay as they were
+  std::error_code not_ours;  // files of another owner keep their mode
   fs::permissions(directory, kDirectory, not_ours);
   for (const auto& file : files) fs::permissions(directory / file.path, kFile, not_ours);
 }
@@ -54,7 +54,7 @@ model::ExitCode write_files(const MonitoringOptions& options, const model::Clust
   return model::ExitCode::ok;
 }
 
-// The role that brings them there reads this.
+// Prints JSON for the role that installs these files on the monitoring hosts.
 model::ExitCode print_watchers(const MonitoringOptions& options, const model::Cluster& cluster) {
   std::vector<std::string> addresses;
   for (const auto& [name, address] : options.watchers) addresses.push_back(address);
@@ -78,14 +78,14 @@ model::ExitCode print_watchers(const MonitoringOptions& options, const model::Cl
 model::ExitCode run(const MonitoringOptions& options) {
   if (options.out.empty() == options.watchers.empty())
     return refuse({{.kind = model::ErrorKind::usage,
-                    .what = "say where the files are to be written",
+                    .what = "specify where to write the files",
                     .hint = "--out DIR"}});
   const auto loaded = inventory::load(options.load);
   if (!loaded) return refuse(loaded.error());
   for (const auto& warning : loaded->warnings) std::cerr << "pgmahout: " << warning << "\n";
   if (!loaded->cluster.monitoring.wanted())
     return refuse({{.kind = model::ErrorKind::invalid,
-                    .what = "the nodes tell a Prometheus nothing: pgmahout_monitoring is off",
+                    .what = "the nodes export no metrics: pgmahout_monitoring is off",
                     .hint = "set it to exporters, and run site.yml"}});
   return options.watchers.empty() ? write_files(options, loaded->cluster)
                                   : print_watchers(options, loaded->cluster);
@@ -95,15 +95,15 @@ model::ExitCode run(const MonitoringOptions& options) {
 
 void add_monitoring(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
-      "monitoring", "Write what a Prometheus of your own needs to watch the cluster");
+      "monitoring", "Write the files that your own Prometheus needs to monitor the cluster");
   command->footer("example: pgmahout monitoring -i inventories/mine --out /tmp/prometheus");
   const auto options = std::make_shared<MonitoringOptions>();
   add_inventory_options(*command, options->load)->required();
-  command->add_option("--out", options->out, "Write below this directory what differs there");
-  command->add_option("--facts", options->load.facts, "Facts of the hosts (JSON), - is stdin");
+  command->add_option("--out", options->out, "Output directory; only changed files are written");
+  command->add_option("--facts", options->load.facts, "JSON file with host facts, or - for stdin");
   command->add_option("--for", options->watchers,
-                      "Print as JSON, passwords too, the files of a host that runs Prometheus for "
-                      "the cluster, given as NAME ADDRESS; again for more");
+                      "Print the files of this Prometheus host (NAME ADDRESS) as JSON, including "
+                      "passwords; repeatable");
   command->callback([options, &action] { action = [options] { return run(*options); }; });
 }
 

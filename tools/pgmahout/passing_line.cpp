@@ -16,7 +16,7 @@ bool can_rewrite_lines() {
   return ::isatty(STDERR_FILENO) == 1 && (kind == nullptr || std::string_view(kind) != "dumb");
 }
 
-// What is longer than the terminal is wide would not be taken away whole.
+// The text is cut to the terminal's width, because a wrapped line could not be erased completely.
 PassingLine::PassingLine(const std::string& text) : shown_(can_rewrite_lines()) {
   if (shown_) std::cerr << text.substr(0, stderr_width() - 1) << std::flush;
 }

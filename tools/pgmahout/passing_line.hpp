@@ -4,11 +4,11 @@
 
 namespace pgmahout::cli {
 
-/// Whether a line on standard error can be written anew: a terminal, and no dumb one.
+/// Whether lines on standard error can be redrawn: it is a terminal, and TERM is not "dumb".
 [[nodiscard]] bool can_rewrite_lines();
 
-/// Says on a terminal what is being done, for as long as it lives; elsewhere nothing. Nobody else
-/// writes to standard error meanwhile.
+/// A status line that is shown for the object's lifetime, on a terminal only. Nothing else may
+/// write to standard error meanwhile.
 class PassingLine {
  public:
   explicit PassingLine(const std::string& text);

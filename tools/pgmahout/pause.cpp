@@ -21,10 +21,11 @@ struct PauseOptions {
 
 model::Error not_everywhere(const std::vector<std::string>& missed, std::size_t nodes) {
   const bool nobody = missed.size() == nodes;
-  return {.kind = nobody ? model::ErrorKind::no_answer : model::ErrorKind::incomplete,
-          .what = (nobody ? "" : "done, but not on ") + decide::listed(missed) +
-                  (nobody ? " did not answer" : ""),
-          .hint = "run it again when they answer: until then they do as before"};
+  return {
+      .kind = nobody ? model::ErrorKind::no_answer : model::ErrorKind::incomplete,
+      .what = (nobody ? "" : "done, but not on ") + decide::listed(missed) +
+              (nobody ? " did not answer" : ""),
+      .hint = "run it again when those nodes answer; until then they keep their previous state"};
 }
 
 model::Result<model::ChangeResult> tell_all(const PauseOptions& options, Access& access,
@@ -54,8 +55,8 @@ model::ExitCode pause(const PauseOptions& options) {
   const auto reports = (*access)->look(stop.token());
   const Change change{
       .proposal = decide::propose_pause(cluster, reports, options.pause),
-      .question = options.pause ? "Pause it? A primary that dies is not replaced then."
-                                : "Go on with automatic failover?",
+      .question = options.pause ? "Pause automatic failover? A failed primary will not be replaced."
+                                : "Resume automatic failover?",
       .make =
           [&] {
             return tell_all(options, **access,
@@ -69,16 +70,17 @@ model::ExitCode pause(const PauseOptions& options) {
 
 void add_pause(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
-      "pause", "Replace no primary that is lost, until pgmahout resume; survives reboots");
+      "pause", "Pause automatic failover until pgmahout resume; survives reboots");
   command->footer("example: pgmahout pause -i inventories/proxmox --reason 'new switch' --yes");
   const auto options = std::make_shared<PauseOptions>();
   add_change_options(*command, options->change);
-  command->add_option("--reason", options->reason, "Why, for who sees it in pgmahout status");
+  command->add_option("--reason", options->reason, "Reason to show in pgmahout status");
   command->callback([options, &action] { action = [options] { return pause(*options); }; });
 }
 
 void add_resume(CLI::App& app, Action& action) {
-  CLI::App* command = app.add_subcommand("resume", "End what pgmahout pause began");
+  CLI::App* command =
+      app.add_subcommand("resume", "Resume automatic failover after pgmahout pause");
   command->footer("example: pgmahout resume -i inventories/proxmox --yes");
   const auto options = std::make_shared<PauseOptions>();
   options->pause = false;

@@ -44,11 +44,11 @@ model::Error why_it_ended(const std::string& playbook, const model::PlaybookRun&
   const bool changed = !check && changes_of(run) > 0;
   model::Error error{.kind = changed ? model::ErrorKind::incomplete : model::ErrorKind::failed,
                      .what = playbook + " ended with status " + std::to_string(run.exit_status),
-                     .hint = "the whole story is in " + run.log +
-                             "; when its reason is gone, run it again: it goes on where it was"};
+                     .hint = "the full log is in " + run.log +
+                             "; fix the cause, then run the command again to continue"};
   if (run.interrupted) {
     error.kind = model::ErrorKind::interrupted;
-    error.what = "a signal ended " + playbook;
+    error.what = "a signal interrupted " + playbook;
   } else if (!run.failures.empty()) {
     const auto& last = run.failures.back();
     error.node = last.host;

@@ -9,15 +9,15 @@
 
 namespace pgmahout::cli {
 
-/// Shows how far a playbook is, on standard error: on a terminal one line that is written anew,
-/// else a line a play.
+/// Shows a playbook's progress on standard error: one redrawn line on a terminal, otherwise one
+/// line per play.
 class PlaybookDisplay {
  public:
   explicit PlaybookDisplay(bool quiet);
 
   void show(const model::PlaybookProgress& progress, std::int64_t took_ms,
             std::optional<std::int64_t> left_ms);
-  /// Takes the line away; what follows begins at the left.
+  /// Erases the line, so that later output starts in the first column.
   void finish();
 
  private:
@@ -27,8 +27,7 @@ class PlaybookDisplay {
   std::size_t plays_told_ = 0;
 };
 
-/// Why a playbook of that name did not end well, and what to do then. With `check` it has changed
-/// nothing.
+/// The error for a failed or interrupted playbook run. With `check` the run has changed nothing.
 [[nodiscard]] model::Error why_it_ended(const std::string& playbook, const model::PlaybookRun& run,
                                         bool check);
 

@@ -25,8 +25,8 @@ struct PreflightOptions {
 
 model::Verification look_and_say_so(const model::Cluster& cluster, const Tools& tools,
                                     int deadline_seconds) {
-  const PassingLine looking("looking at every machine and its package sources, " +
-                            std::to_string(deadline_seconds) + " s at the most");
+  const PassingLine looking("checking every machine and its package sources, up to " +
+                            std::to_string(deadline_seconds) + " s");
   return look_before(cluster, tools, deadline_seconds);
 }
 
@@ -57,14 +57,15 @@ model::Verification look_before(const model::Cluster& cluster, const Tools& tool
 
 void add_preflight(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
-      "preflight", "Look whether machines and network are fit for a cluster; changes nothing");
+      "preflight",
+      "Check that the machines and the network are ready for a cluster; changes nothing");
   command->footer("example: pgmahout preflight -i inventories/mine");
   const auto options = std::make_shared<PreflightOptions>();
   add_inventory_options(*command, options->load)->required();
   command->add_flag("--json", options->json, "Print the report as JSON");
   command
       ->add_option("--deadline", options->deadline_seconds,
-                   "Seconds after which a machine that has not answered counts as silent")
+                   "Seconds to wait for the machines to answer")
       ->check(CLI::Range(10, 600))
       ->capture_default_str();
   command->callback([options, &action] { action = [options] { return preflight(*options); }; });

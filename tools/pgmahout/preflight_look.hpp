@@ -9,10 +9,10 @@
 
 namespace pgmahout::cli {
 
-/// Seconds within which a machine has told all of itself, its package sources included.
+/// Default time limit for probing a machine, including its package sources.
 inline constexpr int kPreflightSeconds = 60;
 
-/// With what the machines are asked.
+/// The ports used to probe the machines.
 struct Tools {
   ports::Shell& shell;
   ports::Crew& crew;
@@ -20,7 +20,7 @@ struct Tools {
   std::stop_token stop;
 };
 
-/// Asks all machines, and judges.
+/// Probes all machines and evaluates the preflight checks.
 [[nodiscard]] model::Verification look_before(const model::Cluster& cluster, const Tools& tools,
                                               int deadline_seconds);
 

@@ -6,9 +6,8 @@
 
 namespace pgmahout::cli {
 
-/// Reads an inventory whose hosts are going to be connected to: what this machine's ssh knows of
-/// them, such as a jump host, is asked and entered. Errors: those of inventory::load, and what ssh
-/// refuses.
+/// Loads an inventory in order to connect to its hosts, and adds the local ssh configuration for
+/// each, such as a jump host. Errors: those of inventory::load, and options that ssh rejects.
 [[nodiscard]] std::expected<inventory::Loaded, model::Errors> load_reachable(
     const inventory::LoadOptions& options);
 

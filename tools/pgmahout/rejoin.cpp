@@ -13,7 +13,7 @@ namespace pgmahout::cli {
 namespace {
 
 constexpr ports::Duration kToPreview{15000};
-// A copy may be what it takes.
+// A rejoin may need a full copy.
 constexpr std::chrono::hours kToRejoin{24};
 
 struct RejoinOptions {
@@ -25,7 +25,7 @@ nlohmann::json request_to_follow(const std::string& primary, bool dry_run) {
   return {{"operation", "rejoin"}, {"primary", primary}, {"dry_run", dry_run}, {"by_hand", true}};
 }
 
-// What the node itself says that it takes, or why it cannot be.
+// Asks the node which rejoin method it would use, or why it cannot rejoin.
 void ask_for_steps(Access& access, const model::Node& node, const std::string& primary,
                    model::Proposal& proposal) {
   const auto answer = agent::call(access.reach(), node, request_to_follow(primary, true),
@@ -73,7 +73,7 @@ model::ExitCode rejoin(const RejoinOptions& options) {
   if (proposal.allowed() && proposal.nothing_to_do.empty())
     ask_for_steps(**access, *cluster.find(options.node), primary, proposal);
   change.question = "Make " + options.node + " a standby of " + primary +
-                    "? What it has and the primary has not is kept aside.";
+                    "? Any data that the primary lacks is set aside.";
   change.make = [&] { return rejoin_it(options, **access, primary, change); };
   change.stop = stop.token();
   return carry_through(options.change, change);
@@ -83,10 +83,10 @@ model::ExitCode rejoin(const RejoinOptions& options) {
 
 void add_rejoin(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
-      "rejoin", "Make a node that fell out a standby of the primary, by the least that will do");
+      "rejoin", "Make a node a standby of the primary again, by the cheapest method that works");
   command->footer("example: pgmahout rejoin postgres1 -i inventories/proxmox --dry-run");
   const auto options = std::make_shared<RejoinOptions>();
-  command->add_option("node", options->node, "The node")->required();
+  command->add_option("node", options->node, "Node to rejoin")->required();
   add_change_options(*command, options->change);
   command->callback([options, &action] { action = [options] { return rejoin(*options); }; });
 }

@@ -25,22 +25,22 @@ struct ReloadOptions {
   }
 };
 
-// What waits for a restart is the same everywhere, as a rule: it is told once.
+// The parameters that need a restart are usually the same on all nodes, so they are listed once.
 model::ChangeResult told(const std::vector<std::string>& names,
                          const std::set<std::string>& pending) {
-  std::string what = "read again: " + decide::listed(names);
+  std::string what = "reloaded: " + decide::listed(names);
   if (!pending.empty())
     what += "; " + decide::listed({pending.begin(), pending.end()}) +
-            " wait for a restart: pgmahout restart";
+            " will take effect after pgmahout restart";
   return {.what = what};
 }
 
-// Nothing was done only where nobody has read anything.
+// If any node has reloaded, the failure counts as an incomplete change.
 model::Error not_everywhere(const std::vector<std::string>& names, model::Error failure) {
   if (names.empty()) return failure;
   failure.kind = model::ErrorKind::incomplete;
-  failure.what = "read again by " + decide::listed(names) + ", and not by " + failure.node + ": " +
-                 failure.what;
+  failure.what =
+      "reloaded on " + decide::listed(names) + ", but not on " + failure.node + ": " + failure.what;
   return failure;
 }
 
@@ -75,7 +75,7 @@ model::ExitCode reload(const ReloadOptions& options) {
   const auto reports = (*access)->look(stop.token());
   const Change change{
       .proposal = decide::propose_reload((*access)->cluster(), reports, options.nodes),
-      .question = "Let them read their files again?",
+      .question = "Reload the configuration on these nodes?",
       .make =
           [&] {
             return reload_all(options, **access,
@@ -89,10 +89,10 @@ model::ExitCode reload(const ReloadOptions& options) {
 
 void add_reload(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
-      "reload", "Let PostgreSQL and Pgpool-II read their files again, if those are in order");
+      "reload", "Check and reload the configuration of PostgreSQL and Pgpool-II");
   command->footer("example: pgmahout reload -i inventories/proxmox --yes");
   const auto options = std::make_shared<ReloadOptions>();
-  command->add_option("nodes", options->nodes, "The nodes; none: all");
+  command->add_option("nodes", options->nodes, "Nodes to reload (default: all)");
   add_change_options(*command, options->change);
   command->callback([options, &action] { action = [options] { return reload(*options); }; });
 }

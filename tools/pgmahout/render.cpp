@@ -54,8 +54,8 @@ ExitCode compare(const RenderOptions& options, const std::vector<act::OutputFile
   return print(*difference, difference->empty() ? ExitCode::ok : ExitCode::not_as_it_should_be);
 }
 
-// Before site.yml nobody has asked the machines. A name that no device has is refused by none of
-// the files, and found by whoever reads them.
+// Without facts the network devices are unknown. The placeholder is valid in every file and stands
+// out to a reader.
 void mark_unknown(model::Cluster& cluster) {
   constexpr const char* kMark = "DEVICE-OF-HOST";
   std::string names;
@@ -65,16 +65,16 @@ void mark_unknown(model::Cluster& cluster) {
     names += (names.empty() ? "" : ", ") + node.name;
   }
   if (names.empty()) return;
-  std::cerr << "pgmahout: what only the machines know is not in these files: " << kMark
+  std::cerr << "pgmahout: these files were rendered without host facts: " << kMark
             << " stands for the network device of " << names
-            << ", sizes are those of a small machine, and host keys are missing. site.yml asks "
-               "the machines; --facts takes what they said\n";
+            << ", sizes are those of a small machine, and host keys are missing. site.yml gathers "
+               "the facts; pass them with --facts\n";
 }
 
 ExitCode render_cluster(const RenderOptions& options) {
   if (options.json == !options.out.empty() || (options.diff && options.json))
     return refuse({{.kind = model::ErrorKind::usage,
-                    .what = "say what to do with the files",
+                    .what = "specify what to do with the files",
                     .hint = "--out DIR, --diff --out DIR, or --json"}});
   auto loaded = inventory::load(options.load);
   if (!loaded) return refuse(loaded.error());
@@ -82,7 +82,7 @@ ExitCode render_cluster(const RenderOptions& options) {
   if (!options.load.facts) mark_unknown(loaded->cluster);
   auto hosts = render::render_hosts(loaded->cluster, options.host);
   if (!hosts) return refuse({hosts.error()});
-  // Without the machines' facts nobody knows which servers have a certificate that serves.
+  // Only the facts show which servers already have a usable certificate.
   if (options.load.facts)
     if (const auto renewed = act::renew_certificates(loaded->cluster, *hosts, std::time(nullptr));
         !renewed)
@@ -100,12 +100,13 @@ void add_render(CLI::App& app, Action& action) {
   command->footer("example: pgmahout render -i inventories/mine --out /tmp/look --diff");
   const auto options = std::make_shared<RenderOptions>();
   add_inventory_options(*command, options->load)->required();
-  command->add_option("--facts", options->load.facts, "Facts of the hosts (JSON), - is stdin");
+  command->add_option("--facts", options->load.facts, "JSON file with host facts, or - for stdin");
   command->add_option("--host", options->host, "Only this host");
-  command->add_option("--out", options->out, "Write below this directory what differs there");
-  command->add_flag("--diff", options->diff,
-                    "Print what --out would change and write nothing; 1 when something would");
-  command->add_flag("--json", options->json, "Print everything, passwords too, as JSON");
+  command->add_option("--out", options->out, "Output directory; only changed files are written");
+  command->add_flag(
+      "--diff", options->diff,
+      "Show what --out would change, without writing; exit code 1 if anything differs");
+  command->add_flag("--json", options->json, "Print all files as JSON, including passwords");
   command->callback(
       [options, &action] { action = [options] { return render_cluster(*options); }; });
 }

@@ -27,11 +27,11 @@ model::Error with_rest(model::Error error, const std::string& node, bool begun) 
   if (!interrupted && (begun || error.kind == model::ErrorKind::no_answer))
     error.kind = model::ErrorKind::incomplete;
   error.what = node + ": " + error.what;
-  error.hint += std::string(error.hint.empty() ? "" : "; ") + "run it again to go on";
+  error.hint += std::string(error.hint.empty() ? "" : "; ") + "run it again to continue";
   return error;
 }
 
-// One node after the other; what an earlier run did is done again, which harms nobody.
+// Restarts one node at a time. A second run restarts the finished nodes again, which is harmless.
 class Restart {
  public:
   Restart(const RestartOptions& options, Access& access) : options_(options), access_(access) {}
@@ -41,7 +41,7 @@ class Restart {
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
     const decide::RestartWish wish{access_.cluster(), reports, options_.nodes};
     const Change change{.proposal = propose(wish),
-                        .question = "Restart PostgreSQL there, one after the other?",
+                        .question = "Restart PostgreSQL on these nodes, one at a time?",
                         .make = [&] { return make(decide::restart_order(wish), reports); },
                         .stop = stop_.token()};
     return carry_through(options_.change, change);
@@ -50,7 +50,7 @@ class Restart {
  private:
   [[nodiscard]] std::string manager() const { return model::traits_of(access_.cluster()).manager; }
 
-  // Half way through it would be too late to find out.
+  // Rehearses on every node first, so that a problem does not surface halfway through.
   [[nodiscard]] model::Proposal propose(const decide::RestartWish& wish) {
     auto proposal = decide::propose_restart(wish);
     const auto order = decide::restart_order(wish);
@@ -71,7 +71,7 @@ class Restart {
       begun = true;
     }
     if (order.primary == nullptr)
-      return model::ChangeResult{.what = "restarted, and all of them stream",
+      return model::ChangeResult{.what = "restarted; all of them are streaming",
                                  .primary = primary->name};
     return change_places(order, begun);
   }
@@ -86,7 +86,7 @@ class Restart {
     return wait_until_used(node);
   }
 
-  // The next one goes down when this one serves again.
+  // The next node is stopped only after this one is back in service.
   [[nodiscard]] model::Result<void> wait_until_used(const model::Node& node) {
     const ports::Deadline deadline(access_.clock(), kToBeUsed, stop_.token());
     const auto used = [&] { return stop_.token().stop_requested() || is_used(node); };
@@ -96,9 +96,9 @@ class Restart {
     }
     if (deadline.stopped())
       return std::unexpected(model::Error{.kind = model::ErrorKind::interrupted,
-                                          .what = "interrupted; it was restarted"});
+                                          .what = "interrupted after the node was restarted"});
     return std::unexpected(model::Error{.kind = model::ErrorKind::incomplete,
-                                        .what = manager() + " does not use it again",
+                                        .what = manager() + " has not put the node back in service",
                                         .hint = "see pgmahout status"});
   }
 
@@ -111,22 +111,24 @@ class Restart {
                *beliefs, [&](const auto& belief) { return belief.id == node.id && belief.up; });
   }
 
-  // With a successor that is chosen now: all standbys were restarted since it was proposed.
+  // Restarts the primary by a switchover. The leader is looked up again, because the standbys have
+  // restarted since the proposal.
   [[nodiscard]] model::Result<model::ChangeResult> change_places(const decide::RestartOrder& order,
                                                                  bool begun) {
     if (order.successor == nullptr)
       return std::unexpected(with_rest({.kind = model::ErrorKind::refused,
-                                        .what = "no standby can take its place",
+                                        .what = "no standby can take over as primary",
                                         .hint = "see pgmahout status"},
                                        order.primary->name, begun));
     tell_step(options_.change, "restarting " + order.primary->name + ": " + order.successor->name +
-                                   " takes its place");
+                                   " takes over as primary");
     const auto reports = access_.look(stop_.token());
     const auto* leader = decide::gather(access_.cluster(), reports).leader;
     if (leader == nullptr)
-      return std::unexpected(with_rest(
-          {.kind = model::ErrorKind::failed, .what = "no " + manager() + " leads at this moment"},
-          order.primary->name, begun));
+      return std::unexpected(
+          with_rest({.kind = model::ErrorKind::failed,
+                     .what = "there is no " + manager() + " leader at the moment"},
+                    order.primary->name, begun));
     const auto primary = agent::order_switchover(
         access_.reach(), {*leader, order.primary->name, order.successor->name},
         ports::Deadline(access_.clock(), agent::kToSwitchOver, stop_.token()),
@@ -150,13 +152,12 @@ model::ExitCode restart(const RestartOptions& options) {
 }  // namespace
 
 void add_restart(CLI::App& app, Action& action) {
-  CLI::App* command = app.add_subcommand(
-      "restart",
-      "Restart PostgreSQL, standbys first; the primary by a switchover, for parameters that a "
-      "reload does not change");
+  CLI::App* command = app.add_subcommand("restart",
+                                         "Restart PostgreSQL to apply parameters that need it: "
+                                         "standbys first, then the primary by a switchover");
   command->footer("example: pgmahout restart -i inventories/proxmox --dry-run");
   const auto options = std::make_shared<RestartOptions>();
-  command->add_option("nodes", options->nodes, "The nodes; none: all");
+  command->add_option("nodes", options->nodes, "Nodes to restart (default: all)");
   add_change_options(*command, options->change);
   command->callback([options, &action] { action = [options] { return restart(*options); }; });
 }

@@ -18,47 +18,49 @@ model::Error wrong_target(std::string what, std::string hint = "") {
 model::Result<void> check_moment(const std::string& time) {
   const auto moment = model::parse_moment(time);
   if (!moment)
-    return std::unexpected(wrong_target("\"" + time + "\" is no moment",
-                                        "write day, time and zone: \"2026-12-21 14:05:00+01:00\""));
+    return std::unexpected(wrong_target("\"" + time + "\" is not a valid time",
+                                        "give date, time and zone: \"2026-12-21 14:05:00+01:00\""));
   const auto now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
   if (*moment <= now) return {};
-  return std::unexpected(
-      wrong_target(time + " has not come yet",
-                   "it is " + model::moment_in_words(now) + " now; --latest is the last moment"));
+  return std::unexpected(wrong_target(
+      time + " is in the future",
+      "it is " + model::moment_in_words(now) + " now; --latest restores the newest data"));
 }
 
 bool names_moment(const RestoreOptions& options) {
   return options.latest || !options.time.empty() || !options.name.empty() || !options.lsn.empty();
 }
 
-// The whole cluster goes nowhere that nobody has named.
+// A restore of the whole cluster has no default target: the user must name one.
 model::Result<void> check_way(const RestoreOptions& options) {
   if (options.undo && options.cancel)
-    return std::unexpected(wrong_target("--undo and --cancel are two different things"));
+    return std::unexpected(wrong_target("--undo and --cancel cannot be combined"));
   const bool has_no_moment = options.undo || options.cancel;
   const bool is_whole = options.directory.empty() && options.database.empty();
   if (has_no_moment && (names_moment(options) || !is_whole))
-    return std::unexpected(wrong_target("--undo and --cancel are about the whole cluster alone"));
+    return std::unexpected(
+        wrong_target("--undo and --cancel take no recovery target, --aside or --database"));
   if (is_whole && !has_no_moment && !names_moment(options))
     return std::unexpected(
-        wrong_target("to which moment does the whole cluster go back?",
-                     "say --to-time, --to-name, --to-lsn or --latest; to look at the data beside "
-                     "the cluster: --aside DIRECTORY; to have a table from them: --database"));
+        wrong_target("restoring the whole cluster needs a recovery target",
+                     "give --to-time, --to-name, --to-lsn or --latest; to leave the cluster alone, "
+                     "use --aside DIRECTORY for a separate server or --database for a dump"));
   if (!is_whole && (options.change.dry_run || options.change.json))
-    return std::unexpected(wrong_target("--dry-run and --json are about the whole cluster"));
+    return std::unexpected(
+        wrong_target("--dry-run and --json apply only to a restore of the whole cluster"));
   if (options.database.empty() != options.out.empty())
     return std::unexpected(wrong_target("a dump needs both --database and --out FILE"));
   if (!options.tables.empty() && options.database.empty())
-    return std::unexpected(wrong_target("of which --database are the tables?"));
+    return std::unexpected(wrong_target("--table needs --database"));
   if (!options.database.empty() && !options.directory.empty())
-    return std::unexpected(wrong_target("--aside and --database are two different things"));
+    return std::unexpected(wrong_target("--aside and --database cannot be combined"));
   return {};
 }
 
 model::Result<void> check(const RestoreOptions& options, const Access& access) {
   if (auto done = check_way(options); !done) return done;
   if (!options.lsn.empty() && !model::parse_lsn(options.lsn))
-    return std::unexpected(wrong_target("a position in the WAL is like 16/B374D848"));
+    return std::unexpected(wrong_target("--to-lsn takes a WAL position such as 16/B374D848"));
   if (!options.node.empty() && access.cluster().find(options.node) == nullptr)
     return std::unexpected(wrong_target("there is no node " + options.node));
   if (options.time.empty()) return {};
@@ -74,7 +76,7 @@ model::ExitCode restore(const RestoreOptions& options) {
   return restore_aside(options, **access);
 }
 
-// The last of that name counts.
+// Returns the newest mark of that name on any node, or an empty object.
 nlohmann::json mark_named(const std::string& name, Access& access) {
   constexpr ports::Duration kToAskForMarks{10000};
   std::string last;
@@ -105,7 +107,8 @@ model::Result<Restores> ask_given_up(Access& access, const model::Node& node,
                   ports::Deadline(access.clock(), kToAskBackups, stop));
   if (!kept) return std::unexpected(kept.error());
   auto ways = decide::given_up_in(model::field<std::string>(*kept, "history", ""));
-  // The backups know of a restore only with the first WAL file after it.
+  // The backups show a restore only once its first WAL file is archived, so the journals are read
+  // too.
   for (const auto& [name, history] :
        agent::ask_history(access.reach(), access.crew(), access.cluster(),
                           ports::Deadline(access.clock(), kToAskHistory, stop))) {
@@ -148,40 +151,41 @@ void add_restore(CLI::App& app, Action& action) {
   const auto options = std::make_shared<RestoreOptions>();
   CLI::App* command = app.add_subcommand(
       "restore",
-      "Take the whole cluster back to an earlier moment, or look at its data beside the cluster");
+      "Restore the cluster to a point in time, or restore its data separately for inspection");
   command->footer(
       "example: pgmahout restore --aside /data1/pgsql/15/yesterday --to-time "
       "'2026-12-20 17:00:00+01:00' -i inventories/mine\n"
-      "to have a table of it: pgmahout restore --database shop --table orders --out orders.sql "
+      "dump one table: pgmahout restore --database shop --table orders --out orders.sql "
       "--to-time '2026-12-20 17:00:00+01:00' -i inventories/mine\n"
-      "to go back to there: pgmahout restore --to-time '2026-12-20 17:00:00+01:00' -i "
+      "restore the whole cluster: pgmahout restore --to-time '2026-12-20 17:00:00+01:00' -i "
       "inventories/mine\n"
-      "and to where one was before that: pgmahout restore --undo -i inventories/mine");
+      "undo that restore: pgmahout restore --undo -i inventories/mine");
   add_change_options(*command, options->change);
   command->add_option("--aside", options->directory,
-                      "Directory on a node, new or empty, for the data and a server that nobody "
-                      "else reaches: the cluster stays as it is");
-  command->add_option("--database", options->database,
-                      "Dump this database as it was, as SQL, and leave the cluster as it is");
+                      "Restore into this new or empty directory on a node and start a private "
+                      "server there; the cluster is not changed");
   command->add_option(
-      "--table", options->tables,
-      "Only this table of it, or those that fit pg_dump's pattern; may be repeated");
-  command->add_option("--out", options->out, "File for the dump, - is standard output");
-  command->add_option("--on", options->node, "The node (default: a standby that streams)");
+      "--database", options->database,
+      "Dump this database as SQL, as it was at the target; the cluster is not changed");
+  command->add_option("--table", options->tables,
+                      "Dump only this table, or those matching a pg_dump pattern; repeatable");
+  command->add_option("--out", options->out, "File for the dump, or - for standard output");
+  command->add_option("--on", options->node, "Node to restore on (default: a streaming standby)");
   command->add_option("--of", options->lost,
-                      "The identifier of a lost cluster's data, or last: of the one that was there "
-                      "before this one (default: this cluster's)");
-  auto* target = command->add_option_group("moment", "What to go back to");
-  target->add_option("--to-time", options->time, "A moment with its zone");
-  target->add_option("--to-name", options->name, "What pgmahout backup mark has named");
+                      "Use the backups of a lost cluster: its system identifier, or last for the "
+                      "previous cluster (default: this cluster)");
+  auto* target = command->add_option_group("moment", "Recovery target");
+  target->add_option("--to-time", options->time, "A time with its zone");
+  target->add_option("--to-name", options->name, "A restore point created by pgmahout backup mark");
   target->add_option("--to-lsn", options->lsn, "A position in the WAL");
   target->add_flag("--latest", options->latest,
-                   "The last that the backups have (the default with --aside)");
+                   "The newest data in the backups (default with --aside)");
   target->require_option(0, 1);
   command->add_flag("--undo", options->undo,
-                    "Take the whole cluster to where it was before it went back");
-  command->add_flag("--cancel", options->cancel,
-                    "End a restore of the whole cluster that was cut off before it took effect");
+                    "Return the whole cluster to its state before the last restore");
+  command->add_flag(
+      "--cancel", options->cancel,
+      "Cancel a restore of the whole cluster that was interrupted before it took effect");
   command->callback([options, &action] { action = [options] { return restore(*options); }; });
 }
 

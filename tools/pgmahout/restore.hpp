@@ -13,38 +13,38 @@
 #include "model/json.hpp"
 #include "passing_line.hpp"
 
-// What the ways to bring data back have in common.
+// Shared by the kinds of restore: whole cluster, --aside and --database.
 namespace pgmahout::cli {
 
-/// The last cluster of these backups that was made before the present one.
+/// Value of --of: the newest cluster in the repository that was created before the current one.
 inline constexpr const char* kLastCluster = "last";
 
 struct RestoreOptions {
   ChangeOptions change;
-  std::string directory;  ///< beside the cluster; empty: the whole cluster goes back
+  std::string directory;  ///< of --aside; empty: no separate server is started
   std::string node;
   std::string time;
   std::string name;
   std::string lsn;
   bool latest = false;
-  std::string lost;  ///< identifier of another cluster's data, or kLastCluster
-  /// Whose data are older than that have their own, and are not given up; seconds since 1970.
+  std::string lost;  ///< system identifier of another cluster, or kLastCluster
+  /// Refuses to replace a cluster that was created before this time; seconds since 1970.
   std::int64_t only_if_made_after = 0;
-  std::string database;             ///< that is dumped; empty: none
-  std::vector<std::string> tables;  ///< of it, as pg_dump's patterns; none: all
+  std::string database;             ///< database to dump; empty: none
+  std::vector<std::string> tables;  ///< tables to dump, as pg_dump patterns; empty: all
   std::string out;                  ///< file for the dump; "-": standard output
   bool undo = false;
   bool cancel = false;
 };
 
-/// The moment as an agent reads it: "by", "target", "marked" and "timeline". That node looks at the
-/// backups of that cluster; empty: of its own.
+/// The recovery target for an agent's request: "by", "target", "marked" and "timeline". `node`
+/// reads the backups of `cluster`, or of its own cluster if that is empty.
 [[nodiscard]] model::Result<nlohmann::json> target_of(const RestoreOptions& options, Access& access,
                                                       const model::Node& node,
                                                       const std::string& cluster,
                                                       const std::stop_token& stop);
 
-/// Says what a node does: each step on a line of its own, and how far it is on a terminal.
+/// Prints a node's restore progress: one line per step, and a percentage on a terminal.
 class RestoreSteps {
  public:
   RestoreSteps(std::string node, bool silent) : node_(std::move(node)), silent_(silent) {}
@@ -69,22 +69,22 @@ class RestoreSteps {
   std::optional<PassingLine> line_;
 };
 
-/// Starts a server with such data on one node, beside the cluster.
+/// Restores into a directory on one node and starts a separate server there.
 [[nodiscard]] model::ExitCode restore_aside(const RestoreOptions& options, Access& access);
 
-/// Writes a dump of one database as it was.
+/// Writes a dump of one database as it was at the recovery target.
 [[nodiscard]] model::ExitCode restore_dump(const RestoreOptions& options, Access& access);
 
-/// Takes the whole cluster back, undoes that, or ends one that was begun.
+/// Restores the whole cluster, undoes such a restore, or cancels an interrupted one.
 [[nodiscard]] model::ExitCode restore_whole(const RestoreOptions& options, Access& access);
 
-/// The ways that one cluster has left by restores.
+/// The timelines that a cluster has abandoned through restores.
 struct Restores {
-  std::string cluster;  ///< the identifier of its data
+  std::string cluster;  ///< its system identifier
   std::vector<decide::GivenUp> ways;
 };
 
-/// By the backups, which that node looks at, and by all journals.
+/// Collects them from the backups, which `node` reads, and from the journals of all nodes.
 [[nodiscard]] model::Result<Restores> ask_given_up(Access& access, const model::Node& node,
                                                    const std::string& cluster,
                                                    const std::stop_token& stop);

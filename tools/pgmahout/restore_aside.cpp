@@ -18,10 +18,10 @@ constexpr std::chrono::hours kToRestore{24};
 void tell_aside(const std::string& node, const nlohmann::json& answer) {
   const auto directory = model::field<std::string>(answer, "directory", "");
   const auto last = model::field<std::string>(answer, "last_commit", "");
-  std::cout << "on " << node << " a server runs with the data"
+  std::cout << "on " << node << " a server is running with the restored data"
             << (last.empty() ? "" : " up to the commit of " + last) << "\n"
-            << "look at it there:  sudo -u postgres psql -h " << directory << "\n"
-            << "end it:            sudo -u postgres "
+            << "connect there:     sudo -u postgres psql -h " << directory << "\n"
+            << "stop it:           sudo -u postgres "
             << model::field<std::string>(answer, "pg_ctl", "pg_ctl") << " -D " << directory
             << " stop\n"
             << "and remove it:     sudo rm -r " << directory << "\n";
@@ -31,8 +31,8 @@ model::Error cannot_write(const std::string& name) {
   return {.kind = model::ErrorKind::failed, .what = "cannot write " + name};
 }
 
-/// One node that brings data back beside the cluster. Without a primary it takes what the backups
-/// have.
+/// Restores on one node without changing the cluster. If there is no primary, it uses only the WAL
+/// that the backups already have.
 class BesideCluster {
  public:
   BesideCluster(const RestoreOptions& options, Access& access)
@@ -90,7 +90,7 @@ model::ExitCode restore_dump(const RestoreOptions& options, Access& access) {
   const bool to_file = options.out != "-";
   const std::string unfinished = options.out + ".part";
   std::ofstream file;
-  // What is dumped is for nobody else.
+  // Only the owner may read the dump.
   const auto own = std::filesystem::perms::owner_read | std::filesystem::perms::owner_write;
   std::error_code failure;
   if (to_file) file.open(unfinished, std::ios::binary | std::ios::trunc);

@@ -18,7 +18,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-// A copy of everything may be what it takes.
+// A restore may need a full copy.
 constexpr std::chrono::hours kToBringBack{24};
 constexpr ports::Duration kToLead{600000};
 constexpr ports::Duration kToTakeTurn{20000};
@@ -32,7 +32,7 @@ std::vector<std::string> clusters_in(const nlohmann::json& answer) {
   return clusters;
 }
 
-// Empty: no server answers.
+// The cluster's system identifier; empty if no server answers.
 std::string identifier_in(const model::Reports& reports) {
   for (const auto& report : reports.nodes)
     if (report && report->server) return to_string(report->server->state.system_identifier);
@@ -47,7 +47,8 @@ std::string words_of(const RestoreOptions& options) {
   return model::moment_in_words(model::parse_moment(options.time).value_or(0));
 }
 
-// Two people who see the same nodes ask the same one.
+// Takes the restore lock on the first node that answers, so that two users who reach the same nodes
+// compete for the same lock.
 std::jthread take_turn(const RestoreOptions& options, Access& access, const model::Reports& reports,
                        const std::stop_token& stop, model::Proposal& proposal) {
   if (options.change.dry_run || !proposal.allowed()) return {};
@@ -55,7 +56,7 @@ std::jthread take_turn(const RestoreOptions& options, Access& access, const mode
     if (!reports.nodes.at(static_cast<std::size_t>(node.id))) continue;
     auto turn = agent::take_restore_turn(access.reach(), node,
                                          ports::Deadline(access.clock(), kToTakeTurn, stop));
-    proposal.preconditions.push_back(model::holds_if(turn, "nobody else restores the cluster"));
+    proposal.preconditions.push_back(model::holds_if(turn, "no other restore is running"));
     return turn ? *std::move(turn) : std::jthread();
   }
   return {};
@@ -80,7 +81,7 @@ model::Result<void> give_up(const RestoreOptions& options, Access& access, const
   return {};
 }
 
-/// One order to take the whole cluster back.
+/// One restore of the whole cluster.
 class WholeRestore {
  public:
   WholeRestore(const RestoreOptions& options, Access& access)
@@ -93,7 +94,7 @@ class WholeRestore {
       return refuse({known.error()});
     stage_ = decide::left_to_do(cluster, reports, moment_);
     Change change{.proposal = decide::propose_to_go_back(cluster, reports, moment_, options_.node),
-                  .question = "Take " + cluster.name + " back to " + moment_ + "?",
+                  .question = "Restore " + cluster.name + " to " + moment_ + "?",
                   .make = [&] { return make(); },
                   .stop = stop_.token(),
                   .word = cluster.name};
@@ -127,13 +128,13 @@ class WholeRestore {
     const auto plan = ask_for_plan();
     proposal.preconditions.push_back(model::holds_if(plan, "the backups reach that moment"));
     if (!plan) return;
-    auto step = fmt::format("take the backup {} of {}, and the WAL of timeline {}",
+    auto step = fmt::format("restore the backup {} ({}) and replay the WAL of timeline {}",
                             model::field<std::string>(*plan, "backup", ""),
                             report::human_bytes(model::field<std::uint64_t>(*plan, "bytes", 0)),
                             model::field(*plan, "timeline", 0));
     if (const auto* trial = decide::newest_trial(decide::gather(access_.cluster(), reports));
         trial != nullptr && trial->wrong.empty())
-      step += fmt::format("; the last trial restore took {} s", trial->seconds);
+      step += fmt::format("; the last test restore took {} s", trial->seconds);
     proposal.steps.insert(proposal.steps.begin(), step);
   }
 
@@ -159,8 +160,8 @@ class WholeRestore {
     if (!identifier || decide::made_at(*identifier) >= options_.only_if_made_after) return {};
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::refused,
-                     .what = "the cluster is in use, and keeps its data",
-                     .hint = "to give them up all the same: pgmahout restore --latest --of last"});
+                     .what = "the cluster is in use, so its data was not replaced",
+                     .hint = "to replace it anyway: pgmahout restore --latest --of last"});
   }
 
   [[nodiscard]] model::Result<void> find_what_was_left() {
@@ -172,10 +173,10 @@ class WholeRestore {
       cluster_ = last.cluster;
       return {};
     }
-    return std::unexpected(
-        model::Error{.kind = model::ErrorKind::refused,
-                     .what = "neither the backups nor a node tell that the cluster went back",
-                     .hint = "see pgmahout history"});
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::refused,
+        .what = "there is no restore to undo: neither the backups nor any node has a record of one",
+        .hint = "see pgmahout history"});
   }
 
   [[nodiscard]] model::Result<nlohmann::json> order(const nlohmann::json& request,
@@ -189,23 +190,26 @@ class WholeRestore {
     auto answer = order(request_, kToBringBack);
     if (answer) return ask_once_more(model::field<std::string>(*answer, "last_commit", ""));
     if (answer.error().hint.empty())
-      answer.error().hint = "run it again, or end it: pgmahout restore --cancel";
+      answer.error().hint = "run it again, or cancel it: pgmahout restore --cancel";
     return std::unexpected(answer.error());
   }
 
   [[nodiscard]] model::Result<void> ask_once_more(const std::string& last_commit) {
-    if (!last_commit.empty()) tell_step(options_.change, "the last commit is of " + last_commit);
+    if (!last_commit.empty())
+      tell_step(options_.change, "the last restored commit is from " + last_commit);
     if (options_.change.yes) return {};
-    const auto wanted = ask(
-        "The data are ready" + (last_commit.empty() ? "" : ", up to the commit of " + last_commit) +
-            ". Let " + to_->name + " lead with them? All that was written since is given up.",
-        stop_.token());
+    const auto wanted =
+        ask("The restored data is ready" +
+                (last_commit.empty() ? "" : ", up to the commit of " + last_commit) + ". Make " +
+                to_->name + " the primary with it? Everything written since will be discarded.",
+            stop_.token());
     if (wanted) return {};
     if (from_.empty() || from_ == to_->name)
       return std::unexpected(model::Error{
           .kind = model::ErrorKind::refused,
-          .what = "not wanted, and nobody serves: " + to_->name + " was the only one that could",
-          .hint = "go to another moment; the last that there was: pgmahout restore --latest"});
+          .what = "cancelled, but the cluster has no primary now: " + to_->name +
+                  " was the only node that could serve",
+          .hint = "restore to another target; for the newest data: pgmahout restore --latest"});
     if (auto done = give_up(options_, access_, *to_, from_, stop_.token()); !done) return done;
     return wanted;
   }
@@ -217,13 +221,13 @@ class WholeRestore {
     auto led =
         order({{"operation", "restore-lead"}, {"from", from_}, {"moment", moment_}}, kToLead);
     if (!led && led.error().hint.empty())
-      led.error().hint = "see pgmahout status; run it again, and it goes on";
+      led.error().hint = "see pgmahout status; run it again to continue";
     if (!led) return std::unexpected(led.error());
     if (moment_ != words_of(options_))
       return std::unexpected(model::Error{
           .kind = model::ErrorKind::incomplete,
-          .what = "only the restore to " + moment_ + " was ended, which had been cut off",
-          .hint = "run this one again"});
+          .what = "only the earlier, interrupted restore to " + moment_ + " was completed",
+          .hint = "run this command again for the new target"});
     if (auto done = wait_for_standbys(); !done) return std::unexpected(done.error());
     return model::ChangeResult{
         .what = to_->name + " is primary, with the data of " + moment_,
@@ -232,12 +236,13 @@ class WholeRestore {
             std::chrono::duration_cast<ports::Duration>(access_.clock().now() - begun).count()};
   }
 
-  // Commits wait for them. The nodes come back by themselves, some by a copy.
+  // Commits block until enough standbys stream. The nodes rejoin automatically, some by a full
+  // copy.
   [[nodiscard]] model::Result<void> wait_for_standbys() {
     const auto& replication = access_.cluster().replication;
     const int needed =
         replication.synchronous == model::Synchronous::off ? 0 : replication.confirmations;
-    tell_step(options_.change, "waiting until the other nodes follow it");
+    tell_step(options_.change, "waiting for the other nodes to follow the new primary");
     const auto enough = [&] {
       const auto reports = access_.look(stop_.token());
       const auto evidence = decide::gather(access_.cluster(), reports);
@@ -250,19 +255,19 @@ class WholeRestore {
       return {};
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::incomplete,
-                     .what = to_->name + " is primary, and too few nodes follow it yet",
-                     .hint = "they go on by themselves: pgmahout status --watch"});
+                     .what = to_->name + " is primary, but too few standbys are streaming yet",
+                     .hint = "they keep rejoining automatically: pgmahout status --watch"});
   }
 
   const RestoreOptions& options_;
   Access& access_;
   ports::SignalStop stop_;
   std::string moment_;
-  std::string cluster_;   // whose data
-  std::string timeline_;  // empty: the newest way
+  std::string cluster_;   // system identifier of the cluster whose backups are used
+  std::string timeline_;  // empty: the newest timeline
   std::string from_;
   Stage stage_ = Stage::prepare;
-  nlohmann::json request_;  // as it was planned
+  nlohmann::json request_;  // the request that was planned
   const model::Node* to_ = nullptr;
 };
 

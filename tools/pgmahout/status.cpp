@@ -50,13 +50,13 @@ std::string render_status(const model::ClusterStatus& status, Form form) {
   return report::status_text(status, report::stdout_style());
 }
 
-// A plugin of Nagios has exit codes of its own, and a scrape that told something has succeeded.
+// Nagios plugins have their own exit codes, and a scrape that produced metrics has succeeded.
 model::ExitCode exit_code_of(const model::ClusterStatus& status, Form form) {
   if (form == Form::nagios) return static_cast<model::ExitCode>(report::nagios_exit_code(status));
   return form == Form::prometheus ? model::ExitCode::ok : exit_code(status);
 }
 
-// Of a plugin of Nagios only standard output is seen, and its exit codes are others than ours.
+// Nagios shows only a plugin's standard output, so the error is printed there too.
 model::ExitCode give_up(const model::Errors& errors, Form form) {
   const auto code = refuse(errors);
   if (form != Form::nagios || errors.empty()) return code;
@@ -69,7 +69,7 @@ model::ClusterStatus ask(const StatusOptions& options, Access& access, std::stop
   return decide::judge_status(access.cluster(), reports, options.limits);
 }
 
-// Like the page of a drill: beside what is printed, for whoever has no terminal.
+// Writes the --html page in addition to the printed status. Returns false if that fails.
 bool write_page(const StatusOptions& options, const model::ClusterStatus& status) {
   if (options.page.empty()) return true;
   std::ofstream file(options.page, std::ios::trunc);
@@ -78,12 +78,11 @@ bool write_page(const StatusOptions& options, const model::ClusterStatus& status
 }
 
 model::ExitCode say_page_is_missing(const StatusOptions& options) {
-  return refuse(
-      {{.what = "the page cannot be written to " + options.page,
-        .hint = "is there such a directory, may you write there, and is its disk full?"}});
+  return refuse({{.what = "cannot write the HTML page to " + options.page,
+                  .hint = "check that the directory exists, is writable and has free space"}});
 }
 
-// On a terminal each look takes the place of the one before it; elsewhere a blank line parts them.
+// On a terminal each report replaces the previous one; otherwise a blank line separates them.
 void show_again(const std::string& text) {
   const bool terminal = isatty(STDOUT_FILENO) == 1;
   std::cout << (terminal ? "\033[H\033[J" : "") << text << (terminal ? "" : "\n") << std::flush;
@@ -114,33 +113,33 @@ model::ExitCode status(const StatusOptions& options) {
 
 void add_status(CLI::App& app, Action& action) {
   CLI::App* command =
-      app.add_subcommand("status", "How the cluster is, and what is not as it should be");
+      app.add_subcommand("status", "Show the state of the cluster and any problems");
   command->footer(
       "example: pgmahout status -i inventories/proxmox --vault-password-file ~/.vault-password\n"
       "on a node: pgmahout status --watch 2");
   const auto options = std::make_shared<StatusOptions>();
   add_access(*command, options->access);
-  auto* forms = command->add_option_group("form", "how it is told; without one, for people");
+  auto* forms = command->add_option_group("form", "Output format (default: text)");
   forms->add_flag("--json", options->json, "As JSON");
   forms->add_flag("--nagios", options->nagios,
-                  "As a plugin of Nagios: exit codes 0 ok, 1 warning, 2 critical, 3 unknown");
-  forms->add_flag("--prometheus", options->prometheus, "As metrics of Prometheus");
+                  "As a Nagios plugin: exit codes 0 ok, 1 warning, 2 critical, 3 unknown");
+  forms->add_flag("--prometheus", options->prometheus, "As Prometheus metrics");
   forms->require_option(0, 1);
-  command->add_option("--html", options->page, "File for a page that shows the cluster");
+  command->add_option("--html", options->page, "Also write an HTML status page to this file");
   command
       ->add_option("-w,--watch", options->watch_seconds,
-                   "Look again and again, so many seconds apart, until it is interrupted")
+                   "Refresh at this interval in seconds, until interrupted")
       ->check(CLI::Range(0.2, 3600.0))
       ->expected(0, 1)
       ->default_str("2");
   command
       ->add_option("--deadline", options->deadline_seconds,
-                   "Seconds after which a node that has not answered counts as silent")
+                   "Seconds to wait for the nodes to answer")
       ->check(CLI::Range(1, 60))
       ->capture_default_str();
   command
       ->add_option("--max-lag", options->limits.lag_bytes,
-                   "Bytes of WAL that a standby may be behind")
+                   "Largest acceptable lag of a standby, in bytes of WAL")
       ->check(CLI::NonNegativeNumber)
       ->capture_default_str();
   command->callback([options, &action] { action = [options] { return status(*options); }; });

@@ -9,7 +9,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-// Neither a script's end nor a comment's begin can stand in what a browser reads as JSON.
+// Escapes "<", so that JSON inside a script element can neither close it nor open a comment.
 std::string in_script(const std::string& json) {
   std::string text;
   for (const char letter : json)
@@ -32,7 +32,7 @@ std::string as_text(const std::string& text) {
 
 void replace(std::string& page, const std::string& marked, const std::string& content) {
   const auto at = page.find(marked);
-  if (at == std::string::npos) throw std::logic_error("the page has no place for the status");
+  if (at == std::string::npos) throw std::logic_error("the page has no placeholder for the status");
   page.replace(at, marked.size(), content);
 }
 

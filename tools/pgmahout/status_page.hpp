@@ -7,7 +7,7 @@
 
 namespace pgmahout::cli {
 
-/// The page that Prometheus serves, with that status in it: one file that needs nothing else.
+/// The page that Prometheus serves, as one self-contained file with this status embedded.
 [[nodiscard]] std::string status_page(const model::ClusterStatus& status, std::int64_t at);
 
 }  // namespace pgmahout::cli

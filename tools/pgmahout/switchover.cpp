@@ -22,7 +22,7 @@ struct SwitchoverOptions {
   decide::StatusLimits limits;
 };
 
-// The plan is made by the same functions that the failover makes it by.
+// Uses the same planning functions as the failover itself.
 std::vector<std::string> steps_of(const model::Cluster& cluster, const model::Reports& reports,
                                   const model::Proposal& proposal) {
   const auto* from = cluster.find(proposal.from);
@@ -74,7 +74,7 @@ class Switchover {
     change_.proposal = std::move(proposal);
   }
 
-  // Somebody has agreed while there was time to; by now another may be primary, or a node away.
+  // The user confirmed earlier; since then the primary may have changed or a node may have failed.
   [[nodiscard]] model::Result<void> wait_and_look_again() {
     tell_step(options_.change, "waiting until " + ports::in_words(*moment_));
     if (auto waited = ports::wait_for(*moment_, access_.clock(), stop_.token()); !waited)
@@ -88,7 +88,7 @@ class Switchover {
     return show_proposal(options_.change, change_.proposal);
   }
 
-  // Named or not, what was shown is what is asked for.
+  // Requests exactly the nodes that the proposal showed, whether or not --to was given.
   [[nodiscard]] model::Result<model::ChangeResult> make() {
     if (moment_)
       if (const auto ready = wait_and_look_again(); !ready) return std::unexpected(ready.error());
@@ -109,7 +109,7 @@ class Switchover {
   const SwitchoverOptions& options_;
   Access& access_;
   ports::SignalStop stop_;
-  std::optional<ports::WallTime> moment_;  // nothing: at once
+  std::optional<ports::WallTime> moment_;  // empty: start at once
   Change change_;
   const model::Node* leader_ = nullptr;
 };
@@ -123,19 +123,20 @@ model::ExitCode switchover(const SwitchoverOptions& options) {
 }  // namespace
 
 void add_switchover(CLI::App& app, Action& action) {
-  CLI::App* command =
-      app.add_subcommand("switchover", "Make a standby the primary, on purpose, with nothing lost");
+  CLI::App* command = app.add_subcommand(
+      "switchover", "Make a standby the primary in a planned change, without data loss");
   command->footer(
       "example: pgmahout switchover -i inventories/proxmox --to postgres2 --dry-run\n"
       "on a node: pgmahout switchover --to postgres2 --at 03:30 --yes");
   const auto options = std::make_shared<SwitchoverOptions>();
   add_change_options(*command, options->change);
-  command->add_option("--to", options->to, "The node to be primary; without it whoever is best");
-  command->add_option(
-      "--at", options->at,
-      "When to begin: HH:MM or YYYY-MM-DDTHH:MM, local time; all is looked at, and asked, now, and "
-      "looked at again then");
-  command->add_option("--max-lag", options->limits.lag_bytes, "Bytes that the node may be behind")
+  command->add_option("--to", options->to, "Node to become primary (default: the best candidate)");
+  command->add_option("--at", options->at,
+                      "Start at this local time, HH:MM or YYYY-MM-DDTHH:MM; checks and asks now, "
+                      "and checks again then");
+  command
+      ->add_option("--max-lag", options->limits.lag_bytes,
+                   "Largest acceptable lag of that node, in bytes")
       ->check(CLI::NonNegativeNumber)
       ->capture_default_str();
   command->callback([options, &action] { action = [options] { return switchover(*options); }; });

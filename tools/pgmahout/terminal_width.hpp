@@ -4,7 +4,7 @@
 
 namespace pgmahout::cli {
 
-/// Columns of the terminal behind standard error; 80 where it does not say.
+/// Width in columns of the terminal on standard error; 80 if unknown.
 [[nodiscard]] std::size_t stderr_width();
 
 }  // namespace pgmahout::cli

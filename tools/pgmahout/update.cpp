@@ -18,9 +18,9 @@ namespace pgmahout::cli {
 namespace {
 
 constexpr const char* kUpdatePlaybook = "playbooks/rolling_update.yml";
-// A slow mirror has a minute for its lists.
+// Allows a slow mirror one minute for its package lists.
 constexpr ports::Duration kToLookAtPackages = std::chrono::seconds(120);
-// Longer than the slowest machines and mirrors take; then something is stuck.
+// More than the slowest machines and mirrors need; a longer run is stuck.
 constexpr ports::Duration kToUpdate = std::chrono::hours(3);
 
 struct UpdateOptions {
@@ -29,7 +29,7 @@ struct UpdateOptions {
   std::filesystem::path playbook;
 };
 
-// What was named on our command line.
+// The command-line options to pass on to ansible-playbook.
 std::vector<std::string> words_of(const UpdateOptions& options) {
   auto words = words_for_ansible(options.change.access.load);
   if (!options.package.empty())
@@ -38,7 +38,7 @@ std::vector<std::string> words_of(const UpdateOptions& options) {
   return words;
 }
 
-/// It shows what would come; Ansible brings it.
+/// Shows the available updates, then runs Ansible to install them.
 class Updating {
  public:
   Updating(const UpdateOptions& options, Access& access, std::filesystem::path site)
@@ -50,7 +50,7 @@ class Updating {
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
     const Change change{
         .proposal = decide::propose_update({access_.cluster(), reports, looks, own}),
-        .question = "Update them, one after the other?",
+        .question = "Update these nodes, one at a time?",
         .make = [&] { return make(); },
         .stop = stop_.token()};
     return carry_through(options_.change, change);
@@ -58,7 +58,7 @@ class Updating {
 
  private:
   [[nodiscard]] model::PackageLooks look_at_packages() {
-    const PassingLine looking("looking at every node and its package sources");
+    const PassingLine looking("checking every node and its package sources");
     return agent::ask_packages(shell_, access_.crew(), access_.cluster(),
                                ports::Deadline(access_.clock(), kToLookAtPackages, stop_.token()));
   }
@@ -98,7 +98,7 @@ model::ExitCode update(const UpdateOptions& options) {
   const auto& load = options.change.access.load;
   if (load.inventory.empty())
     return refuse({{.kind = model::ErrorKind::usage,
-                    .what = "an update is made from the machine that has the inventory",
+                    .what = "an update must be run from the machine that has the inventory",
                     .hint = "name the inventory with -i"}});
   const auto site = act::find_playbook(options.playbook, load.inventory);
   if (!site) return refuse({site.error()});
@@ -112,19 +112,17 @@ model::ExitCode update(const UpdateOptions& options) {
 }  // namespace
 
 void add_update(CLI::App& app, Action& action) {
-  CLI::App* command = app.add_subcommand("update",
-                                         "Bring the minor releases of PostgreSQL, Pgpool-II and "
-                                         "pgmahout that the nodes' sources have, "
-                                         "node by node");
+  CLI::App* command = app.add_subcommand(
+      "update",
+      "Install the available minor releases of PostgreSQL, Pgpool-II and pgmahout, node by node");
   command->footer("example: pgmahout update -i inventories/proxmox --check");
   const auto options = std::make_shared<UpdateOptions>();
   add_change_options(*command, options->change);
   command->add_flag("--check", options->change.dry_run, "The same as --dry-run");
-  command->add_option(
-      "--package", options->package,
-      "pgmahout's package for the nodes; to be named where the inventory names one");
+  command->add_option("--package", options->package,
+                      "pgmahout's package for the nodes; required if the inventory names one");
   command->add_option("--playbook", options->playbook,
-                      "site.yml, beside which playbooks are; else as for bootstrap");
+                      "Path of site.yml, with playbooks/ beside it (default: as for bootstrap)");
   command->callback([options, &action] { action = [options] { return update(*options); }; });
 }
 

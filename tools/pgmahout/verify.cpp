@@ -44,26 +44,26 @@ model::ExitCode verify(const VerifyOptions& options) {
 
 void add_verify(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
-      "verify", "Ask every node whether the cluster is what the inventory says; changes nothing");
+      "verify", "Check on every node that the cluster matches the inventory; changes nothing");
   command->footer("example: pgmahout verify -i inventories/mine --settle 30");
   const auto options = std::make_shared<VerifyOptions>();
   add_inventory_options(*command, options->load)->required();
   command->add_option("--facts", options->load.facts,
-                      "Facts of the hosts (JSON), - is stdin; without it they are asked");
+                      "JSON file with host facts, or - for stdin (default: gather them)");
   command->add_flag("--json", options->json, "Print the report as JSON");
   command
       ->add_option("--deadline", options->patience.deadline_seconds,
-                   "Seconds after which a node that has not answered counts as silent")
+                   "Seconds to wait for the nodes to answer")
       ->check(CLI::Range(10, 600))
       ->capture_default_str();
   command
       ->add_option("--settle", options->patience.settle_seconds,
-                   "Seconds for which to ask again while something is not well")
+                   "Seconds to keep retrying while a check fails")
       ->check(CLI::Range(0, 600))
       ->capture_default_str();
   command
       ->add_option("--max-lag", options->patience.limits.lag_bytes,
-                   "Bytes of WAL that a standby may be behind")
+                   "Largest acceptable lag of a standby, in bytes of WAL")
       ->check(CLI::NonNegativeNumber)
       ->capture_default_str();
   command->callback([options, &action] { action = [options] { return verify(*options); }; });

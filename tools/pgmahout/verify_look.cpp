@@ -11,7 +11,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-// All that one look at the cluster needs; its time begins with each look.
+// One verification pass; each call of now() gets a fresh deadline.
 struct Look {
   const VerifyPatience& patience;
   const model::Cluster& cluster;
@@ -19,8 +19,8 @@ struct Look {
   const VerifyMeans& means;
 
   [[nodiscard]] model::Verification now() const {
-    const PassingLine asking("asking every node whether all is as the inventory says, " +
-                             std::to_string(patience.deadline_seconds) + " s at the most");
+    const PassingLine asking("checking every node against the inventory, up to " +
+                             std::to_string(patience.deadline_seconds) + " s");
     const ports::Deadline deadline(means.clock, std::chrono::seconds(patience.deadline_seconds),
                                    means.stop);
     const model::Inspection inspection =
@@ -32,11 +32,11 @@ struct Look {
 void tell_what_is_not_well_yet(const model::Verification& verification) {
   for (const model::CheckResult& check : verification.checks)
     if (check.verdict == model::Verdict::fail || check.verdict == model::Verdict::no_answer)
-      std::cerr << "asking again, for " << check.id << ": "
+      std::cerr << "retrying because of " << check.id << ": "
                 << (check.evidence.empty() ? "" : check.evidence.front()) << '\n';
 }
 
-// A cluster that was just changed needs a while: a vote that comes late, a standby that attaches.
+// A cluster needs time to settle after a change: a vote may come late, or a standby is attaching.
 model::Verification look_until_well(const Look& look) {
   constexpr ports::Duration kPause{2000};
   const ports::Deadline settled(

@@ -7,23 +7,23 @@
 
 namespace pgmahout::cli {
 
-/// How long is waited, and what separates good from bad.
+/// Time limits and thresholds of a verification.
 struct VerifyPatience {
   int deadline_seconds = 30;  ///< a node that has not answered by then is silent
-  int settle_seconds = 0;     ///< for which is asked again while something is not well
+  int settle_seconds = 0;     ///< how long to retry while a check fails
   decide::VerifyLimits limits;
 };
 
-/// With what the nodes are asked.
+/// The ports used to query the nodes.
 struct VerifyMeans {
   ports::Shell& shell;
   ports::Clock& clock;
   std::stop_token stop;
 };
 
-/// Asks every node whether the cluster is what the inventory says, again while it settles, and
-/// tells on standard error what is not well meanwhile. Without facts from outside the machines are
-/// asked for them first. Errors: the files cannot be rendered.
+/// Checks on every node that the cluster matches the inventory. Retries during the settle time and
+/// prints the failing checks to standard error. Gathers the host facts first unless `has_facts`.
+/// Errors: the files cannot be rendered.
 [[nodiscard]] model::Result<model::Verification> look_at_cluster(model::Cluster cluster,
                                                                  bool has_facts,
                                                                  const VerifyPatience& patience,
