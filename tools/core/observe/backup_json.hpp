@@ -14,7 +14,7 @@ namespace pgmahout::observe {
 /// {"backups":[...],"holes":[[FROM,TO] ...]}
 [[nodiscard]] nlohmann::json backups_to_json(const model::KeptBackups& backups,
                                              const model::BackupHoles& holes);
-/// An agent of before tells of no holes.
+/// Empty for an older agent, which reports no holes.
 [[nodiscard]] model::Result<model::BackupHoles> holes_from_json(const nlohmann::json& document);
 [[nodiscard]] model::Result<model::KeptBackups> backups_from_json(const nlohmann::json& document);
 

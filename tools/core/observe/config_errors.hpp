@@ -2,10 +2,9 @@
 
 namespace pgmahout::observe {
 
-/// Asks a server for what in its files a reload would stumble over, one row "FILE:LINE: PARAMETER:
-/// WHAT" each.
-/// Whether a parameter that only a restart changes has a value that is none is not told before a
-/// reload: pg_file_settings says "setting could not be applied" of good ones, too
+/// Lists the errors in the configuration files that a reload would hit, one row "FILE:LINE:
+/// PARAMETER: WHAT" each. Parameters that need a restart are left out: before a reload,
+/// pg_file_settings reports "setting could not be applied" for their valid values too
 /// (ProcessConfigFile in guc-file.l).
 inline constexpr const char* kErrorsBeforeReload = R"(
   SELECT coalesce(f.sourcefile, '') || ':' || coalesce(f.sourceline, 0) || ': ' ||
@@ -16,8 +15,8 @@ inline constexpr const char* kErrorsBeforeReload = R"(
   SELECT 'pg_hba.conf:' || line_number || ': ' || error
     FROM pg_hba_file_rules WHERE error IS NOT NULL)";
 
-/// The same once the files were read: a good value that waits for a restart is no error, and
-/// pg_settings.pending_restart tells it.
+/// The same after a reload. pg_settings.pending_restart then marks the valid values that wait for a
+/// restart, so only those are left out.
 inline constexpr const char* kConfigErrors = R"(
   SELECT coalesce(f.sourcefile, '') || ':' || coalesce(f.sourceline, 0) || ': ' ||
          coalesce(f.name || ': ', '') || f.error

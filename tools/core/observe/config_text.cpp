@@ -20,7 +20,7 @@ model::Error bad_line(int number, const std::string& why) {
           .what = "line " + std::to_string(number) + " of a rendered file " + why};
 }
 
-// What a backslash and this letter stand for (guc-file.l, GUC_scanstr).
+// The character that a backslash and this letter stand for (guc-file.l, GUC_scanstr).
 char unescaped(char letter) {
   switch (letter) {
     case 'n':
@@ -38,7 +38,8 @@ char unescaped(char letter) {
   }
 }
 
-// The text behind an opening quote up to its closing one; nothing when there is none.
+// The value up to the closing quote; `text` starts after the opening one. Empty optional if the
+// quote is not closed.
 std::optional<std::string> quoted(std::string_view text) {
   std::string value;
   for (std::size_t at = 0; at < text.size(); ++at) {

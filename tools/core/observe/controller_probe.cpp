@@ -35,7 +35,7 @@ std::string read_ansible_version(std::string_view output) {
   return std::string(rest.substr(0, rest.find_first_of(" ]")));
 }
 
-// The folders are in the order in which Ansible looks into them, which a plain object would lose.
+// ordered_json keeps the folders in Ansible's search order, which a plain object would lose.
 std::map<std::string, std::string> read_collections(std::string_view output) {
   std::map<std::string, std::string> found;
   if (!model::parse_json(output).is_object()) return found;

@@ -7,15 +7,15 @@
 
 namespace pgmahout::observe {
 
-/// Asks this machine for its Ansible and the collections. What cannot be asked stays empty.
+/// Finds the versions of Ansible and its collections on this machine. Unknown values stay empty.
 [[nodiscard]] model::ControllerProbe ask_controller(ports::Shell& shell,
                                                     const ports::Deadline& deadline);
 
-/// The version in the first line of `ansible-playbook --version`; empty: there is none. Total.
+/// The version in the first line of `ansible-playbook --version`, or empty. Accepts any input.
 [[nodiscard]] std::string read_ansible_version(std::string_view output);
 
-/// Version by name of `ansible-galaxy collection list --format json`. Of a collection that is
-/// installed several times the first one counts, as it does for Ansible. Total.
+/// Maps name to version, from `ansible-galaxy collection list --format json`. If a collection is
+/// installed several times the first one wins, as in Ansible. Accepts any input.
 [[nodiscard]] std::map<std::string, std::string> read_collections(std::string_view output);
 
 }  // namespace pgmahout::observe

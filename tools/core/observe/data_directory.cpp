@@ -35,7 +35,7 @@ model::Result<model::SystemIdentifier> identifier_of(ports::Shell& shell, const 
                                                      const std::string& binaries,
                                                      const ports::Deadline& deadline) {
   const ports::Target here;
-  // Its labels are translated.
+  // pg_controldata translates its labels.
   const ports::Command command{.argv = {binaries + "/pg_controldata", "-D", directory.string()},
                                .environment = {{"LC_ALL", "C"}}};
   const auto result = ports::expect_success(
@@ -77,9 +77,9 @@ model::Result<DataDirectory> look_at_directory(ports::Shell& shell, const std::s
   seen.content = content_of(directory, failure);
   if (failure)
     return std::unexpected(
-        model::Error{.what = "cannot look into " + directory + ": " + failure.message(),
-                     .hint = "it must belong to the user postgres, as all directories above it "
-                             "must let that user through"});
+        model::Error{.what = "cannot read " + directory + ": " + failure.message(),
+                     .hint = "it must belong to the user postgres, who also needs execute "
+                             "permission on all directories above it"});
   seen.is_mount_point = is_mount_point(directory);
   if (seen.content != DirectoryContent::cluster) return seen;
   const auto identifier = identifier_of(shell, directory, binaries, deadline);

@@ -11,7 +11,7 @@
 
 namespace pgmahout::observe {
 
-/// What lies where a data directory should be.
+/// What is at the path of a data directory.
 enum class DirectoryContent : std::uint8_t {
   absent,
   empty,
@@ -19,24 +19,24 @@ enum class DirectoryContent : std::uint8_t {
   cluster,
 };
 
-/// A data directory as it lies on disk, whether a server runs in it or not.
+/// A data directory's state on disk, whether or not a server runs in it.
 struct DataDirectory {
   DirectoryContent content = DirectoryContent::absent;
   bool is_mount_point = false;
   bool standby_signal = false;
-  std::optional<model::SystemIdentifier> system_identifier;  ///< of content cluster
-  std::optional<int> postmaster;                             ///< process id, while one runs in it
+  std::optional<model::SystemIdentifier> system_identifier;  ///< if content is cluster
+  std::optional<int> postmaster;                             ///< process id, if a server runs in it
 };
 
-/// Looks at it; pg_controldata of that directory of binaries reads the control file.
+/// Inspects the directory. pg_controldata from `binaries` reads the control file.
 [[nodiscard]] model::Result<DataDirectory> look_at_directory(ports::Shell& shell,
                                                              const std::string& directory,
                                                              const std::string& binaries,
                                                              const ports::Deadline& deadline);
 
-/// The newest timeline that the names of its WAL and history files speak of; 0: none does. A
-/// standby has these as soon as it follows, while its control file tells a timeline only at the
-/// next restartpoint.
+/// The newest timeline in the names of the WAL and history files; 0 if there are none. A standby
+/// has these files as soon as it follows a timeline, but its control file changes only at the next
+/// restartpoint.
 [[nodiscard]] model::Timeline newest_timeline_in(const std::string& directory);
 
 }  // namespace pgmahout::observe

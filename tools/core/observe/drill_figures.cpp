@@ -12,7 +12,7 @@ namespace {
 
 model::Error no_report(const std::string& file, const std::string& why) {
   return {.kind = model::ErrorKind::invalid,
-          .what = "it is no report of a drill: " + why,
+          .what = "not a drill report: " + why,
           .hint = "pgmahout drill --json prints one",
           .where = model::SourcePosition{.file = file}};
 }
@@ -26,7 +26,7 @@ model::DrillStatistic statistic_from(const nlohmann::json& json) {
           .most = model::number<std::int64_t>(json, "max_ms")};
 }
 
-// A number that several nodes lack is lost once.
+// A number that is missing on several nodes counts as one lost write.
 std::int64_t lost_in_round(const nlohmann::json& round) {
   std::set<std::int64_t> numbers;
   for (const auto& node : round.at("lost"))
@@ -52,7 +52,7 @@ model::DrillFigures figures_from(const nlohmann::json& json) {
 
 model::Result<model::DrillFigures> figures_in(const std::string& text, const std::string& file) {
   const auto json = model::parse_json(text);
-  if (!json.is_object()) return std::unexpected(no_report(file, "it is no JSON object"));
+  if (!json.is_object()) return std::unexpected(no_report(file, "it is not a JSON object"));
   try {
     return figures_from(json);
   } catch (const nlohmann::json::exception& error) {

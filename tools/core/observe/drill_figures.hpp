@@ -6,11 +6,11 @@
 
 namespace pgmahout::observe {
 
-/// What of a report that `pgmahout drill --json` printed into that file is compared with another.
-/// Errors: invalid, when it is none.
+/// Reads the figures to compare from a file written by `pgmahout drill --json`. Errors: invalid, if
+/// the file is not such a report.
 [[nodiscard]] model::Result<model::DrillFigures> read_figures(const std::string& file);
 
-/// The same of the report's text; the file is for messages.
+/// The same from the report's text; `file` is used only in messages.
 [[nodiscard]] model::Result<model::DrillFigures> figures_in(const std::string& text,
                                                             const std::string& file);
 

@@ -9,18 +9,18 @@ namespace pgmahout::observe {
 
 namespace {
 
-// Without a key: a number that is there twice has to be seen, not refused. Without notices of what
-// was not there before.
+// The table has no key, because a duplicate number must be detected rather than rejected. kQuietly
+// suppresses the notices of DROP IF EXISTS.
 constexpr const char* kQuietly = "SET client_min_messages = warning";
 constexpr const char* kDrop = "DROP SCHEMA IF EXISTS pgmahout_drill CASCADE";
 constexpr const char* kMakeSchema = "CREATE SCHEMA pgmahout_drill";
 constexpr const char* kMakeTable = "CREATE TABLE pgmahout_drill.ledger (id bigint NOT NULL)";
-// Asked through Pgpool-II, which the comment keeps from asking a standby or its own cache.
+// These go through Pgpool-II. The SQL comment keeps it from using a standby or its query cache.
 constexpr const char* kWhich =
     "/*NO LOAD BALANCE*/ SELECT to_regclass('pgmahout_drill.ledger')::oid::text";
 constexpr const char* kNewest =
     "/*NO LOAD BALANCE*/ SELECT coalesce(max(id), 0)::text FROM pgmahout_drill.ledger";
-// Numbers that follow one another have the same distance from their rank.
+// Consecutive numbers have the same distance from their rank.
 constexpr const char* kRanges =
     "SELECT min(id)::text, max(id)::text FROM (SELECT id, id - row_number() OVER (ORDER BY id) "
     "AS island FROM (SELECT DISTINCT id FROM pgmahout_drill.ledger) AS numbers) AS islands "
@@ -29,7 +29,7 @@ constexpr const char* kDoubled =
     "SELECT id::text FROM pgmahout_drill.ledger GROUP BY id HAVING count(*) > 1 ORDER BY id";
 
 model::Error not_read(const std::string& what) {
-  return {.what = "the drill's ledger is not understood: " + what,
+  return {.what = "cannot parse the drill's ledger: " + what,
           .hint = "is the same version of pgmahout installed on every node?"};
 }
 
@@ -69,7 +69,7 @@ model::Result<void> drop_ledger(ports::Sql& sql, const ports::SqlTarget& target,
   return {};
 }
 
-// The number is all that is in it, and the simple protocol is what most clients' statements take.
+// No parameter is needed for a plain number, and most clients use the simple query protocol too.
 std::string insert_number(std::int64_t number) {
   return "INSERT INTO pgmahout_drill.ledger (id) VALUES (" + std::to_string(number) + ")";
 }

@@ -9,7 +9,7 @@
 
 namespace pgmahout::observe {
 
-/// Who is asked, and how.
+/// The nodes to poll and how to reach each one.
 struct Everyone {
   ports::Sql& sql;
   ports::Crew& crew;
@@ -18,17 +18,17 @@ struct Everyone {
   std::function<ports::Deadline(const model::Node&)> deadline_of;
 };
 
-/// Asks the servers of all nodes at once; who is slower than its deadline is silent.
+/// Polls the servers of all nodes in parallel. A server that misses its deadline counts as silent.
 [[nodiscard]] model::Observation ask_everyone(const Everyone& everyone);
 
-/// What a server said, as the state of that node.
+/// Converts a server's answer into the state of its node.
 [[nodiscard]] model::NodeState node_state(const model::Cluster& cluster, const model::Node& node,
                                           const model::Result<model::ServerState>& answer);
 
-/// The name of a node from whose host nothing came; empty: something came from all.
+/// The name of the first node whose host is unreachable; empty if all hosts responded.
 [[nodiscard]] std::string out_of_reach(const model::Observation& seen);
 
-/// One line a node, for the log.
+/// One line for the log.
 [[nodiscard]] std::string to_string(const model::NodeState& node);
 
 }  // namespace pgmahout::observe

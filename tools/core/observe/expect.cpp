@@ -33,7 +33,7 @@ Result<NodeExpectation> expect_node(const model::Cluster& cluster, const model::
                            .pgpool = {},
                            .kernel = render::kernel_parameters(cluster)};
   for (const render::RenderedFile& file : *files) {
-    // Both hold what the machines said of themselves.
+    // Both files contain facts of every machine.
     const bool of_all_machines =
         file.destination.ends_with("/known_hosts") || file.destination.ends_with("/cluster.json");
     expected.files.push_back(

@@ -5,13 +5,13 @@
 
 namespace pgmahout::observe {
 
-/// What the rendered files of every node promise. A node that cannot be rendered because it gave
-/// no facts (`complete` is false then) expects nothing, and files that name every machine's host
-/// keys cannot be judged on the others.
+/// The state that each node should have according to its rendered files. If some facts are missing
+/// (`complete` is false), a node that cannot be rendered gets an empty expectation, and the content
+/// of files that list all host keys is not checked on any node.
 [[nodiscard]] model::Result<model::Expectation> expect(const model::Cluster& cluster,
                                                        bool complete);
 
-/// The cluster with what the machine said of itself; what the inventory says wins.
+/// Adds a machine's facts to its node. Values from the inventory take precedence.
 void add_facts(model::Node& node, const model::Facts& facts);
 
 }  // namespace pgmahout::observe

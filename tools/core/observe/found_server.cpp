@@ -20,8 +20,8 @@ error=$(sudo -n true 2>&1 </dev/null) && exec sudo -n sh -s -- "$@"
 printf 'sudo_error=%s\n' "$(printf %s "$error" | tr '\n' ' ')"
 )sh";
 
-// Values that a role or a database sets for itself are no part of the server's configuration; what
-// its files say stands behind them. psql never waits for a password (-w).
+// A value set for a role or a database is not part of the server's configuration, so the value from
+// the files is reported instead. psql never waits for a password (-w).
 constexpr std::string_view kLookAtServer = R"sh(
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin PGCONNECT_TIMEOUT=10
 export LC_ALL PATH PGCONNECT_TIMEOUT
@@ -75,8 +75,8 @@ SQL
 ) && printf '%s\n' "$answer" || printf 'error=%s\n' "$(printf %s "$answer" | tr '\n' ' ')"
 )sh";
 
-// Follows kLookAtServer. Prints each file that an extension, a function in C or a preloaded library
-// of any database needs, after the package that brought it.
+// Runs after kLookAtServer. Prints each file that an extension, a C function or a preloaded library
+// of any database needs, preceded by the package that owns it.
 constexpr std::string_view kLookAtExtensions = R"sh(
 needed=$(cat <<'SQL'
 select :'share' || extname || '.control' from pg_extension
@@ -109,7 +109,7 @@ std::vector<std::string> texts(const json& object, const char* name) {
   return all;
 }
 
-// A name as it has to stand in a list of pg_hba.conf; what leads to members or files stays bare.
+// Quotes a name for a list in pg_hba.conf where necessary. "+role" and "/regex" stay unquoted.
 std::string listed(const std::string& name) {
   const auto plain = [](char character) {
     const auto byte = static_cast<unsigned char>(character);

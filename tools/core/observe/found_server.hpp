@@ -8,11 +8,11 @@
 
 namespace pgmahout::observe {
 
-/// What a machine is asked about its PostgreSQL over plain SSH. It changes nothing. `instance`
-/// names one of several servers, as 15/main or main; empty: the only one that runs.
+/// A read-only command that describes a machine's PostgreSQL over plain SSH. `instance` selects one
+/// of several servers, as 15/main or main; empty: the only one that runs.
 [[nodiscard]] ports::Command server_question(const std::string& instance);
 
-/// Reads what the machine prints. Total: what is no answer counts for nothing.
+/// Parses the command's output. Accepts any input and ignores unknown lines.
 [[nodiscard]] model::FoundServer read_found_server(std::string_view output);
 
 }  // namespace pgmahout::observe

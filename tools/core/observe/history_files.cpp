@@ -18,7 +18,7 @@ namespace {
 constexpr std::size_t kMostFiles = 64;
 constexpr std::size_t kMostOfConfig = std::size_t{256} << 10U;
 
-// "00000002.history", or what a rejoin makes of it in the archive:
+// "00000002.history", or the name that a rejoin gives it in the archive:
 // "00000002.history.2026-03-01T12:00:00.123Z.undone".
 std::optional<HistoryFileText> named(std::string_view name) {
   constexpr std::size_t kDigits = 8;

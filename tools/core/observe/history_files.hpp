@@ -9,7 +9,7 @@
 
 namespace pgmahout::observe {
 
-/// A .history file as it lies there.
+/// A timeline history file, unparsed.
 struct HistoryFileText {
   model::Timeline timeline;
   std::string content;
@@ -17,8 +17,8 @@ struct HistoryFileText {
   bool undone = false;  ///< renamed to *.undone when the timeline was undone
 };
 
-/// The .history files of these directories, the newest timelines first: so many, or so many bytes.
-/// What cannot be read is left out.
+/// The .history files in these directories, newest timeline first, up to a limit on number and
+/// total size. Unreadable files are skipped.
 [[nodiscard]] std::vector<HistoryFileText> history_files(
     const std::vector<std::filesystem::path>& directories);
 

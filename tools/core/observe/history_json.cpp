@@ -13,14 +13,14 @@ namespace {
 
 using nlohmann::json;
 
-// These throw at the first fault: then the line is none of ours.
+// These helpers throw on a malformed value.
 std::string text(const json& object, const char* name) {
   return object.at(name).get<std::string>();
 }
 
 std::string time(const json& object, const char* name) {
   auto found = text(object, name);
-  if (!is_time(found)) throw std::out_of_range(std::string(name) + " is no time");
+  if (!is_time(found)) throw std::out_of_range(std::string(name) + " is not a time");
   return found;
 }
 
@@ -34,7 +34,7 @@ std::optional<Number> optional_number(const json& object, const char* name) {
 
 model::Timeline timeline(const json& object, const char* name) {
   const auto number = model::number<std::uint32_t>(object, name);
-  if (number == 0) throw std::out_of_range(std::string(name) + " is no timeline");
+  if (number == 0) throw std::out_of_range(std::string(name) + " is not a timeline");
   return {number};
 }
 
@@ -92,7 +92,7 @@ void take_file(const json& file, model::NodeHistory& history) {
   history.files.push_back({std::move(*read), time(file, "written"), file.at("undone").get<bool>()});
 }
 
-// Takes what is understood and counts the rest.
+// Takes the valid entries and counts the others.
 template <typename Take>
 void take_each(const json& list, model::NodeHistory& history, Take&& take) {
   for (const auto& each : list) {
@@ -108,7 +108,7 @@ void take_each(const json& list, model::NodeHistory& history, Take&& take) {
 
 const json& list(const json& answer, const char* name) {
   const auto& found = answer.at(name);
-  if (!found.is_array()) throw std::out_of_range(std::string(name) + " is no list");
+  if (!found.is_array()) throw std::out_of_range(std::string(name) + " is not a list");
   return found;
 }
 

@@ -6,9 +6,9 @@
 
 namespace pgmahout::observe {
 
-/// Reads what the agent's operation "history" answers (agent/operations/operations.hpp). An error
-/// of kind failed when a field is missing or of another type: then the agent there is of another
-/// version. A line of its journal or a file that is not understood is none: it is counted.
+/// Reads the answer to the agent's operation "history" (agent/operations/operations.hpp). Errors:
+/// failed, if a field is missing or has the wrong type, which means that the agent is of another
+/// version. An unreadable journal line or history file is only counted.
 [[nodiscard]] model::Result<model::NodeHistory> history_from_json(const nlohmann::json& answer,
                                                                   const std::string& node);
 

@@ -15,7 +15,7 @@ std::string first_line(const std::string& path) {
   return text ? text->substr(0, text->find('\n')) : std::string();
 }
 
-// An empty reason is told in some words, for an empty text says that it is not fenced.
+// An empty result means "not fenced", so a fence without a reason gets a stand-in text.
 std::string why_fenced(const model::Layout& layout) {
   const auto text = ports::read_file(layout.state + "/" + model::kFenceRecord);
   if (!text) return {};
@@ -47,7 +47,7 @@ void add_machine(const InspectRequest& request, model::NodeInspection& node) {
 
 model::NodeInspection inspect(const InspectRequest& request, const InspectPorts& ports,
                               const ports::Deadline& deadline) {
-  // Heartbeats are counted while everything else is asked: listening takes the longest.
+  // Counting heartbeats takes longest, so it runs in parallel with the rest.
   const bool has_pgpool = request.stack == model::Stack::pgpool;
   auto heartbeat = std::async(std::launch::async, [&] {
     return has_pgpool ? inspect_heartbeat(request, deadline) : model::HeartbeatState{};

@@ -7,15 +7,15 @@
 
 namespace pgmahout::observe {
 
-/// The ways to the world that an inspection needs. Two threads use them at once.
+/// The ports that an inspection needs. Two threads use them at once.
 struct InspectPorts {
   ports::Shell& shell;
   ports::Sql& sql;
   ports::Login& login;
 };
 
-/// Runs on the node as OS user postgres: asks everything there that the request wants to know,
-/// changes nothing. A part that cannot be asked holds the reason, so there is always an answer.
+/// Collects everything that the request asks for, and changes nothing. Runs on the node as the OS
+/// user postgres. It never fails: a part that cannot be collected holds its error.
 [[nodiscard]] model::NodeInspection inspect(const InspectRequest& request,
                                             const InspectPorts& ports,
                                             const ports::Deadline& deadline);

@@ -18,7 +18,7 @@ std::vector<std::string> parse_hole_names(std::string_view changelog) {
   return names;
 }
 
-// A package without its changelog, as in small images, says nothing of what was repaired.
+// A package without its changelog, as in minimal images, shows no fixed CVEs.
 std::vector<std::string> inspect_changelogs(const InspectRequest& request, ports::Shell& shell,
                                             const ports::Deadline& deadline) {
   const std::string major = std::to_string(request.postgresql_major);

@@ -6,7 +6,6 @@
 
 namespace pgmahout::observe {
 
-// An empty text says that it is not paused.
 std::string inspect_pause(const model::Layout& layout) {
   const auto text = ports::read_file(layout.state + "/" + model::kPauseRecord);
   if (!text) return {};

@@ -17,7 +17,7 @@ namespace pgmahout::observe {
 
 namespace {
 
-// The name, or the number when nobody has it.
+// The user's name, or the numeric id if it has none.
 std::string owner_name(uid_t id) {
   passwd entry{};
   passwd* found = nullptr;
@@ -40,13 +40,13 @@ std::string kind_of(const std::string& password) {
   return "other";
 }
 
-// Directories that hold nothing but configuration which we bring, on any system.
+// Directories that hold only configuration managed by pgmahout, on any system.
 constexpr std::array<std::string_view, 4> kFolders{"/etc/pgmahout/", "/etc/postgresql/",
                                                    "/etc/pgpool2/", "/etc/pgpool-II/"};
 constexpr std::array<std::string_view, 2> kHomes{"/var/lib/postgresql/", "/var/lib/pgsql/"};
 constexpr std::array<std::string_view, 4> kInHome{".pgpass", ".pcppass", ".pgpoolkey",
                                                   ".ssh/known_hosts"};
-// They lie in the data directory, which may be anywhere.
+// These files are in the data directory, which may be anywhere.
 constexpr std::array<std::string_view, 2> kInData{"recovery_1st_stage", "pgpool_remote_start"};
 
 bool lies_in_home(std::string_view path) {

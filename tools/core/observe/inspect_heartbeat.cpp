@@ -12,11 +12,10 @@
 #include "observe/inspect_parts.hpp"
 #include "ports/files.hpp"
 
-// Datagrams per socket are counted nowhere in /proc, and capturing them needs root and sees them
-// before the firewall drops them. But Pgpool-II has processes that do nothing except wait for
-// heartbeats (wd_heartbeat.c: recvfrom or select without a time limit, in a loop): each datagram
-// that passed the firewall and reached the socket wakes one of them, once. So the number of times
-// that they went to sleep again, their voluntary context switches, is the number of datagrams.
+// /proc has no datagram count per socket, and a packet capture needs root and also sees packets
+// that the firewall then drops. But Pgpool-II's receiver processes only wait for heartbeats
+// (wd_heartbeat.c: recvfrom or select in a loop, without a timeout). Each datagram that reaches the
+// socket wakes one of them once, so their voluntary context switches count the datagrams.
 namespace pgmahout::observe {
 
 namespace {
@@ -76,8 +75,8 @@ std::string address_of(const std::string& hexadecimal) {
   return text.data();
 }
 
-// Two that come while the machine is busy with others wake a process once, so a count that is too
-// low is not believed before a second one, begun anew, is too low as well.
+// On a busy machine two datagrams may wake a process only once. A count that is too low is
+// therefore measured a second time.
 void listen(const InspectRequest& request, const ports::Deadline& deadline,
             model::HeartbeatState& state) {
   constexpr int kChances = 2;

@@ -3,7 +3,7 @@
 
 namespace pgmahout::observe {
 
-// The playbooks write the rules and take them away again, so a node that has them is to be closed.
+// The playbooks create and remove the rules file, so it exists only if the ports should be closed.
 std::optional<bool> inspect_internal_ports(const model::Layout& layout, ports::Shell& shell,
                                            const ports::Deadline& deadline) {
   if (!ports::read_file(layout.internal_ports)) return std::nullopt;
@@ -12,7 +12,7 @@ std::optional<bool> inspect_internal_ports(const model::Layout& layout, ports::S
   const auto shown = shell.run({}, command, deadline);
   if (!shown) return std::nullopt;
   if (shown->exit_status == 0) return true;
-  // Anything else is said by a sudo that does not allow it yet.
+  // Any other error comes from a sudo that does not allow the command yet.
   if (shown->errors.contains("No such file or directory")) return false;
   return std::nullopt;
 }

@@ -11,14 +11,14 @@ namespace pgmahout::observe {
 
 namespace {
 
-// "net.ipv4.tcp_retries2" is /proc/sys/net/ipv4/tcp_retries2. No name leads out of that folder, for
-// all its dots are gone.
+// "net.ipv4.tcp_retries2" is /proc/sys/net/ipv4/tcp_retries2. All dots are replaced, so a name
+// cannot escape that folder with "..".
 std::string place_of(std::string name) {
   std::ranges::replace(name, '.', '/');
   return "/proc/sys/" + name;
 }
 
-// Several numbers stand apart by tabs there, and by blanks where people write them.
+// The kernel separates several values by tabs, while settings use spaces.
 std::string in_one_line(const std::string& text) {
   std::istringstream words(text);
   std::string line;

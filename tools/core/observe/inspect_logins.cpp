@@ -6,8 +6,8 @@ namespace pgmahout::observe {
 
 namespace {
 
-// What one login may take: enough for a slow start of a Pgpool-II child, little enough that a
-// target which swallows packets does not eat the whole deadline.
+// Time limit per login: long enough for a slow start of a Pgpool-II child, and short enough that a
+// target that drops packets does not use up the whole deadline.
 constexpr std::chrono::seconds kCap{4};
 
 }  // namespace
@@ -15,12 +15,12 @@ constexpr std::chrono::seconds kCap{4};
 std::vector<model::LoginState> inspect_logins(const InspectRequest& request, ports::Login& login,
                                               const ports::Deadline& deadline) {
   std::vector<model::LoginState> states;
-  std::set<std::string> silent;  // a target that was silent once is not waited for again
+  std::set<std::string> silent;  // targets that timed out once are not tried again
   for (const LoginRequest& one : request.logins) {
     if (deadline.over()) break;
     model::LoginState state{.kind = one.kind, .user = one.user, .target = one.target};
     if (silent.contains(one.target)) {
-      state.failure = "not tried: " + one.target + " did not answer the login before";
+      state.failure = "not tried: " + one.target + " did not answer an earlier login";
       states.push_back(std::move(state));
       continue;
     }

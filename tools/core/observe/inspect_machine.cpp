@@ -54,8 +54,8 @@ std::string os_release(const std::string& text, const std::string& name) {
   return {};
 }
 
-// MiB in steps of 64, as the roles count them: a new kernel or a balloon takes a few MiB more or
-// less, and no parameter that is derived from it may change for that.
+// MiB in steps of 64, as the roles count them. A new kernel or a balloon driver shifts the total by
+// a few MiB, which must not change any derived parameter.
 std::int64_t memory_mb() {
   const auto text = ports::read_file("/proc/meminfo");
   if (!text || !text->starts_with("MemTotal:")) return 0;
@@ -66,8 +66,8 @@ std::int64_t memory_mb() {
   return kib / 1024 / kStep * kStep;
 }
 
-// "type key" of every public host key, in the order in which the roles gather them: files are
-// rendered from them.
+// "type key" of every public host key. The order must match that of the roles, because files are
+// rendered from this list.
 std::vector<std::string> host_keys() {
   std::vector<std::string> keys;
   for (const std::string kind : {"ed25519", "ecdsa", "rsa"}) {

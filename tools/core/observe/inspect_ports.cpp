@@ -10,7 +10,7 @@ constexpr const char* kWho =
 
 }  // namespace
 
-// Whoever answers shows a certificate of its own, not this node's: so it is not verified here.
+// The certificate is not verified, because the server behind a port may be another node's.
 std::vector<model::PortState> inspect_ports(const InspectRequest& request, ports::Sql& sql,
                                             const ports::Deadline& deadline) {
   constexpr ports::Duration kToAnswer{4000};

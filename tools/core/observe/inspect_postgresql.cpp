@@ -11,8 +11,8 @@ namespace {
 using model::PostgresqlState;
 using ports::Rows;
 
-// The timeline of a standby is that of what it receives: its control file keeps the old one until
-// the next restart point. CASE keeps pg_current_wal_lsn() from failing in recovery.
+// A standby's timeline is taken from its WAL receiver, because the control file keeps the old one
+// until the next restartpoint. CASE keeps pg_current_wal_lsn() from failing in recovery.
 constexpr const char* kServer = R"(
   SELECT pg_is_in_recovery(), split_part(current_setting('server_version'), ' ', 1),
          current_setting('server_version_num'),
@@ -37,9 +37,9 @@ constexpr const char* kSlots = R"(
   SELECT slot_name, slot_type = 'physical', active, temporary, wal_status
     FROM pg_replication_slots)";
 
-// A connection string may hold a password: its value stays on the node. The tcp_ parameters show
-// what the socket of this session has, nothing on a Unix-domain one; what they are reset to is what
-// the server has.
+// primary_conninfo may hold a password, so its value stays on the node. The tcp_ parameters show
+// the values of this session's socket, which a Unix-domain socket lacks; reset_val has the
+// server's.
 constexpr const char* kParameters = R"(
   SELECT name,
          CASE WHEN name = 'primary_conninfo' THEN '' WHEN name LIKE 'tcp\_%' THEN reset_val

@@ -8,7 +8,7 @@ namespace {
 
 using nlohmann::json;
 
-// A time that no clock can hold must not reach one.
+// Rejects values that would overflow a clock's duration.
 double seconds(const json& document, const char* name) {
   constexpr double kLongest = 86400;
   const double value = document.at(name).get<double>();

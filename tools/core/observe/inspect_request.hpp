@@ -19,8 +19,8 @@ struct LoginRequest {
   model::Secret password;
 };
 
-/// What the controller wants to know of one node: all that the agent needs to ask, so that the
-/// answer does not depend on files of that node which may be the ones that are wrong.
+/// The controller's request to inspect one node. It holds everything that the agent needs, so the
+/// answer does not depend on the node's own files, which may be wrong.
 struct InspectRequest {
   std::string node;
   std::string address;
@@ -35,22 +35,22 @@ struct InspectRequest {
   std::string pgpool_user;
   model::Secret pgpool_password;
   double listen_seconds = 0;           ///< how long to listen for heartbeats
-  std::int64_t enough_heartbeats = 1;  ///< with fewer it is listened that long once more
+  std::int64_t enough_heartbeats = 1;  ///< with fewer, the agent listens a second time
   std::vector<std::string> files;      ///< absolute paths
   std::vector<std::string> kernel;     ///< sysctl's names
   std::vector<LoginRequest> logins;
-  std::string authorities_file;            ///< as SqlTarget has it
-  std::vector<std::uint16_t> proxy_ports;  ///< of HAProxy, for clients
+  std::string authorities_file;            ///< as in SqlTarget
+  std::vector<std::uint16_t> proxy_ports;  ///< HAProxy's client ports
   model::Stack stack = model::Stack::pgpool;
 };
 
-/// For the agent's standard input only: it holds the passwords that are tried.
+/// Contains the passwords to test, so pass it only on the agent's standard input.
 [[nodiscard]] nlohmann::json request_to_json(const InspectRequest& request);
 
 /// Reads what request_to_json() wrote; kind invalid when a field is missing or of another type.
 [[nodiscard]] model::Result<InspectRequest> request_from_json(const nlohmann::json& document);
 
-/// Where things are on the node that the request speaks of.
+/// The paths and unit names on the inspected node.
 [[nodiscard]] model::Layout layout_for(const InspectRequest& request);
 
 }  // namespace pgmahout::observe

@@ -14,8 +14,8 @@ std::string trimmed(const std::string& text) {
   return text.substr(first, text.find_last_not_of(" \t\r") - first + 1);
 }
 
-// One "Label : value" line of pcp_watchdog_info --verbose. A "Node Name" begins a member; some
-// labels stand in the cluster's part and in a member's, so the member decides where they go.
+// One "Label : value" line of pcp_watchdog_info --verbose. "Node Name" starts a member. Some labels
+// also appear in the cluster's section, so they count only once a member has started.
 void read_line(const std::string& label, const std::string& value, WatchdogState& state) {
   if (label == "Quorum state") state.quorum = value;
   if (label == "Local node escalation") state.escalated = value == "YES";
@@ -39,7 +39,7 @@ model::Result<WatchdogState> parse_watchdog(const std::string& output) {
     read_line(trimmed(line.substr(0, colon)), trimmed(line.substr(colon + 1)), state);
   }
   if (state.members.empty() || state.quorum.empty())
-    return std::unexpected(model::Error{.what = "pcp_watchdog_info printed nothing that is known",
+    return std::unexpected(model::Error{.what = "cannot parse the output of pcp_watchdog_info",
                                         .command = "pcp_watchdog_info"});
   return state;
 }
@@ -52,7 +52,7 @@ model::Result<WatchdogState> inspect_watchdog(const InspectRequest& request, por
                std::to_string(request.pcp_port), "-U", request.pgpool_user, "-w", "-v"},
       .environment = {{"PCPPASSFILE", layout.postgres_home + "/.pcppass"}}};
   const ports::Target here{.node = request.node, .ssh = {}};
-  // A PCP process that hangs would otherwise eat the time of everything behind it.
+  // Otherwise a hanging PCP process would use up the time of all later checks.
   const auto capped = deadline.within(std::chrono::seconds(5));
   const auto shown = ports::expect_success(shell.run(here, command, capped), here, command);
   if (!shown) return std::unexpected(shown.error());

@@ -39,7 +39,7 @@ namespace pgmahout::observe {
 
 namespace {
 
-// The enumeration is written as a number, of which any would be taken.
+// The enumeration is sent as a number, and nlohmann would accept any value.
 model::Result<void> check_family(const model::Facts& facts) {
   if (facts.os_family <= model::OsFamily::el) return {};
   return unlike_ours("os_family is out of range");
@@ -71,7 +71,7 @@ model::Result<model::NodeInspection> node_from_json(const nlohmann::json& docume
   if (!state) return state;
   if (const auto checked = check_family(state->facts); !checked)
     return std::unexpected(checked.error());
-  // An agent of before does not look at changelogs, at HAProxy, nor at internal ports.
+  // Older agents do not inspect changelogs, HAProxy or the internal ports.
   const auto list = [&](const char* name) { return document.value(name, nlohmann::json::array()); };
   auto repaired = read_part<std::vector<std::string>>(list("repaired"));
   auto ports = read_part<std::vector<model::PortState>>(list("ports"));

@@ -8,18 +8,18 @@ namespace pgmahout::observe {
 
 namespace {
 
-// What logrotate keeps (on_node/logrotate.conf) and the one that is written.
+// The files that logrotate keeps (on_node/logrotate.conf), plus the current one.
 constexpr int kParts = 25;
 constexpr std::size_t kMostBytes = std::size_t{768} << 10U;
 constexpr std::size_t kLongestLine = std::size_t{64} << 10U;
-// A failover that is refused is tried again every few seconds, for days: its words must not push
-// out the certificates.
+// A refused failover is retried every few seconds, possibly for days. Refusals have their own limit
+// so that they do not push out the certificates.
 constexpr std::size_t kMostRefusals = 1000;
 constexpr std::size_t kMostOthers = 2000;
 
 class Reader {
  public:
-  // False when nothing more is taken.
+  // Returns false once a limit is reached.
   bool take_part(std::string_view text) {
     while (!text.empty()) {
       if (text.ends_with('\n')) text.remove_suffix(1);

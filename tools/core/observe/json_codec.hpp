@@ -11,14 +11,14 @@
 #include "model/timeline.hpp"
 #include "model/way.hpp"
 
-// How the model's values are written between a node's agent and whoever asks it. Found by
-// argument-dependent look-up, so it lives where the types do.
+// The JSON encoding of model types between an agent and its callers. It is found by
+// argument-dependent lookup, so it must be in the types' namespace.
 
 namespace pgmahout::model {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Error, kind, what, node, command, hint)
 
-/// The value, or an exception that refuses the whole document.
+/// Returns the value, or throws so that the whole document is rejected.
 template <typename T>
 [[nodiscard]] T expect_value(Result<T> value) {
   if (!value) throw std::out_of_range(value.error().what);
@@ -42,7 +42,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Way, to, by, obstacle, next, silent, turned_a
 
 }  // namespace pgmahout::model
 
-// An optional and a result are written as null or {"value":...} and {"value":...} or {"error":...}.
+// An optional is written as null or its value, and a result as {"value":...} or {"error":...}.
 namespace nlohmann {
 
 template <typename T>
@@ -71,11 +71,12 @@ struct adl_serializer<std::expected<T, pgmahout::model::Error>> {
 
 namespace pgmahout::observe {
 
-/// What is said of an answer that another version of the agent may have given.
+/// The error for an answer that may come from another version of the agent.
 [[nodiscard]] std::unexpected<model::Error> unlike_ours(const std::string& why);
 
-/// Whether a number is a fraction or beyond reason: nlohmann casts such a one to whatever integer
-/// is asked for, and it is anything then. Of ours only a few seconds are fractions.
+/// Whether the value contains a floating-point number outside 0 to 1e9. nlohmann would cast it to
+/// the requested integer type, with an undefined result. Our only floats are short times in
+/// seconds.
 [[nodiscard]] bool has_wild_fraction(const nlohmann::json& value);
 
 /// Reads a part of an answer; an error of kind failed when it is not what this version expects.

@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kLineBytes = 2048;
 constexpr std::string_view kStderr = "stderr ";
 
-// "stderr log/postgresql.log", as the collector keeps it up to date.
+// The collector keeps a line such as "stderr log/postgresql.log" in current_logfiles.
 fs::path collected(const fs::path& data_directory) {
   std::istringstream lines(ports::read_file(data_directory / "current_logfiles").value_or(""));
   for (std::string line; std::getline(lines, line);)
@@ -23,7 +23,7 @@ fs::path collected(const fs::path& data_directory) {
   return {};
 }
 
-// What a log quotes must not drive the terminal of who reads it.
+// Replaces control characters, so that text quoted in a log cannot control the reader's terminal.
 std::string bearable(std::string_view line) {
   std::string text(line.substr(0, kLineBytes));
   std::ranges::replace_if(

@@ -9,21 +9,21 @@
 
 namespace pgmahout::observe {
 
-/// How much of a log is taken at the most: what a person reads, and what one answer can carry.
+/// Limits of a log excerpt: as much as a person reads and one answer can carry.
 inline constexpr std::size_t kTailLines = 200;
 inline constexpr std::size_t kTailBytes = std::size_t{64} << 10U;
 
-/// The last lines of a text, each cut to a bearable length, the oldest first. A first line that may
-/// be torn is left out.
+/// The last lines of a text, oldest first, with overlong lines cut. With `torn` the first line may
+/// be incomplete and is dropped.
 [[nodiscard]] std::vector<std::string> last_lines(std::string_view text, bool torn);
 
 /// The last lines of a file, without reading the rest of it. Errors: failed, when it cannot be
 /// read.
 [[nodiscard]] model::Result<model::LogTail> log_tail(const std::filesystem::path& path);
 
-/// Where PostgreSQL writes its log: the file that its collector writes now, or else that of
-/// Debian's postgresql-common for that server, as 15-main. Empty: neither is there, as where it
-/// writes to the journal.
+/// The path of PostgreSQL's log: the logging collector's current file, or else the file of Debian's
+/// postgresql-common for `server` (such as 15-main). Empty if neither exists, as when the server
+/// logs to the systemd journal.
 [[nodiscard]] std::filesystem::path postgresql_log(const std::filesystem::path& data_directory,
                                                    const std::filesystem::path& log_directory,
                                                    const std::string& server);

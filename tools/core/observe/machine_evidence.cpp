@@ -17,7 +17,7 @@ constexpr std::string_view kServiceSuffix = ".service";
 model::Error journal_closed(const std::string& why) {
   return {.kind = model::ErrorKind::refused,
           .what = "the OS user postgres may not read the journal" + (why.empty() ? "" : ": " + why),
-          .hint = "adduser postgres systemd-journal there would let it; or read it as root"};
+          .hint = "run adduser postgres systemd-journal on that node, or read the journal as root"};
 }
 
 std::vector<std::string> journal_argv(const model::Layout& layout) {
@@ -86,7 +86,7 @@ std::vector<model::UnitEnd> unit_ends(const model::Layout& layout, ports::Shell&
   return shown ? parse_unit_ends(shown->output) : std::vector<model::UnitEnd>{};
 }
 
-// Who may not read the system's journal is given an empty one, or an error, by the version.
+// Without permission journalctl prints either nothing or an error, depending on its version.
 model::Result<model::LogTail> journal_tail(const model::Layout& layout, ports::Shell& shell,
                                            const ports::Deadline& deadline) {
   const ports::Command command{.argv = journal_argv(layout),

@@ -16,7 +16,7 @@ namespace {
 using model::MachineProbe;
 using Value = std::string_view;
 
-// More of one kind than any machine has: what is beyond is somebody's joke.
+// More entries of one kind than any real machine has; further ones are dropped.
 constexpr std::size_t kMostOfOneKind = 1000;
 
 constexpr std::array<std::string_view, 3> kOrigins{"pgdg", "distribution", "none"};
@@ -28,7 +28,7 @@ std::optional<std::int64_t> number_of(Value text) {
   return number;
 }
 
-// The text before the first blank, and what is behind it.
+// Splits the text at its first space.
 std::pair<std::string, std::string> two_words(Value text) {
   const auto blank = std::min(text.find(' '), text.size());
   const auto rest = std::min(text.find_first_not_of(' ', blank), text.size());
@@ -118,7 +118,7 @@ void keep(std::map<std::string, std::string>& map, Value value) {
   if (map.size() < kMostOfOneKind && !name.empty()) map.emplace(std::move(name), std::move(rest));
 }
 
-// Of several lines the first counts.
+// The first of several lines wins.
 void keep(std::string& text, Value value) {
   if (text.empty()) text = value;
 }
@@ -176,8 +176,8 @@ void read_line(MachineProbe& probe, Value line) {
   if (key != kAnswerKeys.end()) key->read(probe, line.substr(equals + 1));
 }
 
-// What the roles ask by their own module, in its words. Of the user's settings only those that name
-// files: others may hold secrets, and this is an argument of a command.
+// The input of the obstacles program, in the form that the roles pass to their module. Only user
+// settings that name files are included: others may hold secrets, and this goes on a command line.
 std::string inventory_of(const model::Cluster& cluster, const model::Node& node) {
   const model::Postgresql& postgresql = cluster.postgresql;
   nlohmann::json settings = nlohmann::json::object();
@@ -223,7 +223,7 @@ MachineProbe read_machine_probe(std::string_view output) {
   return probe;
 }
 
-// A clock is compared with ours at the moment at which its line comes, not when all has been asked.
+// The clocks are compared when the clock_ms line arrives, not when the script ends.
 model::Result<MachineProbe> ask_machine(ports::Shell& shell, const ports::Target& target,
                                         const ports::Command& question,
                                         const ports::Deadline& deadline) {
@@ -238,7 +238,7 @@ model::Result<MachineProbe> ask_machine(ports::Shell& shell, const ports::Target
   const auto answer = ports::expect_success(shell.run(target, command, deadline), target, command);
   if (!answer) {
     auto error = answer.error();
-    error.command.clear();  // the whole script: nobody can read it
+    error.command.clear();  // it holds a whole script, which is too long for a message
     return std::unexpected(std::move(error));
   }
   MachineProbe probe = read_machine_probe(answer->output);

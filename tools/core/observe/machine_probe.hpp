@@ -9,19 +9,18 @@
 
 namespace pgmahout::observe {
 
-/// What a machine is asked over plain SSH, as root where it may be. It changes nothing.
+/// A read-only command that probes a machine over plain SSH, as root if possible.
 [[nodiscard]] ports::Command machine_question(const model::Cluster& cluster,
                                               const model::Node& node);
 
-/// The script itself (machine_script.cpp); it prints "key=value", one a line.
+/// The probe's script. It prints one "key=value" per line.
 [[nodiscard]] std::string machine_script();
 
-/// Reads what the script prints. Total: lines that it does not know, or cannot read, count for
-/// nothing, and of those that come too often only the first are kept.
+/// Parses the script's output. Accepts any input: unknown or malformed lines are ignored, and so
+/// are repetitions beyond a limit.
 [[nodiscard]] model::MachineProbe read_machine_probe(std::string_view output);
 
-/// Asks one machine. A machine that lets us in and cannot run the script is an error of kind
-/// failed.
+/// Probes one machine. Errors: failed, if the login works but the script cannot run.
 [[nodiscard]] model::Result<model::MachineProbe> ask_machine(ports::Shell& shell,
                                                              const ports::Target& target,
                                                              const ports::Command& question,

@@ -7,11 +7,11 @@ namespace pgmahout::observe {
 
 namespace {
 
-// Arguments: VIP, its port, PostgreSQL's data directory, its archive, its major version, where the
-// packages come from (pgdg, distribution, none), what the inventory says of PostgreSQL (JSON), then
-// ADDRESS:PORT of each peer. Standard input is this script, so no command may read from it. Every
-// call that may wait has a limit. What is looked at in the network comes last: the limit of the
-// whole leaves the rest of the answer whole then.
+// Arguments: VIP, its port, PostgreSQL's data directory, its archive, its major version, the
+// package origin (pgdg, distribution, none), the inventory's PostgreSQL settings (JSON), then
+// ADDRESS:PORT of each peer. The script arrives on standard input, so no command may read from it.
+// Every call that may block has a timeout. The network checks come last, so that the rest of the
+// answer is complete if the overall deadline cuts them off.
 constexpr std::string_view kScript = R"sh(
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
@@ -33,8 +33,8 @@ identity() {
   say memory_kb "$(sed -n 's/^MemTotal: *\([0-9]*\) kB$/\1/p' /proc/meminfo)"
 }
 
-# In which directory the process of a line of ss(8) works. PostgreSQL's is its data directory, told by
-# the name that it was asked about, $2, when it is that one.
+# The working directory of the process in a line of ss(8). For PostgreSQL that is its data
+# directory. If it is the same directory as $2, the path $2 is printed.
 working_directory() {
   pid=${1#*pid=}
   pid=${pid%%[!0-9]*}
@@ -105,7 +105,7 @@ apt_installed() {
     done
 }
 
-# What the distribution has repaired without a new version.
+# The CVEs that the distribution has fixed without a new upstream version.
 tell_repaired() { say repaired "$(grep -o 'CVE-[0-9-]*' | sort -u)"; }
 
 apt_lock() {
@@ -125,7 +125,7 @@ tell_versions() {
   done
 }
 
-# What the sources say today, read into a directory of its own: a fresh machine has no lists yet.
+# Fetches the current package lists into a temporary directory: a fresh machine has none yet.
 apt_sources() {
   postgresql=$1
   work=$(mktemp -d) || return
@@ -173,7 +173,7 @@ packages() {
   fi
 }
 
-# What belongs to somebody else and site.yml would take.
+# Finds things that belong to other software and that site.yml would take over.
 obstacles() {
   have python3 && [ "$(id -u)" = 0 ] && python3 - "$1" <<'PY'
 )sh";
@@ -182,7 +182,7 @@ constexpr std::string_view kRest = R"sh(
 PY
 }
 
-# A connection attempt, whatever becomes of it, makes the kernel ask who has the address.
+# Any connection attempt, even a failed one, makes the kernel resolve the address to a MAC address.
 neighbours() {
   have python3 && python3 - "$@" <<'PY'
 import socket

@@ -4,8 +4,8 @@
 
 namespace pgmahout::observe {
 
-/// The Python program that looks for what on a node belongs to somebody else: the same file that
-/// the roles use, roles/cluster_state/module_utils/pgmahout_obstacles.py, compiled in.
+/// The Python program that finds things on a node that belong to other software. It is the roles'
+/// own roles/cluster_state/module_utils/pgmahout_obstacles.py, compiled in.
 [[nodiscard]] std::string_view obstacles_program();
 
 }  // namespace pgmahout::observe

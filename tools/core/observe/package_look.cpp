@@ -15,15 +15,15 @@ namespace {
 using model::PackageLook;
 using LookText = std::string_view;
 
-// Arguments: PostgreSQL's major version, then the units of PostgreSQL, Pgpool-II, the guard and its
-// mate. It prints "key=value", one a line.
+// Arguments: PostgreSQL's major version, then the units of PostgreSQL, Pgpool-II, the guard and the
+// repair service. It prints one "key=value" per line.
 constexpr std::string_view kPackageScript = R"sh(
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
 major=$1
 say() { printf '%s=%s\n' "$1" "$(printf '%s' "$2" | tr '\n\t' '  ')"; }
 
-# What the servers' sources make of packages, with extensions, and our own.
+# The installed packages of PostgreSQL, its extensions, Pgpool-II and pgmahout.
 installed() {
   dpkg-query -W -f '${db:Status-Abbrev} ${Package} ${Version}\n' | while read -r state name version; do
     case $name in
@@ -37,8 +37,8 @@ installed() {
   done
 }
 
-# From which packages the running service $1, whose unit is $2, was started, and whether their files
-# were replaced since. Of PostgreSQL these are the preloaded extensions, too.
+# The packages whose files the running service $1 (unit $2) has loaded, and whether those files have
+# been replaced since. For PostgreSQL this includes the preloaded extensions.
 service() {
   pid=$(systemctl show -P MainPID "$2.service")
   # Patroni's unit runs the postmaster, which Debian's pid file names.
@@ -50,7 +50,7 @@ service() {
     readlink "/proc/$pid/exe"
     sed -n 's/^[^ ]* ..x[^ ]* [^ ]* [^ ]* [^ ]* *\(\/usr\/.*\)/\1/p' "/proc/$pid/maps"
   } | sort -u)
-  # All in one question: each takes a moment. Without quotes: the names are words.
+  # One call for all files, because each call is slow. Unquoted, so that the names are split.
   dpkg-query -S $(printf '%s\n' "$files" | sed 's/ (deleted)$//') | while read -r package file; do
     package=${package%%:*}
     case $1:$package in
@@ -62,7 +62,7 @@ service() {
   done | sort -u
 }
 
-# A run of dpkg was cut off, or one of ours that keeps services from being started meanwhile.
+# Whether a dpkg run was interrupted, or a run of ours that blocks service starts while it works.
 was_cut() {
   [ -n "$(dpkg --audit)$(ls /var/lib/dpkg/updates)" ] ||
     printf '#!/bin/sh\nexit 101\n' | cmp -s - /usr/sbin/policy-rc.d
@@ -70,8 +70,8 @@ was_cut() {
 
 free_space() { say free_kb "$(df -Pk "$1" | awk 'NR == 2 {print $4}') $1"; }
 
-# What the sources say today. The machine's own lists stay as they are: new ones are read beside links
-# to them, so that only what differs is fetched.
+# Fetches the current package lists without touching those of the machine. It starts from hard links
+# to them, so that only the differences are downloaded.
 changes() {
   work=$(mktemp -d -p /var/tmp) || return
   trap 'rm -rf "$work"' EXIT
@@ -83,7 +83,7 @@ changes() {
   error=$(grep -E '^(E:|W: (Failed|GPG|An error))' "$work/said" | head -n 2)
   [ -z "$error" ] || say source_error "$error"
   names=$(installed | sed -n 's/^installed=\([^ ]*\) .*/\1/p' | grep -v '^pgmahout')
-  # Without quotes: the names are words.
+  # Unquoted, so that the names are split.
   apt-get "$@" --simulate --no-install-recommends --allow-change-held-packages --only-upgrade \
     install $names >"$work/said" 2>&1 || say apt_error "$(grep '^E:' "$work/said" | head -n 2)"
   sed -n 's/^\(Inst\|Remv\) /change=\1 /p' "$work/said"
@@ -115,10 +115,10 @@ main() {
 main "$@" </dev/null 2>/dev/null
 )sh";
 
-// More of one kind than any machine has.
+// More entries of one kind than any real machine has.
 constexpr std::size_t kMostPackages = 1000;
 
-// The text before that separator, and what is behind it.
+// Splits the text at the first separator.
 std::pair<LookText, LookText> halves(LookText text, LookText separator) {
   const auto found = text.find(separator);
   if (found == LookText::npos) return {text, {}};
@@ -131,8 +131,8 @@ std::int64_t kb_of(LookText text) {
   return std::max<std::int64_t>(number, 0);
 }
 
-// apt-get(8): "Inst NAME [INSTALLED] (CANDIDATE ORIGIN, ORIGIN [ARCHITECTURE]) []", where what is
-// new has nothing installed; "Remv NAME [INSTALLED]".
+// apt-get(8) prints "Inst NAME [INSTALLED] (CANDIDATE ORIGIN, ORIGIN [ARCHITECTURE]) []" or "Remv
+// NAME [INSTALLED]". A new package has no [INSTALLED].
 void read_change(PackageLook& look, LookText line) {
   const auto [action, rest] = halves(line, " ");
   const auto [name, versions] = halves(rest, " ");

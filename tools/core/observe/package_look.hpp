@@ -9,12 +9,12 @@
 
 namespace pgmahout::observe {
 
-/// What a machine is asked about newer packages of the cluster's servers. Its sources are read
-/// into a directory of their own, and apt only simulates: nothing is changed.
+/// A command that checks a machine for updates of the cluster's packages. It changes nothing: the
+/// package lists go into a temporary directory, and apt only simulates.
 [[nodiscard]] ports::Command package_question(const model::Cluster& cluster,
                                               const model::Node& node);
 
-/// Reads the answer. Total: what it cannot read counts for nothing.
+/// Parses the command's output. Accepts any input and ignores unknown lines.
 [[nodiscard]] model::PackageLook read_package_look(std::string_view output);
 
 }  // namespace pgmahout::observe

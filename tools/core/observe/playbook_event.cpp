@@ -12,7 +12,7 @@ namespace {
 using model::PlaybookProgress;
 
 constexpr char kSeparator = '\x1e';
-// More than any playbook of ours has, whatever is on standard error.
+// More than any of our playbooks produces; a bound against garbage on standard error.
 constexpr std::size_t kMostEntries = 10000;
 
 std::string text_of(const nlohmann::json& event, const char* name) {
@@ -27,7 +27,7 @@ void on_begin(const nlohmann::json& event, PlaybookProgress& progress) {
       progress.plays.push_back(name.get<std::string>());
 }
 
-// A play that takes one host after the other begins anew for each.
+// A serial play starts again for each host, but counts once.
 void on_play(const nlohmann::json& event, PlaybookProgress& progress) {
   const std::string name = text_of(event, "name");
   if (progress.begun == 0 || name != progress.play) ++progress.begun;
@@ -70,7 +70,7 @@ void on_ok(const nlohmann::json& event, PlaybookProgress& progress) {
   note_change(event, progress);
 }
 
-// A task that failed may have changed something before.
+// A task may have changed something before it failed.
 void on_failed(const nlohmann::json& event, PlaybookProgress& progress) {
   on_answer(event, progress);
   ++progress.recap[text_of(event, "host")].failed;
@@ -84,7 +84,7 @@ void on_unreachable(const nlohmann::json& event, PlaybookProgress& progress) {
   note_failure(event, progress);
 }
 
-// Ansible's own count is the last word: it knows which failures were rescued.
+// Ansible's own recap replaces our counts, because it knows which failures were rescued.
 void on_end(const nlohmann::json& event, PlaybookProgress& progress) {
   if (!event.contains("hosts") || !event["hosts"].is_object()) return;
   progress.running.clear();

@@ -6,10 +6,10 @@
 
 namespace pgmahout::observe {
 
-/// Whether the line is one of callback_plugins/pgmahout_progress.py; others are for the log.
+/// Whether the line comes from callback_plugins/pgmahout_progress.py; other lines go to the log.
 [[nodiscard]] bool is_playbook_event(std::string_view line);
 
-/// Brings the progress up to what the line tells. Total: what cannot be read changes nothing.
+/// Updates the progress from an event line. A malformed line changes nothing.
 void read_playbook_event(std::string_view line, model::PlaybookProgress& progress);
 
 }  // namespace pgmahout::observe

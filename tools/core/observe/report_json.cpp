@@ -15,7 +15,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(SlotUse, name, active, wal_status, retained_b
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServerReport, state, version, replay_paused, replay_age_ms,
                                    synchronous_names, standbys, slots)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangeNote, at, from, to, loss)
-// An older agent tells less of it.
+// Older agents omit some of these fields.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(BackupNote, kind, ended, failing_since, why,
                                                 wal_waits_since, why_it_waits, waiting_bytes,
                                                 room_ends, dropped, surveyed, since, hole_from,
@@ -51,7 +51,7 @@ nlohmann::json report_to_json(const model::NodeReport& report) {
 
 namespace {
 
-// Older agents say less.
+// Older agents omit some parts.
 template <typename Part>
 model::Result<void> take_if_there(const nlohmann::json& document, const char* name,
                                   std::optional<Part>& part) {
@@ -64,7 +64,8 @@ model::Result<void> take_if_there(const nlohmann::json& document, const char* na
 
 }  // namespace
 
-// An agent of before knows nothing of ways, and one of a little later nothing of encryption.
+// The oldest agents report no connectivity checks ("ways"), and somewhat newer ones nothing about
+// encryption.
 model::Result<model::NodeReport> report_from_json(const nlohmann::json& document) {
   auto report = read_part<model::NodeReport>(document);
   if (!report) return report;

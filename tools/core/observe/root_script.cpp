@@ -6,7 +6,7 @@ namespace pgmahout::observe {
 
 namespace {
 
-// Says who it is and whether it may become root, then lets the script run as whoever that is.
+// Prints the user and its privilege, then runs the script: as root if allowed, else as that user.
 constexpr const char* kBegin = R"sh(
 printf 'user=%s\n' "$(id -un)"
 if [ "$(id -u)" = 0 ]; then

@@ -12,14 +12,14 @@ namespace pgmahout::observe {
 
 namespace {
 
-// Out of recovery the name of the WAL file being written has the timeline right after a promotion,
-// while the control file still has the old one until the next checkpoint. In recovery the highest
-// of what is known counts: the control file lags behind until a restartpoint, and the WAL receiver
-// may have ended. The name of the file that holds the last byte has the timeline it was written on.
-// The server keeps the history file of its timeline as long as it lives; timeline 1 has none. While
-// the file "promote" lies in the data directory the server has been told to promote itself. An
-// advisory lock of one number is shown as its two halves with objsubid 1 (pg_locks in the manual);
-// this number is that of act::Turn.
+// - On a primary the timeline comes from the current WAL file's name, because after a promotion the
+//   control file keeps the old one until the next checkpoint.
+// - In recovery the highest known timeline counts: the control file lags until a restartpoint, and
+//   the WAL receiver may have exited. The name of the file with the last byte gives its timeline.
+// - A server always keeps the history file of its timeline; timeline 1 has none.
+// - The file "promote" in the data directory means that a promotion has been requested.
+// - pg_locks shows a single-key advisory lock as two halves with objsubid 1. This key is that of
+//   the failover lock (act::Turn).
 constexpr const char* kAsk = R"(
 WITH last AS (
   SELECT trunc((greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0' - 1)
@@ -69,7 +69,7 @@ SELECT in_recovery,
                   AND objid = x'686f7574'::int::oid) AS in_turn
   FROM state)";
 
-// Reads LSNs and the like, and remembers the first cell that is not what it should be.
+// Also parses LSNs and similar values, and remembers the first malformed cell.
 class StateReader : public RowReader {
  public:
   using RowReader::RowReader;
@@ -90,8 +90,8 @@ class StateReader : public RowReader {
   std::optional<model::Error> failure_;
 };
 
-// "12345.67 ...": seconds since the boot, to the hundredth. What no machine lives (a number beyond
-// the integers is undefined when it is converted) is 0, at which no record is fresh.
+// Parses /proc/uptime ("12345.67 ...", in seconds). An impossible value, whose conversion to an
+// integer could be undefined, gives 0; no record counts as fresh at uptime 0.
 std::int64_t uptime_ms(const std::string& text) {
   constexpr double kLongest = 1e12;
   double seconds = 0;
@@ -99,7 +99,7 @@ std::int64_t uptime_ms(const std::string& text) {
   return seconds > 0 && seconds < kLongest ? static_cast<std::int64_t>(seconds * 1000) : 0;
 }
 
-// The words are those of strerror(3) in the C locale, which our executables keep.
+// Messages of strerror(3) in the C locale, which our executables keep.
 constexpr std::array<std::string_view, 5> kOutOfReach{"No route to host", "Network is unreachable",
                                                       "Network is down", "Connection timed out",
                                                       "Host is down"};
@@ -116,8 +116,9 @@ bool says_one_of(const model::Error& error, const std::array<std::string_view, N
 
 model::Result<model::ServerState> parse_server_state(const ports::Rows& rows) {
   if (rows.rows.size() != 1)
-    return std::unexpected(model::Error{.kind = model::ErrorKind::internal,
-                                        .what = "the server's state has not exactly one row"});
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::internal,
+                     .what = "the query for the server's state did not return exactly one row"});
   StateReader row(rows.rows.front());
   model::ServerState state;
   state.in_recovery = row.flag();

@@ -5,7 +5,7 @@
 
 namespace pgmahout::observe {
 
-/// Asks one running server about itself, in one statement.
+/// Queries the state of one running server, in a single statement.
 [[nodiscard]] model::Result<model::ServerState> ask_server(ports::Sql& sql,
                                                            const ports::SqlTarget& target,
                                                            const ports::Deadline& deadline);
@@ -14,20 +14,20 @@ namespace pgmahout::observe {
 [[nodiscard]] model::Result<model::ServerState> ask_server(ports::SqlSession& session,
                                                            const ports::Deadline& deadline);
 
-/// What the answer's one row means; an error of kind internal when a column is not what
-/// PostgreSQL documents.
+/// Parses that statement's single row. Errors: internal, if a column is not what PostgreSQL
+/// documents.
 [[nodiscard]] model::Result<model::ServerState> parse_server_state(const ports::Rows& rows);
 
-/// Whether the server itself turned us away, and not the network: it starts up or shuts down, and
-/// in a moment it may answer. What a server says comes in its own language, so it is told from the
-/// words of the network.
+/// Whether the server itself rejected the connection, as it does while starting up or shutting
+/// down; it may answer shortly. Server messages are localized, so this is detected by the absence
+/// of the known network errors.
 [[nodiscard]] bool turns_away(const model::Error& error);
 
-/// Whether nothing came from that host: no answer, or the own kernel says that it is out of reach,
-/// as when nobody answers its ARP requests.
+/// Whether the host is unreachable: there was no answer, or the local kernel reports it, as it does
+/// when ARP requests go unanswered.
 [[nodiscard]] bool is_out_of_reach(const model::Error& error);
 
-/// Whether the host says that nobody listens there: the server does not run.
+/// Whether the host refused the connection, which means that the server is not running.
 [[nodiscard]] bool is_refused(const model::Error& error);
 
 }  // namespace pgmahout::observe

@@ -6,8 +6,8 @@ namespace pgmahout::observe {
 
 namespace {
 
-// The columns are those that every version from 13 on has. A server in recovery archives nothing
-// unless archive_mode is always.
+// Uses only columns that exist from version 13 on. A server in recovery archives nothing unless
+// archive_mode is always.
 constexpr const char* kWhy = R"(
   SELECT (SELECT status FROM pg_stat_wal_receiver), (SELECT sender_host FROM pg_stat_wal_receiver),
          (SELECT coalesce(sum(confl_tablespace + confl_lock + confl_snapshot + confl_bufferpin

@@ -5,7 +5,7 @@
 
 namespace pgmahout::observe {
 
-/// Asks a running server what explains how it is.
+/// Queries a running server for diagnostics: WAL receiver, recovery conflicts and archiver.
 [[nodiscard]] model::Result<model::ServerEvidence> ask_server_evidence(
     ports::Sql& sql, const ports::SqlTarget& target, const ports::Deadline& deadline);
 

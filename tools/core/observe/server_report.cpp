@@ -20,7 +20,7 @@ constexpr const char* kSelf = R"(
                     * 1000)::bigint END,
          current_setting('synchronous_standby_names'))";
 
-// Positions of other servers are measured from what is written here, which a standby has none of.
+// Lag is measured from the current write position, which only a primary has.
 constexpr const char* kStandbys = R"(
   SELECT application_name, state, sync_state,
          pg_wal_lsn_diff(here, replay_lsn)::bigint,
@@ -39,7 +39,7 @@ constexpr const char* kSlotsInUse = R"(
               ELSE greatest(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn), 0)::bigint END
     FROM pg_replication_slots WHERE NOT temporary ORDER BY slot_name)";
 
-// Those of Pgpool-II come from the nodes, whoever its own clients are.
+// Unencrypted connections. Those through Pgpool-II show a node's address, not the real client's.
 constexpr const char* kInClear = R"(
   SELECT DISTINCT usename || ' from ' || host(client_addr)
     FROM pg_stat_ssl JOIN pg_stat_activity USING (pid)
@@ -54,8 +54,8 @@ void read_self(const ports::Rows& rows, model::ServerReport& report) {
   report.synchronous_names = row.text();
 }
 
-// A standby may tell of more than was written here when that was asked. Unknown stays unknown,
-// which greatest() of SQL would make 0 of.
+// A standby may report a position beyond the one read at the start of the query. The lag is clamped
+// here, because SQL's greatest() would turn NULL into 0.
 std::optional<std::int64_t> read_lag(RowReader& row) {
   const auto bytes = row.optional_number();
   return bytes ? std::optional(std::max<std::int64_t>(*bytes, 0)) : std::nullopt;

@@ -5,7 +5,7 @@
 
 namespace pgmahout::observe {
 
-/// Asks one running server about itself, those that follow it and what it keeps for them, over one
+/// Queries a running server for its state, its standbys and its replication slots, over one
 /// connection.
 [[nodiscard]] model::Result<model::ServerReport> ask_server_report(ports::Sql& sql,
                                                                    const ports::SqlTarget& target,

@@ -17,7 +17,7 @@ namespace {
 using Options = std::multimap<std::string, std::string>;
 using Tokens = std::map<char, std::string>;
 
-// ssh names them where nobody names another, and libssh tries them by itself.
+// ssh lists these when no key is configured, and libssh tries them by itself.
 constexpr std::array<std::string_view, 7> kUsualKeys{
     "~/.ssh/id_rsa",        "~/.ssh/id_ecdsa", "~/.ssh/id_ecdsa_sk", "~/.ssh/id_ed25519",
     "~/.ssh/id_ed25519_sk", "~/.ssh/id_xmss",  "~/.ssh/id_dsa"};
@@ -36,7 +36,7 @@ std::string value_of(const Options& options, const std::string& key) {
   return found == options.end() ? std::string() : found->second;
 }
 
-// What ssh puts in the place of "%h" and its like only when it connects.
+// Expands tokens such as "%h", which ssh itself does only when it connects.
 std::string expanded(const std::string& text, const Tokens& tokens) {
   std::string result;
   for (std::size_t at = 0; at < text.size(); ++at) {
@@ -61,8 +61,9 @@ std::vector<std::string> key_files(const Options& options, const Tokens& tokens)
   return files;
 }
 
-// As ssh itself goes through jump hosts: the last one opens the connection, and is reached by way
-// of the others. It must neither ask anybody nor leave a master behind, and notices a dead line.
+// Follows jump hosts as ssh does: the last one opens the connection and is reached through the
+// others. The command must not prompt or leave a control master behind, and must notice a dead
+// link.
 model::SshCarrier through_jump_host(const std::string& jump, const model::SshWay& way,
                                     const std::string& configuration) {
   const auto comma = jump.rfind(',');
@@ -77,19 +78,19 @@ model::SshCarrier through_jump_host(const std::string& jump, const model::SshWay
                              "ServerAliveInterval=5", "ServerAliveCountMax=3"})
     reach.insert(reach.end(), {"-o", option});
   reach.insert(reach.end(), {"-W", "[" + way.host + "]:" + std::to_string(way.port), place});
-  return {.argv = std::move(reach),
-          .name = "the jump host " + jump,
-          .hint = "it must let you in without a question; see what it says to: " +
-                  ports::quote(by_hand)};
+  return {
+      .argv = std::move(reach),
+      .name = "the jump host " + jump,
+      .hint = "it must accept your login without a prompt; test it with: " + ports::quote(by_hand)};
 }
 
-// Its own words may hold a password, so no message has them.
+// The command may contain a password, so no message quotes it.
 model::SshCarrier by_proxy_command(const std::string& command) {
   return {.argv = {"sh", "-c", "exec \"${SHELL:-sh}\" -c \"$0\"", "exec " + command},
           .name = "ssh's ProxyCommand",
           .hint =
-              "it must get there without a question; ~/.ssh/config or the inventory's "
-              "ansible_ssh_common_args says what it is"};
+              "it must connect without a prompt; it is set in ~/.ssh/config or in the inventory's "
+              "ansible_ssh_common_args"};
 }
 
 model::SshCarrier carrier_of(const SshQuestion& question, const Options& options,
@@ -113,8 +114,8 @@ model::Error wrong(const SshQuestion& question, const std::string& what) {
           .what = what,
           .node = question.node,
           .hint =
-              "look at the inventory's ansible_ssh_common_args, ansible_ssh_extra_args and "
-              "ansible_ssh_args, and at ~/.ssh/config"};
+              "check the inventory's ansible_ssh_common_args, ansible_ssh_extra_args and "
+              "ansible_ssh_args, and ~/.ssh/config"};
 }
 
 std::string last_line(std::string text) {
@@ -124,7 +125,7 @@ std::string last_line(std::string text) {
 
 }  // namespace
 
-// In Ansible's order, for ssh takes the first value that it is given.
+// The arguments are in Ansible's order, because ssh uses the first value given for an option.
 model::Result<ports::Command> ssh_way_command(const SshQuestion& question) {
   ports::Command command{.argv = {"ssh", "-G", "-T"}};
   const auto add = [&](const std::string& name, const std::string& text) -> model::Result<void> {
@@ -181,8 +182,8 @@ model::Result<std::optional<model::SshWay>> ask_ssh_way(ports::Shell& shell,
     return std::unexpected(std::move(error));
   }
   if (said->exit_status == 0) return read_ssh_way(question, said->output);
-  return std::unexpected(wrong(question, "ssh refuses what it is told of " + question.host + ": " +
-                                             last_line(said->errors)));
+  return std::unexpected(wrong(
+      question, "ssh rejects the options for " + question.host + ": " + last_line(said->errors)));
 }
 
 ports::SshEndpoint by_way(ports::SshEndpoint endpoint, const model::SshWay& way) {

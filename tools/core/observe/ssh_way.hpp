@@ -13,25 +13,25 @@ namespace pgmahout::observe {
 struct SshQuestion {
   std::string node;        ///< for messages
   std::string host;        ///< an address, a name, or a Host of ~/.ssh/config
-  std::uint16_t port = 0;  ///< 0: what ssh's configuration says
-  std::string user;        ///< empty: the same
+  std::uint16_t port = 0;  ///< 0: from ssh's configuration
+  std::string user;        ///< empty: from ssh's configuration
   model::SshWords words;
 };
 
-/// Asks the machine's own `ssh -G` how it would reach that host, given what Ansible gives it; it
-/// connects to nobody. So jump hosts and ~/.ssh/config count as they do for ansible-playbook.
-/// Nothing: there is no ssh here, and nothing is said that only ssh could do. Errors of kind
-/// invalid: what is said, or ssh's own configuration, is wrong.
+/// Runs the local `ssh -G` with Ansible's arguments to learn the route to a host, without
+/// connecting. Jump hosts and ~/.ssh/config thus apply as they do for ansible-playbook. Returns an
+/// empty optional if ssh is not installed and no setting needs it. Errors: invalid, if the
+/// arguments or ssh's configuration are wrong.
 [[nodiscard]] model::Result<std::optional<model::SshWay>> ask_ssh_way(
     ports::Shell& shell, const SshQuestion& question, const ports::Deadline& deadline);
 
-/// The command of that question; an error where a quote is not closed.
+/// The `ssh -G` command for a host; an error if a quote is not closed.
 [[nodiscard]] model::Result<ports::Command> ssh_way_command(const SshQuestion& question);
 
-/// What `ssh -G` says, which has a key and its value on each line.
+/// Parses the output of `ssh -G`: one key and its value per line.
 [[nodiscard]] model::SshWay read_ssh_way(const SshQuestion& question, const std::string& output);
 
-/// The endpoint, reached by that way.
+/// The endpoint with that route applied.
 [[nodiscard]] ports::SshEndpoint by_way(ports::SshEndpoint endpoint, const model::SshWay& way);
 
 }  // namespace pgmahout::observe

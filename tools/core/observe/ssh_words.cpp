@@ -7,7 +7,7 @@ namespace pgmahout::observe {
 namespace {
 
 constexpr std::string_view kSeparators = " \t\r\n";
-// Of ssh's options those that take a value, in the same word or the next.
+// The ssh options that take a value, in the same word or the next.
 constexpr std::string_view kWithValue = "BbcDEeFIiJLlmOoPpQRSWw";
 
 class Splitter {
@@ -46,7 +46,7 @@ class Splitter {
     return true;
   }
 
-  // Between double quotes a backslash stands for itself, unless one of them or another follows.
+  // Inside double quotes a backslash escapes only a double quote or another backslash.
   bool take_quoted(char quote) {
     while (!rest_.empty()) {
       const char character = next();
@@ -61,7 +61,7 @@ class Splitter {
   std::string_view rest_;
   std::vector<std::string> words_;
   std::string word_;
-  bool inside_ = false;  // of a word, which may be empty: ''
+  bool inside_ = false;  // inside a word, which may be empty: ''
 };
 
 }  // namespace

@@ -7,12 +7,12 @@
 
 namespace pgmahout::observe {
 
-/// The words of a command line as Ansible splits them (Python's shlex). Nothing: a quote is not
-/// closed, or a backslash is the last character.
+/// Splits a command line as Ansible does (Python's shlex). Empty optional if a quote is not closed
+/// or the text ends in a backslash.
 [[nodiscard]] std::optional<std::vector<std::string>> split_words(std::string_view text);
 
-/// The configuration file that these words of ssh name with -F; empty: none. The ssh to a jump host
-/// reads the same one.
+/// The configuration file that these ssh arguments name with -F, or empty. The ssh to a jump host
+/// reads the same file.
 [[nodiscard]] std::string configuration_in(const std::vector<std::string>& words);
 
 }  // namespace pgmahout::observe

@@ -52,7 +52,7 @@ bool fits(const std::string& pattern, const std::string& name) {
   return fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
 }
 
-// "postgres@10.0.0.*": of the host nothing is known here.
+// The host part of a pattern such as "postgres@10.0.0.*" is ignored: the client is unknown here.
 bool names_user(const std::string& pattern, const std::string& name) {
   return fits(pattern.substr(0, pattern.find('@')), name);
 }
@@ -93,7 +93,7 @@ class SshdReader {
     }
   }
 
-  /// What a Match block says of it, or else what is said for all.
+  /// The lines with this keyword from applicable Match blocks, or else the global ones.
   [[nodiscard]] std::vector<SshdLine> said(std::string_view keyword) const {
     for (const bool in_match : {true, false}) {
       std::vector<SshdLine> found;
@@ -129,8 +129,8 @@ class SshdReader {
   Words unread_;
 };
 
-// A keyword, whether one of its words lets the user in (or, of a list of those who are kept out,
-// keeps the user out), and what to do.
+// A keyword, a test whether one of its values allows the user (with is_denial: denies the user),
+// and the remedy.
 struct SshdRule {
   std::string_view keyword;
   bool is_denial;
@@ -151,23 +151,23 @@ bool is_yes(const std::string& word, const SshdUser& /*user*/) {
 bool is_key_alone(const std::string& word, const SshdUser& /*user*/) {
   return word == "publickey" || word == "any";
 }
-// One that begins with a sign changes the list of those that are known.
+// A value that begins with +, ^ or - only modifies the default list.
 bool takes_ed25519(const std::string& word, const SshdUser& /*user*/) {
   return std::string_view("+^-").contains(word.front()) || fits_any(word, {"ssh-ed25519"});
 }
 
 constexpr std::array kSshdRules{
-    SshdRule{"denyusers", true, names_it, "take {} out"},
+    SshdRule{"denyusers", true, names_it, "remove {}"},
     SshdRule{"allowusers", false, names_it, "add {}"},
-    SshdRule{"denygroups", true, names_group, "take the groups of {} out"},
+    SshdRule{"denygroups", true, names_group, "remove the groups of {}"},
     SshdRule{"allowgroups", false, names_group, "add the group {}"},
-    SshdRule{"pubkeyauthentication", false, is_yes, "say yes, at least for {}"},
-    SshdRule{"authenticationmethods", false, is_key_alone, "publickey alone must do for {}"},
+    SshdRule{"pubkeyauthentication", false, is_yes, "set it to yes, at least for {}"},
+    SshdRule{"authenticationmethods", false, is_key_alone, "allow publickey alone for {}"},
     SshdRule{"authorizedkeysfile", false, names_its_keys, "add .ssh/authorized_keys"},
     SshdRule{"pubkeyacceptedalgorithms", false, takes_ed25519, "add ssh-ed25519"},
     SshdRule{"pubkeyacceptedkeytypes", false, takes_ed25519, "add ssh-ed25519"}};
 
-// The line to be changed, or nothing.
+// The line that has to be changed, or null.
 const SshdLine* culprit(const SshdRule& rule, const std::vector<SshdLine>& lines,
                         const SshdUser& user) {
   const auto names = [&](const SshdLine& line) {
@@ -179,11 +179,11 @@ const SshdLine* culprit(const SshdRule& rule, const std::vector<SshdLine>& lines
   return found == lines.end() && !lines.empty() ? &lines.front() : nullptr;
 }
 
-// sshd takes no keys that others than the user may have written (StrictModes).
+// sshd ignores keys that other users could have written (StrictModes).
 void look_at_keys(const SshdUser& user, std::vector<std::string>& found) {
   const fs::path keys = fs::path(user.home) / kKeys;
   if (std::error_code failure; !fs::exists(keys, failure))
-    found.push_back(keys.string() + " is not there: site.yml writes it");
+    found.push_back(keys.string() + " is missing: site.yml writes it");
   for (const auto& path : {fs::path(user.home), keys.parent_path(), keys}) {
     struct stat seen {};
     if (stat(path.c_str(), &seen) == 0 && (seen.st_mode & (S_IWGRP | S_IWOTH)) != 0)
@@ -211,7 +211,7 @@ std::vector<std::string> what_keeps_out(const SshdUser& user, const fs::path& co
   std::vector<std::string> found;
   for (const auto& rule : kSshdRules) {
     auto lines = reader.said(rule.keyword);
-    // Lists grow from line to line; of everything else the first word counts.
+    // Allow and Deny lists accumulate; for every other keyword the first line wins.
     const bool grows = rule.keyword.starts_with("allow") || rule.keyword.starts_with("deny");
     if (!grows && lines.size() > 1) lines.erase(lines.begin() + 1, lines.end());
     if (const auto* line = culprit(rule, lines, user))
@@ -221,7 +221,7 @@ std::vector<std::string> what_keeps_out(const SshdUser& user, const fs::path& co
   look_at_keys(user, found);
   for (const auto& file : reader.unread())
     found.push_back(file + " cannot be read by " + user.name +
-                    ": look there as root for AllowUsers, DenyUsers, AllowGroups and DenyGroups");
+                    ": check it as root for AllowUsers, DenyUsers, AllowGroups and DenyGroups");
   return found;
 }
 

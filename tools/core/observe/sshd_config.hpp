@@ -16,9 +16,9 @@ struct SshdUser {
 /// The user that this process runs as.
 [[nodiscard]] SshdUser this_user();
 
-/// What keeps that user out in sshd's configuration and all that it includes, and in the user's own
-/// files, each as "FILE:LINE: what stands there: what to do". A file that cannot be read is told,
-/// too. Conditions of Match that speak of anything but users and groups are taken for met.
+/// The obstacles to this user's key login in sshd's configuration, its includes and the user's own
+/// files, each as "FILE:LINE: the line: what to do". Unreadable files are reported too. Match
+/// conditions other than User and Group are assumed to be met.
 [[nodiscard]] std::vector<std::string> what_keeps_out(const SshdUser& user,
                                                       const std::filesystem::path& config);
 

@@ -7,7 +7,7 @@ namespace pgmahout::observe {
 
 namespace {
 
-// The last line of the files counts; a parameter that no file names keeps its default.
+// The last line in the files wins; a parameter that no file sets keeps its default.
 constexpr const char* kAfterRestart = R"(
   SELECT s.name, coalesce(f.setting, s.boot_val)
     FROM pg_settings s LEFT JOIN
@@ -28,7 +28,7 @@ model::Result<Limits> ask(ports::Sql& sql, const ports::SqlTarget& target, const
   return limits;
 }
 
-// What is no plain number is left to the server to judge.
+// A value that is not a plain number is left for the server to check.
 bool is_less(const std::string& left, const std::string& right) {
   const auto number = [](const std::string& text) {
     std::int64_t value = -1;

@@ -7,10 +7,9 @@
 
 namespace pgmahout::observe {
 
-/// What a standby would run with after a restart that is less than its primary has,
-/// "max_connections would be 100, and the primary has 200": of these parameters a hot standby needs
-/// as much, and does not start with less (CheckRequiredParameterValues in xlogrecovery.c; "Hot
-/// Standby" in the manual).
+/// The parameters that would be lower on the standby after a restart than on its primary, each as
+/// "max_connections would be 100, and the primary has 200". A hot standby does not start with lower
+/// values (CheckRequiredParameterValues in xlogrecovery.c; "Hot Standby" in the manual).
 [[nodiscard]] model::Result<std::vector<std::string>> lower_than_the_primarys(
     ports::Sql& sql, const ports::SqlTarget& standby, const ports::SqlTarget& primary,
     const ports::Deadline& deadline);

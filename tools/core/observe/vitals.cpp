@@ -6,7 +6,7 @@ namespace pgmahout::observe {
 
 namespace {
 
-// pg_settings has the limit of slots in MB, and -1 where there is none.
+// pg_settings has max_slot_wal_keep_size in MB; -1 means no limit.
 constexpr const char* kVitals = R"(
   SELECT count(*) FILTER (WHERE backend_type = 'client backend'),
          current_setting('max_connections')::bigint,

@@ -5,7 +5,7 @@
 
 namespace pgmahout::observe {
 
-/// Asks a running server how much it has to do, and what grows in it.
+/// Queries a running server's load and backlog: connections, transaction ages and waiting WAL.
 [[nodiscard]] model::Result<model::Vitals> ask_vitals(ports::Sql& sql,
                                                       const ports::SqlTarget& target,
                                                       const ports::Deadline& deadline);

@@ -10,17 +10,17 @@
 
 namespace pgmahout::observe {
 
-/// The ways of a node, as its agent sends them.
+/// A node's connectivity checks, as its agent sends them.
 [[nodiscard]] nlohmann::json ways_to_json(const std::vector<model::Way>& ways);
 
-/// Reads what ways_to_json() wrote. An error of kind failed when it is of another form.
+/// Reads what ways_to_json() wrote. Errors: failed, if the document has another form.
 [[nodiscard]] model::Result<std::vector<model::Way>> ways_from_json(const nlohmann::json& document);
 
-/// The text of the record of a node's ways at that uptime in milliseconds.
+/// The record of a node's connectivity checks, stamped with the uptime in milliseconds.
 [[nodiscard]] std::string ways_to_text(const std::vector<model::Way>& ways, std::int64_t uptime);
 
-/// The ways again; none when the record is older than a minute and a half at that uptime, for then
-/// nobody tries them any more, or when it cannot be read.
+/// Reads that record. Empty if it is unreadable or more than 90 s old at `uptime`, which means that
+/// the checks are not running.
 [[nodiscard]] std::vector<model::Way> ways_from_text(const std::string& text, std::int64_t uptime);
 
 }  // namespace pgmahout::observe

@@ -4,13 +4,13 @@ namespace pgmahout::observe {
 
 namespace {
 
-// The comment keeps Pgpool-II from sending it to a standby (allow_sql_comments is off), also where
-// a user has listed the function as one that only reads.
+// The SQL comment keeps Pgpool-II from sending this to a standby (allow_sql_comments is off), even
+// if the user has listed the function as read-only.
 constexpr const char* kWrite =
     "/*NO LOAD BALANCE*/ SELECT pg_current_xact_id()::text, "
     "pg_logical_emit_message(true, 'pgmahout', 'verify')::text";
 
-// pg_xact_status() refuses ids of the future, so a standby that is behind must not call it.
+// pg_xact_status() rejects ids in the future, so a lagging standby must not call it.
 constexpr const char* kSeen =
     "SELECT CASE WHEN $1::xid8 < pg_snapshot_xmax(pg_current_snapshot()) "
     "THEN pg_xact_status($1::xid8) = 'committed' ELSE false END";
@@ -31,7 +31,8 @@ model::Result<std::string> write_through(ports::Sql& sql, const ports::SqlTarget
   if (!rows) return std::unexpected(rows.error());
   if (rows->rows.empty() || !rows->rows.front().front())
     return std::unexpected(
-        model::Error{.what = "the write through the virtual IP told no id", .node = target.node});
+        model::Error{.what = "the test write through the virtual IP returned no transaction id",
+                     .node = target.node});
   return *rows->rows.front().front();
 }
 

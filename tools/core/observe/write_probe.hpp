@@ -15,8 +15,8 @@ namespace pgmahout::observe {
                                                        const ports::SqlTarget& target,
                                                        const ports::Deadline& deadline);
 
-/// Whether that transaction is committed on this server: asked again and again until it is, or
-/// the deadline is over. On a standby that means that its WAL was received and replayed.
+/// Polls until the transaction is committed on this server; false if the deadline passes first. On
+/// a standby, committed means that its WAL was received and replayed.
 [[nodiscard]] model::Result<bool> saw_transaction(ports::Sql& sql, const ports::SqlTarget& target,
                                                   const std::string& transaction,
                                                   const ports::Deadline& deadline);
