@@ -35,11 +35,10 @@ std::string backup_table(const model::KeptBackups& backups, const TextStyle& sty
 std::string backups_text(const model::KeptBackups& backups, const model::BackupHoles& holes,
                          const TextStyle& style) {
   if (backups.empty()) return "there is no backup yet\n";
-  std::string text = backup_table(backups, style) + "\none can restore to any moment since " +
+  std::string text = backup_table(backups, style) + "\nyou can restore to any moment since " +
                      moment(backups.front().ended) + "\n";
   for (const auto& hole : holes)
-    text += "but not since " + moment(hole.from) +
-            (hole.to == 0 ? "" : " and before " + moment(hole.to)) +
+    text += "except from " + moment(hole.from) + (hole.to == 0 ? "" : " until " + moment(hole.to)) +
             ": WAL of that time is missing" + (hole.to == 0 ? "; make a backup\n" : "\n");
   return text;
 }

@@ -10,11 +10,11 @@ namespace pgmahout::report {
 /// The backups as a table.
 [[nodiscard]] std::string backup_table(const model::KeptBackups& backups, const TextStyle& style);
 
-/// All backups that there are as a table, and to which time one can go back.
+/// A table of all backups, followed by the period that a restore can reach.
 [[nodiscard]] std::string backups_text(const model::KeptBackups& backups,
                                        const model::BackupHoles& holes, const TextStyle& style);
 
-/// The same for programs; docs/schemas/backups.json is its schema.
+/// The same as JSON; docs/schemas/backups.json is its schema.
 [[nodiscard]] std::string backups_json(const std::string& cluster,
                                        const model::KeptBackups& backups,
                                        const model::BackupHoles& holes = {});

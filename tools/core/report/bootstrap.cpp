@@ -26,7 +26,7 @@ std::string_view to_string(model::HostKeyState state) {
   return "changed";
 }
 
-// Of several failures of a host the last one tells most: it is what a rescue says at the end.
+// A host's last failure is the most informative one: it is the final message of a rescue block.
 std::vector<model::TaskFailure> last_failures(const model::PlaybookRun& run) {
   std::vector<model::TaskFailure> last;
   std::set<std::string> told;
@@ -136,11 +136,11 @@ std::string playbook_text(const model::PlaybookRun& run, bool check) {
 std::string connection_lines(const model::ConnectionText& connection) {
   return "Clients connect through the virtual IP:\n  " + connection.psql + "\n  " + connection.uri +
          "\n  " + connection.jdbc + "\n" +
-         (connection.reads.empty() ? "" : "Who only reads:\n  " + connection.reads + "\n") +
-         "Straight to the server that writes, for libpq and what is built on it:\n  " +
-         connection.servers + "\n" +
-         (connection.authority ? "ca.crt is /etc/pgmahout/tls/ca.crt of any node: by it they know "
-                                 "that they talk to this cluster.\n"
+         (connection.reads.empty() ? "" : "Read-only clients:\n  " + connection.reads + "\n") +
+         "Directly to the primary, for libpq and drivers built on it:\n  " + connection.servers +
+         "\n" +
+         (connection.authority ? "ca.crt is /etc/pgmahout/tls/ca.crt from any node: clients use it "
+                                 "to verify that they are connected to this cluster.\n"
                                : "");
 }
 

@@ -6,8 +6,8 @@
 
 namespace pgmahout::report {
 
-// Scripts that complete what is typed. Names of nodes come from `PROGRAM completion nodes`, with
-// the inventory that stands on the line.
+// Shell completion scripts. They get node names from `PROGRAM completion nodes`, passing the
+// inventory that is on the command line.
 
 /// For bash 4.4 or newer.
 [[nodiscard]] std::string bash_completion(const model::CommandLine& line);

@@ -69,7 +69,7 @@ std::string words_of_command(const model::CommandHelp& command) {
   return text;
 }
 
-// What stands behind an option that wants a value is that value and nothing else.
+// After an option that takes a value, only that value is completed.
 std::string values_of(const model::CommandHelp& command) {
   std::string text;
   for (const auto& option : command.options) {

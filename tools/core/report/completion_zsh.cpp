@@ -26,7 +26,7 @@ _pgmahout() {
   local -a commands
 )zsh";
 
-// For one word between single quotes; brackets and colons part the fields of a specification.
+// Escapes text for single quotes. Brackets and colons separate the fields of a specification.
 std::string quoted_for_zsh(const std::string& text) {
   std::string result;
   for (const char letter : text) {

@@ -22,7 +22,7 @@ std::string uri_part(const std::string& text) {
   return result;
 }
 
-// A value of libpq's keywords, in single quotes where it must be.
+// A value in a libpq connection string, single-quoted if necessary.
 std::string keyword_value(const std::string& text) {
   if (!text.empty() && text.find_first_of(" '\\\"$`") == std::string::npos) return text;
   std::string quoted = "'";
@@ -31,7 +31,7 @@ std::string keyword_value(const std::string& text) {
   return quoted + "'";
 }
 
-// libpq's names for them, as they stand in a connection string and in a URI.
+// The timers as libpq parameters, for a connection string or a URI.
 std::string timer_words(const model::ClientTimers& timers, char between) {
   return fmt::format(
       "connect_timeout={1}{0}keepalives_idle={2}{0}keepalives_interval={3}{0}keepalives_count={4}"
@@ -58,8 +58,8 @@ std::string addresses(const model::Cluster& cluster) {
 
 }  // namespace
 
-// Pgpool-II tells its clients what its lowest node is, so only behind HAProxy one may ask for the
-// server that writes.
+// Pgpool-II reports the state of its lowest-numbered node to clients, so target_session_attrs works
+// through the virtual IP only with HAProxy.
 model::ConnectionText connection_text(const model::Cluster& cluster,
                                       const model::ClientTimers& timers) {
   const auto& server = cluster.postgresql;

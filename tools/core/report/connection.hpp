@@ -5,10 +5,10 @@
 
 namespace pgmahout::report {
 
-/// How clients connect through the virtual IP: as the first user and database of the inventory,
-/// else as the superuser to the database postgres. Where a password belongs there are asterisks, or
-/// none. The timers let them notice when the host with the virtual IP has lost power; of those JDBC
-/// knows only how long a connection may take, and that the kernel is to look after it.
+/// Connection strings through the virtual IP, for the inventory's first user and database, or else
+/// the superuser and the database postgres. Passwords are masked or omitted. The timers let clients
+/// notice that the host with the virtual IP has lost power; JDBC supports only the connect timeout
+/// and turning on TCP keepalive.
 [[nodiscard]] model::ConnectionText connection_text(const model::Cluster& cluster,
                                                     const model::ClientTimers& timers);
 

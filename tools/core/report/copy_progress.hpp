@@ -5,7 +5,7 @@
 
 namespace pgmahout::report {
 
-/// How far one copy has come.
+/// The progress of one copy.
 struct CopyProgress {
   std::string node;
   std::uint64_t bytes = 0;

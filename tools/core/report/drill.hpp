@@ -7,13 +7,13 @@
 
 namespace pgmahout::report {
 
-/// The drill for people: each round with its steps, then least, median and most over the rounds.
+/// The drill as text: each round with its steps, then minimum, median and maximum over all rounds.
 [[nodiscard]] std::string drill_text(const model::DrillReport& report, const TextStyle& style);
 
-/// The drill for programs; docs/schemas/drill.json is its schema.
+/// The drill as JSON; docs/schemas/drill.json is its schema.
 [[nodiscard]] std::string drill_json(const model::DrillReport& report);
 
-/// The drill as a page that needs nothing besides itself: how each round went, over time.
+/// The drill as a self-contained HTML page, with a chart of each round.
 [[nodiscard]] std::string drill_html(const model::DrillReport& report);
 
 /// Two drills side by side, the earlier one first.
@@ -21,7 +21,7 @@ namespace pgmahout::report {
                                            const model::DrillFigures& after,
                                            const TextStyle& style);
 
-/// The same for programs; docs/schemas/comparison.json is its schema.
+/// The same as JSON; docs/schemas/comparison.json is its schema.
 [[nodiscard]] std::string drill_comparison_json(const model::DrillFigures& before,
                                                 const model::DrillFigures& after);
 

@@ -43,10 +43,10 @@ std::string tiles(const DrillReport& report) {
   }
   const bool all = !report.error && well == static_cast<std::int64_t>(report.rounds.size());
   return "<ul class=\"tiles\">\n" +
-         tile(fmt::format("{} of {}", well, report.wanted), "rounds are well", all) +
+         tile(fmt::format("{} of {}", well, report.wanted), "rounds passed", all) +
          gap_tile(report) + tile(std::to_string(lost), "acknowledged writes lost", lost == 0) +
-         tile(std::to_string(doubled), "writes there twice", doubled == 0) +
-         tile(std::to_string(beside), "commits beside another writer", beside == 0) + "</ul>\n";
+         tile(std::to_string(doubled), "duplicated writes", doubled == 0) +
+         tile(std::to_string(beside), "commits with two writable nodes", beside == 0) + "</ul>\n";
 }
 
 std::string steps_rows(const DrillRound& round) {
@@ -63,7 +63,7 @@ std::string paragraphs(const DrillRound& round) {
     text += fmt::format("<p class=\"bad\">{} lacks {}</p>\n", escaped(lost.node),
                         listed_numbers(lost.numbers));
   if (!round.doubled.empty())
-    text += fmt::format("<p class=\"bad\">there twice: {}</p>\n", listed_numbers(round.doubled));
+    text += fmt::format("<p class=\"bad\">duplicated: {}</p>\n", listed_numbers(round.doubled));
   for (const auto& remark : round.remarks)
     text += fmt::format("<p class=\"faint\">{}</p>\n", escaped(remark));
   return text;
@@ -72,10 +72,10 @@ std::string paragraphs(const DrillRound& round) {
 std::string section_of(const DrillRound& round) {
   return fmt::format(
              "<section>\n<h2>Round {} <span class=\"{}\">{}</span></h2>\n"
-             "<p class=\"faint\">{}: {} was hurt; primary {}, then {}; {}.</p>\n",
-             round.number, round.is_well() ? "good" : "bad", round.is_well() ? "well" : "not well",
+             "<p class=\"faint\">{}: fault on {}; primary {}, then {}; {}.</p>\n",
+             round.number, round.is_well() ? "good" : "bad", round.is_well() ? "passed" : "failed",
              escaped(round.broke_at), escaped(round.broken), escaped(round.primary_before),
-             round.primary_after.empty() ? "nobody" : escaped(round.primary_after),
+             round.primary_after.empty() ? "none" : escaped(round.primary_after),
              escaped(sentence_of(round))) +
          drill_plot(round) + kLegend + paragraphs(round) +
          "<table><thead><tr><th class=\"number\">since the break</th><th>what</th></tr></thead>"
@@ -93,7 +93,7 @@ std::string statistics_section(const DrillReport& report) {
         escaped(each.what), seconds(each.least), seconds(each.median), seconds(each.most),
         each.rounds);
   return "<section>\n<h2>All rounds</h2>\n<table><thead><tr><th>what</th><th class=\"number\">"
-         "least</th><th class=\"number\">median</th><th class=\"number\">most</th>"
+         "min</th><th class=\"number\">median</th><th class=\"number\">max</th>"
          "<th class=\"number\">rounds</th></tr></thead><tbody>\n" +
          rows + "</tbody></table>\n</section>\n";
 }

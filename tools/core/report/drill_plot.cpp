@@ -24,10 +24,10 @@ constexpr double kLane = 34;
 constexpr double kBars = 92;
 constexpr std::int64_t kBeforeMs = 3000;
 constexpr std::int64_t kTenthMs = 100;
-// Characters of the small font are about so wide.
+// Approximate width of a character in the small font.
 constexpr double kLetter = 6.6;
 
-// How thick a lane is drawn, so that colours are not all that tells states apart.
+// Lanes differ in thickness, so that colour is not the only cue for a state.
 double thickness(SeenRole role) {
   switch (role) {
     case SeenRole::primary:
@@ -62,8 +62,8 @@ class Plot {
     for (std::size_t index = 0; index < round_.lanes.size(); ++index) lane(index);
     vip_lane();
     writes(bars);
-    if (round_.mended_ms) mark(*round_.mended_ms, "mend", "mended");
-    if (const auto healthy = healthy_ms()) mark(*healthy, "heal", "well");
+    if (round_.mended_ms) mark(*round_.mended_ms, "mend", "fault removed");
+    if (const auto healthy = healthy_ms()) mark(*healthy, "heal", "healthy");
     mark(round_.broke_ms, "break", "break");
     return out_ + "</svg>\n";
   }
@@ -114,7 +114,7 @@ class Plot {
         escaped(title));
   }
 
-  // So many seconds apart that the figures do not touch.
+  // The smallest tick interval at which the labels do not overlap.
   [[nodiscard]] std::int64_t tick_ms() const {
     constexpr std::array<std::int64_t, 7> kTicks{1000, 2000, 5000, 10000, 20000, 60000, 120000};
     constexpr std::int64_t kMost = 14;
@@ -162,7 +162,7 @@ class Plot {
     }
   }
 
-  // One lane for all: whose name stands in it has the address.
+  // One lane for all nodes, labelled with the node that holds the address.
   void vip_lane() {
     const double middle = lane_top(0) + kLane / 2;
     text(left_ - 10, middle + 4, "label", "virtual IP");
@@ -183,7 +183,7 @@ class Plot {
     const auto most = round_.writes.empty() ? 0 : *std::ranges::max_element(round_.writes);
     text(left_ - 10, bars + 14, "label", "writes");
     text(left_ - 10, bars + 30, "label small", "per 0.1 s");
-    text(left_ - 10, bars + kBars, "label small", fmt::format("most: {}", most));
+    text(left_ - 10, bars + kBars, "label small", fmt::format("max: {}", most));
     for (std::size_t tenth = 0; tenth < round_.writes.size(); ++tenth) {
       const auto count = round_.writes[tenth];
       const auto at = static_cast<std::int64_t>(tenth) * kTenthMs;

@@ -7,11 +7,11 @@
 
 namespace pgmahout::report {
 
-/// The text with what HTML reads as markup replaced.
+/// The text with HTML's special characters escaped.
 [[nodiscard]] std::string escaped(std::string_view text);
 
-/// One round over time as a picture (SVG): who had the virtual IP, what each node was, and how many
-/// writes were acknowledged in each tenth of a second, with the break and the healing marked.
+/// An SVG chart of one round: the holder of the virtual IP, each node's role, and the acknowledged
+/// writes per 0.1 s, with marks for the fault and the recovery.
 [[nodiscard]] std::string drill_plot(const model::DrillRound& round);
 
 }  // namespace pgmahout::report

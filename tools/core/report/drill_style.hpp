@@ -2,7 +2,7 @@
 
 namespace pgmahout::report {
 
-/// How the page of a drill looks: light and dark, as wide as it is read.
+/// The style sheet of the drill's page: responsive, with a light and a dark theme.
 inline constexpr const char* kDrillStyle = R"(
 :root { color-scheme: light dark; --paper: #fbfaf7; --card: #fff; --ink: #1d2230; --faint: #687085;
   --line: #e3e1da; --primary: #2f6fde; --standby: #8fb4ee; --down: #d1495b; --unknown: #b9bcc6;

@@ -9,15 +9,15 @@ namespace pgmahout::report {
 namespace {
 
 std::string verdict(const model::DrillRound& round, const TextStyle& style) {
-  std::string word = round.is_well() ? "well" : "NOT WELL";
+  std::string word = round.is_well() ? "passed" : "FAILED";
   if (!style.colour) return word;
   return (round.is_well() ? "\033[32m" : "\033[1;31m") + word + "\033[0m";
 }
 
 std::string head_of(const model::DrillRound& round, const TextStyle& style) {
-  std::string text = fmt::format("round {}: {}; {} was hurt, primary {} -> {}\n", round.number,
+  std::string text = fmt::format("round {}: {}; fault on {}, primary {} -> {}\n", round.number,
                                  verdict(round, style), round.broken, round.primary_before,
-                                 round.primary_after.empty() ? "nobody" : round.primary_after);
+                                 round.primary_after.empty() ? "none" : round.primary_after);
   return text + indented(sentence_of(round), 2, "", style.width);
 }
 
@@ -33,14 +33,14 @@ std::string round_text(const model::DrillRound& round, const TextStyle& style) {
   for (const auto& lost : round.lost)
     text += indented(lost.node + " lacks " + listed_numbers(lost.numbers), 2, "", style.width);
   if (!round.doubled.empty())
-    text += indented("there twice: " + listed_numbers(round.doubled), 2, "", style.width);
+    text += indented("duplicated: " + listed_numbers(round.doubled), 2, "", style.width);
   for (const auto& remark : round.remarks)
     text += indented("remark: " + remark, 2, "", style.width);
   return text + "\n";
 }
 
 std::string statistics_text(const model::DrillReport& report, int width) {
-  Table table{.columns = {{"of all rounds"}, {"least"}, {"median"}, {"most"}, {"rounds", 1}}};
+  Table table{.columns = {{"of all rounds"}, {"min"}, {"median"}, {"max"}, {"rounds", 1}}};
   for (const auto& each : report.statistics)
     table.rows.push_back({each.what, seconds(each.least), seconds(each.median), seconds(each.most),
                           std::to_string(each.rounds)});
@@ -55,7 +55,7 @@ std::string change_of(std::int64_t before, std::int64_t after) {
   return signed_seconds(after - before);
 }
 
-// Those of the earlier drill by which the later ones are found.
+// The statistic with that id, or null.
 const model::DrillStatistic* statistic_of(const model::DrillFigures& figures,
                                           const std::string& id) {
   for (const auto& each : figures.statistics)
@@ -95,8 +95,8 @@ std::string drill_comparison(const model::DrillFigures& before, const model::Dri
   add_count(table, "rounds", before.rounds, after.rounds);
   for (const auto& each : after.statistics) add_median(table, each, statistic_of(before, each.id));
   add_count(table, "lost writes", before.lost, after.lost);
-  add_count(table, "doubled writes", before.doubled, after.doubled);
-  add_count(table, "commits beside another writer", before.two_writers, after.two_writers);
+  add_count(table, "duplicated writes", before.doubled, after.doubled);
+  add_count(table, "commits with two writable nodes", before.two_writers, after.two_writers);
   return fmt::format("drills of cluster {}\n", plain(before.cluster, after.cluster)) +
          table_text(table, style.width);
 }

@@ -11,13 +11,13 @@ namespace {
 
 std::string loss_of(const model::DrillRound& round) {
   const auto lost = model::lost_numbers(round);
-  if (lost == 0 && round.doubled.empty()) return "none was lost or doubled";
-  return fmt::format("{} lost, {} doubled", lost, round.doubled.size());
+  if (lost == 0 && round.doubled.empty()) return "none was lost or duplicated";
+  return fmt::format("{} lost, {} duplicated", lost, round.doubled.size());
 }
 
 std::string beside(const model::DrillRound& round) {
-  if (round.two_writers == 0) return "nobody wrote beside another";
-  return fmt::format("{} commits beside another writer", round.two_writers);
+  if (round.two_writers == 0) return "no split brain";
+  return fmt::format("{} commits with two writable nodes", round.two_writers);
 }
 
 }  // namespace
@@ -50,9 +50,9 @@ std::string sentence_of(const model::DrillRound& round) {
   return fmt::format(
       "no write was acknowledged for {}{}; {} were acknowledged, {} refused and {} unknown; "
       "{}; {}{}",
-      seconds(round.gap.length_ms()), round.gap.open ? ", and it was not over" : "",
+      seconds(round.gap.length_ms()), round.gap.open ? ", and writes had not resumed" : "",
       round.acknowledged, round.refused, round.unknown, loss_of(round), beside(round),
-      round.healthy ? "" : "; it was not well in the end");
+      round.healthy ? "" : "; the cluster did not become healthy again");
 }
 
 std::string conclusion_of(const model::DrillReport& report) {
@@ -61,8 +61,8 @@ std::string conclusion_of(const model::DrillReport& report) {
            (report.error->hint.empty() ? "" : "; " + report.error->hint);
   const auto well = std::ranges::count_if(report.rounds, &model::DrillRound::is_well);
   if (static_cast<std::size_t>(well) == report.rounds.size())
-    return "all rounds are well: nothing was lost or doubled, and nobody wrote beside another";
-  return fmt::format("{} of {} rounds are not well",
+    return "all rounds passed: nothing was lost or duplicated, and there was no split brain";
+  return fmt::format("{} of {} rounds failed",
                      report.rounds.size() - static_cast<std::size_t>(well), report.rounds.size());
 }
 

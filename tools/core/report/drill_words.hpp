@@ -6,7 +6,7 @@
 
 #include "model/drill.hpp"
 
-// How a drill is put into words, in text and on its page alike.
+// Wording shared by the drill's text and HTML reports.
 namespace pgmahout::report {
 
 /// "1.23 s".
@@ -18,14 +18,14 @@ namespace pgmahout::report {
 /// "1, 2, 3 and 40 more".
 [[nodiscard]] std::string listed_numbers(const std::vector<std::int64_t>& numbers);
 
-/// Those that were seen, by time; the others behind them.
+/// Observed steps in order of time, followed by the others.
 [[nodiscard]] std::vector<model::DrillStep> in_order(std::vector<model::DrillStep> steps);
 
 /// "no write was acknowledged for 1.23 s; 500 were acknowledged, 3 refused and 1 unknown; none was
-/// lost or doubled; nobody wrote beside another".
+/// lost or duplicated; no split brain".
 [[nodiscard]] std::string sentence_of(const model::DrillRound& round);
 
-/// What the whole drill has shown.
+/// The overall result of the drill, in one sentence.
 [[nodiscard]] std::string conclusion_of(const model::DrillReport& report);
 
 }  // namespace pgmahout::report

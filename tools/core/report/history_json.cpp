@@ -69,7 +69,7 @@ std::string history_json(const model::ClusterHistory& history) {
                               {"last_refusal", or_null(history.last_refusal)},
                               {"remarks", history.remarks},
                               {"silent", std::move(silent)}};
-  // Reasons quote what servers said, in whatever encoding: a wrong byte must not stop a report.
+  // Reasons quote server messages in any encoding; an invalid byte must not abort the report.
   const auto replace = ordered_json::error_handler_t::replace;
   return document.dump(2, ' ', false, replace) + "\n";
 }

@@ -6,7 +6,7 @@
 
 namespace pgmahout::report {
 
-/// For programs; docs/schemas/history.json is its schema. Ends with a newline.
+/// The history as JSON; docs/schemas/history.json is its schema. Ends with a newline.
 [[nodiscard]] std::string history_json(const model::ClusterHistory& history);
 
 }  // namespace pgmahout::report

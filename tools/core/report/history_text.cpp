@@ -48,7 +48,7 @@ Row row_of(const TimelineChange& change) {
       change.gap_ms ? fmt::format("{:.1f} s", static_cast<double>(*change.gap_ms) / 1000) : "-"};
 }
 
-// A row in columns, or where it is too narrow for them wrapped behind the first.
+// Prints rows in columns. If they do not fit, the rest of a row wraps beside its first column.
 class HistoryTable {
  public:
   HistoryTable(const std::vector<Row>& rows, int width) : width_(width) {
@@ -96,8 +96,8 @@ std::string refused_in_words(int number, const std::string& last) {
 
 std::string given_up(const model::UndoneWal& wal) {
   const auto number =
-      wal.transactions ? std::to_string(*wal.transactions) : std::string("nobody knows how many");
-  return fmt::format("{} gave up {} bytes of WAL, {} transactions{}{}", wal.place.node, wal.bytes,
+      wal.transactions ? std::to_string(*wal.transactions) : std::string("an unknown number of");
+  return fmt::format("{} discarded {} bytes of WAL, {} transactions{}{}", wal.place.node, wal.bytes,
                      number, wal.kept.empty() ? "" : "; kept in ", wal.kept);
 }
 
@@ -106,14 +106,14 @@ std::string details(const TimelineChange& change, const HistoryTable& table) {
   if (change.refused_before > 0)
     text += table.below("before: " + refused_in_words(change.refused_before, change.last_refusal));
   if (change.parent)
-    text += table.below(fmt::format("left timeline {} at {}", change.parent->from.number,
+    text += table.below(fmt::format("forked from timeline {} at {}", change.parent->from.number,
                                     to_string(change.parent->at)));
   if (change.abandoned)
-    text += table.below("left behind: the present timeline does not descend from it");
+    text += table.below("abandoned: the current timeline does not descend from it");
   if (!change.why.empty()) text += table.below("why: " + change.why);
   if (!change.proof.empty()) text += table.below("proof: " + change.proof);
   if (change.origin == TimelineOrigin::failover && !change.loss)
-    text += table.below("the failover ended before it certified anything");
+    text += table.below("the failover ended before it recorded whether data was lost");
   for (const auto& wal : change.undone) text += table.below(given_up(wal));
   return text;
 }
@@ -121,7 +121,7 @@ std::string details(const TimelineChange& change, const HistoryTable& table) {
 std::string footer(const model::ClusterHistory& history, const TextStyle& style) {
   std::vector<std::string> paragraphs;
   if (std::ranges::any_of(history.timelines, &TimelineChange::present))
-    paragraphs.emplace_back("* the primary writes this one now");
+    paragraphs.emplace_back("* the primary's current timeline");
   if (history.refused_since > 0)
     paragraphs.push_back("since then: " +
                          refused_in_words(history.refused_since, history.last_refusal));

@@ -7,7 +7,7 @@
 
 namespace pgmahout::report {
 
-/// A table for people: one row a timeline, below it why, the proof, and what was given up.
+/// A table with one row per timeline, each followed by the reason, the proof and any discarded WAL.
 [[nodiscard]] std::string history_text(const model::ClusterHistory& history,
                                        const TextStyle& style);
 

@@ -11,7 +11,7 @@ namespace pgmahout::report {
 
 namespace {
 
-// As a word of a shell: the commands are there to be copied.
+// Quotes for a shell, because the user will copy these commands.
 std::string shell_word(const std::string& text) {
   const auto plain = [](char character) {
     const auto byte = static_cast<unsigned char>(character);
@@ -37,43 +37,43 @@ std::string list_of(const std::string& title, const std::vector<std::string>& li
   return text;
 }
 
-// Before anybody decides: what becomes of the server that is in use.
+// Tells the user in advance what will happen to the adopted server.
 std::string adopted_text(const model::NewInventory& asked) {
   if (!asked.adopted) return "";
   const auto& [node, server] = std::tie(asked.adopted->node, asked.adopted->postgresql);
-  return "\nThe cluster is made from PostgreSQL " + asked.postgresql_version + "/" +
+  return "\nThe cluster is built from PostgreSQL " + asked.postgresql_version + "/" +
          server.instance + " on " + node + ". Its data, port and passwords stay.\n" +
-         "It restarts once, for some seconds, when you say so. Until then nothing has to be "
-         "undone.\n" +
+         "It restarts once, for a few seconds, after you confirm. Until then there is nothing to "
+         "undo.\n" +
          list_of("What the restart changes:", asked.adopted->changes) +
-         list_of("To know:", asked.adopted->notes);
+         list_of("Notes:", asked.adopted->notes);
 }
 
 std::string advice_on_the_vault(const model::MadeInventory& made) {
   if (!made.vault_password_is_new)
-    return "Every secret of the cluster is new, and in the vault: group_vars/postgres/vault\n";
-  return "Every secret of the cluster is new, and in the vault: group_vars/postgres/vault\n"
+    return "All secrets of the cluster are new and stored in the vault: "
+           "group_vars/postgres/vault\n";
+  return "All secrets of the cluster are new and stored in the vault: group_vars/postgres/vault\n"
          "The vault's password is in " +
          made.vault_password_file +
          "\n"
-         "Keep it safe: put it into a password manager, for nobody reads the vault without it, "
-         "and\n"
-         "whoever has both has every password. git ignores the file.\n";
+         "Keep it safe in a password manager: the vault cannot be read without it, and\n"
+         "anyone with both has every password. git ignores the file.\n";
 }
 
 }  // namespace
 
 std::string made_inventory_text(const model::MadeInventory& made) {
   const auto& asked = made.inventory;
-  std::string text = "made " + made.directory + ": cluster " + asked.cluster_name +
+  std::string text = "created " + made.directory + ": cluster " + asked.cluster_name +
                      ", PostgreSQL " + asked.postgresql_version + " on " +
-                     std::to_string(asked.nodes.size()) + " nodes, virtual address " + asked.vip +
+                     std::to_string(asked.nodes.size()) + " nodes, virtual IP " + asked.vip +
                      " in " + asked.network + "\n";
   for (const auto& file : made.files) text += "  " + file + "\n";
   text += adopted_text(asked);
   text += "\n" + advice_on_the_vault(made) + "\nNext:\n";
   for (const auto& command : next_commands(made)) text += "  " + command + "\n";
-  return text + "Instead of the variable, pgmahout takes --vault-password-file too.\n";
+  return text + "pgmahout also accepts --vault-password-file instead of the variable.\n";
 }
 
 namespace {

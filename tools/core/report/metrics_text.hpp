@@ -8,27 +8,27 @@
 
 namespace pgmahout::report {
 
-/// One kind of number that we tell Prometheus.
+/// A metric family that we export to Prometheus.
 struct MetricFamily {
   std::string_view name;  ///< without "pgmahout_"
   std::string_view help;
 };
 
-/// All of them, in the order in which they are told.
+/// All families, in output order.
 [[nodiscard]] std::span<const MetricFamily> metric_families();
 
 /// Labels besides "cluster", name and value.
 using Labels = std::vector<std::pair<std::string_view, std::string>>;
 
-/// Writes Prometheus' text format. All numbers of a family have to follow one another.
+/// Writes Prometheus' text format. All samples of a family must be written consecutively.
 class MetricsText {
  public:
   explicit MetricsText(std::string cluster) : cluster_(std::move(cluster)) {}
 
-  /// Begins a family of the list above; a name that is not there throws std::logic_error.
+  /// Begins a family from metric_families(); an unknown name throws std::logic_error.
   void family(std::string_view name);
   void value(const Labels& labels, double number);
-  /// A family of one number.
+  /// Writes a family with a single sample.
   void one(std::string_view name, const Labels& labels, double number);
 
   [[nodiscard]] const std::string& text() const { return text_; }

@@ -10,7 +10,7 @@ namespace {
 
 using model::NodeMetrics;
 
-// Names and labels of what a node says, each family once.
+// Writes metrics with the node's label, each family once.
 class Teller {
  public:
   explicit Teller(const NodeMetrics& told) : metrics_(told.cluster), node_({{"node", told.node}}) {}
@@ -89,7 +89,7 @@ void add_primary(const NodeMetrics& told, const model::ServerReport& server, Tel
   add_lag(server, "replication_sent_lag_bytes", &model::StandbyRow::sent_lag_bytes, teller);
   add_lag(server, "replication_write_lag_bytes", &model::StandbyRow::write_lag_bytes, teller);
   add_lag(server, "replication_flush_lag_bytes", &model::StandbyRow::flush_lag_bytes, teller);
-  // A primary that goes on alone wants no confirmations.
+  // A primary that runs without synchronous standbys needs no confirmations.
   teller.of_node("synchronous_needed",
                  server.synchronous_names.empty() ? std::int64_t{0} : told.synchronous_needed);
   teller.of_node("synchronous_present", confirming(server));
@@ -126,7 +126,7 @@ void add_last_change(const model::ChangeNote& change, Teller& teller) {
   teller.of_node("last_change_loss", loss_as_number(change.loss));
 }
 
-// Several directories are on one disk as a rule, which is told of once.
+// Several directories usually share one disk, which is reported once.
 template <typename Disks>
 bool is_among(Disks begin, Disks end, const model::DiskSpace& disk) {
   return std::any_of(begin, end, [&](const model::DiskSpace& other) {

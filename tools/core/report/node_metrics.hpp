@@ -8,11 +8,11 @@
 
 namespace pgmahout::report {
 
-/// What a node tells Prometheus of itself; a primary also tells of those that follow it, and
-/// whoever leads of the whole cluster. Names and labels are those of status_prometheus().
+/// The metrics that a node exports about itself. A primary adds those of its standbys, and the
+/// leader those of the whole cluster. Names and labels match status_prometheus().
 [[nodiscard]] std::string node_metrics(const model::NodeMetrics& told);
 
-/// How much is not as it should be, and what.
+/// Adds the number of findings and a sample for each.
 void add_findings(MetricsText& metrics, const std::vector<model::Finding>& findings);
 
 }  // namespace pgmahout::report

@@ -9,7 +9,7 @@ namespace pgmahout::report {
 
 namespace {
 
-// All that our reports use. Somebody else's text may have them, too: it is coloured then.
+// The colour codes of our reports. Foreign text may contain them too, and is then merely coloured.
 constexpr std::array<std::string_view, 6> kColours{"\033[0m",  "\033[1m",  "\033[2m",
                                                    "\033[32m", "\033[33m", "\033[1;31m"};
 
@@ -20,7 +20,7 @@ unsigned at_of(std::string_view text, std::size_t at) {
   return at < text.size() ? static_cast<unsigned char>(text[at]) : 0;
 }
 
-// The control character that begins there; 0 when none does, or one that text may have.
+// The control character at that position; 0 if there is none, or it is a newline or a tab.
 unsigned control_at(std::string_view text, std::size_t at) {
   const unsigned letter = at_of(text, at);
   const unsigned next = at_of(text, at + 1);

@@ -7,13 +7,13 @@
 
 namespace pgmahout::report {
 
-/// The text with its control characters written out, as \u001b. Logs of servers, names of roles and
-/// messages of other programs may hold some, by which a terminal would hide lines or do worse. What
-/// is left: line breaks, tabs, and the colours of our own reports. JSON stays the same document.
+/// The text with control characters escaped, such as \u001b. Server logs, role names and messages
+/// of other programs may contain some that make a terminal hide lines, or worse. Line breaks, tabs
+/// and the colour codes of our own reports are kept. JSON stays the same document.
 [[nodiscard]] std::string plain(std::string_view text);
 
-/// As long as it lives, all that is written to the stream is plain. It is the one place for that:
-/// reports and messages need not think of it.
+/// Passes everything written to the stream through plain() for the object's lifetime, so that
+/// reports and messages need no escaping of their own.
 class PlainStream : private std::streambuf {
  public:
   explicit PlainStream(std::ostream& stream);
@@ -32,8 +32,8 @@ class PlainStream : private std::streambuf {
   std::streambuf* below_;
 };
 
-/// What takes away the line that the cursor is in, and what moves it up. Each of them passes when
-/// it is written by itself, which no text of somebody else's is.
+/// Escape sequences that erase the current line and move the cursor up. They pass the filter only
+/// when written on their own, which foreign text never is.
 inline constexpr std::string_view kClearLine = "\r\033[K";
 [[nodiscard]] std::string lines_up(std::size_t count);
 

@@ -8,14 +8,13 @@
 
 namespace pgmahout::report {
 
-/// How far a playbook is, in one line of at most `width` bytes: step, task, who is still at it, how
-/// long it has run and may still take (milliseconds). Without a newline; control characters of what
-/// a host said are blanks.
+/// A playbook's progress in one line of at most `width` bytes, without a newline: elapsed and
+/// remaining time, step, task and the hosts still running it. Control characters become spaces.
 [[nodiscard]] std::string progress_line(const model::PlaybookProgress& progress,
                                         std::int64_t took_ms, std::optional<std::int64_t> left_ms,
                                         int width);
 
-/// The same for a log: the play that has begun.
+/// The line for a log: the play that has just begun.
 [[nodiscard]] std::string play_line(const model::PlaybookProgress& progress, std::int64_t took_ms,
                                     std::optional<std::int64_t> left_ms);
 
