@@ -1,10 +1,10 @@
 ---
-# Bare hosts become a running cluster, and a running cluster is brought to what the inventory says:
+# Builds a cluster on bare hosts, or brings a running cluster in line with the inventory:
 #   ansible-playbook -i inventories/lab site.yml [--check --diff] [--tags STAGE]
 # Stages (tags): preflight, system, packages, firewall, ssh, tools, etcd, postgresql, standbys, guard, pgpool,
 # haproxy, backup, monitoring, verify.
-# Who is primary is asked of the servers, never taken from the inventory, once a node holds data.
-- name: Facts of the machines, the rendered files and the state of the servers
+# Once a node holds data, the primary is found by asking the servers, never taken from the inventory.
+- name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: playbooks/facts.yml
 
 - name: Preflight
@@ -25,10 +25,10 @@
 - name: Passwords
   ansible.builtin.import_playbook: playbooks/passwords.yml
 
-- name: Our executables and the cluster's description
+- name: The pgmahout package and the cluster description
   ansible.builtin.import_playbook: playbooks/tools.yml
 
-- name: The members of etcd
+- name: The etcd cluster
   ansible.builtin.import_playbook: playbooks/etcd.yml
 
 - name: PostgreSQL and its primary
@@ -37,13 +37,13 @@
 - name: Standbys
   ansible.builtin.import_playbook: playbooks/standbys.yml
 
-- name: Our own services
+- name: The pgmahout services
   ansible.builtin.import_playbook: playbooks/guard.yml
 
 - name: Pgpool-II
   ansible.builtin.import_playbook: playbooks/pgpool.yml
 
-- name: Our own services, where clients use a server that was taken over
+- name: The pgmahout services, on a cluster with an adopted server
   ansible.builtin.import_playbook: playbooks/guard.yml
   vars:
     pgmahout_pgpool_runs: true
@@ -61,5 +61,5 @@
 - name: Verify
   ansible.builtin.import_playbook: playbooks/proof.yml
 
-- name: Prometheus on hosts of its own
+- name: Prometheus on separate hosts
   ansible.builtin.import_playbook: playbooks/watchers.yml

@@ -1,18 +1,18 @@
 ---
-# A host that was written into the inventory, behind the others, joins the cluster:
+# Adds a host to the cluster. First append it to the inventory, after the other nodes:
 #   ansible-playbook -i INVENTORY playbooks/add_node.yml -e node=postgres4 [--check --diff]
-# The others learn of it when it streams, and the primary last: nobody counts on a confirmation that a failover would
-# not ask for, and while the data are copied failovers go on as before.
-- name: Facts of the machines, the rendered files and the state of the servers
+# The other nodes get the new cluster description once the new node streams, and the primary gets it last. So no commit
+# relies on a standby that a failover would not ask, and failovers keep working while the data is copied.
+- name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
 
-- name: See whether a node can join
+- name: Check that the node can join
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
   become: true
   tasks:
-    - name: See whether it can
+    - name: Check the cluster and the new node
       ansible.builtin.import_role:
         name: membership
         tasks_from: joining
@@ -37,29 +37,29 @@
 - name: Passwords
   ansible.builtin.import_playbook: passwords.yml
 
-- name: Our executables, and the cluster's description for the new node
+- name: The pgmahout package, and the cluster description for the new node
   ansible.builtin.import_playbook: tools.yml
   vars:
     pgmahout_described: ["{{ node }}"]
 
-- name: The members of etcd
+- name: The etcd cluster
   ansible.builtin.import_playbook: etcd.yml
 
-- name: PostgreSQL, which lets the new node in
+- name: PostgreSQL, with access rules for the new node
   ansible.builtin.import_playbook: postgresql_primary.yml
 
 - name: The new standby
   ansible.builtin.import_playbook: standbys.yml
 
-- name: The cluster's description for the standbys
+- name: Cluster description for the standbys
   ansible.builtin.import_playbook: description.yml
   vars:
     pgmahout_described: "{{ groups['postgres'] | difference([cluster_state_primary]) }}"
 
-- name: The cluster's description for the primary
+- name: Cluster description for the primary
   ansible.builtin.import_playbook: description.yml
 
-- name: Our own services
+- name: The pgmahout services
   ansible.builtin.import_playbook: guard.yml
 
 - name: Pgpool-II
@@ -74,7 +74,7 @@
 - name: Monitoring
   ansible.builtin.import_playbook: monitoring.yml
 
-- name: Restart the primary where a parameter waits for it
+- name: Restart the primary if a parameter needs it
   ansible.builtin.import_playbook: restart_waiting.yml
 
 - name: Verify

@@ -1,5 +1,5 @@
 ---
-- name: The host that keeps the backups
+- name: Backup host
   hosts: all:!postgres
   gather_facts: false
   any_errors_fatal: true
@@ -8,7 +8,7 @@
   vars:
     __backup_rendered: "{{ hostvars[groups['postgres'] | first].cluster_facts_result.msg }}"
   tasks:
-    - name: Keep the backups here
+    - name: Set up the backup repository on this host
       ansible.builtin.include_role:
         name: backup_host
       vars:
@@ -30,7 +30,7 @@
       {{ groups['all'] | map('extract', hostvars) | selectattr('backup_host_trust', 'defined')
       | map(attribute='backup_host_trust') | list if cluster_facts_result.msg.backup_host is defined else [{}] }}
   pre_tasks:
-    - name: Check that the inventory has the host of the backups
+    - name: Check that the backup host is in the inventory
       ansible.builtin.assert:
         that: __backup_keepers | length > 0 or ansible_limit is defined
         fail_msg: >-

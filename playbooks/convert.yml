@@ -1,13 +1,13 @@
 ---
-# A cluster in use changes to the stack that pgmahout_stack names:
+# Converts a running cluster to the stack that pgmahout_stack names:
 #   ansible-playbook -i INVENTORY playbooks/convert.yml [-e confirm=patroni] [--check]
-# It shows its steps first. Run again it goes on, or goes back where pgmahout_stack was set back.
-- name: Facts of the machines, the rendered files and the state of the servers
+# It shows its steps first. A second run resumes the conversion, or reverts it if pgmahout_stack was set back.
+- name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
   vars:
     pgmahout_converting: true
 
-- name: See whether the stack can change
+- name: Check that the cluster can be converted
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
@@ -18,17 +18,17 @@
     conversion_probe: "{{ cluster_state_probe }}"
     conversion_primary: "{{ cluster_state_primary }}"
   tasks:
-    - name: See whether the stack can change
+    - name: Check the cluster and show the steps
       ansible.builtin.include_role:
         name: conversion
 
-    - name: Ask for the name
+    - name: Ask for confirmation
       ansible.builtin.pause:
         prompt: Type the name of the new stack
       register: __conversion_typed
       when: confirm is not defined and not ansible_check_mode
 
-    - name: Check that it was typed
+    - name: Check the confirmation
       ansible.builtin.assert:
         that:
           - confirm | default(__conversion_typed.user_input | default('')) == cluster_facts_stack
@@ -49,38 +49,38 @@
     pgmahout_converting: true
   when: not ansible_check_mode
 
-- name: The members of etcd
+- name: The etcd cluster
   ansible.builtin.import_playbook: etcd.yml
   when: not ansible_check_mode
 
-- name: Begin
+- name: Start the conversion
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
   become: true
   vars: *conversion
   tasks:
-    - name: Begin
+    - name: Mark the conversion as started and pause failover
       ansible.builtin.include_role:
         name: conversion
         tasks_from: begin
       when: not ansible_check_mode
 
-# Beside Pgpool-II the guards give the virtual IP up unless it runs, so they hear of that stack last.
-- name: Our executables, and the description of a cluster with Patroni
+# With the stack pgpool the guards release the virtual IP unless Pgpool-II runs, so they get that description last.
+- name: The pgmahout package, and the cluster description if the new stack is Patroni
   ansible.builtin.import_playbook: tools.yml
   vars:
     pgmahout_described: "{{ [] if cluster_facts_stack == 'patroni' else ['nobody'] }}"
   when: not ansible_check_mode
 
-- name: End the old manager, and move the standbys
+- name: Stop the old cluster manager and convert the standbys
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
   become: true
   vars: *conversion
   tasks:
-    - name: End the old manager, and move the standbys
+    - name: Stop the old cluster manager and convert the standbys
       ansible.builtin.include_role:
         name: conversion
         tasks_from: standbys
@@ -90,23 +90,23 @@
   ansible.builtin.import_playbook: pgpool.yml
   when: not ansible_check_mode
 
-- name: The cluster's description
+- name: Cluster description
   ansible.builtin.import_playbook: description.yml
   when: not ansible_check_mode
 
-- name: Move the primary
+- name: Convert the primary
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
   become: true
   vars: *conversion
   tasks:
-    - name: Move the primary
+    - name: Convert the primary
       ansible.builtin.include_role:
         name: conversion
         tasks_from: primary
       when: not ansible_check_mode
 
-- name: All that every node gets
+- name: Apply site.yml to all nodes
   ansible.builtin.import_playbook: ../site.yml
   when: not ansible_check_mode

@@ -1,12 +1,12 @@
 ---
-# Part of add_node.yml and remove_node.yml: who is in the cluster, for the nodes of pgmahout_described.
-- name: The cluster's description
+# Part of add_node.yml and remove_node.yml: writes the list of cluster members to the nodes in pgmahout_described.
+- name: Cluster description
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Tell it to those whose turn it is
+    - name: Copy the cluster description to the selected nodes
       ansible.builtin.import_role:
         name: tools
         tasks_from: files
@@ -14,7 +14,7 @@
         tools_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         tools_units: "{{ cluster_state_probe.units }}"
         tools_files_known: "{{ cluster_state_files_known }}"
-        # Which nodes learn now who is in the cluster; empty: all.
+        # pgmahout_described lists the nodes that get the cluster description now; empty means all.
         tools_manifest: >-
           {{ cluster_facts_result.msg.hosts[inventory_hostname].files
           if inventory_hostname in pgmahout_described | default(ansible_play_hosts_all, true)

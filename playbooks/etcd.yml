@@ -1,5 +1,5 @@
 ---
-- name: The members of etcd
+- name: The etcd cluster
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true

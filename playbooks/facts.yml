@@ -1,12 +1,12 @@
 ---
-- name: Look at the inventory
+- name: Check the inventory
   hosts: localhost
   connection: local
   gather_facts: false
   become: false
   tags: [always]
   tasks:
-    - name: Expect the nodes in group postgres
+    - name: Check that the group postgres has at least two hosts
       ansible.builtin.assert:
         that:
           - groups['postgres'] | default([]) | length >= 2
@@ -15,7 +15,7 @@
           at least two. Give an inventory with -i, e.g. -i inventories/lab.
         quiet: true
 
-    - name: Expect pgmahout
+    - name: Check that pgmahout is installed
       ansible.builtin.import_role:
         name: tools
         tasks_from: controller
@@ -24,18 +24,18 @@
           {{ pgmahout_command | default('')
           or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
 
-- name: Ask the machines, render the files, ask the servers
+- name: Gather facts, render the files and probe the servers
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
   become: true
   tags: [always]
   tasks:
-    # Ansible reads the login's passwords for every task, the roles' own checks included, and of one that it cannot read
-    # as a template it shows the whole text.
-    - name: Read the passwords of the login
+    # Ansible reads the login passwords for every task, including the roles' argument checks. If a password is an
+    # invalid template, Ansible prints it in full.
+    - name: Read the login passwords
       block:
-        - name: See whether Ansible can read them
+        - name: Check that Ansible can read the login passwords
           ansible.builtin.assert:
             that: inventory_hostname is defined
             quiet: true
@@ -50,9 +50,9 @@
           delegate_to: localhost
           become: false
 
-    # As ansible.cfg says, which whoever uses the collection does not have: without it no task becomes another user than
-    # root where acl is not installed.
-    - name: Send modules through the connection
+    # ansible.cfg sets this too, but users of the collection do not have that file. Without pipelining, a task can
+    # become only root on a host without the package acl.
+    - name: Enable pipelining
       ansible.builtin.set_fact:
         ansible_pipelining: true
       when: hostvars[inventory_hostname].ansible_pipelining is not defined
@@ -64,7 +64,7 @@
         cluster_facts_command: "{{ pgmahout_command | default('') }}"
         cluster_facts_secure_logging: "{{ pgmahout_secure_logging | default(true) | bool }}"
 
-    - name: Load the names of the packages
+    - name: Load the package names
       ansible.builtin.import_role:
         name: packages
         tasks_from: names
@@ -73,7 +73,7 @@
         packages_pgpool_version: "{{ cluster_facts_pgpool_version }}"
         packages_stack: "{{ cluster_facts_stack | default('pgpool') }}"
 
-    - name: Ask the servers
+    - name: Probe the servers
       ansible.builtin.import_role:
         name: cluster_state
       vars:

@@ -18,7 +18,7 @@
         __firewall_proxy: "{{ cluster_facts_result.msg.cluster.proxy | default({}) }}"
         __firewall_pgpool: "{{ cluster_facts_result.msg.cluster.pgpool }}"
         __firewall_patroni: "{{ (cluster_facts_result.msg.cluster.patroni | default({})).values() | list }}"
-        # Pgpool-II runs on while a cluster changes to Patroni, and the other way round.
+        # During a conversion in either direction, the old stack still runs and needs its ports.
         __firewall_has_pgpool: "{{ not __firewall_patroni or pgmahout_converting | default(false) }}"
         __firewall_of_patroni: >-
           {{ __firewall_patroni or (cluster_state_probe.deployed.patroni | default({})).values() | list }}
@@ -32,7 +32,7 @@
           | difference(__firewall_peers) }}
         firewall_watchers: "{{ __firewall_monitoring.network | default('') }}"
         firewall_udp_ports: "{{ [__firewall_pgpool.heartbeat_port] if __firewall_has_pgpool else [] }}"
-        # A node may speak from the virtual address while it holds that.
+        # A node may send from the virtual IP while it holds it.
         firewall_members: >-
           {{ cluster_facts_result.msg.cluster.nodes | map(attribute='address') | list
           + [cluster_facts_result.msg.cluster.vip] if pgmahout_close_internal_ports | default(true) | bool else [] }}
@@ -42,5 +42,5 @@
           + ([__firewall_proxy.handover_port, __firewall_proxy.health_port] if __firewall_proxy else [])
           + __firewall_peers }}
         firewall_internal_udp_ports: "{{ [__firewall_pgpool.heartbeat_port] if __firewall_has_pgpool else [] }}"
-        # They are no package's, so what was seen holds on a host that lacks packages, too.
+        # No package installs these files, so the probe's result is valid on a bare host too.
         firewall_files_known: "{{ cluster_state_probe.files }}"

@@ -1,5 +1,5 @@
 ---
-- name: Our own services
+- name: The pgmahout services
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
@@ -7,8 +7,8 @@
   tags: [guard]
   roles:
     - role: guard
-      # Without Pgpool-II's watchdog the guard has the standbys alone to tell that a primary is not cut off, and a
-      # server that was just taken over has clients.
+      # Without Pgpool-II's watchdog, only the standbys can show the guard that a primary is not isolated. A server that
+      # was just adopted already has clients, so its guard starts after Pgpool-II.
       when: cluster_state_adopted | default('') | length == 0 or pgmahout_pgpool_runs | default(false)
       vars:
         guard_cluster: "{{ cluster_facts_result.msg.cluster }}"

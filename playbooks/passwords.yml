@@ -1,5 +1,5 @@
 ---
-# Before any of the nodes' files: with new passwords beside the servers' old ones nobody could log in.
+# Runs before any file is copied: new password files would lock out all logins while the servers have the old passwords.
 - name: Passwords
   hosts: postgres
   gather_facts: false
@@ -11,7 +11,7 @@
       when:
         - cluster_state_exists
         - cluster_state_adopted | default('') | length == 0
-        # Where none runs the files come with all others.
+        # If no server runs, the password files are copied with the other files.
         - cluster_state_probe.server.in_recovery is defined
         - hostvars[cluster_state_primary].cluster_state_probe.server.in_recovery is defined
       vars:

@@ -6,7 +6,7 @@
   become: true
   tags: [postgresql]
   pre_tasks:
-    - name: Prepare the server that is taken over
+    - name: Prepare the server for adoption
       ansible.builtin.include_role:
         name: adoption
         tasks_from: prepare
@@ -47,7 +47,7 @@
         postgresql_restart_primary: "{{ pgmahout_restart_primary | default(false) | bool }}"
         postgresql_secure_logging: "{{ pgmahout_secure_logging | default(true) | bool }}"
   tasks:
-    - name: Take the server over before its copies are made, where it cannot be copied as it runs
+    - name: Adopt the server first if its current settings do not allow cloning
       ansible.builtin.include_role:
         name: adoption
         tasks_from: take_over

@@ -16,7 +16,7 @@
         preflight_probe: "{{ cluster_state_probe }}"
         preflight_own_package: "{{ pgmahout_package | default('') | length > 0 }}"
   tasks:
-    - name: Look whether there is a package for the nodes
+    - name: Check that the node package exists
       ansible.builtin.include_role:
         name: tools
         tasks_from: look
@@ -25,7 +25,7 @@
       vars:
         tools_package: "{{ pgmahout_package | default('') }}"
 
-    - name: Look whether the packages can be had
+    - name: Check that the packages are available
       ansible.builtin.include_role:
         name: packages
         tasks_from: look
@@ -42,7 +42,7 @@
         cluster_state_is_bare
         or cluster_facts_further_packages | difference(cluster_state_probe.packages | list) | length > 0
 
-    - name: Look whether the locales of the databases can be had
+    - name: Check that the database locales are available
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: look_for_locales
@@ -54,7 +54,7 @@
           | list }}
       when: postgresql_locales | length > 0
 
-    - name: Look at the directories of the tablespaces
+    - name: Check the tablespace directories
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: look_for_tablespaces
@@ -64,7 +64,7 @@
         postgresql_tablespaces: "{{ pgmahout_tablespaces }}"
       when: pgmahout_tablespaces | default([]) | length > 0
 
-    - name: Have PostgreSQL judge its configuration, where it is installed
+    - name: Validate the configuration where PostgreSQL is installed
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: try

@@ -1,6 +1,6 @@
 ---
 # ansible-playbook -i INVENTORY playbooks/rejoin.yml -e node=postgres1
-- name: The settings of the nodes
+- name: Node settings
   ansible.builtin.import_playbook: settings.yml
 
 - name: Rejoin
@@ -9,7 +9,7 @@
   gather_facts: false
   become: false
   pre_tasks:
-    - name: Expect pgmahout
+    - name: Check that pgmahout is installed
       ansible.builtin.import_role:
         name: tools
         tasks_from: controller

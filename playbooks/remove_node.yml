@@ -1,19 +1,19 @@
 ---
-# A node that was taken out of the inventory is taken out of the cluster:
+# Removes a node from the cluster after it was removed from the inventory:
 #   ansible-playbook -i INVENTORY playbooks/remove_node.yml -e node=postgres4 [-e confirm=postgres4] [--check --diff]
-# It was stopped by retire_node.yml before; one that will never answer again is said to be: -e node_is_gone=true.
-# All Pgpool-II are stopped and started together: the virtual IP is away for as long as they elect a leader.
-- name: Ask for the name
+# Stop the node with retire_node.yml first. For a node that is permanently lost, pass -e node_is_gone=true. Pgpool-II
+# restarts on all nodes together, so the virtual IP is down until the watchdogs elect a leader.
+- name: Ask for confirmation
   hosts: localhost
   connection: local
   gather_facts: false
   become: false
   vars_prompt:
     - name: confirm
-      prompt: "This takes a node away. Type its name"
+      prompt: This removes a node from the cluster. Type its name
       private: false
   tasks:
-    - name: See whether it is the one
+    - name: Check the node's name
       ansible.builtin.import_role:
         name: membership
         tasks_from: name
@@ -22,18 +22,18 @@
         membership_confirm: "{{ confirm }}"
         membership_gone: "{{ node_is_gone | default(false) | bool }}"
 
-- name: Facts of the machines, the rendered files and the state of the servers
+- name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
   vars:
     pgmahout_leaving: "{{ node }}"
 
-- name: See that nothing depends on the node any more
+- name: Check that nothing depends on the node
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Forget it
+    - name: Check that the node is down and drop its slot
       ansible.builtin.include_role:
         name: membership
         tasks_from: forget
@@ -46,8 +46,8 @@
         membership_slot: "{{ cluster_state_seen.known[node].slot_name }}"
       when: node in cluster_state_seen.missing
 
-# While the nodes' description still says how it is reached.
-- name: Remember the host that leaves
+# This must run while the cluster description on the nodes still has the host's SSH settings.
+- name: Save the SSH settings of the leaving host
   hosts: localhost
   connection: local
   gather_facts: false
@@ -57,12 +57,12 @@
     __removal_known: "{{ hostvars[__removal_nodes].cluster_state_seen.known }}"
     __removal_port: "{{ __removal_known[node].controller_port }}"
   tasks:
-    - name: Remember how it is reached
+    - name: Add the leaving host to the in-memory inventory
       ansible.builtin.add_host:
         name: "{{ node }}"
         groups: [pgmahout_left]
         ansible_host: "{{ __removal_known[node].ssh_host }}"
-        # The usual port is not said, for ~/.ssh/config may know another one.
+        # Omit the default port, because ~/.ssh/config may set another one.
         ansible_port: "{{ __removal_port if __removal_port | int not in [0, 22] else omit }}"
         ansible_user: "{{ __removal_known[node].ssh_user | default(omit, true) }}"
         ansible_ssh_private_key_file: "{{ __removal_known[node].ssh_private_key_file | default(omit, true) }}"
@@ -77,23 +77,23 @@
         - node in __removal_known
         - not node_is_gone | default(false) | bool
 
-# Clients wait from the stop of Pgpool-II to its start: what does not number the nodes is copied while it still runs.
-# Its own files do, and one that restarted by itself with them would call our services with another node's number.
-- name: The files of the node but the cluster's description
+# Clients wait while Pgpool-II is down, so files without node ids are copied while it still runs. Pgpool-II's own files
+# contain the ids: after an unplanned restart with them, it would call our services with another node's id.
+- name: Node files, except the cluster description
   ansible.builtin.import_playbook: description.yml
   vars:
     pgmahout_described: [nobody]
   when: not ansible_check_mode
 
-# The number of the one that left may be another server's in the new description, and our services and Pgpool-II must
-# mean the same by it.
-- name: Stop every Pgpool-II before the nodes get other numbers
+# The new description may give the removed node's id to another server. Our services and Pgpool-II must agree on the
+# ids.
+- name: Stop Pgpool-II on all nodes before the node ids change
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Stop it
+    - name: Stop Pgpool-II on this node
       ansible.builtin.include_role:
         name: pgpool
         tasks_from: stop
@@ -101,7 +101,7 @@
         pgpool_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
       when: node in cluster_state_seen.missing and cluster_facts_result.msg.cluster.patroni is not defined
 
-- name: The cluster's description
+- name: Cluster description
   ansible.builtin.import_playbook: description.yml
 
 - name: Pgpool-II
@@ -109,19 +109,20 @@
   vars:
     pgmahout_pgpool_anew: "{{ node in cluster_state_seen.missing }}"
 
-# With fewer nodes max_connections may be less, which no standby may have before its primary: that one restarts first.
-- name: All that every node gets
+# Fewer nodes may lower max_connections. A standby's value may not be below the primary's, so the primary restarts
+# first.
+- name: Apply site.yml to all nodes
   ansible.builtin.import_playbook: ../site.yml
   vars:
     pgmahout_leaving: "{{ node }}"
     pgmahout_restart_primary: true
 
-- name: The host that left
+- name: Clean up the removed host
   hosts: pgmahout_left
   gather_facts: false
   become: true
   tasks:
-    - name: Let the cluster's nodes in no more
+    - name: Revoke the nodes' SSH access
       ansible.builtin.include_role:
         name: membership
         tasks_from: left

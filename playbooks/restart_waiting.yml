@@ -1,6 +1,6 @@
 ---
-# Part of add_node.yml: for a parameter that waits for a restart the primary gives its place to a standby.
-- name: Restart the primary where a parameter waits for it
+# Part of add_node.yml: if a parameter needs a restart, the primary switches over to a standby and restarts.
+- name: Restart the primary if a parameter needs it
   hosts: localhost
   connection: local
   gather_facts: false
@@ -8,7 +8,7 @@
   vars:
     __restart_primary: "{{ hostvars[groups['postgres'] | first].cluster_state_primary }}"
   tasks:
-    - name: Let a standby take its place
+    - name: Switch over and restart the old primary
       ansible.builtin.include_role:
         name: operation
       vars:

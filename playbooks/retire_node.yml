@@ -1,18 +1,18 @@
 ---
-# A standby is stopped for good, before it is taken out of the inventory:
+# Stops a standby permanently, before it is removed from the inventory:
 #   ansible-playbook -i INVENTORY playbooks/retire_node.yml -e node=postgres4 [-e confirm=postgres4] [--check]
-# Its data stay as they are; the cluster's passwords and keys go. What follows is remove_node.yml.
-- name: Ask for the name
+# Its data stays; the cluster's passwords and keys are deleted from it. Run remove_node.yml next.
+- name: Ask for confirmation
   hosts: localhost
   connection: local
   gather_facts: false
   become: false
   vars_prompt:
     - name: confirm
-      prompt: "This takes a node away. Type its name"
+      prompt: This removes a node from the cluster. Type its name
       private: false
   tasks:
-    - name: See whether it is the one
+    - name: Check the node's name
       ansible.builtin.import_role:
         name: membership
         tasks_from: name
@@ -21,16 +21,16 @@
         membership_confirm: "{{ confirm }}"
         membership_leaves: false
 
-- name: Facts of the machines, the rendered files and the state of the servers
+- name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
 
-- name: Send nobody there any more
+- name: Stop routing clients to the node
   hosts: "postgres:&{{ node | default('localhost') }}"
   gather_facts: false
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Detach it
+    - name: Detach the node
       ansible.builtin.import_role:
         name: membership
         tasks_from: detach
@@ -43,7 +43,7 @@
         membership_number: "{{ cluster_facts_result.msg.hosts[inventory_hostname].node.id }}"
         membership_units: "{{ cluster_state_probe.units }}"
 
-- name: Stop its PostgreSQL and keep it down
+- name: Fence the node
   hosts: localhost
   connection: local
   gather_facts: false
@@ -57,13 +57,13 @@
           or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
         operation_words: ["{{ node }}", --reason, it leaves the cluster]
 
-- name: Stop its services
+- name: Stop the node's services
   hosts: "postgres:&{{ node | default('localhost') }}"
   gather_facts: false
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Retire it
+    - name: Retire the node
       ansible.builtin.import_role:
         name: membership
         tasks_from: retire

@@ -1,21 +1,21 @@
 ---
-# PostgreSQL restarts where a parameter waits for it, one node after the other; a standby takes the primary's place:
+# Restarts PostgreSQL, node by node, where a parameter needs it. The primary switches over to a standby first:
 #   ansible-playbook -i INVENTORY playbooks/rolling_restart.yml [-e nodes=all | -e nodes=postgres2,postgres3] [--check]
-# With nodes these are restarted in any case, each time.
-- name: See what was asked for
+# Nodes listed in "nodes" are restarted on every run, even if nothing is pending.
+- name: Check the arguments
   hosts: localhost
   connection: local
   gather_facts: false
   become: false
   tasks:
-    - name: Refuse the word of the other playbooks
+    - name: Reject variables meant for other playbooks
       ansible.builtin.assert:
         that:
           - node is not defined
-        fail_msg: Nothing was changed. Say which to restart with -e nodes=NAME,NAME or -e nodes=all, not with node.
+        fail_msg: Nothing was changed. Name the nodes to restart with -e nodes=NAME,NAME or -e nodes=all, not with node.
         quiet: true
 
-- name: Facts of the machines, the rendered files and the state of the servers
+- name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
 
 - name: Rolling restart
@@ -31,7 +31,7 @@
     __restart_nodes: >-
       {{ __restart_waiting if nodes is not defined else groups['postgres'] if nodes == 'all' else nodes | split(',') }}
   tasks:
-    - name: Restart them
+    - name: Restart the nodes
       ansible.builtin.include_role:
         name: operation
       vars:

@@ -1,31 +1,31 @@
 ---
-# The minor releases of PostgreSQL, Pgpool-II and pgmahout that the nodes' sources have, node by node:
+# Installs the available minor releases of PostgreSQL, Pgpool-II and pgmahout, node by node:
 #   ansible-playbook -i INVENTORY playbooks/rolling_update.yml [--check]
-# "pgmahout update" shows them, asks, and runs this. It stops at the first node that is not well; run again it goes on.
-- name: See what was asked for
+# "pgmahout update" lists them, asks, and runs this. It stops at the first unhealthy node; a second run resumes.
+- name: Check the arguments
   hosts: localhost
   connection: local
   gather_facts: false
   become: false
   tasks:
-    - name: Refuse the word of the other playbooks
+    - name: Reject variables meant for other playbooks
       ansible.builtin.assert:
         that:
           - node is not defined
           - nodes is not defined
-        fail_msg: Nothing was changed. All nodes get the same versions; say neither node nor nodes.
+        fail_msg: Nothing was changed. All nodes get the same versions; do not pass node or nodes.
         quiet: true
 
-- name: Facts of the machines, the rendered files and the state of the servers
+- name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
 
-- name: See what comes
+- name: Find available updates
   hosts: localhost
   connection: local
   gather_facts: false
   become: false
   tasks:
-    - name: Ask every node and its package sources
+    - name: Query every node and its package sources
       ansible.builtin.include_role:
         name: update
         tasks_from: look
@@ -35,32 +35,32 @@
           or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
         update_package: "{{ hostvars[groups['postgres'] | first].pgmahout_package | default('') }}"
 
-    - name: Say where a run of dpkg was cut off
+    - name: List the nodes where dpkg was interrupted
       ansible.builtin.add_host:
         name: "{{ item }}"
         groups: [pgmahout_interrupted]
       changed_when: false
       loop: "{{ update_nodes | selectattr('interrupted') | map(attribute='node') | list }}"
 
-- name: Complete what was cut off
+- name: Complete interrupted installations
   hosts: pgmahout_interrupted
   gather_facts: false
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Complete it, with nothing started
+    - name: Complete the installation without starting services
       ansible.builtin.include_role:
         name: packages
         tasks_from: debian_interrupted
 
-- name: Say who is updated, and when
+- name: Plan the update order
   hosts: localhost
   connection: local
   gather_facts: false
   become: false
   tasks:
-    # apt could not tell what comes as long as something was half installed.
-    - name: Ask again after that
+    # apt cannot list updates while a package is half installed.
+    - name: Query the repaired nodes again
       ansible.builtin.include_role:
         name: update
         tasks_from: look
@@ -73,7 +73,7 @@
         - groups['pgmahout_interrupted'] is defined
         - not ansible_check_mode
 
-    - name: Tell the nodes, in their order
+    - name: List the nodes in update order
       ansible.builtin.add_host:
         name: "{{ item.node }}"
         groups: [pgmahout_updated]
@@ -83,7 +83,7 @@
       loop_control:
         label: "{{ item.node }}"
 
-- name: Update one node after the other
+- name: Update one node at a time
   hosts: pgmahout_updated
   serial: 1
   gather_facts: false
@@ -103,13 +103,13 @@
         update_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         update_command: "{{ pgmahout_command | default('') }}"
 
-- name: Restart one Pgpool-II after the other
+- name: Restart Pgpool-II, one node at a time
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Restart those that are older than their package
+    - name: Restart Pgpool-II where its package was updated
       ansible.builtin.include_role:
         name: pgpool
         tasks_from: renew

@@ -1,5 +1,5 @@
 ---
-# The whole of ../site.yml, under the name that it has in the collection:
+# ../site.yml under its name in the collection:
 #   ansible-playbook pgmahout.cluster.site -i INVENTORY [--check --diff] [--tags STAGE]
 - name: Everything
   ansible.builtin.import_playbook: ../site.yml

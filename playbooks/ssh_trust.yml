@@ -13,7 +13,7 @@
         ssh_trust_linger: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout.linger }}"
         ssh_trust_user_exists: "{{ not (ansible_check_mode and cluster_state_is_bare) }}"
         ssh_trust_files_known: "{{ cluster_state_files_known }}"
-        # A node may speak from the virtual address while it holds that.
+        # A node may send from the virtual IP while it holds it.
         ssh_trust_addresses: >-
           {{ cluster_facts_result.msg.cluster.nodes | map(attribute='address') | list
           + [cluster_facts_result.msg.cluster.vip] }}

@@ -20,7 +20,7 @@
         standbys_units: "{{ cluster_state_probe.units }}"
         standbys_secure_logging: "{{ pgmahout_secure_logging | default(true) | bool }}"
   tasks:
-    - name: Take the server over, of which all others are copies now
+    - name: Adopt the server, now that the other nodes are its standbys
       ansible.builtin.include_role:
         name: adoption
         tasks_from: take_over

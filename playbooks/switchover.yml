@@ -1,6 +1,6 @@
 ---
-# ansible-playbook -i INVENTORY playbooks/switchover.yml -e to=postgres2; without -e to whoever is best.
-- name: The settings of the nodes
+# ansible-playbook -i INVENTORY playbooks/switchover.yml -e to=postgres2; without -e to the best standby is chosen.
+- name: Node settings
   ansible.builtin.import_playbook: settings.yml
 
 - name: Switch over
@@ -9,15 +9,15 @@
   gather_facts: false
   become: false
   pre_tasks:
-    # Else whoever is best would take the place, and not the node that was meant.
-    - name: Refuse the word of the other playbooks
+    # Otherwise the best standby would be promoted instead of the intended node.
+    - name: Reject variables meant for other playbooks
       ansible.builtin.assert:
         that:
           - node is not defined
-        fail_msg: Nothing was changed. Say who is to be primary with -e to=NAME, not with node.
+        fail_msg: Nothing was changed. Name the new primary with -e to=NAME, not with node.
         quiet: true
 
-    - name: Expect pgmahout
+    - name: Check that pgmahout is installed
       ansible.builtin.import_role:
         name: tools
         tasks_from: controller

@@ -1,5 +1,5 @@
 ---
-- name: Our executables and the cluster's description
+- name: The pgmahout package and the cluster description
   hosts: postgres
   gather_facts: false
   any_errors_fatal: true
@@ -8,7 +8,7 @@
   roles:
     - role: tools
       vars:
-        # Which nodes learn now who is in the cluster; empty: all.
+        # pgmahout_described lists the nodes that get the cluster description now; empty means all.
         __tools_known_now: >-
           {{ cluster_facts_result.msg.hosts[inventory_hostname].files
           if inventory_hostname in pgmahout_described | default(ansible_play_hosts_all, true)
@@ -18,12 +18,12 @@
         tools_units: "{{ cluster_state_probe.units }}"
         tools_ready: "{{ not (ansible_check_mode and cluster_state_is_bare) }}"
         tools_package: "{{ pgmahout_package | default('') }}"
-        # The first nodes had the controller's package.
+        # Nodes set up by early versions have the controller's package.
         tools_installed_version: >-
           {{ cluster_state_probe.packages['pgmahout-node'] | default(cluster_state_probe.packages.pgmahout
           | default('')) }}
         tools_files_known: "{{ cluster_state_files_known }}"
-        # The service of a server that is being taken over stays as it is until that has restarted.
+        # The unit of a server under adoption stays unchanged until the server has restarted.
         tools_manifest: >-
           {{ __tools_known_now | rejectattr('destination', 'search', '/postgresql[^/]*[.]service[.]d/') | list
           if cluster_state_probe.adopting | default(false) else __tools_known_now }}

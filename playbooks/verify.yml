@@ -1,7 +1,7 @@
 ---
-# Proves that the cluster is what the inventory says, and changes nothing:
+# Verifies that the cluster matches the inventory, and changes nothing:
 #   ansible-playbook -i INVENTORY playbooks/verify.yml [--check]
-- name: Facts of the machines, the rendered files and the state of the servers
+- name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
 
 - name: Verify

@@ -1,12 +1,12 @@
 ---
-# After the nodes, whom a dark host of this group must not keep from being brought to what the inventory says.
-- name: Prometheus on hosts of its own
+# Runs after the nodes, so that an unreachable monitoring host cannot block changes to them.
+- name: Prometheus on separate hosts
   hosts: all:!postgres
   gather_facts: false
   any_errors_fatal: true
   become: true
   tags: [monitoring]
-  # Of the play, so that handlers know them, too.
+  # Play variables, so that handlers see them too.
   vars:
     __watchers_node: "{{ hostvars[groups['postgres'] | first] }}"
     watcher_cluster: "{{ __watchers_node.cluster_facts_result.msg.cluster }}"
@@ -16,13 +16,13 @@
     watcher_closes_ports: "{{ __watchers_node.pgmahout_close_internal_ports | default(true) | bool }}"
     watcher_secure_logging: "{{ __watchers_node.pgmahout_secure_logging | default(true) | bool }}"
   tasks:
-    # Others may have a group of that name for something else.
-    - name: Leave out the hosts that do not watch the cluster
+    # The inventory may use a group of that name for another purpose.
+    - name: Skip the hosts that do not monitor the cluster
       ansible.builtin.meta: end_host
       when: >-
         inventory_hostname not in groups['monitoring'] | default([])
         or (watcher_cluster.monitoring | default({})).kind | default('off') != 'exporters'
 
-    - name: Watch it from here
+    - name: Monitor the cluster from this host
       ansible.builtin.include_role:
         name: watcher

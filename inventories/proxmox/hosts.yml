@@ -1,7 +1,7 @@
 ---
 # The reference set-up: three virtual machines on Proxmox, one virtual address
-# in front of them. pgmahout_role says who is primary when the cluster is first
-# made, and nothing afterwards.
+# in front of them. pgmahout_role selects the primary when the cluster is first
+# created, and has no effect afterwards.
 postgres:
   hosts:
     postgres1:

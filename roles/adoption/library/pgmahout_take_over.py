@@ -1,6 +1,6 @@
 #!/usr/bin/python
 # Part of pgmahout, under the PostgreSQL License (see LICENSE).
-"""The one restart by which a PostgreSQL in use gets the cluster's files, and its old ones back if it does not start."""
+"""Restarts a running PostgreSQL once with the cluster's files, and restores its old files if it does not start."""
 from __future__ import absolute_import, division, print_function
 
 __metaclass__ = type
@@ -8,10 +8,10 @@ __metaclass__ = type
 DOCUMENTATION = r"""
 ---
 module: pgmahout_take_over
-short_description: Restart a PostgreSQL in use with other files, and with its old ones if it does not start
+short_description: Restart PostgreSQL with new files, and restore the old ones if it does not start
 description:
-  - Keeps what is in the configuration's directory, writes the new files and restarts the service.
-  - Goes on to its end when the connection is lost or Ansible is killed.
+  - Backs up the configuration directory, writes the new files and restarts the service.
+  - Runs to completion even if the connection is lost or Ansible is killed.
 options:
   service:
     description: The systemd unit of the server.
@@ -22,7 +22,7 @@ options:
     type: path
     required: true
   data_directory:
-    description: The server's data directory, whose postgresql.auto.conf is kept too.
+    description: The server's data directory; its postgresql.auto.conf is backed up too.
     type: path
     required: true
   files:
@@ -35,12 +35,12 @@ options:
     type: path
     required: true
   question:
-    description: Command that asks the server something, as its user, and ends with 0 when it is answered.
+    description: Command that queries the server as its user and exits with 0 if the server answers.
     type: list
     elements: str
     required: true
   checkpoint:
-    description: Command that makes a checkpoint, so that the stop has little to write.
+    description: Command that runs a checkpoint, so that the shutdown has little to write.
     type: list
     elements: str
     required: true
@@ -49,7 +49,7 @@ options:
     type: str
     default: postgres
   patience:
-    description: Seconds for which an answer is waited for after the restart.
+    description: Seconds to wait for an answer after the restart.
     type: int
     default: 60
 attributes:
@@ -73,11 +73,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 seconds:
-  description: How long nobody could use the server.
+  description: Downtime of the server in seconds.
   returned: always
   type: float
 problem:
-  description: Why it does not run with the new files, and whether it runs with its old ones; empty when all is well.
+  description: Why the server does not run with the new files, and whether it runs with the old ones; empty on success.
   returned: always
   type: str
 kept:
@@ -117,7 +117,7 @@ def main():
     if os.path.exists(answer):
         said = json.loads(read(answer).decode("utf-8"))
     else:
-        said = {"seconds": 0, "problem": "the restart was killed half way; run again, which goes on with it"}
+        said = {"seconds": 0, "problem": "the restart was killed half way; run again to resume it"}
     module.exit_json(changed=True, kept=os.path.join(keep, "old"), **said)
 
 

@@ -1,21 +1,22 @@
 ---
 argument_specs:
   prepare:
-    short_description: Let the cluster's roles in to a server in use, and see that other machines can be its standbys
+    short_description: >-
+      Give the cluster's roles access to a running server, and prepare the other machines as its standbys
     options:
       adoption_host:
         type: str
         required: true
-        description: Host whose server is taken over.
+        description: Host of the server to adopt.
       adoption_standbys:
         type: list
         elements: str
         default: []
-        description: Hosts whose standbys of it are taken over too.
+        description: Hosts with existing standbys of that server, which are adopted too and restart before it.
       adoption_address:
         type: str
         required: true
-        description: Its address, by which the others copy it.
+        description: Address from which the other nodes clone that server.
       adoption_cluster:
         type: dict
         required: true
@@ -23,32 +24,32 @@ argument_specs:
       adoption_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       adoption_addresses:
         type: list
         elements: str
         required: true
-        description: From where the cluster's own roles are let in.
+        description: Addresses from which the cluster's database roles may connect.
       adoption_os_user:
         type: str
         default: postgres
-        description: Operating system user who runs PostgreSQL.
+        description: Operating system user that runs PostgreSQL.
   take_over:
-    short_description: Restart the server once with the cluster's files, after a question
+    short_description: Restart the server once with the cluster's files, after confirmation
     options:
       adoption_host:
         type: str
         required: true
-        description: Host whose server is taken over.
+        description: Host of the server to adopt.
       adoption_standbys:
         type: list
         elements: str
         default: []
-        description: Hosts whose standbys of it are taken over too.
+        description: Hosts with existing standbys of that server, which are adopted too and restart before it.
       adoption_address:
         type: str
         required: true
-        description: Its address, by which the others copy it.
+        description: Address from which the other nodes clone that server.
       adoption_cluster:
         type: dict
         required: true
@@ -56,7 +57,7 @@ argument_specs:
       adoption_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       adoption_manifest:
         type: list
         elements: dict
@@ -66,12 +67,12 @@ argument_specs:
       adoption_restart:
         type: bool
         default: false
-        description: Whether the server may be restarted without a question.
+        description: Restart the server without asking for confirmation.
       adoption_os_user:
         type: str
         default: postgres
-        description: Operating system user who runs PostgreSQL.
+        description: Operating system user that runs PostgreSQL.
       adoption_secure_logging:
         type: bool
         default: true
-        description: Hide what may hold secrets from the output.
+        description: Hide output that may contain secrets.

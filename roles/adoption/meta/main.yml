@@ -3,7 +3,7 @@ galaxy_info:
   role_name: adoption
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Make a cluster from a PostgreSQL that is in use
+  description: Build a cluster from a PostgreSQL server that is in use
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

@@ -1,5 +1,5 @@
 # Part of pgmahout, under the PostgreSQL License (see LICENSE).
-"""A PostgreSQL in use is restarted with other files, and with its old ones if it does not start with these."""
+"""Restarts a running PostgreSQL with new files, and restores the old files if it does not start."""
 import fcntl
 import json
 import os
@@ -10,7 +10,7 @@ import time
 
 
 class Server:
-    """The server, by its service and its files."""
+    """A PostgreSQL server, controlled through its systemd unit and its files."""
 
     def __init__(self, wanted):
         self.wanted = wanted
@@ -19,7 +19,7 @@ class Server:
         self.begun = os.path.join(wanted["keep"], "begun")
 
     def as_user(self, action, *arguments):
-        """Files are touched by their owner, so that no link of his leads root anywhere."""
+        """Runs the action as the server's user, so that a symlink made by that user cannot redirect root."""
         os.setegid(self.account.pw_gid)
         os.seteuid(self.account.pw_uid)
         try:
@@ -29,7 +29,7 @@ class Server:
             os.setegid(0)
 
     def ask(self, words):
-        """Whether the command ended well; it runs as the server's user."""
+        """Runs the command as the server's user and returns whether it succeeded."""
         def become():
             os.initgroups(self.account.pw_name, self.account.pw_gid)
             os.setgid(self.account.pw_gid)
@@ -40,7 +40,7 @@ class Server:
                                    preexec_fn=become) == 0
 
     def restart(self):
-        """Why it does not run, or nothing."""
+        """Restarts the server. Returns why it does not run, or an empty string."""
         done = subprocess.Popen(["systemctl", "restart", self.wanted["service"]], stdin=subprocess.DEVNULL,
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT, cwd="/")
         said = done.communicate()[0].decode("utf-8", "replace").strip()
@@ -54,7 +54,7 @@ class Server:
         return ""
 
     def keep_old_files(self):
-        """Once: a run that goes on after another finds new files among them."""
+        """Backs up the files only once: a resumed run would find new files among the old ones."""
         if os.path.exists(self.begun):
             return
         shutil.rmtree(self.old, ignore_errors=True)
@@ -83,9 +83,9 @@ class Server:
             self.as_user(write, os.path.join(self.wanted[inside], name), read(copy), os.stat(copy).st_mode & 0o777)
 
     def take_over(self):
-        """Seconds without a server, and why it does not run with the new files."""
+        """Returns the downtime in seconds and, on failure, why the server does not run with the new files."""
         self.keep_old_files()
-        # The first may write for minutes; the second has only what came meanwhile.
+        # The first checkpoint may take minutes; the second writes only what changed meanwhile.
         self.ask(self.wanted["checkpoint"])
         self.ask(self.wanted["checkpoint"])
         begun = time.time()
@@ -113,7 +113,7 @@ def read(path):
 
 
 def write(path, content, mode):
-    """Whole or not at all, also when the power fails."""
+    """Writes the file atomically and durably."""
     draft = path + ".pgmahout"
     if os.path.lexists(draft):
         os.remove(draft)
@@ -127,8 +127,8 @@ def write(path, content, mode):
 
 
 def on_its_own(wanted, answer):
-    """In a session of its own, which no lost connection ends. Two of them take turns. When it is killed there is no answer,
-    for that of an earlier run would say nothing about this one."""
+    """Runs the restart in its own session, so that it survives a lost connection. A lock serialises concurrent runs.
+    The answer of an earlier run is removed first, so a killed run leaves none."""
     if os.path.lexists(answer):
         os.remove(answer)
     if os.fork() != 0:

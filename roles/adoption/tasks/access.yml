@@ -1,5 +1,5 @@
 ---
-- name: Make the cluster's superuser
+- name: Create the cluster's superuser
   ansible.builtin.command:
     argv: "{{ __adoption_psql }}"
     stdin: |
@@ -15,7 +15,7 @@
   register: __adoption_made
   changed_when: "'CREATE ROLE' in __adoption_made.stdout"
 
-- name: Let the cluster's own roles in from the nodes
+- name: Allow the cluster's roles to connect from the nodes
   ansible.builtin.blockinfile:
     path: "{{ item.path }}"
     marker: "{{ __adoption_mark }}"
@@ -32,13 +32,13 @@
     ansible_remote_tmp: /tmp # nothing is left in that user's home
     __adoption_map: pgmahout {{ adoption_os_user }} "{{ __adoption_superuser | replace('"', '""') }}"
 
-# What ALTER SYSTEM has set would be copied with the data, and win over the cluster's files on every node for ever.
-- name: Keep what ALTER SYSTEM has set in the server's own configuration
+# ALTER SYSTEM settings would be cloned with the data and override the cluster's files on every node permanently.
+- name: Move ALTER SYSTEM settings into the server's own configuration
   when: __adoption_answer.altered
   become: true
   become_user: "{{ adoption_os_user }}"
   block:
-    - name: Write it down
+    - name: Save the settings to a file
       ansible.builtin.command:
         argv: >-
           {{ ['sh', '-c', 'umask 077; file=$1; shift; "$@" >>"$file"', 'keep', adoption_layout.postgresql_conf ~ '/'
@@ -46,21 +46,21 @@
         chdir: /
       changed_when: true
 
-    - name: Have the server read it after all other files
+    - name: Include that file last
       ansible.builtin.lineinfile:
         path: "{{ adoption_layout.postgresql_conf }}/postgresql.conf"
         line: "include '{{ __adoption_altered }}'"
       vars:
         ansible_remote_tmp: /tmp
 
-    - name: Take it out of where ALTER SYSTEM has put it
+    - name: Reset the ALTER SYSTEM settings
       ansible.builtin.command:
         argv: "{{ __adoption_psql + ['--command=alter system reset all'] }}"
         chdir: /
       changed_when: true
 
-# Always: a run may have ended between the files and this.
-- name: Have the server read them
+# Unconditional: an earlier run may have stopped between writing the files and the reload.
+- name: Reload the server's configuration
   ansible.builtin.command:
     argv: "{{ __adoption_psql + ['--command=select pg_reload_conf()'] }}"
     chdir: /
@@ -68,7 +68,7 @@
   become_user: "{{ adoption_os_user }}"
   changed_when: false
 
-- name: Wait until they are let in
+- name: Wait until the cluster's superuser can connect
   ansible.builtin.command:
     argv: >-
       {{ __adoption_psql | reject('match', '--username=') | list + ['--username=' ~ __adoption_superuser,

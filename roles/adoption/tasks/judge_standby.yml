@@ -7,12 +7,12 @@
   loop:
     - holds: "{{ __adoption_own_answer.streams }}"
       otherwise: >-
-        The standby on {{ inventory_hostname }} does not stream; its log says why. Mend that, or remove it
-        (pg_dropcluster --stop), and a new copy is made.
+        The standby on {{ inventory_hostname }} does not stream; its log says why. Repair it, or remove it
+        (pg_dropcluster --stop), to have it cloned again.
     - holds: "{{ not __adoption_own_answer.delayed }}"
       otherwise: >-
-        The standby on {{ inventory_hostname }} stays behind on purpose, and a node cannot. Reset its
-        recovery_min_apply_delay, or take another host for the cluster.
+        The standby on {{ inventory_hostname }} is a delayed standby, which a node cannot be. Reset its
+        recovery_min_apply_delay, or use another host for the cluster.
     - holds: "{{ not __adoption_answer.synchronous }}"
       otherwise: >-
         Commits on {{ adoption_host }} would wait while its standby restarts and gets the node's name. Empty

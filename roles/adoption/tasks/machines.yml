@@ -1,5 +1,5 @@
 ---
-- name: Look at the machine
+- name: Check the C library and the shared libraries
   ansible.builtin.command:
     argv: >-
       {{ ['sh', '-c', lookup('ansible.builtin.file', 'look_at_machine'), 'look_at_machine',
@@ -7,8 +7,8 @@
   register: __adoption_machine
   changed_when: false
 
-# Indexes of text are sorted as the library says that the server runs with.
-- name: Check that text is sorted alike, and that the libraries are there
+# The order of text indexes depends on the C library that the server runs with.
+- name: Check that collations match and the shared libraries exist
   ansible.builtin.assert:
     that:
       - not __adoption_answer.sorted or __adoption_here[0] == __adoption_there[0]
@@ -24,11 +24,11 @@
   vars:
     __adoption_here: "{{ __adoption_machine.stdout_lines }}"
     __adoption_there: "{{ hostvars[adoption_host].__adoption_machine.stdout_lines }}"
-    # A function whose library is gone on the server itself cannot be called there either.
+    # A function whose library is missing on the adopted server cannot be called there either, so it is ignored.
     __adoption_lacking: >-
       {{ __adoption_here[1:] | difference(__adoption_there[1:] | difference(__adoption_answer.libraries)) }}
 
-- name: Make the locales of its databases
+- name: Create the locales of the server's databases
   ansible.builtin.include_role:
     name: postgresql
     tasks_from: make_locales
@@ -38,8 +38,8 @@
     - not __adoption_is_here | bool
     - __adoption_answer.locales | length > 0
 
-# Its parents stay root's, or whose they are.
-- name: Make the places of its tablespaces
+# Parent directories keep their owner.
+- name: Create the tablespace directories
   pgmahout_place:
     path: "{{ item }}"
     owner: "{{ adoption_os_user }}"

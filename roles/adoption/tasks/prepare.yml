@@ -1,15 +1,15 @@
 ---
-# Up to the restart nobody who uses the server notices anything.
-- name: Say what would be done with the server that is taken over
+# Clients of the server notice nothing until the restart.
+- name: Show how the server would be adopted
   ansible.builtin.debug:
     msg: >-
-      Would add the cluster's roles to the PostgreSQL on {{ adoption_host }} and let them in, copy it to the other nodes
-      while it is in use, and restart it once, after a question.
+      Would add the cluster's roles to the PostgreSQL on {{ adoption_host }} and grant them access, clone it to the
+      other nodes while it is in use, and restart it once, after confirmation.
   changed_when: true
   run_once: true
   when: ansible_check_mode
 
-- name: Ask the server what its standbys need
+- name: Query the server for its standbys' requirements
   ansible.builtin.command:
     argv: "{{ __adoption_psql + ['--command=' ~ __adoption_query] }}"
     chdir: /
@@ -20,7 +20,7 @@
   check_mode: false
   when: __adoption_is_here | bool or inventory_hostname in adoption_standbys
 
-# A database that does not let the server's owner in is left out; "pgmahout init" has named it.
+# A database that rejects the server's owner is skipped; "pgmahout init" has already reported it.
 - name: Ask each database which libraries its functions need
   ansible.builtin.command:
     argv: >-
@@ -37,20 +37,20 @@
   failed_when: __adoption_functions.rc not in [0, 2]
   when: not ansible_check_mode
 
-- name: Check that a standby made by hand can become a node
+- name: Check that an existing standby can become a node
   ansible.builtin.include_tasks: judge_standby.yml
   when: inventory_hostname in adoption_standbys
 
-- name: See to what the other machines must have
+- name: Prepare the other machines
   ansible.builtin.include_tasks: machines.yml
   when: not ansible_check_mode
 
-- name: Let the cluster's own roles in
+- name: Grant access to the cluster's roles
   ansible.builtin.include_tasks: access.yml
   when:
     - not ansible_check_mode
     - __adoption_is_here | bool
 
-- name: Restart it first where it cannot be copied as it runs
+- name: Note whether the server must restart before it can be cloned
   ansible.builtin.set_fact:
     adoption_restarts_first: "{{ not __adoption_answer.can_be_copied }}"

@@ -12,31 +12,30 @@
   register: __adoption_restarted
   no_log: "{{ adoption_secure_logging }}"
 
-- name: Tell how it went
+- name: Report the result of the restart
   ansible.builtin.assert:
     that:
       - __adoption_restarted.problem == ''
     success_msg: >-
-      PostgreSQL on {{ inventory_hostname }} was away for {{ __adoption_restarted.seconds }} s. Its old files are in
-      {{ __adoption_restarted.kept }}.
+      PostgreSQL on {{ inventory_hostname }} was down for {{ __adoption_restarted.seconds }} s. Its old files are in {{
+      __adoption_restarted.kept }}.
     fail_msg: >-
       PostgreSQL on {{ inventory_hostname }} does not run with the cluster's files: {{ __adoption_restarted.problem }}.
-      Its log says why, and its old files are in {{ __adoption_restarted.kept }}. Set it right in the inventory, then
-      run again.
+      Its log says why, and its old files are in {{ __adoption_restarted.kept }}. Correct the inventory, then run again.
 
-- name: Remove what is in the cluster's files now
+- name: Remove the saved ALTER SYSTEM settings
   ansible.builtin.file:
     path: "{{ adoption_layout.postgresql_conf }}/{{ __adoption_altered }}"
     state: absent
   become: true
   become_user: "{{ adoption_os_user }}"
 
-- name: Start it at every boot
+- name: Enable PostgreSQL at boot
   ansible.builtin.systemd:
     name: "{{ adoption_layout.postgresql_service }}.service"
     enabled: true
 
-- name: Bring the scripts that Pgpool-II expects in the data directory
+- name: Copy Pgpool-II's recovery scripts into the data directory
   ansible.builtin.include_role:
     name: rendered_files
   vars:
@@ -44,8 +43,8 @@
     rendered_files_manifest: "{{ adoption_manifest }}"
     rendered_files_secure_logging: "{{ adoption_secure_logging }}"
 
-# Not before: it would ask the other nodes whether the server may start.
-- name: Bring what else belongs to its service
+# Not earlier: with these files the server would ask the other nodes whether it may start.
+- name: Copy the remaining files of the PostgreSQL service
   ansible.builtin.include_role:
     name: rendered_files
   vars:
@@ -53,5 +52,5 @@
     rendered_files_manifest: "{{ adoption_manifest }}"
     rendered_files_secure_logging: "{{ adoption_secure_logging }}"
 
-- name: Let systemd read it
+- name: Reload systemd
   ansible.builtin.meta: flush_handlers

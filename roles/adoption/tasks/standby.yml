@@ -1,5 +1,5 @@
 ---
-- name: Have the primary keep WAL for this node
+- name: Create this node's replication slot on the primary
   ansible.builtin.command:
     argv: "{{ __adoption_psql + ['--set=slot=' ~ __adoption_slot] }}"
     stdin: >-
@@ -15,8 +15,8 @@
 - name: Restart the standby with the cluster's files
   ansible.builtin.include_tasks: restart.yml
 
-# Its old slot keeps the WAL that it needs until then.
-- name: Wait until it streams by the node's slot
+# Until then the old slot retains the WAL that the standby needs.
+- name: Wait until the standby streams through the new slot
   ansible.builtin.command:
     argv: "{{ __adoption_psql + ['--set=slot=' ~ __adoption_slot] }}"
     stdin: >-
@@ -31,7 +31,7 @@
   retries: 300
   delay: 1
 
-- name: Drop its old slot, which would keep WAL for nobody
+- name: Drop the standby's old slot, which would retain WAL forever
   ansible.builtin.command:
     argv: "{{ __adoption_psql + ['--set=slot=' ~ __adoption_own_answer.slot] }}"
     stdin: >-

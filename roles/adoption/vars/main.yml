@@ -2,7 +2,7 @@
 __adoption_postgresql: "{{ adoption_cluster.postgresql }}"
 __adoption_superuser: "{{ __adoption_postgresql.superuser }}"
 __adoption_is_here: "{{ inventory_hostname == adoption_host }}"
-# As whoever owns the server: until the files are in place, the cluster's superuser may not be let in.
+# Connects as the server's owner: the cluster's superuser may be rejected until the files are in place.
 __adoption_psql:
   - "{{ adoption_layout.postgresql_bin }}/psql"
   - -XAtqw
@@ -11,8 +11,8 @@ __adoption_psql:
   - "--port={{ __adoption_postgresql.port }}"
   - "--username={{ adoption_os_user }}"
   - --dbname=postgres
-# What other machines must have to be this server's standbys, and whether it can be copied from as it runs. Of text in C
-# and POSIX no library decides how it is sorted.
+# Finds what other machines need to be standbys of this server, and whether it can be cloned without a restart. The
+# collations C and POSIX do not depend on the C library.
 __adoption_query: >-
   select json_build_object(
   'hba_file', current_setting('hba_file'),
@@ -41,7 +41,7 @@ __adoption_functions_query: select distinct probin from pg_proc where probin != 
 __adoption_libraries: >-
   {{ (hostvars[adoption_host].__adoption_functions.results | default([]) | map(attribute='stdout_lines') | flatten
   + __adoption_answer.libraries) | unique }}
-# As postgresql.conf quotes it.
+# Quoted as in postgresql.conf.
 __adoption_altered_query: >-
   select concat(name, ' = ''', replace(replace(setting, '\', '\\'), '''', ''''''), '''') from pg_file_settings
   where sourcefile like '%/postgresql.auto.conf' order by seqno
@@ -49,14 +49,15 @@ __adoption_altered: pgmahout-altered.conf
 __adoption_answer: "{{ hostvars[adoption_host].__adoption_asked.stdout | from_json }}"
 __adoption_own_answer: "{{ __adoption_asked.stdout | from_json }}"
 __adoption_slot: "{{ (adoption_cluster.nodes | selectattr('name', 'equalto', inventory_hostname) | first).slot_name }}"
-# As "pgmahout clone" writes it. It comes with the other files, so no cut run leaves a standby that follows nobody.
+# As "pgmahout clone" writes it. It is installed with the other files, so an interrupted run cannot leave a standby
+# without a primary.
 __adoption_conninfo: >-
   host='{{ adoption_address }}' port={{ __adoption_postgresql.port }}
   user='{{ __adoption_postgresql.replication_user | replace(__adoption_backslash, __adoption_backslash * 2)
   | replace("'", __adoption_backslash ~ "'") }}'
   passfile='{{ adoption_layout.postgres_home }}/.pgpass' application_name='{{ inventory_hostname }}'
   connect_timeout=5 keepalives=1 keepalives_idle=5 keepalives_interval=2 keepalives_count=3 tcp_user_timeout=10000
-__adoption_backslash: '\' # releases of Ansible differ in how they read one in an expression
+__adoption_backslash: '\' # Ansible releases differ in how they read a backslash in an expression
 __adoption_way_to_primary:
   destination: "{{ __adoption_postgresql.data_directory }}/postgresql.auto.conf"
   mode: "0600"
@@ -66,13 +67,13 @@ __adoption_way_to_primary:
     primary_slot_name = '{{ __adoption_slot }}'
 __adoption_of_standbys: >-
   {{ '' if adoption_standbys | length == 0 else ' Before it the standby on ' ~ adoption_standbys | join(', ')
-  ~ ' restarts, with the same parameters and access rules in the place of its own.' }}
+  ~ ' restarts, with the same parameters and access rules instead of its own.' }}
 __adoption_roles:
   - {database: all, name: "{{ __adoption_superuser }}"}
   - {database: all, name: "{{ adoption_cluster.pgpool.user }}"}
   - {database: replication, name: "{{ __adoption_postgresql.replication_user }}"}
 __adoption_mark: "# {mark} of what pgmahout adds until its own files are in place"
-# Our roles only, and before all other lines, so that nobody else is let in or kept out by them.
+# These rules come first and name only our roles, so they do not affect any other client.
 __adoption_access: |-
   local all "{{ __adoption_superuser | replace('"', '""') }}" peer map=pgmahout
   {% for address in adoption_addresses %}
@@ -81,7 +82,7 @@ __adoption_access: |-
   host {{ role.database }} "{{ name }}" {{ address }}/{{ 128 if ':' in address else 32 }} scram-sha-256
   {% endfor %}
   {% endfor %}
-# Set on the server since it was described, and not by what differs from node to node.
+# Parameters set on the server since "pgmahout init" described it, except the node-specific ones.
 __adoption_lost: >-
   {{ __adoption_answer.set | difference(hostvars[adoption_host].adoption_parameters | default([])) | reject('match',
   '^(primary_|recovery_|archive_cleanup|synchronous_standby|config_file|promote_trigger)') | list }}

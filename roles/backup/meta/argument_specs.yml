@@ -3,16 +3,16 @@ argument_specs:
   main:
     short_description: Backups and archived WAL, kept outside of the nodes
     description:
-      - Proves that the place takes them before it starts the services that bring them there.
+      - Tests the repository before it starts the services that write to it.
     options:
       backup_wanted:
         type: bool
         required: true
-        description: Whether there are to be backups; else what an earlier run has started is stopped.
+        description: Whether backups are enabled. If false, services that an earlier run started are stopped.
       backup_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       backup_manifest:
         type: list
         elements: dict
@@ -30,7 +30,8 @@ argument_specs:
       backup_files_known:
         type: dict
         default: {}
-        description: Owner, group, mode and checksum of what is there, as the probe reports it; empty looks again.
+        description: >-
+          Owner, group, mode and checksum of existing files, from the probe. If empty, the role checks the files itself.
       backup_primary:
         type: str
         default: ""
@@ -46,4 +47,4 @@ argument_specs:
       backup_keeper:
         type: dict
         default: {}
-        description: Keys and address of the host of the backups, as role backup_host tells them.
+        description: Keys and address of the backup host, as the role backup_host reports them.

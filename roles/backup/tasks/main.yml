@@ -1,17 +1,17 @@
 ---
-- name: Make backups
+- name: Set up backups
   ansible.builtin.include_tasks: run.yml
   when:
     - backup_wanted
     - backup_ready
 
-- name: Make no more backups
+- name: Disable backups
   ansible.builtin.include_tasks: stop.yml
   when:
     - not backup_wanted
     - __backup_runs | bool or __backup_state.file | default('') == 'enabled'
 
-- name: Keep a host out that keeps the backups no more
+- name: Revoke the SSH access of a former backup host
   ansible.builtin.lineinfile:
     path: "{{ backup_layout.postgres_home }}/.ssh/authorized_keys"
     search_string: "{{ __backup_answer }}"

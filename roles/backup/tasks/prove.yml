@@ -1,6 +1,6 @@
 ---
-# The primary makes what the others look for.
-- name: Make a place for the cluster among the backups
+# The primary creates the stanza; the other nodes only check it.
+- name: Prepare the backup repository for the cluster
   ansible.builtin.command:
     argv: "{{ __backup_prove }}"
     chdir: /
@@ -8,10 +8,10 @@
   become_user: "{{ backup_os_user }}"
   register: backup_prepared
   changed_when: true
-  failed_when: false # the old options come back first
+  failed_when: false # the old options are restored before the run fails
   when: inventory_hostname == backup_primary
 
-- name: Look from every node whether it can be reached
+- name: Check that every node can reach the repository
   ansible.builtin.command:
     argv: "{{ __backup_prove }}"
     chdir: /
@@ -24,7 +24,7 @@
     - inventory_hostname != backup_primary
     - __backup_complaints | length == 0
 
-- name: Go on with the place that has served so far
+- name: Restore the previous repository settings
   ansible.builtin.include_role:
     name: rendered_files
     tasks_from: put_back
@@ -39,14 +39,14 @@
     - __backup_complaints | length > 0
     - __backup_state.loaded is defined
 
-- name: Check that backups get there
+- name: Check that the repository accepts backups
   ansible.builtin.assert:
     that: __backup_complaints | length == 0
     fail_msg: "{{ rendered_files_refused | default('No backups are made: ' ~ __backup_complaints | join(' ')) }}"
     quiet: true
 
-# Its start tells the next run that this was done.
-- name: Start what brings WAL to the backups anew
+# The service's start time tells the next run that this test has passed.
+- name: Restart the WAL archiver
   ansible.builtin.systemd:
     name: "{{ __backup_unit }}"
     state: restarted

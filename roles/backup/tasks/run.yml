@@ -1,5 +1,5 @@
 ---
-- name: Bring what backups need
+- name: Copy the backup configuration
   ansible.builtin.include_role:
     name: rendered_files
   vars:
@@ -8,21 +8,21 @@
     rendered_files_manifest: "{{ backup_manifest }}"
     rendered_files_read: "{{ {'prepare_backups': __backup_state.loaded} if __backup_state.loaded is defined else {} }}"
 
-- name: Trust the host of the backups
+- name: Trust the backup host
   ansible.builtin.include_tasks: trust.yml
   when: backup_keeper | length > 0
 
-- name: See what has changed
+- name: Run the handlers for changed files
   ansible.builtin.meta: flush_handlers
 
-# Where the place does not take them the run ends here, and nothing relies on it.
-- name: Prove that backups get there
+# If the repository rejects backups, the run fails here, before anything relies on it.
+- name: Test the backup repository
   ansible.builtin.include_tasks: prove.yml
   when:
     - backup_has_news | default(false) or not __backup_runs | bool
     - not ansible_check_mode
 
-# A minute later the timer has one node make the first backup.
+# A minute later the timer makes one node take the first backup.
 - name: Start backups, now and at every boot
   ansible.builtin.systemd:
     name: "{{ item }}"

@@ -1,13 +1,13 @@
 ---
-- name: Stop what an earlier run has started
+- name: Stop the backup services
   ansible.builtin.systemd:
     name: "{{ item }}"
     state: stopped
     enabled: false
   loop: ["{{ __backup_timer }}", "{{ __backup_unit }}"]
 
-# While it is there WAL is collected in it.
-- name: Remove what waits to be brought to the backups
+# WAL accumulates in this directory as long as it exists.
+- name: Remove the WAL queued for the repository
   ansible.builtin.file:
     path: "{{ backup_archive_directory }}/waiting"
     state: absent

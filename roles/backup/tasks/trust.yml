@@ -1,5 +1,5 @@
 ---
-- name: Pin the keys of the host of the backups
+- name: Pin the backup host's SSH host keys
   ansible.builtin.copy:
     dest: "{{ backup_layout.etc }}/backup_host_keys"
     content: "{{ backup_keeper.known_hosts | join('\n') }}\n"
@@ -8,7 +8,7 @@
     mode: "0644"
   notify: prepare_backups
 
-- name: Let its pgBackRest read the data
+- name: Allow the backup host's pgBackRest to read the data
   ansible.builtin.lineinfile:
     path: "{{ backup_layout.postgres_home }}/.ssh/authorized_keys"
     search_string: "{{ __backup_answer }}"

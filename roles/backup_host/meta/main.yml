@@ -3,7 +3,7 @@ galaxy_info:
   role_name: backup_host
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Keeps a cluster's backups on a host that is no node
+  description: Store a cluster's backups on a host that is not a node
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

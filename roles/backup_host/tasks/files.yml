@@ -1,22 +1,22 @@
 ---
-- name: Make the user
+- name: Create the backup user
   ansible.builtin.user:
     name: "{{ __backup_host_user }}"
     system: true
     home: "{{ __backup_host_home }}"
     create_home: false
-    shell: /bin/sh # sshd gives it the forced command
+    shell: /bin/sh # sshd runs the forced command through it
     password: "*" # none; an sshd without PAM would take "!" for a locked account
 
-- name: Make the directory above the backups
+- name: Create the parent directory of the repository
   ansible.builtin.file:
     path: "{{ backup_host_wanted.directory | dirname }}"
     state: directory
     mode: "0755"
   when: not __backup_host_there.results[0].stat.exists
 
-# The home is root's, so that no login can change what it is let in for.
-- name: Make our directories
+# root owns the home directory, so that a login cannot change its own authorized_keys.
+- name: Create the directories
   ansible.builtin.file:
     path: "{{ item.path }}"
     state: directory
@@ -30,7 +30,7 @@
     - {path: "{{ __backup_host_home }}/locks", owner: "{{ __backup_host_user }}"}
     - {path: "{{ backup_host_wanted.directory }}", owner: "{{ __backup_host_user }}"}
 
-- name: Bring the files
+- name: Copy the rendered files
   ansible.builtin.include_role:
     name: rendered_files
   vars:

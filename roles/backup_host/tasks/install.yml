@@ -1,5 +1,5 @@
 ---
-- name: Look at what is there
+- name: Check for existing directories and keys
   ansible.builtin.stat:
     path: "{{ item }}"
     get_checksum: false
@@ -9,30 +9,30 @@
     - "{{ __backup_host_key }}"
   register: __backup_host_there
 
-- name: Check that the directory is nobody else's
+- name: Check that no other user owns the repository directory
   ansible.builtin.assert:
     that: not __backup_host_directory.exists or __backup_host_directory.pw_name | default('') == __backup_host_user
     fail_msg: >-
-      {{ inventory_hostname }} was not changed: {{ backup_host_wanted.directory }} is there, and does not belong to
-      {{ __backup_host_user }}. Name another directory in pgmahout_backup_target. If it holds this cluster's backups,
-      give it and all in it to that user.
+      {{ inventory_hostname }} was not changed: {{ backup_host_wanted.directory }} exists and does not belong to {{
+      __backup_host_user }}. Name another directory in pgmahout_backup_target. If it holds this cluster's backups, chown
+      it recursively to that user.
     quiet: true
   vars:
     __backup_host_directory: "{{ __backup_host_there.results[1].stat }}"
 
-- name: Say what cannot be known before the host is set up
+- name: Show what would be set up
   ansible.builtin.debug:
     msg: "Would install pgbackrest, and make the user {{ __backup_host_user }} and {{ backup_host_wanted.directory }}."
   changed_when: true
   when: ansible_check_mode and not __backup_host_there.results[2].stat.exists
 
-- name: Set it up
+- name: Set up the backup host
   when: not ansible_check_mode or __backup_host_there.results[2].stat.exists
   block:
-    - name: Have the nodes' pgBackRest
+    - name: Install the same pgBackRest as on the nodes
       ansible.builtin.import_tasks: package.yml
 
-    - name: Make the user and the files
+    - name: Create the user and the files
       ansible.builtin.import_tasks: files.yml
 
     - name: Exchange keys with the nodes

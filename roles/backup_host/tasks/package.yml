@@ -7,13 +7,13 @@
   failed_when: __backup_host_program.rc | default(1) not in [0, 1, 127]
   check_mode: false
 
-- name: Install it
+- name: Install pgBackRest
   ansible.builtin.package:
     name: pgbackrest
     update_cache: true
   when: __backup_host_program.rc != 0
 
-- name: Ask it for its version, here and on a node
+- name: Read pgBackRest's version here and on a node
   ansible.builtin.command:
     argv: [pgbackrest, version]
   delegate_to: "{{ item }}"
@@ -21,12 +21,12 @@
   register: __backup_host_versions
   changed_when: false
 
-- name: Check that the two can talk
+- name: Check that the versions match
   ansible.builtin.assert:
     that: __backup_host_versions.results[0].stdout == __backup_host_versions.results[1].stdout
     fail_msg: >-
-      {{ inventory_hostname }} has {{ __backup_host_versions.results[0].stdout }}, the nodes have
-      {{ __backup_host_versions.results[1].stdout }}, and it talks to its own version only. Install it there from the
-      source that the nodes have (pgmahout_repository), then run again.
+      {{ inventory_hostname }} has {{ __backup_host_versions.results[0].stdout }}, the nodes have {{
+      __backup_host_versions.results[1].stdout }}, and pgBackRest needs the same version on both sides. Install it there
+      from the nodes' package source (pgmahout_repository), then run again.
     quiet: true
   when: not ansible_check_mode

@@ -1,8 +1,8 @@
-"""Resolves our settings of a host and how it is reached, and nothing of anybody else's, for the pgmahout command.
+"""Resolves a host's pgmahout and SSH settings, and no other variables, for the pgmahout command.
 
-An action of its own, because an error of Ansible's own ones quotes the line that it could not resolve, which may hold a
-password, and does so with no_log too. The result is Base64: text that stands in a variable again is read as a template once
-more, and a password may hold braces.
+This is a custom action because Ansible's own actions quote an unresolvable line in their error, even with no_log, and
+the line may hold a password. The result is Base64 because Ansible templates text again when it is stored in a variable,
+and a password may contain braces.
 """
 from __future__ import annotations
 
@@ -17,22 +17,22 @@ from ansible.plugins.filter.core import to_json
 
 OURS = re.compile(r"pgmahout_|ansible_(ssh_)?(host|port|user|pass|password|private_key_file)$|"
                   r"ansible_ssh_(common_|extra_)?args$")
-# What our playbooks tell each other is nobody's setting.
+# Internal variables that our playbooks pass to each other; not user settings.
 BETWEEN_PLAYBOOKS = ("pgmahout_converting", "pgmahout_described", "pgmahout_leaving", "pgmahout_pgpool_anew",
                      "pgmahout_pgpool_runs", "pgmahout_prove_in_check_mode")
 
 
-# How the host is reached where the inventory does not say it: by -u, --private-key or ansible.cfg.
+# Connection settings from -u, --private-key or ansible.cfg, used where the inventory has none.
 OF_THE_PLAY = {"user": "remote_user", "port": "port", "private_key_file": "private_key_file"}
 
 
 def is_omitted(value: Any) -> bool:
-    """Whether it is what becomes of a value `omit`: an error since version 2.19, text before."""
+    """Whether the value is a resolved `omit`: an exception since Ansible 2.19, placeholder text before."""
     return type(value).__name__ == "AnsibleValueOmittedError" or str(value).startswith("__omit_place_holder__")
 
 
 class ActionModule(ActionBase):
-    """`settings` is what the command takes; empty when it could not resolve all, which `unresolved` names."""
+    """Returns `settings` for the command. It is empty if a variable cannot be resolved; `unresolved` names those."""
 
     _requires_connection = False
 

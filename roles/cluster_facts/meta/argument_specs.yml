@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Facts of the machines, and the files that pgmahout renders from the inventory and them
+    short_description: Gather facts and render every node's files from the inventory
     description:
       - Gathers the facts that are needed, lets pgmahout check the inventory and render every node's files on the
         controller, and keeps the result in memory only.
@@ -10,11 +10,12 @@ argument_specs:
       cluster_facts_command:
         type: str
         default: ""
-        description: Path of the pgmahout binary on the controller; empty takes this tree's build, then the system's.
+        description: >-
+          Path of the pgmahout binary on the controller. If empty, this tree's build is used, or else the installed one.
       cluster_facts_secure_logging:
         type: bool
         default: true
-        description: Hide what holds secrets from the output and the logs.
+        description: Hide secrets in the output and the logs.
       cluster_facts_ansible_minimum:
         type: str
         default: "2.14"

@@ -3,7 +3,7 @@ galaxy_info:
   role_name: cluster_facts
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Facts of the machines, and the files that pgmahout renders from the inventory and them
+  description: Gather facts and render every node's files from the inventory
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

@@ -44,7 +44,7 @@
     gather_subset: ["!all", "network", "hardware", "virtual"]
     gather_timeout: 20
   ignore_unreachable: true
-  any_errors_fatal: false # the next task names all that are silent, and ends the run
+  any_errors_fatal: false # the next task lists all unreachable hosts and fails
 
 - name: Check that every machine answered
   ansible.builtin.assert:
@@ -52,7 +52,7 @@
       - __cluster_facts_silent | length == 0
     fail_msg: >-
       No answer over SSH from {{ __cluster_facts_silent | join(', ') }} (see the message above). Nothing was changed.
-      Bring it back (or see to its address, user, key and host key in the inventory), then run again.
+      Bring it back (or check its address, user, key and host key in the inventory), then run again.
     quiet: true
   vars:
     __cluster_facts_silent: >-
@@ -66,7 +66,7 @@
   delegate_to: localhost
   become: false
 
-# The files hold the keys too, which stay where they are.
+# The files also hold private keys, which must not leave the node.
 - name: Read the certificates of the servers
   ansible.builtin.command:
     argv:
@@ -85,12 +85,12 @@
   changed_when: false
   check_mode: false
 
-- name: Say what the renderer must know of this machine
+- name: Collect this machine's facts for the renderer
   ansible.builtin.set_fact:
     cluster_facts_machine:
       os_family: "{{ 'debian' if ansible_facts['os_family'] == 'Debian' else 'el' }}"
       os_version: "{{ __cluster_facts_os_version | string }}"
-      # A new kernel takes some MiB more or less; what is derived from the memory shall not change with it.
+      # Rounded, so that derived settings do not change when a new kernel takes a few MiB more or less.
       memory_mb: "{{ ansible_facts['memtotal_mb'] | int // 64 * 64 }}"
       interface: "{{ __cluster_facts_devices[__cluster_facts_address] | default('') }}"
       devices: "{{ __cluster_facts_devices }}" # for a host whose name the renderer looks up
@@ -102,7 +102,7 @@
     cluster_facts_binary: "{{ __cluster_facts_binary }}"
   no_log: true # the settings hold secrets
 
-- name: Put together what all machines said
+- name: Combine the facts of all machines
   ansible.builtin.set_fact:
     cluster_facts_machines: >-
       {{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars,
@@ -122,7 +122,7 @@
   delegate_to: localhost
   become: false
 
-- name: Show what is wrong with the inventory
+- name: Report errors in the inventory
   ansible.builtin.fail:
     msg: >-
       {{ cluster_facts_rendered.stderr | default(cluster_facts_rendered.msg, true) }}
@@ -131,7 +131,7 @@
   when: cluster_facts_rendered.rc | default(1) != 0
   run_once: true
 
-- name: Show what is unwise in the inventory
+- name: Show warnings about the inventory
   ansible.builtin.debug:
     msg: "{{ cluster_facts_rendered.stderr_lines }}"
   when: cluster_facts_rendered.stderr | default('') | length > 0
@@ -145,7 +145,7 @@
   no_log: "{{ cluster_facts_secure_logging }}"
   run_once: true
 
-- name: Say what the later plays ask for by name
+- name: Set the facts that later plays use
   ansible.builtin.set_fact:
     cluster_facts_initial_primary: >-
       {{ cluster_facts_result.msg.hosts.values() | map(attribute='node') | selectattr('initial_primary')

@@ -1,6 +1,6 @@
 ---
-# Where a pgmahout binary may be on the controller, first one wins: this tree's own build before an installed one,
-# so that the roles and the tool are of the same version.
+# Search order for the pgmahout binary on the controller. This tree's build comes first, so that the roles and the tool
+# have the same version.
 __cluster_facts_candidates:
   - "{{ __cluster_facts_root }}/build/release/tools/pgmahout"
   - /usr/local/bin/pgmahout
@@ -10,7 +10,7 @@ __cluster_facts_binary: >-
   {{ cluster_facts_command if cluster_facts_command | length > 0
   else lookup('ansible.builtin.first_found', {'files': __cluster_facts_candidates, 'skip': true}) | default('', true) }}
 __cluster_facts_monitoring: "{{ cluster_facts_result.msg.cluster.monitoring | default({}) }}"
-# They say where a value stands; the values are those that Ansible has resolved.
+# Used only to report where a value is defined; the values themselves come from Ansible.
 __cluster_facts_inventories: "{{ ['--inventory'] | product(ansible_inventory_sources) | flatten }}"
 __cluster_facts_all_unresolved: >-
   {{ groups['postgres'] | map('extract', hostvars, '__cluster_facts_unresolved') | flatten | unique }}
@@ -19,7 +19,7 @@ __cluster_facts_os_version: >-
   {{ ansible_facts['distribution_version'] if ansible_facts['distribution'] == 'Ubuntu'
   else ansible_facts['distribution_major_version'] }}
 __cluster_facts_address: "{{ pgmahout_address | default(ansible_host | default(inventory_hostname, true), true) }}"
-# The device of each address. The name of the node's own is never guessed (eth1, ens6, host0 ...).
+# Maps each address to its device. Device names are never guessed (eth1, ens6, host0 ...).
 __cluster_facts_devices: >-
   {%- set found = {} -%}
   {%- for name in ansible_facts['interfaces'] | default([]) | sort -%}

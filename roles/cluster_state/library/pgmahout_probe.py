@@ -1,6 +1,6 @@
 #!/usr/bin/python
 # Part of pgmahout, under the PostgreSQL License (see LICENSE).
-"""One round trip that asks a node everything the roles decide by. It changes nothing."""
+"""Collects in one round trip all the node state that the roles need. Changes nothing."""
 from __future__ import absolute_import, division, print_function
 
 __metaclass__ = type
@@ -11,7 +11,7 @@ module: pgmahout_probe
 short_description: Ask a node for its packages, units, ports, free space and PostgreSQL server
 description:
   - Reads the state of a node in one round trip and changes nothing.
-  - Runs on a bare host too, where what is asked for does not exist yet.
+  - Also runs on a bare host, where none of this exists yet.
 options:
   packages:
     description: Names of the packages whose installed versions are wanted.
@@ -24,7 +24,7 @@ options:
     elements: str
     default: []
   paths:
-    description: Paths whose free space is wanted; the nearest directory above that exists is asked.
+    description: Paths whose free space is wanted. For a missing path, its nearest existing parent is used.
     type: list
     elements: str
     default: []
@@ -38,7 +38,7 @@ options:
     type: path
     required: true
   state_directory:
-    description: Directory of what the node notes of itself, such as a fence; empty for none.
+    description: Directory of the node's state records, such as a fence; empty for none.
     type: path
     default: ""
   description:
@@ -63,9 +63,9 @@ options:
     default: postgres
   inventory:
     description:
-      - What the inventory says of PostgreSQL, C(version), C(instance), C(port), C(data_directory),
-        C(archive_directory), C(settings), C(adopt), whether the server that is there is to be taken over, and
-        C(adopt_standby), whether a standby is; empty when it is not asked what is in the way.
+      - The inventory's PostgreSQL settings, C(version), C(instance), C(port), C(data_directory), C(archive_directory),
+        C(settings), C(adopt) (whether to adopt the existing server) and C(adopt_standby) (whether to adopt an existing
+        standby). If empty, the check for obstacles is skipped.
     type: dict
     default: {}
   os_user:
@@ -101,19 +101,18 @@ packages:
   type: dict
 units:
   description:
-    - Of each unit C(load), C(active) and C(file), as systemd names these states.
-    - Of one that runs also C(started) and C(loaded), when it was started and when it was last started or reloaded, in
-      seconds since 1970.
+    - For each unit C(load), C(active) and C(file), as systemd names these states.
+    - For a running unit also C(started) (last start) and C(loaded) (last start or reload), in seconds since 1970.
   returned: always
   type: dict
 files:
   description:
-    - Of each path that exists C(owner), C(group), C(mode), C(written), when that was in seconds since 1970, and, of a
-      file, C(checksum) (SHA-1).
+    - For each existing path C(owner), C(group), C(mode) and C(written) (mtime in seconds since 1970), and for a file
+      C(checksum) (SHA-1).
   returned: always
   type: dict
 listening:
-  description: Who listens, each with C(protocol), C(address), C(port) and C(process).
+  description: Listening sockets, each with C(protocol), C(address), C(port) and C(process).
   returned: always
   type: list
   elements: dict
@@ -132,16 +131,16 @@ data:
   returned: always
   type: dict
 obstacles:
-  description: What belongs to somebody else and would be taken, or what the servers would miss, each with the way out.
+  description: Foreign files or servers that a run would take over, and files that the server lacks, each with a remedy.
   returned: always
   type: list
   elements: str
 adopting:
-  description: Whether the server is somebody else's still and is being taken over.
+  description: Whether the server is being adopted and is not yet managed by pgmahout.
   returned: always
   type: bool
 left_alone:
-  description: Directories above the data and of the archive that are there and keep their owner and mode.
+  description: Existing directories (the data directory's parent, the archive) that keep their owner and mode.
   returned: always
   type: list
   elements: str
@@ -151,8 +150,8 @@ paused:
   type: str
 members:
   description:
-    - The nodes that the cluster's description on this node knows, by name, each with C(id), C(address),
-      C(slot_name) and how the controller logs in there; nothing when there is none.
+    - The nodes in this node's cluster description, by name, each with C(id), C(address), C(slot_name) and the
+      controller's SSH settings. Empty if there is no description.
   returned: always
   type: dict
 deployed:
@@ -160,7 +159,7 @@ deployed:
   returned: always
   type: dict
 server:
-  description: What the running server said, or nothing when none answered.
+  description: The running server's answer; empty if no server answered.
   returned: always
   type: dict
 """
@@ -210,25 +209,25 @@ def installed_packages(module, names):
         if not rpm:
             return {}
         argv = [rpm, "-q", "--qf", "ii\\t%{NAME}\\t%{VERSION}-%{RELEASE}\\n"] + names
-    _rc, out, _err = module.run_command(argv)  # fails when one of them is missing: that is an answer
+    _rc, out, _err = module.run_command(argv)  # fails if a package is missing, which is a valid answer
     found = {}
     for line in out.splitlines():
         fields = line.split("\t")
-        # What is wanted of it, then how it is: a package that is held back (hi) is there like any other.
+        # The first letter is the desired state, the second the actual one: a held package (hi) counts as installed.
         if len(fields) == 3 and fields[0].strip()[1:] == "i":
             found[fields[1]] = fields[2]
     return found
 
 
 def wall_time(monotonic):
-    """systemd's microseconds since the boot as seconds since 1970, or 0 for what never was."""
+    """Converts systemd's microseconds since boot to seconds since 1970; 0 if the event never happened."""
     if not monotonic.isdigit() or int(monotonic) == 0:
         return 0.0
     return time.time() - time.clock_gettime(time.CLOCK_MONOTONIC) + int(monotonic) / 1e6
 
 
 def unit_state(fields):
-    """Of one unit, from the properties that systemctl showed."""
+    """The state of one unit, from the properties that systemctl printed."""
     state = {
         "load": fields.get("LoadState", ""),
         "active": fields.get("ActiveState", ""),
@@ -287,7 +286,7 @@ def machine_id():
 
 
 def name_of(lookup, number):
-    """Name of a user or group, or the number of one that has none."""
+    """Name of a user or group, or its number if it has no name."""
     try:
         return lookup(number)[0]
     except KeyError:
@@ -295,7 +294,7 @@ def name_of(lookup, number):
 
 
 def file_states(module, paths):
-    """Owner, mode and checksum of each path that exists. Links are not followed: one in our place differs."""
+    """Owner, mode and checksum of each existing path. Symlinks are omitted, so they count as differing."""
     states = {}
     for path in paths:
         try:
@@ -315,7 +314,7 @@ def file_states(module, paths):
 
 
 def free_space(paths):
-    """Free MiB for each path, asked of the nearest directory that exists."""
+    """Free MiB for each path, measured at its nearest existing directory."""
     free = {}
     for path in paths:
         existing = path
@@ -361,7 +360,7 @@ def control_data(module):
 
 
 def note(module, name):
-    """The note of that name as a dictionary, empty when it cannot be read, or nothing when there is none."""
+    """The named state record as a dictionary; empty if it is unreadable, None if it does not exist."""
     path = os.path.join(module.params["state_directory"], name)
     if not module.params["state_directory"] or not os.path.exists(path):
         return None
@@ -374,7 +373,7 @@ def note(module, name):
 
 
 def members(module):
-    """The nodes of the cluster's description that lies on the node; one that cannot be read knows nobody."""
+    """The nodes in this node's cluster description; empty if that is missing or unreadable."""
     path = module.params["description"]
     if not path or not os.path.exists(path):
         return {}
@@ -399,8 +398,9 @@ def deployed(path: str) -> dict:
 
 
 def was_primary(module, entries, data):
-    """Whether it was primary when it last ran. A primary has standby.signal all the time, for whoever starts it
-    without asking whether it may start, so it notes that it is one; what was made a standby since is none."""
+    """Whether the server was primary when it last ran. A primary always has standby.signal, in case it is started
+    without the gate, so primary.json records its role. The record is ignored if the server has become a standby
+    since."""
     record = note(module, "primary.json")
     return bool(record and "backup_label" not in entries
                 and data.get("cluster_state") not in ("shut down in recovery", "in archive recovery")
@@ -409,7 +409,7 @@ def was_primary(module, entries, data):
 
 
 def reason(module, name):
-    """Why there is a note such as a fence, empty when there is none; one that cannot be read holds all the same."""
+    """The reason in a record such as a fence; empty if there is no record. An unreadable record still applies."""
     record = note(module, name)
     return "" if record is None else record.get("reason") or "no reason is noted"
 

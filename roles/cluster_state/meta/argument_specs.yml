@@ -1,10 +1,10 @@
 ---
 argument_specs:
   main:
-    short_description: Ask every node what it holds and which server is primary
+    short_description: Probe every node and find the primary
     description:
-      - Asks each node in one round trip for packages, units, ports, space, data directory and server, and decides from
-        the answers who is primary. Refuses states in which a run could make a second primary.
+      - Probes each node in one round trip for packages, units, ports, space, data directory and server, and finds the
+        primary. Refuses states in which a run could create a second primary.
       - "Result: C(cluster_state_probe) of each host, C(cluster_state_primary), C(cluster_state_exists)."
     options:
       cluster_state_cluster:
@@ -14,7 +14,7 @@ argument_specs:
       cluster_state_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       cluster_state_initial_primary:
         type: str
         required: true
@@ -23,12 +23,12 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Packages whose installed versions are wanted, and without which a node counts as bare.
+        description: Packages whose installed versions are reported. A node that lacks one counts as bare.
       cluster_state_further_packages:
         type: list
         elements: str
         default: []
-        description: Packages whose installed versions are wanted, too.
+        description: Further packages whose installed versions are reported.
       cluster_state_files:
         type: list
         elements: str
@@ -37,19 +37,19 @@ argument_specs:
       cluster_state_ids:
         type: dict
         default: {}
-        description: The number of every node in Pgpool-II, by host, as the inventory gives it.
+        description: Each node's id in Pgpool-II, by host, from the inventory.
       cluster_state_converting:
         type: bool
         default: false
-        description: The nodes may run another stack than the inventory names.
+        description: Allow the nodes to run a different stack than the inventory names.
       cluster_state_leaving:
         type: str
         default: ""
         description: >-
-          The node that is being taken out of the cluster, which the inventory has no more. The others may get other
-          numbers then, because every Pgpool-II is stopped before it reads them.
+          The node being removed, which the inventory does not list. The other nodes may then get new ids, because every
+          Pgpool-II is stopped before it reads them.
       cluster_state_units:
         type: list
         elements: str
         default: []
-        description: More systemd units whose state is wanted.
+        description: Further systemd units whose state is reported.

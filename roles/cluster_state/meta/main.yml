@@ -3,7 +3,7 @@ galaxy_info:
   role_name: cluster_state
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Ask every node what it holds and which server is primary
+  description: Probe every node and find the primary
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

@@ -1,8 +1,8 @@
 # Part of pgmahout, under the PostgreSQL License (see LICENSE).
-"""What on a node belongs to somebody else and a run of site.yml would take, or what its servers would miss.
+"""Finds foreign files and servers on a node that site.yml would take over, and files that its servers would lack.
 
-Role cluster_state asks it by its module pgmahout_probe, "pgmahout preflight" by sending this file to the node. It
-changes nothing, and runs by Python 3.6 and newer.
+The role cluster_state calls this through pgmahout_probe; "pgmahout preflight" sends this file to the node. It changes
+nothing and needs Python 3.6 or newer.
 """
 import grp
 import json
@@ -28,10 +28,10 @@ SNAKEOIL = {
     "ssl_key_file": "/etc/ssl/private/ssl-cert-snakeoil.key",
 }
 MARK = "endered by pgmahout"
-# What role adoption keeps of a server that is taken over, and the sign that it is at it.
+# Where the role adoption backs up an adopted server's files, and its marker for an adoption in progress.
 KEPT = "/var/backups/pgmahout"
 AT_IT = KEPT + "/{0}-{1}/begun"
-# Of these no program but the system may expect that they are PostgreSQL's, however empty they are.
+# System directories, which are never given to PostgreSQL even if they are empty.
 SYSTEM = re.compile(r"/|/(bin|boot|dev|etc|home|lib\w*|media|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var)"
                     r"|/(boot|dev|etc|proc|run|sys|usr)/.*|/var/[^/]+")
 FIRST_OBJECT_OF_A_USER = 16384  # FirstNormalObjectId of access/transam.h
@@ -60,7 +60,7 @@ class Wanted(NamedTuple):
 
 
 def postgres_account() -> Account:
-    """Debian's package makes it a member of ssl-cert."""
+    """The postgres account. Debian's package adds it to the group ssl-cert."""
     try:
         entry = pwd.getpwnam("postgres")
     except KeyError:
@@ -72,14 +72,14 @@ def postgres_account() -> Account:
 
 
 def may(account: Account, path: str, rights: int) -> bool:
-    """Whether the account has these rights at what is there."""
+    """Whether the account has these permissions on an existing path."""
     entry = os.stat(path)
     shift = 6 if entry.st_uid == account.uid else 3 if entry.st_gid in account.groups else 0
     return stat.S_IMODE(entry.st_mode) >> shift & rights == rights
 
 
 def closed_above(account: Account, path: str) -> str:
-    """The first directory above the path that the account may not enter; empty when it may enter all that are there."""
+    """The first existing parent directory that the account may not enter; empty if there is none."""
     above = ""
     for part in os.path.realpath(path).split("/")[1:]:
         if not os.path.isdir(above or "/"):
@@ -91,7 +91,7 @@ def closed_above(account: Account, path: str) -> str:
 
 
 def text_of(path: str, most: int = 1 << 20) -> str:
-    """What is in a file; nothing when it cannot be read."""
+    """The file's content; empty if it is unreadable."""
     try:
         with open(path, encoding="utf-8", errors="replace") as file:
             return file.read(most)
@@ -120,7 +120,7 @@ def parameter(text: str, name: str, default: str) -> str:
 
 
 def run(*argv: str) -> str:
-    """What a program says; nothing when there is none."""
+    """The program's standard output; empty if it cannot run or times out."""
     try:
         done = subprocess.run(argv, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
                               env=dict(os.environ, LC_ALL="C"), timeout=20, check=False)
@@ -136,7 +136,8 @@ def runs(directory: str) -> bool:
 
 
 def was_used(directory: str, major: str) -> bool:
-    """Whether somebody has made anything in that cluster. Of a running one only the last checkpoint is known."""
+    """Whether any object was created in that cluster. A running one counts as used: only its last checkpoint is
+    known."""
     if runs(directory):
         return True
     for programs in PROGRAMS:
@@ -150,19 +151,19 @@ def was_used(directory: str, major: str) -> bool:
 # Directories
 
 def holds_nothing(path: str, beside: List[str]) -> bool:
-    """Whether a directory has nothing but what a new file system has, and these paths of ours with what is beside."""
+    """Whether a directory holds only lost+found, the given paths and their .pgmahout-* siblings."""
     ours = [os.path.basename(known) for known in beside if os.path.dirname(known) == path]
     return all(name == "lost+found" or re.sub(r"\.pgmahout-\w+$", "", name) in ours for name in os.listdir(path))
 
 
 def can_be_given(path: str, beside: List[str]) -> bool:
-    """An empty directory of root's that is not the system's was made for the data: a new disk, mostly."""
+    """Whether it is an empty, root-owned, non-system directory. That is usually a new disk meant for the data."""
     return (os.stat(path).st_uid == 0 and not SYSTEM.fullmatch(os.path.realpath(path))
             and holds_nothing(path, beside))
 
 
 def about_data_directory(wanted: Wanted, account: Account) -> List[str]:
-    """A new data directory: what is at its place and above it."""
+    """Obstacles at the path of a new data directory and above it."""
     data, parent = wanted.data, os.path.dirname(wanted.data)
     below = "Set pgmahout_postgresql_data_directory to %s/%s/data."
     if os.path.islink(data):
@@ -177,7 +178,7 @@ def about_data_directory(wanted: Wanted, account: Account) -> List[str]:
                 "pgmahout_postgresql_data_directory to a directory elsewhere, or let others enter that one (chmod o+x)."
                 % (closed, data)]
     if os.path.exists(parent) and not os.path.isdir(parent):
-        return ["%s, in which the data directory is to be, is no directory. Set another "
+        return ["%s, in which the data directory is to be, is not a directory. Set another "
                 "pgmahout_postgresql_data_directory." % parent]
     if os.path.isdir(parent) and not may(account, parent, WRITE) and not can_be_given(parent, [data, wanted.archive]):
         return ["%s would have to belong to PostgreSQL, which makes copies of its data beside the data directory %s; "
@@ -194,17 +195,17 @@ def about_archive(wanted: Wanted, account: Account) -> List[str]:
                 "pgmahout_postgresql_archive_directory to a directory elsewhere, or let others enter that one "
                 "(chmod o+x)." % (closed, archive)]
     if os.path.islink(archive) and not os.path.exists(archive):
-        return ["%s is a symbolic link that leads nowhere. Make %s, or set another "
+        return ["%s is a dangling symbolic link. Create %s, or set another "
                 "pgmahout_postgresql_archive_directory." % (archive, os.path.realpath(archive))]
     if os.path.exists(archive) and not os.path.isdir(archive):
-        return ["%s is no directory. Set another pgmahout_postgresql_archive_directory." % archive]
+        return ["%s is not a directory. Set another pgmahout_postgresql_archive_directory." % archive]
     if os.path.isdir(archive) and not may(account, archive, WRITE) and not can_be_given(archive, []):
         return ["%s is to be the archive, but it is not PostgreSQL's and not empty. %s" % (archive, below)]
     return []
 
 
 def left_alone(wanted: Wanted, account: Account) -> List[str]:
-    """The directories that are there and keep their owner and mode."""
+    """The existing directories that keep their owner and mode."""
     found = []
     for path, beside in ((os.path.dirname(wanted.data), [wanted.data, wanted.archive]), (wanted.archive, [])):
         if os.path.isdir(path) and (may(account, path, WRITE) or not can_be_given(path, beside)):
@@ -215,7 +216,8 @@ def left_alone(wanted: Wanted, account: Account) -> List[str]:
 # Servers
 
 def of_another_version(wanted: Wanted) -> List[str]:
-    """Other clusters of postgresql-common: ours of before, and what starts at our port, now or at the next boot."""
+    """Other postgresql-common clusters that conflict: an earlier one of ours, or one that uses our port now or at
+    boot."""
     found = []
     root = DEBIAN_CLUSTERS
     for major in sorted(os.listdir(root)) if os.path.isdir(root) else []:
@@ -238,7 +240,7 @@ def of_another_version(wanted: Wanted) -> List[str]:
 
 
 def at_our_port(wanted: Wanted) -> List[str]:
-    """A server that no package has set up."""
+    """A server on our port that no package set up."""
     for pid in re.findall(r'\("(?:postgres|postmaster)",pid=(\d+)', run("ss", "-Hlntp", "sport = :%d" % wanted.port)):
         works_in = "/proc/%s/cwd" % pid
         if os.path.exists(works_in) and not (os.path.exists(wanted.data) and os.path.samefile(works_in, wanted.data)):
@@ -270,7 +272,7 @@ def is_standby(data: str) -> bool:
 
 
 def is_being_adopted(wanted: Wanted, configuration: str) -> bool:
-    """Whether it is not ours yet, or a run was cut while it was made ours."""
+    """Whether the server is to be adopted and is not ours yet, or its adoption was interrupted."""
     is_meant = wanted.adopt or (wanted.adopt_standby and is_standby(wanted.data))
     return is_meant and (not is_ours(configuration) or os.path.exists(AT_IT.format(wanted.major, wanted.instance)))
 
@@ -280,7 +282,7 @@ def command_line(pid: str) -> str:
 
 
 def cannot_be_swapped(data: str, account: Account) -> List[str]:
-    """Why no copy could ever take the place of the data directory."""
+    """Why a clone could not be renamed into the data directory's place."""
     parent = os.path.dirname(data)
     if os.path.ismount(data) or os.path.islink(data):
         return ["%s is a mount point or a link, so no copy of the data could take its place after a failover. Move the "
@@ -292,10 +294,10 @@ def cannot_be_swapped(data: str, account: Account) -> List[str]:
 
 
 def about_adopted(wanted: Wanted, configuration: str, account: Account) -> List[str]:
-    """Why the server that is to be taken over is not the one that the inventory describes."""
+    """How the server to adopt differs from the inventory's description of it."""
     server = "%s/%s" % (wanted.major, wanted.instance)
     if not is_cluster(wanted.data) and not os.path.exists(configuration):
-        return []  # a machine that was made anew: whether the cluster is elsewhere by now, the others know
+        return []  # a rebuilt machine: the other nodes know whether the cluster lives on there
     if not runs(wanted.data):
         return ["The cluster is to be made from the PostgreSQL %s here, and none runs on %s. Start it, or have pgmahout "
                 "init --adopt describe the server that is there." % (server, wanted.data)]
@@ -307,8 +309,8 @@ def about_adopted(wanted: Wanted, configuration: str, account: Account) -> List[
         return ["The PostgreSQL %s here has the port %s, and the inventory says %d. Set pgmahout_postgresql_port to "
                 "that." % (server, "".join(note[3:4]), wanted.port)]
     if wanted.adopt and is_standby(wanted.data):
-        return ["The PostgreSQL %s here is a standby, and the cluster is made from a primary. Take that one's host for "
-                "pgmahout_adopt." % server]
+        return ["The PostgreSQL %s here is a standby, and the cluster is made from a primary. Use the primary's host "
+                "for pgmahout_adopt." % server]
     return cannot_be_swapped(wanted.data, account)
 
 
@@ -325,7 +327,7 @@ def in_our_place_on_el(wanted: Wanted) -> List[str]:
 
 
 def moved_data(wanted: Wanted, configuration: str) -> List[str]:
-    """Our own cluster whose data directory has another name in the inventory now: a new one would take its place."""
+    """Detects a changed data directory in the inventory, which would replace our cluster with a new one."""
     data = parameter(text_of(os.path.join(configuration, "postgresql.conf")), "data_directory", "")
     if not is_cluster(data) or is_cluster(wanted.data):
         return []
@@ -335,7 +337,7 @@ def moved_data(wanted: Wanted, configuration: str) -> List[str]:
 
 
 def is_changed(path: str) -> bool:
-    """Whether a package's file is not as the package brought it; Debian's leaves this one to ucf."""
+    """Whether a package's file was modified. On Debian, ucf manages this file."""
     if is_debian():
         return run("md5sum", path).strip() not in text_of(UCF_SUMS).splitlines()
     return path in run("rpm", "-Vf", path)
@@ -346,12 +348,12 @@ def other_files(account: Account) -> List[str]:
     found = []
     for path in PGPOOL_FILES:
         if os.path.isfile(path) and not is_ours(path) and is_changed(path):
-            found.append("%s is of a Pgpool-II that pgmahout has not set up. Move it away, with its directory, if that "
-                         "Pgpool-II is not needed; else take another host." % path)
+            found.append("%s belongs to a Pgpool-II that pgmahout has not set up. Move it away, with its directory, if "
+                         "that Pgpool-II is not needed; else use another host." % path)
     passwords = os.path.join(account.home, ".pgpass")
     if account.home and os.path.isfile(passwords) and not is_ours(passwords) and text_of(passwords).strip():
-        found.append("%s has passwords that pgmahout would replace by its own. Move it to another name, and tell it to "
-                     "the programs that need it by PGPASSFILE." % passwords)
+        found.append("%s has passwords that pgmahout would replace by its own. Rename it, and pass the new name to "
+                     "the programs that need it in PGPASSFILE." % passwords)
     return found
 
 
@@ -362,7 +364,7 @@ def is_on(value: str) -> bool:
 
 
 def about_file(name: str, path: str, account: Account) -> Optional[str]:
-    """Why the server could not read it."""
+    """Why the server cannot read the file, or None."""
     closed = closed_above(account, path)
     if not os.path.exists(path):
         return "is not there"
@@ -394,16 +396,16 @@ def about_named_files(wanted: Wanted, account: Account) -> List[str]:
             found.append("%s is %s, which %s" % (name, real, why))
     if not found:
         return []
-    own = (" For a trial Debian has a certificate that no client can check: ssl_cert_file: %s, ssl_key_file: %s."
+    own = (" For testing, Debian has a certificate that no client can check: ssl_cert_file: %s, ssl_key_file: %s."
            % (SNAKEOIL["ssl_cert_file"], SNAKEOIL["ssl_key_file"]))
-    return ["By pgmahout_postgresql_settings %s. A server that misses a file of ssl does not start again. Bring the "
+    return ["By pgmahout_postgresql_settings %s. A server does not restart if an SSL file is missing. Copy the "
             "files to every node first, or leave these settings out.%s"
             % ("; ".join(found), own if is_debian() else "")]
 
 
 def look(question: Dict[str, Any]) -> Dict[str, Any]:
-    """The obstacles, each with the way out, the directories that keep owner and mode, and whether the server that is
-    there is being taken over."""
+    """Returns the obstacles (each with a remedy), the directories that keep owner and mode, and whether the existing
+    server is being adopted."""
     wanted = Wanted(str(question["version"]).partition(".")[0], int(question["port"]), question["data_directory"],
                     question["archive_directory"], {key: str(value) for key, value in question["settings"].items()},
                     question.get("instance", "main"), bool(question.get("adopt")), bool(question.get("adopt_standby")))

@@ -1,5 +1,5 @@
 ---
-- name: Ask the node
+- name: Probe the node
   pgmahout_probe:
     data_directory: "{{ cluster_state_cluster.postgresql.data_directory }}"
     bin_directory: "{{ cluster_state_layout.postgresql_bin }}"
@@ -17,15 +17,15 @@
     inventory: "{{ __cluster_state_inventory }}"
   register: cluster_state_probe
 
-# Before anything else is judged: a server of somebody else's would be taken for the cluster's primary.
-- name: Refuse to take what belongs to somebody else
+# This check comes first: otherwise a foreign server would be mistaken for the cluster's primary.
+- name: Refuse to take over foreign files or servers
   ansible.builtin.assert:
     that:
       - cluster_state_probe.obstacles | default([]) | length == 0
     fail_msg: "Nothing was changed. {{ cluster_state_probe.obstacles | default([]) | join(' ') }}"
     quiet: true
 
-- name: Refuse another stack than the cluster has
+- name: Check that the cluster runs the configured stack
   ansible.builtin.assert:
     that:
       - cluster_state_converting or (__cluster_state_same_stack | bool and not __cluster_state_half_converted | bool)
@@ -34,7 +34,7 @@
       playbooks/convert.yml changes it while clients write.
     quiet: true
 
-- name: Refuse what Patroni cannot follow
+- name: Refuse changes that Patroni does not support
   ansible.builtin.assert:
     that:
       - not cluster_state_probe.adopting
@@ -48,7 +48,7 @@
     quiet: true
   when: cluster_state_cluster.patroni is defined and cluster_state_probe.data.state == 'cluster'
 
-- name: Say what the node is
+- name: Summarise the node's state
   ansible.builtin.set_fact:
     cluster_state_is_bare: >-
       {{ cluster_state_packages | difference(cluster_state_probe.packages.keys() | list) | length > 0 }}
@@ -64,7 +64,7 @@
       fence: "{{ cluster_state_probe.data.fence | default('') }}"
       members: "{{ cluster_state_probe.members }}"
 
-- name: Look at all nodes together
+- name: Combine the states of all nodes
   ansible.builtin.set_fact:
     cluster_state_seen: "{{ __cluster_state_seen }}"
   vars:
@@ -84,8 +84,8 @@
     quiet: true
   run_once: true
 
-# Else a new and empty cluster would be made, where the old data were meant.
-- name: Refuse to take over a server that is not there
+# Otherwise a new, empty cluster would be created where the user expects the old data.
+- name: Check that the server to adopt exists
   ansible.builtin.assert:
     that:
       - cluster_state_cluster.adopt | default('') == '' or cluster_state_seen.holders | length > 0
@@ -97,40 +97,40 @@
     quiet: true
   run_once: true
 
-- name: Refuse a standby that was made by hand after the cluster
+- name: Refuse to adopt a standby without its primary
   ansible.builtin.assert:
     that:
       - __cluster_state_adopting | length == 0 or cluster_state_cluster.adopt in __cluster_state_adopting
     fail_msg: >-
-      Nothing was changed. The standby on {{ __cluster_state_adopting | join(', ') }} was made by hand, and such are
-      taken over together with their primary only. Remove it (pg_dropcluster --stop), and a new copy is made.
+      Nothing was changed. The standby on {{ __cluster_state_adopting | join(', ') }} was made by hand, and can only be
+      adopted together with its primary. Remove it (pg_dropcluster --stop) to have it cloned again.
     quiet: true
   run_once: true
 
-- name: Refuse to forget a node
+- name: Check that the inventory lists every running node
   ansible.builtin.assert:
     that:
       - cluster_state_seen.missing | difference([cluster_state_leaving]) | length == 0
     fail_msg: >-
       Nothing was changed. The running cluster has {{ cluster_state_seen.missing | join(', ') }}, and the inventory has
-      not. A node leaves by playbooks/retire_node.yml and playbooks/remove_node.yml; else put it back into the group
-      postgres.
+      not. Remove a node with playbooks/retire_node.yml and playbooks/remove_node.yml; otherwise put it back into the
+      group postgres.
     quiet: true
   run_once: true
 
-# Pgpool-II knows servers by their numbers: files with other numbers make a running one take one server for another.
-- name: Refuse to number running nodes anew
+# Pgpool-II identifies servers by id: with changed ids in its files, a running Pgpool-II would confuse the servers.
+- name: Check that no running node gets a new id
   ansible.builtin.assert:
     that:
       - cluster_state_seen.renumbered | length == 0 or cluster_state_leaving in cluster_state_seen.missing
     fail_msg: >-
-      Nothing was changed. {{ cluster_state_seen.renumbered | join(', ') }} would get another number in Pgpool-II. Write
-      new hosts behind the others, or give each the number that it has:{% for name in cluster_state_seen.known %}
-      {{ name }} pgmahout_node_id: {{ cluster_state_seen.known[name].id }}{{ '' if loop.last else ',' }}{% endfor %}.
+      Nothing was changed. {{ cluster_state_seen.renumbered | join(', ') }} would get another number in Pgpool-II. List
+      new hosts after the others, or give each the number that it has:{% for name in cluster_state_seen.known %} {{ name
+      }} pgmahout_node_id: {{ cluster_state_seen.known[name].id }}{{ '' if loop.last else ',' }}{% endfor %}.
     quiet: true
   run_once: true
 
-- name: Say who is primary
+- name: Determine the primary
   ansible.builtin.set_fact:
     cluster_state_exists: "{{ cluster_state_seen.holders | length > 0 }}"
     cluster_state_adopted: >-
@@ -141,7 +141,7 @@
       {{ (cluster_state_seen.primaries + cluster_state_seen.candidates + [cluster_state_initial_primary]) | first }}
   run_once: true
 
-# On a bare host the packages bring files and directories of their own: there the later roles look for themselves.
-- name: Say which files need not be looked at again
+# On a bare host the packages will add files and directories, so later roles must check the files themselves.
+- name: Pass the probed file states to later roles
   ansible.builtin.set_fact:
     cluster_state_files_known: "{{ {} if cluster_state_is_bare else cluster_state_probe.files }}"

@@ -12,7 +12,7 @@ __cluster_state_own_units:
   - "{{ cluster_state_layout.postgres_exporter_service | default('pgmahout-postgres-exporter') }}"
   - "{{ cluster_state_layout.prometheus_service | default('pgmahout-prometheus') }}"
   - "{{ cluster_state_layout.alertmanager_service | default('pgmahout-alertmanager') }}"
-# Of the user's settings only those that name files: others may hold secrets, and a module's arguments are logged.
+# Only the settings that name files are passed: others may hold secrets, and a module's arguments are logged.
 __cluster_state_inventory:
   version: "{{ cluster_state_cluster.postgresql.version | string }}"
   instance: "{{ cluster_state_cluster.postgresql.instance | default('main') }}"
@@ -30,12 +30,12 @@ __cluster_state_same_stack: >-
   {{ not __cluster_state_deployed or cluster_state_probe.data.state != 'cluster'
   or (__cluster_state_deployed.patroni is defined) == (cluster_state_cluster.patroni is defined) }}
 
-# Whose server is being taken over.
+# Hosts whose servers are being adopted.
 __cluster_state_adopting: >-
   {{ groups['postgres'] | map('extract', hostvars) | selectattr('cluster_state_probe.adopting', 'defined')
   | selectattr('cluster_state_probe.adopting') | map(attribute='inventory_hostname') | list }}
-# What all nodes said, seen together. "candidates" are stopped and would come up as primaries; "behind" are those of
-# them on an older timeline than another node, which means that the other one was promoted since.
+# The combined state of all nodes. "candidates" are stopped and would start as primaries. "behind" are candidates on an
+# older timeline than another node, which means that the other node was promoted since.
 __cluster_state_holders: "{{ __cluster_state_all | selectattr('data', 'equalto', 'cluster') | list }}"
 __cluster_state_candidates: "{{ __cluster_state_holders | rejectattr('running') | rejectattr('standby') | list }}"
 __cluster_state_newest: "{{ __cluster_state_holders | map(attribute='timeline') | map('int') | max | default(0) }}"
@@ -50,7 +50,7 @@ __cluster_state_seen:
   candidates: "{{ __cluster_state_candidates | map(attribute='name') | list }}"
   fenced: "{{ __cluster_state_candidates | rejectattr('fence', 'equalto', '') | map(attribute='name') | list }}"
   reasons: "{{ __cluster_state_candidates | map(attribute='fence') | reject('equalto', '') | list }}"
-  # What runs was made for these nodes, by these numbers.
+  # The nodes and ids that the running cluster was configured for.
   known: >-
     {%- set known = {} -%}
     {%- for node in __cluster_state_holders -%}{%- set _ = known.update(node.members) -%}{%- endfor -%}
@@ -72,7 +72,7 @@ __cluster_state_seen:
     {%- endfor -%}
     {%- endfor -%}
     {{- renumbered -}}
-  # A templated number is text again.
+  # Templating turns numbers into strings, hence "| int".
   behind: >-
     {%- set behind = [] -%}
     {%- for node in __cluster_state_candidates if node.timeline | int < __cluster_state_newest | int -%}
@@ -89,25 +89,25 @@ __cluster_state_message: >-
   The data directory is not empty and holds no PostgreSQL cluster on {{ cluster_state_seen.foreign | join(', ') }}:
   move its content away, or give another pgmahout_postgresql_data_directory.
   {% elif cluster_state_seen.broken | length > 0 -%}
-  A server answers, but not to our question, on {{ cluster_state_seen.broken | join(', ') }}:
+  A server is running but the status query failed on {{ cluster_state_seen.broken | join(', ') }}:
   {{ cluster_state_seen.errors | join('; ') }}. Wait if it is starting; else see its log.
   {% elif cluster_state_seen.identifiers | length > 1 -%}
   The nodes hold data of different clusters (system identifiers {{ cluster_state_seen.identifiers | join(', ') }}). Find
   out which one is wanted, and move the data directory of the others away.
   {% elif cluster_state_seen.primaries | length > 1 -%}
-  {{ cluster_state_seen.primaries | join(' and ') }} are primaries at the same time. Stop the one that must not be
+  {{ cluster_state_seen.primaries | join(' and ') }} are primaries at the same time. Stop the wrong one
   (systemctl stop), keep its data until the loss is known, then run again.
   {% elif cluster_state_seen.candidates | length == 0 -%}
-  No primary runs, and every node that holds data is a standby. Promote one of them by decision (pg_ctl promote on the
-  one that received most), then run again.
+  No primary runs, and every node that holds data is a standby. Promote one of them manually (pg_ctl promote on the
+  one that received the most WAL), then run again.
   {% elif cluster_state_seen.candidates | length > 1 -%}
   No primary runs, and {{ cluster_state_seen.candidates | join(' and ') }} would each come up as one. Start the one that
   was primary last by hand, then run again.
   {% elif cluster_state_seen.fenced | length > 0 -%}
   No primary runs, and {{ cluster_state_seen.fenced | join(', ') }}, which was the last one, is fenced:
-  {{ cluster_state_seen.reasons | join('; ') }}. Bring the other nodes back first, or promote by decision, then run
+  {{ cluster_state_seen.reasons | join('; ') }}. Bring the other nodes back first, or promote manually, then run
   again.
   {% else -%}
   No primary runs, and {{ cluster_state_seen.behind | join(', ') }}, which would come up as one, is on an older timeline
-  than another node: that one was promoted since. Promote by decision, then run again.
+  than another node: that one was promoted since. Promote manually, then run again.
   {% endif %}

@@ -1,12 +1,12 @@
 ---
 argument_specs:
   main:
-    short_description: The steps from one stack to the other while clients write
+    short_description: Convert a cluster to the other stack while clients keep writing
     options:
       conversion_cluster:
         type: dict
         required: true
-        description: The description of the cluster as it shall be.
+        description: The description of the target cluster.
       conversion_host:
         type: dict
         required: true
@@ -14,7 +14,7 @@ argument_specs:
       conversion_probe:
         type: dict
         required: true
-        description: What the probe reports of the node.
+        description: The probe's result for this node.
       conversion_primary:
         type: str
         required: true

@@ -3,7 +3,7 @@ galaxy_info:
   role_name: conversion
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: The steps from one stack to the other while clients write
+  description: Convert a cluster to the other stack while clients keep writing
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Keep site.yml away until the conversion has ended
+- name: Block site.yml until the conversion has finished
   ansible.builtin.copy:
     dest: /etc/pgmahout/converting
     content: "playbooks/convert.yml has not ended yet.\n"
@@ -7,7 +7,7 @@
     group: root
     mode: "0644"
 
-- name: Pause the failover of Pgpool-II
+- name: Pause Pgpool-II's automatic failover
   ansible.builtin.command:
     argv: [pgmahout, pause, --yes, --reason, the stack changes]
   changed_when: true

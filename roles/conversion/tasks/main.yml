@@ -5,11 +5,11 @@
       - conversion_probe.deployed | length > 0
       - __conversion_from != __conversion_to or __conversion_begun | bool
     fail_msg: >-
-      Nothing was changed. {{ inventory_hostname }} runs no other stack than {{ __conversion_to }}. Set pgmahout_stack
-      to the one that you want.
+      Nothing was changed. {{ inventory_hostname }} already runs the stack {{ __conversion_to }}. Set pgmahout_stack to
+      the one that you want.
     quiet: true
 
-- name: Check that clients can stay
+- name: Check that clients can stay connected through HAProxy
   ansible.builtin.assert:
     that:
       - conversion_probe.deployed.proxy | default(none) == conversion_cluster.proxy | default({})
@@ -19,13 +19,13 @@
       with the old stack, move the clients there, and change nothing but the stack in this run.
     quiet: true
 
-- name: Check that the cluster is whole
+- name: Check that the cluster is healthy
   ansible.builtin.assert:
     that:
       - not conversion_probe.server.in_recovery | default(true) or conversion_probe.server.receiving | default(false)
       - conversion_probe.paused | length == 0
     fail_msg: >-
-      Nothing was changed. {{ inventory_hostname }} is paused, or neither leads nor streams. See pgmahout status.
+      Nothing was changed. {{ inventory_hostname }} is paused, or is neither primary nor streaming. See pgmahout status.
     quiet: true
   when: __conversion_is_primary | bool and not conversion_probe.server or not __conversion_begun | bool
 

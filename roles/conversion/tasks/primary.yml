@@ -5,7 +5,7 @@
   changed_when: true
   when: __conversion_is_primary | bool
 
-- name: Remove what the old stack has left
+- name: Clean up after the old stack
   ansible.builtin.command:
     argv: "{{ __conversion_step + ['finish'] }}"
   changed_when: true

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: The etcd that holds the key of Patroni's leader
+    short_description: The etcd cluster that holds Patroni's leader key
     options:
       etcd_cluster:
         type: dict
@@ -20,7 +20,7 @@ argument_specs:
       etcd_files_known:
         type: dict
         required: true
-        description: Owner, group, mode and checksum of what is there, as the probe reports it.
+        description: Owner, group, mode and checksum of existing files, from the probe.
       etcd_units:
         type: dict
         required: true

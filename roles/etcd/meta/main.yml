@@ -3,7 +3,7 @@ galaxy_info:
   role_name: etcd
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: The etcd that holds the key of Patroni's leader
+  description: The etcd cluster that holds Patroni's leader key
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

@@ -9,7 +9,7 @@
     quiet: true
   when: __etcd_runs | bool and __etcd_authority.destination in etcd_files_known
 
-- name: Bring the files of etcd
+- name: Copy etcd's files
   ansible.builtin.include_role:
     name: rendered_files
   vars:
@@ -18,12 +18,12 @@
     rendered_files_manifest: "{{ etcd_manifest }}"
     rendered_files_read: "{{ {'restart_etcd': __etcd_state.started} if __etcd_state.started is defined else {} }}"
 
-- name: Look for its data
+- name: Check for existing etcd data
   ansible.builtin.stat:
     path: /var/lib/pgmahout-etcd/member/wal
   register: __etcd_data
 
-- name: Name the first members
+- name: Write the initial member list
   ansible.builtin.copy:
     dest: /etc/pgmahout/etcd_first_start.env
     content: |
@@ -54,7 +54,7 @@
   run_once: true
   when: not __etcd_is_new | bool
 
-- name: Join a cluster that exists
+- name: Join the existing etcd cluster
   ansible.builtin.command:
     argv: "{{ __etcd_script + ['join'] }}"
     creates: /var/lib/pgmahout-etcd/member/wal
@@ -67,6 +67,6 @@
   changed_when: false
   when: __etcd_is_member | bool
 
-- name: Take etcd away from a node that is no member any more
+- name: Remove etcd from a former member
   ansible.builtin.include_tasks: remove.yml
   when: not __etcd_is_member | bool and __etcd_data.stat.exists

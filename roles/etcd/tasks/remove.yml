@@ -1,12 +1,12 @@
 ---
-- name: Stop etcd for good
+- name: Stop and disable etcd
   ansible.builtin.systemd:
     name: pgmahout-etcd.service
     state: stopped
     enabled: false
 
-# With them it could never join again.
-- name: Remove its data
+# With its old data the node could never join again.
+- name: Remove etcd's data
   ansible.builtin.file:
     path: /var/lib/pgmahout-etcd/member
     state: absent

@@ -13,12 +13,12 @@ argument_specs:
         type: str
         default: auto
         choices: [auto, firewalld, ufw, nftables, none]
-        description: Which firewall; C(auto) takes the one that is switched on.
+        description: The firewall to configure; C(auto) uses the active one.
       firewall_active:
         type: str
         default: none
         choices: [firewalld, ufw, nftables, none]
-        description: Which firewall is switched on.
+        description: The active firewall.
       firewall_tcp_ports:
         type: list
         elements: int
@@ -33,11 +33,11 @@ argument_specs:
         type: list
         elements: int
         default: []
-        description: TCP ports of the monitoring, where nothing asks for a login.
+        description: TCP ports of the monitoring services, which have no authentication.
       firewall_watchers:
         type: str
         default: ""
-        description: Network (CIDR) that may reach them, beside the members.
+        description: Network (CIDR) that may reach the monitoring ports, besides the members.
       firewall_nftables_table:
         type: str
         default: inet filter
@@ -45,7 +45,7 @@ argument_specs:
       firewall_nftables_chain:
         type: str
         default: input
-        description: Chain that decides about what comes in.
+        description: Chain that filters incoming traffic.
       firewall_nftables_conf:
         type: str
         default: /etc/nftables.conf
@@ -54,9 +54,9 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description:
-          - Addresses that may reach the internal ports, the virtual one among them. None leaves these ports to the
-            firewall.
+        description: >-
+          Addresses that may reach the internal ports, including the virtual IP. If empty, these ports are left to the
+          firewall.
       firewall_internal_tcp_ports:
         type: list
         elements: int
@@ -70,4 +70,4 @@ argument_specs:
       firewall_files_known:
         type: dict
         default: {}
-        description: Checksums of files that are there, by path. What is as it should be is not written again.
+        description: Checksums of existing files, by path. Files that are up to date are not rewritten.

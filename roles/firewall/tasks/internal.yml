@@ -1,5 +1,5 @@
 ---
-# The table is ours alone: it works beside any firewall, and where none is switched on. It takes away and never opens.
+# This table is ours alone and works with any firewall or none. It only restricts access and never opens a port.
 - name: Create the directory of the rules for internal ports
   ansible.builtin.file:
     path: "{{ __firewall_internal_file | dirname }}"
@@ -10,7 +10,7 @@
 
 - name: Write the rules for internal ports
   block:
-    - name: Write them where the kernel takes them
+    - name: Validate and write the rules
       ansible.builtin.copy:
         dest: "{{ __firewall_internal_file }}"
         content: "{{ __firewall_internal_rules }}"
@@ -21,17 +21,16 @@
       register: __firewall_internal_copied
       notify: Load the rules for internal ports
   rescue:
-    - name: Say what is in the way
+    - name: Report that nftables rejected the rules
       ansible.builtin.fail:
         msg: >-
-          nftables does not take the rules that keep strangers from the ports of watchdog, heartbeat and PCP:
-          {{ __firewall_internal_copied.msg | default('') }}
-          {{ __firewall_internal_copied.stderr | default('') }}
-          Where this kernel or container has no nftables, close ports {{ (firewall_internal_tcp_ports +
+          nftables rejects the rules that restrict the watchdog, heartbeat and PCP ports to the nodes: {{
+          __firewall_internal_copied.msg | default('') }} {{ __firewall_internal_copied.stderr | default('') }} Where
+          this kernel or container has no nftables, close ports {{ (firewall_internal_tcp_ports +
           firewall_internal_udp_ports) | join(', ') }} to all but the nodes by other means and set
           pgmahout_close_internal_ports to false.
 
-- name: Write the service that loads them at every boot
+- name: Write the service that loads the rules at boot
   ansible.builtin.copy:
     dest: "{{ __firewall_internal_unit_file }}"
     content: "{{ __firewall_internal_unit }}"

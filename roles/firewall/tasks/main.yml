@@ -1,6 +1,6 @@
 ---
 # The rules name the source network and not the destination, so that they hold for the VIP too, wherever it is.
-- name: Check that the wanted firewall is the one that is switched on
+- name: Check that the configured firewall is the active one
   ansible.builtin.assert:
     that:
       - __firewall_backend in ['none', firewall_active]
@@ -15,13 +15,13 @@
   ansible.builtin.include_tasks: "{{ __firewall_backend }}.yml"
   when: __firewall_backend != 'none'
 
-- name: Keep the internal ports to the cluster's nodes
+- name: Restrict the internal ports to the cluster's nodes
   ansible.builtin.include_tasks: internal.yml
   when:
     - __firewall_internal_wanted | bool
     - not __firewall_internal_written | bool
 
-- name: Open the internal ports to others again
+- name: Lift the restriction on the internal ports
   ansible.builtin.include_tasks: open.yml
   when:
     - not __firewall_internal_wanted | bool

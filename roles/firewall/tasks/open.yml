@@ -1,6 +1,6 @@
 ---
-# The rules end with their service, which a run that was cut may have removed already.
-- name: End the service of the rules for internal ports
+# Stopping the service removes the rules. An interrupted run may have removed the service already.
+- name: Stop the service that loads the rules for internal ports
   ansible.builtin.systemd:
     name: "{{ __firewall_internal_unit_file | basename }}"
     state: stopped

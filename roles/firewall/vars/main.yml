@@ -1,8 +1,8 @@
 ---
-# A firewall that is off stays off: switching it on could lock everybody out.
+# An inactive firewall stays inactive: enabling it could lock the administrators out.
 __firewall_backend: "{{ firewall_active if firewall_kind == 'auto' else firewall_kind }}"
 __firewall_nft_family: "{{ 'ip6' if ':' in firewall_network else 'ip' }}"
-# Port, protocol, and from where one may come.
+# Each rule is a port, a protocol and a source network.
 __firewall_rules: >-
   {{ firewall_tcp_ports | map('string') | product(['tcp'], [firewall_network]) | list
   + firewall_udp_ports | map('string') | product(['udp'], [firewall_network]) | list
@@ -12,13 +12,13 @@ __firewall_watched: >-
   firewall_watched_tcp_ports | join(', ') }} {{ '}' }} accept
 __firewall_internal_file: /etc/pgmahout/internal_ports.nft
 __firewall_internal_unit_file: /etc/systemd/system/pgmahout-internal-ports.service
-# Without members there is nobody to let in: the ports stay as they are.
+# Without members there is no address to allow, so the ports are not restricted.
 __firewall_internal_wanted: "{{ firewall_members | length > 0 }}"
 __firewall_internal_written: >-
   {{ firewall_files_known[__firewall_internal_file].checksum | default('') == __firewall_internal_rules | hash('sha1')
   and firewall_files_known[__firewall_internal_unit_file].checksum | default('')
   == __firewall_internal_unit | hash('sha1') }}
-# Whoever is not named is refused over the other family of addresses, too.
+# Sources that are not listed are rejected on both IPv4 and IPv6.
 __firewall_internal_rules: |
   # Written by pgmahout: what the nodes need among themselves answers them only.
   table inet pgmahout

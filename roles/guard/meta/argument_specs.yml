@@ -1,10 +1,10 @@
 ---
 argument_specs:
   main:
-    short_description: Our services on every node, and a primary whose commits wait for standbys
+    short_description: Start pgmahout's services and wait for synchronous replication
     description:
-      - Starts the services whose units role tools brought, and waits until the primary asks for as many confirmations
-        of a commit as the inventory says.
+      - Starts the services whose units the role tools installed, and waits until commits on the primary need as many
+        standbys as the inventory says.
     options:
       guard_cluster:
         type: dict
@@ -13,15 +13,16 @@ argument_specs:
       guard_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       guard_primary:
         type: str
         required: true
-        description: Host that is primary.
+        description: The primary's host.
       guard_synchronous_names:
         type: str
         required: true
-        description: What synchronous_standby_names is to be with this node as primary; empty when asynchronous.
+        description: >-
+          Expected C(synchronous_standby_names) with this node as primary; empty for asynchronous replication.
       guard_units:
         type: dict
         required: true
@@ -29,7 +30,7 @@ argument_specs:
       guard_os_user:
         type: str
         default: postgres
-        description: Operating system user that asks the server.
+        description: Operating system user that queries the server.
       guard_ready:
         type: bool
         default: true

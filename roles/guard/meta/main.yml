@@ -3,7 +3,7 @@ galaxy_info:
   role_name: guard
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Our services on every node, and a primary whose commits wait for standbys
+  description: Start pgmahout's services and wait for synchronous replication
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

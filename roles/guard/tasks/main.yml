@@ -1,6 +1,6 @@
 ---
 # In check mode the units may be missing still.
-- name: Say what would be started
+- name: Show what would be started
   ansible.builtin.debug:
     msg: "Would start {{ __guard_missing | join(' and ') }}, now and at every boot."
   changed_when: true
@@ -9,7 +9,7 @@
     - guard_ready
     - __guard_missing | length > 0
 
-- name: Start our services, now and at every boot
+- name: Start the pgmahout services, now and at every boot
   ansible.builtin.systemd:
     name: "{{ item }}.service"
     state: started
@@ -17,7 +17,7 @@
   loop: "{{ __guard_missing }}"
   when: not ansible_check_mode
 
-- name: Wait until the primary's commits wait for as many standbys as the inventory says
+- name: Wait until synchronous_standby_names matches the inventory
   ansible.builtin.command:
     argv: "{{ __guard_show_names }}"
     chdir: /
@@ -25,7 +25,7 @@
   become_user: "{{ guard_os_user }}"
   register: __guard_names
   changed_when: false
-  failed_when: false # the next task fails, in words that say what to look at
+  failed_when: false # the next task fails with a helpful message
   until: __guard_names_are_set | bool
   retries: "{{ guard_wait_seconds }}"
   delay: 1
@@ -33,7 +33,7 @@
     - not ansible_check_mode
     - inventory_hostname == guard_primary
 
-- name: Check that they do
+- name: Check that synchronous_standby_names is set
   ansible.builtin.assert:
     that:
       - __guard_names_are_set | bool

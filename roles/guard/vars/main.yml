@@ -1,6 +1,6 @@
 ---
 __guard_services: "{{ [guard_layout.guard_service, guard_layout.heal_service] }}"
-# Those that do not run, or would not after a boot.
+# Services that are not running or not enabled.
 __guard_missing: >-
   {{ __guard_services | difference(guard_units | dict2items | selectattr('value.active', 'equalto', 'active')
   | selectattr('value.file', 'equalto', 'enabled') | map(attribute='key') | list) }}

@@ -1,18 +1,18 @@
 ---
 argument_specs:
   main:
-    short_description: HAProxy on every node, which leads clients to the primary or to a standby
+    short_description: HAProxy on every node, routing clients to the primary or to a standby
     description:
-      - Runs it as a service of its own, beside any HAProxy of the host's. A change is reloaded, which ends no session.
+      - Runs HAProxy as a separate service, beside any other HAProxy on the host. A reload keeps all sessions.
     options:
       haproxy_wanted:
         type: bool
         required: true
-        description: Whether it is to run; else one that an earlier run has started is stopped.
+        description: Whether HAProxy is enabled. If false, a service that an earlier run started is stopped.
       haproxy_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       haproxy_manifest:
         type: list
         elements: dict
@@ -26,11 +26,12 @@ argument_specs:
       haproxy_files_known:
         type: dict
         default: {}
-        description: Owner, group, mode and checksum of what is there, as the probe reports it; empty looks again.
+        description: >-
+          Owner, group, mode and checksum of existing files, from the probe. If empty, the role checks the files itself.
       haproxy_was_installed:
         type: bool
         default: true
-        description: Has no effect any more; role packages leaves the service of a package that it installs out.
+        description: Has no effect; the role C(packages) disables the service of a package that it installs.
       haproxy_ready:
         type: bool
         default: true

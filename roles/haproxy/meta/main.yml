@@ -3,7 +3,7 @@ galaxy_info:
   role_name: haproxy
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: HAProxy on every node, which leads clients to the primary or to a standby
+  description: HAProxy on every node, routing clients to the primary or to a standby
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

@@ -5,7 +5,7 @@
     - haproxy_wanted
     - haproxy_ready
 
-- name: Stop the HAProxy that an earlier run has started
+- name: Stop and disable HAProxy
   ansible.builtin.systemd:
     name: "{{ __haproxy_unit }}"
     state: stopped

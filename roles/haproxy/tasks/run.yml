@@ -1,5 +1,5 @@
 ---
-- name: Bring HAProxy's configuration
+- name: Copy HAProxy's configuration
   ansible.builtin.include_role:
     name: rendered_files
   vars:
@@ -8,16 +8,16 @@
     rendered_files_manifest: "{{ haproxy_manifest }}"
     rendered_files_read: "{{ {'reload_proxy': __haproxy_state.loaded} if __haproxy_state.loaded is defined else {} }}"
 
-- name: Have changes read
+- name: Apply the changed configuration
   ansible.builtin.meta: flush_handlers
 
-# It serves with its old configuration then, and only its log says so.
-- name: Hear whether it takes its new configuration
+# If HAProxy rejects a configuration, it keeps serving with the old one and reports that only in its log.
+- name: Read the result of the reload from HAProxy's log
   ansible.builtin.command:
     argv: [journalctl, "--unit={{ __haproxy_unit }}", --lines=40, --output=cat, --quiet, --no-pager]
   register: __haproxy_log
   changed_when: false
-  failed_when: false # one that says nothing has not refused it
+  failed_when: false # no log entry counts as accepted
   until: __haproxy_said is search('Loading success|worker .*forked|ALERT')
   retries: 10
   delay: 1
@@ -25,7 +25,7 @@
     - (haproxy_reloaded | default({})).state is defined
     - not ansible_check_mode
 
-- name: Give it its old configuration back where it refuses the new one
+- name: Restore the old configuration if HAProxy rejected the new one
   ansible.builtin.include_role:
     name: rendered_files
     tasks_from: put_back
@@ -38,7 +38,7 @@
     rendered_files_since: "{{ __haproxy_state.loaded | default(0) }}"
   when: "'ALERT' in __haproxy_said"
 
-- name: Check that it takes its new configuration
+- name: Check that HAProxy accepted its new configuration
   ansible.builtin.assert:
     that:
       - "'ALERT' not in __haproxy_said"

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   name:
-    short_description: Refuse to take a node away whose name was not typed, or that the inventory has and should not
+    short_description: Check that the node's name was confirmed and that the inventory is ready for this step
     options:
       membership_node:
         type: str
@@ -10,24 +10,24 @@ argument_specs:
       membership_confirm:
         type: str
         default: ""
-        description: The same name, as a person typed it.
+        description: The same name, as the user typed it.
       membership_leaves:
         type: bool
         default: true
-        description: Whether the inventory must have it no more; else it must have it still.
+        description: If true, the node must be absent from the inventory; if false, it must be present.
       membership_gone:
         type: bool
         default: false
-        description: Whether it will never answer again.
+        description: Whether the node is permanently lost. If false, it must have been retired.
   joining:
-    short_description: Refuse to let a node join a cluster that is not well, or a node that holds data
+    short_description: Check that the cluster is healthy and that the joining node holds no data to lose
     options:
       membership_node:
         type: str
         required: true
         description: Host that joins.
   detach:
-    short_description: See that the cluster can go on without a node, and send nobody there any more
+    short_description: Check that the cluster can run without a node, and stop routing clients to it
     options:
       membership_node:
         type: str
@@ -41,7 +41,8 @@ argument_specs:
         type: dict
         default: {}
         description: >-
-          What the machines and Ansible said, by host, as pgmahout takes it; empty, it reads the inventory itself.
+          Facts and settings by host, in the format of pgmahout's C(--facts). If empty, pgmahout reads the inventory
+          itself.
       membership_cluster:
         type: dict
         required: true
@@ -49,11 +50,11 @@ argument_specs:
       membership_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       membership_number:
         type: int
         required: true
-        description: The node's number in Pgpool-II.
+        description: The node's id in Pgpool-II.
       membership_units:
         type: dict
         required: true
@@ -63,7 +64,7 @@ argument_specs:
         default: postgres
         description: Operating system user of the servers.
   retire:
-    short_description: Stop the services of a node whose PostgreSQL is held down
+    short_description: Stop the services of a fenced node
     options:
       membership_node:
         type: str
@@ -72,7 +73,7 @@ argument_specs:
       membership_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       membership_manifest:
         type: list
         elements: dict
@@ -84,18 +85,18 @@ argument_specs:
         default: postgres
         description: Operating system user of the servers.
   left:
-    short_description: Let the nodes of the cluster in no more, on a host that left it
+    short_description: Revoke the nodes' SSH access on a removed host
     options:
       membership_layout:
         type: dict
         required: true
-        description: Where things are on a node.
+        description: Paths and service names on a node.
       membership_os_user:
         type: str
         default: postgres
         description: Operating system user of the servers.
   forget:
-    short_description: See that a node is down and that nothing depends on it, and drop its slot everywhere
+    short_description: Check that a node is down and nothing depends on it, and drop its slot everywhere
     options:
       membership_node:
         type: str
@@ -104,7 +105,7 @@ argument_specs:
       membership_gone:
         type: bool
         default: false
-        description: Whether it will never answer again; else it must have been stopped in order.
+        description: Whether the node is permanently lost. If false, it must have been retired.
       membership_cluster:
         type: dict
         required: true
@@ -112,11 +113,11 @@ argument_specs:
       membership_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       membership_primary:
         type: str
         required: true
-        description: Host that is primary.
+        description: The primary's host.
       membership_slot:
         type: str
         required: true

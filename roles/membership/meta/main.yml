@@ -3,7 +3,7 @@ galaxy_info:
   role_name: membership
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: What must hold and be done when a node joins or leaves a cluster that works
+  description: Checks and steps for a node that joins or leaves a running cluster
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

@@ -1,31 +1,31 @@
 ---
-- name: Ask whether the cluster can go on without it
+- name: Ask pgmahout whether the cluster can run without the node
   ansible.builtin.command:
     argv: "{{ __membership_fence + __membership_inventories + __membership_given + ['--dry-run'] }}"
     stdin: "{{ membership_facts | to_json if membership_facts | length > 0 else omit }}"
   register: __membership_asked
   changed_when: false
-  failed_when: false # the next task fails, and shows what it said
+  failed_when: false # the next task fails and shows the output
   check_mode: false
   no_log: true # the settings among the facts hold secrets
   delegate_to: localhost
   become: false
 
-- name: Check that it can
+- name: Check that the cluster can run without the node
   ansible.builtin.assert:
     that:
       - __membership_asked.rc == 0
     fail_msg: "{{ __membership_asked.stdout_lines + __membership_asked.stderr_lines }}"
     quiet: true
 
-# It would have Pgpool-II use the node again that is detached next.
-- name: Stop what makes it a standby again
+# Otherwise this service would reattach the node right after it is detached.
+- name: Stop the node's repair service
   ansible.builtin.systemd:
     name: "{{ membership_layout.heal_service }}.service"
     state: stopped
     enabled: false
 
-- name: Let sessions that only read go to the others
+- name: Detach the node, so that read-only sessions move to the others
   ansible.builtin.command:
     argv:
       - "{{ membership_layout.pcp_bin }}/pcp_detach_node"
@@ -43,7 +43,7 @@
   become_user: "{{ membership_os_user }}"
   register: __membership_detached
   changed_when: true
-  failed_when: false # without this they end when the server stops, and connect again
+  failed_when: false # if this fails, those sessions end when the server stops, and reconnect
   timeout: 30
   when:
     - not ansible_check_mode

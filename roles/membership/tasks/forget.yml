@@ -1,17 +1,17 @@
 ---
-# By the description that the nodes still have, for the inventory knows nothing of it any more.
-- name: Ask the primary how it is
+# Uses the cluster description on the nodes, because the inventory does not list the node.
+- name: Get the cluster's status from the primary
   ansible.builtin.command:
     argv: [pgmahout, status, --json]
     chdir: /
   register: __membership_status
   changed_when: false
-  failed_when: false # 1 and 7 tell of a node that is down; the next task judges
+  failed_when: false # 1 and 7 mean that a node is down; the next task decides
   check_mode: false
   timeout: 60
   when: inventory_hostname == membership_primary
 
-- name: Check that it is down for good
+- name: Check that the node is fenced or permanently lost
   ansible.builtin.assert:
     that:
       - __membership_told.nodes is defined
@@ -26,7 +26,7 @@
     quiet: true
   when: inventory_hostname == membership_primary
 
-- name: Look how far the primary has come
+- name: Read the primary's WAL position
   ansible.builtin.command:
     argv: "{{ __membership_psql + ['--command=select pg_current_wal_lsn()'] }}"
     chdir: /
@@ -37,8 +37,8 @@
   check_mode: false
   when: inventory_hostname == membership_primary
 
-# What it alone had confirmed the others have then, and its word is needed for nothing any more.
-- name: Wait until all the others have what it may have confirmed
+# After this, every commit that only the leaving node had confirmed is on the other standbys too.
+- name: Wait until the other standbys have flushed that position
   ansible.builtin.command:
     argv: "{{ __membership_psql + ['--command=' ~ __membership_flushed_query] }}"
     chdir: /
@@ -46,14 +46,14 @@
   become_user: "{{ membership_os_user }}"
   register: __membership_flushed
   changed_when: false
-  failed_when: false # the next task fails, and names them
+  failed_when: false # the next task fails and names the lagging standbys
   check_mode: false
   until: __membership_behind | length == 0 and __membership_connected | length == 0
   retries: "{{ membership_wait_seconds }}"
   delay: 1
   when: inventory_hostname == membership_primary
 
-- name: Check that they have
+- name: Check that the other standbys have caught up
   ansible.builtin.assert:
     that:
       - __membership_behind | length == 0
@@ -67,7 +67,7 @@
     quiet: true
   when: inventory_hostname == membership_primary
 
-- name: Look for its slot
+- name: Look for the node's replication slot
   ansible.builtin.command:
     argv: "{{ __membership_psql + ['--command=' ~ __membership_slot_query] }}"
     chdir: /
@@ -77,7 +77,7 @@
   changed_when: false
   check_mode: false
 
-- name: Say what would be dropped
+- name: Show what would be dropped
   ansible.builtin.debug:
     msg: "Would drop the replication slot {{ membership_slot }}."
   changed_when: true
@@ -85,7 +85,7 @@
     - ansible_check_mode
     - __membership_slot.stdout | length > 0
 
-- name: Drop its slot
+- name: Drop the node's replication slot
   ansible.builtin.command:
     argv: "{{ __membership_psql + ['--command=select pg_drop_replication_slot(' ~ __membership_slot_text ~ ')'] }}"
     chdir: /

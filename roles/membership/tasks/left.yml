@@ -1,7 +1,7 @@
 ---
-- name: Take away the keys of the cluster's nodes
+- name: Revoke the SSH keys of the cluster's nodes
   block:
-    - name: Take them away
+    - name: Remove the keys from authorized_keys
       ansible.builtin.lineinfile:
         path: "{{ membership_layout.postgres_home }}/.ssh/authorized_keys"
         regexp: 'command="[^"]*{{ membership_layout.libexec | regex_escape }}/(node|backup answer)" '
@@ -13,15 +13,15 @@
       register: __membership_closed
       ignore_unreachable: true
 
-    - name: Check that they are gone
+    - name: Check that the host was reachable
       ansible.builtin.assert:
         that:
           - not __membership_closed.unreachable | default(false)
         quiet: true
   rescue:
-    - name: Say what is left to do
+    - name: Show the remaining manual step
       ansible.builtin.debug:
         msg: >-
-          The cluster goes on without {{ inventory_hostname }}, which could not be asked to forget it. Remove the lines
-          with {{ __membership_agent }} from {{ membership_layout.postgres_home }}/.ssh/authorized_keys
+          The cluster runs without {{ inventory_hostname }}, but its SSH access could not be revoked on that host.
+          Remove the lines with {{ __membership_agent }} from {{ membership_layout.postgres_home }}/.ssh/authorized_keys
           there.

@@ -1,5 +1,5 @@
 ---
-- name: Stop its guard, its cluster manager, its HAProxy, its backups and its monitoring
+- name: Stop the node's guard, cluster manager, HAProxy, backups and monitoring
   ansible.builtin.systemd:
     name: "{{ item }}"
     state: stopped
@@ -19,9 +19,9 @@
   vars:
     __membership_has_backups: "{{ membership_manifest | selectattr('stage', 'equalto', 'backup') | list | length > 0 }}"
 
-# What lets somebody in elsewhere. Its own description and the keys that it lets in stay until it is removed, for the
-# others ask it whether it is down; site.yml brings all of it back.
-- name: Remove the cluster's passwords and keys from its server's user
+# Removes the credentials for other hosts. The cluster description and authorized_keys stay until the node is removed,
+# because the other nodes must still ask whether it is down. site.yml restores everything.
+- name: Remove the passwords and keys of the PostgreSQL user
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
@@ -29,13 +29,13 @@
   become_user: "{{ membership_os_user }}"
   loop: "{{ __membership_secrets | select('match', __membership_his) | list + __membership_keys }}"
 
-- name: Remove them from where root keeps them, with what that user may do as root
+- name: Remove root's copies of the secrets, and the sudo rules
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
   loop: "{{ __membership_secrets | reject('match', __membership_his) | list + __membership_of_root }}"
 
-- name: Say what comes next
+- name: Show the next step
   ansible.builtin.debug:
     msg: >-
       {{ membership_node }} is down and stays down; its data are as they were. Now take it out of the group postgres

@@ -1,6 +1,6 @@
 ---
-# Those besides the one that joins that neither are primary nor stream.
 __membership_state: "{{ hostvars[membership_node].cluster_state_summary }}"
+# Nodes, other than the joining one, that are neither primary nor streaming.
 __membership_absent: >-
   {{ groups['postgres'] | difference([membership_node] + cluster_state_seen.primaries
   + hostvars[cluster_state_primary].cluster_state_probe.server.streaming | default([])) }}
@@ -11,7 +11,7 @@ __membership_fence:
   - --json
 __membership_inventories: "{{ ['--inventory'] | product(ansible_inventory_sources) | flatten }}"
 __membership_given: "{{ ['--facts', '-'] if membership_facts | length > 0 else [] }}"
-# Files of the node that hold a secret, and those of them in its server's user's own directories.
+# The node's secret files, and a pattern for those in the PostgreSQL user's home.
 __membership_secrets: >-
   {{ membership_manifest | selectattr('secret') | map(attribute='destination') | list }}
 __membership_his: "{{ membership_layout.postgres_home | regex_escape }}/"
@@ -19,13 +19,13 @@ __membership_keys:
   - "{{ membership_layout.postgres_home }}/.ssh/id_ed25519_pgmahout"
   - "{{ membership_layout.postgres_home }}/.ssh/id_ed25519_pgmahout.pub"
   - "{{ membership_layout.postgres_home }}/.ssh/known_hosts"
-# With the certificates somebody could pass for a server of the cluster; the manifest has only those that are renewed.
+# The certificates would let an attacker impersonate a server. The manifest lists them only when they are renewed.
 __membership_of_root:
   - /etc/sudoers.d/pgmahout
   - "{{ membership_layout.etc }}/tls/postgresql.pem"
   - "{{ membership_layout.etc }}/tls/pgpool.pem"
   - /var/backups/pgmahout/replaced # by role rendered_files
-# What the keys of the cluster's nodes are let in for.
+# The forced command of the nodes' SSH keys.
 __membership_agent: "{{ membership_layout.libexec }}/node"
 __membership_told: "{{ __membership_status.stdout | default('{}', true) | from_json }}"
 __membership_findings: >-

@@ -1,14 +1,14 @@
 ---
 argument_specs:
   main:
-    short_description: What tells people how the cluster is without being asked
+    short_description: Exporters, Prometheus and Alertmanager
     description:
-      - Runs the packages' programs as services of its own, beside any that the host has.
+      - Runs the packages' programs as separate services, beside any that the host already has.
     options:
       monitoring_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       monitoring_manifest:
         type: list
         elements: dict
@@ -23,7 +23,8 @@ argument_specs:
       monitoring_files_known:
         type: dict
         default: {}
-        description: Owner, group, mode and checksum of what is there, as the probe reports it; empty looks again.
+        description: >-
+          Owner, group, mode and checksum of existing files, from the probe. If empty, the role checks the files itself.
       monitoring_cluster:
         type: dict
         required: true
@@ -31,7 +32,7 @@ argument_specs:
       monitoring_primary:
         type: str
         default: ""
-        description: The node that is primary now, where the exporter's role is made.
+        description: The current primary, where the exporter's database role is created.
       monitoring_ready:
         type: bool
         default: true

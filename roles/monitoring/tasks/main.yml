@@ -1,11 +1,11 @@
 ---
-- name: Tell people how the cluster is
+- name: Set up monitoring
   ansible.builtin.include_tasks: run.yml
   when:
     - __monitoring_wanted | length > 0
     - monitoring_ready
 
-- name: Stop what is not wanted any more
+- name: Stop the monitoring services that are disabled
   ansible.builtin.systemd:
     name: "{{ item }}.service"
     state: stopped

@@ -1,5 +1,5 @@
 ---
-- name: Let the exporter into PostgreSQL
+- name: Create the exporter's database role
   community.postgresql.postgresql_user:
     name: "{{ monitoring_cluster.monitoring.user }}"
     role_attr_flags: LOGIN
@@ -12,7 +12,7 @@
   become_user: "{{ monitoring_os_user }}"
   when: inventory_hostname == monitoring_primary
 
-- name: Let it read the statistics
+- name: Grant pg_monitor to the exporter
   community.postgresql.postgresql_membership:
     groups: [pg_monitor]
     target_roles: ["{{ monitoring_cluster.monitoring.user }}"]
@@ -24,7 +24,7 @@
   become_user: "{{ monitoring_os_user }}"
   when: inventory_hostname == monitoring_primary
 
-- name: Bring what they are told
+- name: Copy the monitoring configuration
   ansible.builtin.include_role:
     name: rendered_files
   vars:
@@ -32,10 +32,10 @@
     rendered_files_known: "{{ monitoring_files_known }}"
     rendered_files_manifest: "{{ monitoring_manifest }}"
 
-- name: Have changes read
+- name: Apply the changed configuration
   ansible.builtin.meta: flush_handlers
 
-- name: Start them, now and at every boot
+- name: Start the monitoring services, now and at every boot
   ansible.builtin.systemd:
     name: "{{ item }}.service"
     state: started

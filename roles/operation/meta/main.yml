@@ -3,7 +3,7 @@ galaxy_info:
   role_name: operation
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Change a cluster on purpose, by the pgmahout command of that name
+  description: Run a pgmahout command that changes the cluster
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

@@ -7,10 +7,10 @@
       The pgmahout binary is not found. Build it as README.md says, or set operation_command to its path.
     quiet: true
 
-# In check mode it only says what it would do.
+# In check mode this is a dry run.
 - name: Run the command
   block:
-    - name: Run it
+    - name: Run pgmahout
       ansible.builtin.command:
         argv: >-
           {{ [__operation_binary, operation_name] + operation_words + __operation_inventories + ['--json']
@@ -22,20 +22,20 @@
       changed_when: >-
         __operation_run.rc == 0 and (__operation_run.stdout | from_json).nothing_to_do is none
         and (ansible_check_mode or not operation_only_look)
-      failed_when: false # the next task fails, and shows what it said
+      failed_when: false # the next task fails and shows the output
       no_log: true # the settings hold secrets
       timeout: "{{ operation_timeout }}"
   rescue:
-    - name: Say why it was given up
+    - name: Report why the command failed
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg | default('The command could not be run.') }}"
 
-- name: Say whether things were so already
+- name: Record whether there was nothing to do
   ansible.builtin.set_fact:
     operation_nothing_to_do: "{{ __operation_run.rc == 0 and __operation_answer.nothing_to_do is not none }}"
     operation_answer: "{{ __operation_answer if operation_only_look else {} }}"
 
-- name: Tell how it ended
+- name: Report the result
   ansible.builtin.assert:
     that:
       - __operation_run.rc == 0

@@ -1,5 +1,5 @@
 ---
-# This tree's own build before an installed one, so that the roles and the tool are of the same version.
+# This tree's build comes first, so that the roles and the tool have the same version.
 __operation_candidates:
   - "{{ role_path | dirname | dirname }}/build/release/tools/pgmahout"
   - /usr/local/bin/pgmahout
@@ -8,7 +8,8 @@ __operation_binary: >-
   {{ operation_command if operation_command | length > 0
   else lookup('ansible.builtin.first_found', {'files': __operation_candidates, 'skip': true}) | default('', true) }}
 __operation_inventories: "{{ ['--inventory'] | product(ansible_inventory_sources) | flatten }}"
-# As Ansible has resolved them, where the role cluster_facts has kept them; else the command reads the inventory itself.
+# The settings as Ansible resolved them, if the role cluster_facts stored them. Otherwise the command reads the
+# inventory itself.
 __operation_settings: >-
   {%- set known = {} -%}
   {%- for node in groups['postgres'] | default([]) -%}
@@ -17,7 +18,7 @@ __operation_settings: >-
   {%- endif -%}
   {%- endfor -%}
   {{- known -}}
-# What it said as JSON; it may have ended before it could.
+# The command's JSON output; empty if it exited before printing any.
 __operation_answer: >-
   {{ (__operation_run.stdout | from_json) if __operation_run.stdout | default('') is match('{') else {} }}
 __operation_complaint: >-
@@ -26,7 +27,7 @@ __operation_complaint: >-
   {%- else -%}
   {{- __operation_answer.error.what | regex_replace('[.]$', '') -}}
   {%- for condition in __operation_answer.preconditions if not condition.holds -%}
-  {{- '. Not so: ' ~ condition.what ~ ' (' ~ condition.evidence ~ '; ' ~ condition.next ~ ')' -}}
+  {{- '. Failed check: ' ~ condition.what ~ ' (' ~ condition.evidence ~ '; ' ~ condition.next ~ ')' -}}
   {%- endfor -%}
   {{- '. ' ~ __operation_answer.error.next -}}
   {%- endif -%}

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   debian_interrupted:
-    short_description: Complete packages that a run which was cut has left half installed (Debian, Ubuntu)
+    short_description: Complete an interrupted package installation (Debian, Ubuntu)
     options: {}
   names:
     short_description: Load the names of the packages of this operating system
@@ -15,7 +15,7 @@ argument_specs:
         required: true
         description: Version of Pgpool-II; its first two numbers are the branch.
   look:
-    short_description: Look whether the packages can be installed, and change nothing
+    short_description: Check that the packages can be installed, and change nothing
     options:
       packages_postgresql_version:
         type: str
@@ -43,7 +43,8 @@ argument_specs:
       packages_needs:
         type: str
         default: ""
-        description: What else must be possible to install, as C(Depends) of a package says it (Debian, Ubuntu).
+        description: >-
+          Further dependencies that C(look) checks on Debian and Ubuntu, in the syntax of a package's C(Depends).
       packages_apt_url:
         type: str
         default: https://apt.postgresql.org/pub/repos/apt
@@ -51,8 +52,8 @@ argument_specs:
   main:
     short_description: Repositories and packages of PostgreSQL and Pgpool-II
     description:
-      - Installs the configured branches, keeps the packages from making or starting anything by themselves, and checks
-        that what is installed is what the files are rendered for.
+      - Installs the configured branches, keeps the packages from creating a cluster or starting services, and checks
+        that the installed versions match the rendered files.
     options:
       packages_postgresql_version:
         type: str
@@ -88,7 +89,7 @@ argument_specs:
       packages_apt_key_url:
         type: str
         default: https://www.postgresql.org/media/keys/ACCC4CF8.asc
-        description: Its key.
+        description: Signing key of that apt repository.
       packages_yum_url:
         type: str
         default: https://download.postgresql.org/pub/repos/yum
@@ -96,7 +97,7 @@ argument_specs:
       packages_yum_key_url:
         type: str
         default: "{{ packages_yum_url }}/keys/PGDG-RPM-GPG-KEY-RHEL"
-        description: Its key.
+        description: Signing key of PGDG's repository for EL.
       packages_pgpool_yum_url:
         type: str
         default: https://www.pgpool.net/yum/rpms
@@ -104,4 +105,4 @@ argument_specs:
       packages_pgpool_yum_key_url:
         type: str
         default: https://www.pgpool.net/yum/RPM-GPG-KEY-PGPOOL2
-        description: Its key.
+        description: Signing key of Pgpool-II's repository for EL.

@@ -1,13 +1,13 @@
 ---
-- name: Complete what a cut run has left
+- name: Complete an interrupted package installation
   ansible.builtin.include_tasks: debian_interrupted.yml
 
 - name: Set up PGDG's repository
   ansible.builtin.include_tasks: debian_pgdg.yml
   when: packages_repository == 'pgdg'
 
-# Before postgresql-common is installed: its packages would make and start a cluster "main" of their own, in the
-# directory where our configuration lies.
+# This must precede postgresql-common: otherwise the packages create and start a cluster "main" in our configuration
+# directory.
 - name: Create the directory of postgresql-common's settings
   ansible.builtin.file:
     path: /etc/postgresql-common/createcluster.d
@@ -16,7 +16,7 @@
     group: root
     mode: "0755"
 
-- name: Keep the packages from making a cluster of their own
+- name: Keep the packages from creating their own cluster
   ansible.builtin.copy:
     dest: /etc/postgresql-common/createcluster.d/pgmahout.conf
     content: |
@@ -28,7 +28,7 @@
     mode: "0644"
 
 # The apt module cannot look into its cache without python3-apt, which it installs by itself, but not in check mode.
-- name: Say what would be installed
+- name: Show what would be installed
   ansible.builtin.debug:
     msg: "Would install: {{ __packages_specs | join(' ') }}"
   changed_when: true
@@ -42,14 +42,14 @@
       ansible.builtin.apt:
         name: "{{ __packages_specs }}"
         state: present
-        # Always: an image's lists may be older than they look, and this task runs only when something is missing.
+        # Always: an image's package lists may be older than they look, and this task runs only if a package is missing.
         update_cache: true
         install_recommends: false
         policy_rc_d: 101
         lock_timeout: 300
 
     # At the next boot they would start with the packages' configuration, and take the ports of our own services.
-    - name: Leave the services out that we run under names of our own
+    - name: Disable the packages' services that pgmahout's units replace
       ansible.builtin.systemd:
         name: "{{ item | regex_replace('-server$', '') }}.service"
         enabled: false
@@ -59,7 +59,7 @@
       ansible.builtin.package_facts:
         manager: apt
   rescue:
-    - name: Say what to do about the packages
+    - name: Report the failed installation
       ansible.builtin.fail:
         msg: >-
           {{ ansible_failed_result.msg | default('The packages could not be installed.') }} {{ __packages_advice }}

@@ -1,27 +1,27 @@
 ---
-# A run that was cut (power, kill -9) leaves packages half installed, and dpkg's own notes of it; apt refuses all work
-# until both are gone.
-- name: Look for packages that a cut run has left half installed
+# An interrupted run (power loss, kill -9) leaves half-installed packages and dpkg's journal behind. apt refuses to work
+# until both are cleared.
+- name: Look for half-installed packages
   ansible.builtin.command:
     argv: [dpkg, --audit]
   register: __packages_audit
   changed_when: false
   check_mode: false
 
-- name: Look for what a cut run of dpkg has noted
+- name: Look for pending entries in dpkg's journal
   ansible.builtin.find:
     paths: [/var/lib/dpkg/updates]
     patterns: ["[0-9]*"]
   register: __packages_notes
   check_mode: false
 
-- name: Look whether somebody decides already what packages may start
+- name: Check for an existing policy-rc.d
   ansible.builtin.stat:
     path: /usr/sbin/policy-rc.d
   register: __packages_policy
   check_mode: false
 
-- name: Complete what was cut
+- name: Complete the interrupted installation
   when: >-
     __packages_audit.stdout | length > 0 or __packages_notes.matched > 0
     or (__packages_policy.stat.exists and __packages_policy_is_ours | bool)
@@ -36,8 +36,8 @@
         mode: "0755"
       when: __packages_policy_is_ours | bool
 
-    # What still lacks another package fails here, and is what the next task is for.
-    - name: Configure what is unpacked
+    # Packages with missing dependencies fail here; the next task repairs them.
+    - name: Configure the unpacked packages
       ansible.builtin.command:
         argv: [dpkg, --configure, -a]
       environment:
@@ -50,8 +50,8 @@
       delay: 10
       when: not ansible_check_mode
 
-    # ansible.builtin.apt mends nothing that it was not given by name.
-    - name: Install what is missing for that # noqa: command-instead-of-module
+    # ansible.builtin.apt repairs only packages that it is given by name.
+    - name: Install the missing dependencies # noqa: command-instead-of-module
       ansible.builtin.command:
         argv: [apt-get, --yes, -o, DPkg::Lock::Timeout=300, --fix-broken, install]
       environment:
@@ -59,7 +59,7 @@
       changed_when: true
       when: not ansible_check_mode
 
-    - name: Say what would be completed
+    - name: Show what would be completed
       ansible.builtin.debug:
         msg: "Would complete packages that are half installed: dpkg --configure -a, apt-get --fix-broken install."
       changed_when: true

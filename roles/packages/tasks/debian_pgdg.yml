@@ -7,7 +7,7 @@
     group: root
     mode: "0755"
 
-# By apt: get_url of ansible-core 2.14 speaks no HTTPS on a node with Python 3.12 or later.
+# Uses apt's helper: get_url of ansible-core 2.14 cannot do HTTPS on a node with Python 3.12 or later.
 - name: Fetch PGDG's key
   ansible.builtin.command:
     argv: [sh, -ec, "{{ __packages_fetch }}", fetch, "{{ packages_apt_key_url }}"]

@@ -31,7 +31,7 @@
       {{ packages_yum_url }}/{{ item.path }}/redhat/rhel-{{ ansible_facts['distribution_major_version'] }}-$basearch
     gpgcheck: true
     gpgkey: "{{ packages_yum_key_url }}"
-    # PGDG's pgpool is built otherwise (names, service, paths) than pgpool.net's.
+    # PGDG's pgpool differs from pgpool.net's in names, service and paths.
     exclude: "pgpool*"
     state: present
   loop:
@@ -57,7 +57,7 @@
     state: present
   when: packages_repository == 'pgdg'
 
-- name: Say what would be installed
+- name: Show what would be installed
   ansible.builtin.debug:
     msg: "Would install: {{ __packages_specs | join(' ') }}"
   changed_when: true
@@ -77,11 +77,11 @@
       ansible.builtin.package_facts:
         manager: rpm
   rescue:
-    - name: Say what to do about the packages
+    - name: Report the failed installation
       ansible.builtin.fail:
         msg: >-
-          {{ ansible_failed_result.msg | default('The packages could not be installed.') }} Wanted:
-          {{ __packages_specs | join(' ') }} (pgmahout_repository is {{ packages_repository }}). Look what there is with
-          "dnf list --showduplicates {{ __packages_pgpool_package }} {{ __packages_postgresql_package }}" on the node;
-          then set pgmahout_pgpool_version, pgmahout_postgresql_version or pgmahout_repository to match, or see to the
-          node's way to its repositories.
+          {{ ansible_failed_result.msg | default('The packages could not be installed.') }} Wanted: {{ __packages_specs
+          | join(' ') }} (pgmahout_repository is {{ packages_repository }}). List the available versions with "dnf list
+          --showduplicates {{ __packages_pgpool_package }} {{ __packages_postgresql_package }}" on the node; then set
+          pgmahout_pgpool_version, pgmahout_postgresql_version or pgmahout_repository to match, or check the node's
+          access to its repositories.

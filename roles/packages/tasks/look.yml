@@ -1,9 +1,9 @@
 ---
-- name: Load the names of the packages
+- name: Load the package names
   ansible.builtin.include_tasks: names.yml
 
-# Only where apt works: of EL's sources "pgmahout preflight" tells what it can.
-- name: Try the installation
+# Only with apt. On EL, "pgmahout preflight" checks the sources as far as it can.
+- name: Simulate the installation
   ansible.builtin.command:
     argv: >-
       {{ ['sh', '-s', '--', __packages_pgdg_line if packages_repository == 'pgdg' else '', packages_needs]
@@ -15,7 +15,7 @@
   check_mode: false
   when: __packages_family == 'debian'
 
-- name: Check that every package can be had
+- name: Check that every package is available
   ansible.builtin.assert:
     that:
       - __packages_trial.rc | default(0) == 0

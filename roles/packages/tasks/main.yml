@@ -1,5 +1,5 @@
 ---
-- name: Load the names of the packages
+- name: Load the package names
   ansible.builtin.include_tasks: names.yml
 
 - name: Set up the repositories and install

@@ -1,5 +1,5 @@
 ---
-# Debian and Ubuntu. But for Pgpool-II's library the names are the same from Debian 11 and Ubuntu 22.04 on.
+# Debian and Ubuntu. Except for Pgpool-II's library, the names are the same since Debian 11 and Ubuntu 22.04.
 __packages_postgresql:
   - "postgresql-{{ packages_postgresql_version }}"
   - "postgresql-client-{{ packages_postgresql_version }}"
@@ -12,13 +12,13 @@ __packages_libraries:
   "4.5": libpgpool2
   "4.6": libpgpool2
   "4.7": libpgpoolpcp3
-# It is named too: pgpool2 wants exactly its own version of it, and apt would take the newest.
+# The library is listed explicitly: pgpool2 needs exactly its own version, and apt would pick the newest.
 __packages_pgpool:
   - pgpool2
   - "{{ __packages_libraries[__packages_branch] | default('libpgpoolpcp3') }}"
   - "{{ __packages_extensions }}"
 __packages_extensions: "postgresql-{{ packages_postgresql_version }}-pgpool2"
-# Debian has those for PostgreSQL 13 of Pgpool-II 4.1 only.
+# For PostgreSQL 13, Debian has only the extensions of Pgpool-II 4.1.
 __packages_of_any_branch: >-
   {{ [__packages_extensions] if packages_repository != 'pgdg' and packages_postgresql_version | int == 13 else [] }}
 __packages_patroni: [patroni, python3-etcd, etcd-server, etcd-client]
@@ -50,9 +50,9 @@ __packages_specs: >-
 __packages_pgdg_line: >-
   deb [trusted=yes] {{ packages_apt_url }} {{ ansible_facts['distribution_release'] }}-pgdg main
 __packages_advice: >-
-  Wanted: {{ __packages_specs | join(' ') }} (pgmahout_repository is {{ packages_repository }}). Look what there is with
+  Wanted: {{ __packages_specs | join(' ') }} (pgmahout_repository is {{ packages_repository }}). List the versions with
   "apt-cache policy pgpool2 {{ __packages_postgresql_package }}" on the node; then set pgmahout_pgpool_version,
-  pgmahout_postgresql_version, pgmahout_packages or pgmahout_repository to match, or see to the node's way to its
+  pgmahout_postgresql_version, pgmahout_packages or pgmahout_repository to match, or check the node's access to its
   repositories.{{ ' Debian 12 has Patroni 4 from pgdg only.' if packages_stack == 'patroni' else '' }}
 __packages_pgpool_package: pgpool2
 __packages_postgresql_package: "postgresql-{{ packages_postgresql_version }}"

@@ -22,7 +22,8 @@ __packages_wrong_pgpool: >-
   {{ (__packages_version_of_pgpool | regex_replace('^[0-9]+:', '') | regex_search('^[0-9]+[.][0-9]+') | default('',
   true))
   != __packages_branch and packages_stack == 'pgpool' }}
-# Services of packages start as this script says. One with these words is ours, or a cut run of the apt module left it.
+# policy-rc.d decides whether packages may start services. A file with this content is ours, or was left by an
+# interrupted run of the apt module.
 __packages_policy_content: "#!/bin/sh\nexit 101\n"
 __packages_policy_is_ours: >-
   {{ not __packages_policy.stat.exists or __packages_policy.stat.checksum | default('') ==

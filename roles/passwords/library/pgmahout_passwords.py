@@ -1,6 +1,6 @@
 #!/usr/bin/python
 # Part of pgmahout, under the PostgreSQL License (see LICENSE).
-"""Gives roles of a PostgreSQL other passwords, all at one moment, of which the server only hears the verifiers."""
+"""Changes the passwords of PostgreSQL roles in one transaction, sending only SCRAM verifiers to the server."""
 from __future__ import absolute_import, division, print_function
 
 __metaclass__ = type
@@ -10,8 +10,8 @@ DOCUMENTATION = r"""
 module: pgmahout_passwords
 short_description: Change passwords of database roles in one transaction
 description:
-  - Changes the passwords that are not as wanted, and no others. The server gets them as verifiers of SCRAM, so that no
-    log and no statistics hold one.
+  - Changes only the passwords that differ. The server gets SCRAM verifiers, so no password reaches its log or
+    statistics.
   - A role that does not exist is left out.
 options:
   users:
@@ -43,7 +43,8 @@ EXAMPLES = r"""
 RETURN = r"""
 places:
   description:
-    - Whose passwords were changed, or would be, as places in C(users), from 0. Names would be hidden with the passwords.
+    - Zero-based indexes into C(users) of the roles whose passwords changed or would change. Names would be masked along
+      with the passwords.
   returned: success
   type: list
   elements: int
@@ -60,7 +61,7 @@ from ansible.module_utils.common.text.converters import to_text
 from ansible_collections.community.postgresql.plugins.module_utils.saslprep import saslprep
 
 STORED = "select json_object_agg(rolname, rolpassword) from pg_authid"
-# Verifiers are no passwords, and still nobody's business.
+# Verifiers are not passwords, but must stay out of the log too.
 UNSEEN = """set log_statement = 'none';
 set log_min_duration_statement = -1;
 set log_min_error_statement = 'panic';
@@ -71,10 +72,10 @@ ROUNDS = 4096
 
 
 def prepared(password):
-    """As PostgreSQL does before it hashes one; what it cannot prepare it takes as it is."""
+    """Normalises the password as PostgreSQL does before hashing; if that fails, the password is used unchanged."""
     try:
         return saslprep(to_text(password)).encode("utf-8")
-    except Exception:  # whatever that library minds about the text
+    except Exception:  # any objection of saslprep to the text
         return password.encode("utf-8")
 
 
@@ -88,7 +89,7 @@ def verifier(password, salt, rounds):
 
 
 def is_of(password, stored):
-    """Whether the server has stored just this password."""
+    """Whether the stored verifier matches the password."""
     if not (stored or "").startswith("SCRAM-SHA-256$"):
         return False
     rounds, salt = stored.split("$")[1].split(":")
@@ -96,7 +97,7 @@ def is_of(password, stored):
 
 
 def changes(users):
-    """The statement for each of them; a name may hold anything."""
+    """One ALTER ROLE per user. Names are quoted because they may contain any character."""
     return "".join('alter role "%s" password \'%s\';\n'
                    % (user["name"].replace('"', '""'), verifier(user["password"], os.urandom(16), ROUNDS))
                    for user in users)
@@ -112,7 +113,7 @@ def main():
         code, out, err = module.run_command(module.params["psql"] + ["--set=ON_ERROR_STOP=1"], data=text,
                                             environ_update={"PGCLIENTENCODING": "UTF8"}, cwd="/")
         if code != 0:
-            module.fail_json(msg="PostgreSQL does not change the passwords: %s" % (err.strip() or out.strip()))
+            module.fail_json(msg="PostgreSQL failed to change the passwords: %s" % (err.strip() or out.strip()))
         return out
 
     stored = json.loads(ask(STORED))

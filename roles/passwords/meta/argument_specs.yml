@@ -1,10 +1,10 @@
 ---
 argument_specs:
   main:
-    short_description: Change passwords of a cluster in use on all nodes at one moment
+    short_description: Change the passwords of a running cluster on all nodes at once
     description:
-      - The primary gets the new passwords in one transaction. Each node takes its password files when its own server
-        has replayed that, and its Pgpool-II reads them again. Where no password is another one nothing is done.
+      - The primary gets the new passwords in one transaction. Each node switches its password files when its own server
+        has replayed that, and reloads Pgpool-II. If no password has changed, the role does nothing.
     options:
       passwords_cluster:
         type: dict
@@ -13,7 +13,7 @@ argument_specs:
       passwords_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       passwords_manifest:
         type: list
         elements: dict
@@ -33,12 +33,12 @@ argument_specs:
       passwords_os_user:
         type: str
         default: postgres
-        description: Operating system user who runs PostgreSQL.
+        description: Operating system user that runs PostgreSQL.
       passwords_directory:
         type: path
         default: /run/pgmahout-passwords
-        description: Where the new files lie for a moment, for root only.
+        description: Staging directory for the new files, readable by root only.
       passwords_secure_logging:
         type: bool
         default: true
-        description: Hide what may hold secrets from the output.
+        description: Hide output that may contain secrets.

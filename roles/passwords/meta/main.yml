@@ -3,7 +3,7 @@ galaxy_info:
   role_name: passwords
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Change passwords of a cluster in use without locking anybody out
+  description: Change the passwords of a running cluster without locking out any login
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

@@ -1,7 +1,7 @@
 ---
-# The nodes' tools and Pgpool-II log in to each other's servers all the time. With files from before the change, or from
-# behind it, they are turned away, and would take healthy servers for lost ones.
-- name: Lay the new files ready
+# The nodes' tools and Pgpool-II log in to all servers constantly. With password files older or newer than the server's
+# passwords they are rejected, and would treat healthy servers as failed.
+- name: Create the staging directories
   ansible.builtin.file:
     path: "{{ passwords_directory }}/{{ item.owner }}{{ item.destination | dirname }}"
     state: directory
@@ -24,7 +24,7 @@
     label: "{{ item.destination }}"
   no_log: "{{ passwords_secure_logging }}"
 
-- name: Write the lines with the password of Pgpool-II's checks
+- name: Stage the password lines for Pgpool-II's checks
   ansible.builtin.copy:
     content: "{{ __passwords_checks }}"
     dest: "{{ passwords_directory }}/.checks"
@@ -33,7 +33,7 @@
     mode: "0600"
   no_log: "{{ passwords_secure_logging }}"
 
-- name: See what each node's server knows now
+- name: Read a checksum of each server's current passwords
   ansible.builtin.command:
     argv: "{{ __passwords_known }}"
     chdir: /
@@ -43,8 +43,8 @@
   changed_when: false
   no_log: "{{ passwords_secure_logging }}"
 
-# It goes on when this run is cut off.
-- name: Have each node take its files when its server has the new passwords
+# The job continues if this run is interrupted.
+- name: Start a job that switches each node's files once its server has the new passwords
   ansible.builtin.command:
     argv: >-
       {{ ['sh', '-c', lookup('ansible.builtin.file', 'take_passwords'), 'take_passwords', __passwords_before.stdout,
@@ -65,7 +65,7 @@
   no_log: "{{ passwords_secure_logging }}"
   when: inventory_hostname == passwords_primary
 
-- name: Wait until every node has taken its files
+- name: Wait until every node has switched its files
   ansible.builtin.async_status:
     jid: "{{ __passwords_taken.ansible_job_id }}"
   register: __passwords_done

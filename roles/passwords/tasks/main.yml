@@ -1,5 +1,5 @@
 ---
-- name: See whose passwords are others than the server knows
+- name: Find the passwords that differ from the server's
   pgmahout_passwords:
     users: "{{ __passwords_known_users }}"
     psql: "{{ __passwords_psql }}"
@@ -11,7 +11,7 @@
   no_log: "{{ passwords_secure_logging }}"
   when: inventory_hostname == passwords_primary
 
-- name: Say whose passwords would change
+- name: Show which passwords would change
   ansible.builtin.debug:
     msg: "Would change the passwords of {{ __passwords_changing | join(', ') }}, on all nodes at one moment"
   changed_when: true
@@ -19,7 +19,7 @@
     - ansible_check_mode
     - __passwords_changing | length > 0
 
-- name: Change them everywhere at one moment
+- name: Change the passwords on all nodes at once
   ansible.builtin.include_tasks: change.yml
   when:
     - not ansible_check_mode

@@ -3,7 +3,7 @@ argument_specs:
   main:
     short_description: Pgpool-II with watchdog and VIP, and every backend attached
     description:
-      - Reloads what a reload serves; restarts only for parameters that need it, one node at a time, the leader last.
+      - Reloads where possible. Restarts only for parameters that need it, one node at a time, the leader last.
     options:
       pgpool_cluster:
         type: dict
@@ -12,13 +12,13 @@ argument_specs:
       pgpool_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       pgpool_anew:
         type: bool
         default: false
         description: >-
-          All of them were stopped, and forgot what they knew of the servers, because a node left or the nodes have
-          other numbers: start them together.
+          Start all Pgpool-II together. Set it when all were stopped and their status files removed, because a node left
+          or the node ids changed.
       pgpool_address:
         type: str
         required: true
@@ -26,7 +26,8 @@ argument_specs:
       pgpool_files_known:
         type: dict
         default: {}
-        description: Owner, group, mode and checksum of what is there, as the probe reports it; empty looks again.
+        description: >-
+          Owner, group, mode and checksum of existing files, from the probe. If empty, the role checks the files itself.
       pgpool_manifest:
         type: list
         elements: dict
@@ -48,7 +49,7 @@ argument_specs:
       pgpool_secure_logging:
         type: bool
         default: true
-        description: Hide the files that hold secrets from the output, with their differences.
+        description: Hide files that contain secrets, and their diffs, in the output.
       pgpool_wait_seconds:
         type: int
         default: 120
@@ -56,17 +57,18 @@ argument_specs:
       pgpool_attach_seconds:
         type: int
         default: 20
-        description: How long Pgpool-II may take to call a backend up that was attached.
+        description: How long Pgpool-II may take to mark an attached backend up.
       pgpool_pause_seconds:
         type: int
         default: 3
-        description: How long all Pgpool-II are down when their watchdogs get another key. The slowest stops in it.
+        description: >-
+          How long all Pgpool-II stay down when the watchdog key changes. The slowest must stop within this time.
       pgpool_vote_seconds:
         type: int
         default: 10
-        description: How long votes against a backend may still be on their way when Pgpool-II was just started.
+        description: How long failover votes against a backend may still arrive after Pgpool-II has started.
   renew:
-    short_description: Restart Pgpool-II with other files, one node at a time, the leader last
+    short_description: Restart Pgpool-II after an update, one node at a time, the leader last
     options:
       pgpool_cluster:
         type: dict
@@ -75,7 +77,7 @@ argument_specs:
       pgpool_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       pgpool_address:
         type: str
         required: true
@@ -87,4 +89,4 @@ argument_specs:
       pgpool_renewed:
         type: bool
         required: true
-        description: Whether this node's restarts.
+        description: Whether this node's Pgpool-II must restart.

@@ -1,5 +1,5 @@
 ---
-- name: Attach the backends that are called down
+- name: Attach the backends that are marked down
   ansible.builtin.command:
     argv: "{{ [pgpool_layout.pcp_bin ~ '/pcp_attach_node'] + __pgpool_pcp_options + ['-n', item] }}"
     chdir: /
@@ -7,7 +7,7 @@
   become_user: "{{ pgpool_os_user }}"
   register: __pgpool_attached
   changed_when: true
-  # "failover is in progress" passes by itself.
+  # The error "failover is in progress" is temporary.
   until: __pgpool_attached.rc == 0
   retries: 10
   delay: 3
@@ -24,7 +24,7 @@
   become_user: "{{ pgpool_os_user }}"
   register: __pgpool_nodes
   changed_when: false
-  failed_when: false # a node that stays down is the next round's, and then the role's last check's
+  failed_when: false # the next round, and finally the role's last check, handle a node that stays down
   until: __pgpool_nodes.rc == 0 and __pgpool_down | length == 0
   retries: "{{ pgpool_attach_seconds // 2 }}"
   delay: 2

@@ -1,11 +1,11 @@
 ---
-- name: Say that it ran before
+- name: Record whether Pgpool-II was running
   ansible.builtin.set_fact:
     pgpool_was_running: "{{ __pgpool_was_running | bool }}"
 
-- name: Restart those that are older than their files
+- name: Restart Pgpool-II where its package was updated
   ansible.builtin.include_tasks: restart.yml
   when: pgpool_renewed | bool
 
-- name: Wait until the VIP answers and see every backend up
+- name: Wait until the VIP answers and every backend is up
   ansible.builtin.include_tasks: settle.yml

@@ -4,7 +4,7 @@
     name: "{{ __pgpool_unit }}"
     state: restarted
   register: __pgpool_restarted_one
-  failed_when: false # it gets its old files back then
+  failed_when: false # on failure the old files are restored below
 
 - name: Wait until its watchdog has joined again
   ansible.builtin.command:
@@ -14,7 +14,7 @@
   become_user: "{{ pgpool_os_user }}"
   register: __pgpool_watchdog
   changed_when: false
-  failed_when: false # one that runs alone is another matter than one that does not start
+  failed_when: false # "did not join" and "did not start" are handled separately below
   until: __pgpool_watchdog.stdout | default('') is search(__pgpool_own_line ~ '(LEADER|STANDBY)')
   retries: "{{ pgpool_wait_seconds // 2 }}"
   delay: 2
@@ -22,7 +22,7 @@
     - not ansible_check_mode
     - __pgpool_restarted_one.msg is not defined
 
-- name: Give it its old configuration back where it does not start
+- name: Restore the old configuration if Pgpool-II did not start
   ansible.builtin.include_role:
     name: rendered_files
     tasks_from: put_back

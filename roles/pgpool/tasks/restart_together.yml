@@ -1,7 +1,7 @@
 ---
-# Watchdogs send away whoever has another key, so none may run with the old one when the first starts with the new one.
-# Each node goes on when this run is cut off. PostgreSQL serves meanwhile: its guard hears the standbys.
-- name: Restart Pgpool-II on all nodes at one moment
+# Watchdogs reject a peer with a different key, so all must stop before the first starts with the new key. Each node
+# finishes even if this run is interrupted. PostgreSQL keeps serving, because its guard still sees the standbys.
+- name: Restart Pgpool-II on all nodes at once
   ansible.builtin.command:
     argv:
       - sh
@@ -16,7 +16,7 @@
   changed_when: true
   when: not ansible_check_mode
 
-- name: Wait until all of them have started
+- name: Wait until Pgpool-II has started on all nodes
   ansible.builtin.async_status:
     jid: "{{ __pgpool_restarted.ansible_job_id }}"
   register: __pgpool_restart

@@ -27,17 +27,17 @@
   delay: 2
   run_once: true
 
-# Every backend streams by now. Pgpool-II does not attach by itself what it once called down, and votes that were cast
-# before may still arrive and take a node down again: hence more than one round.
-- name: Attach what streams but is called down
+# Every backend streams by now, but Pgpool-II never reattaches a backend by itself. Earlier failover votes may still
+# arrive and detach a node again, hence several rounds.
+- name: Attach backends that stream but are marked down
   ansible.builtin.include_tasks: attach.yml
   loop: "{{ range(3) | list }}"
   loop_control:
     loop_var: pgpool_round
   when: __pgpool_down | length > 0
 
-# Health checks that failed before the standbys ran are still on their way as votes when Pgpool-II was just started.
-- name: Let the votes of the first seconds come in
+# Just after a start, votes from health checks that failed before the standbys ran may still arrive.
+- name: Wait for late failover votes
   ansible.builtin.wait_for:
     timeout: "{{ pgpool_vote_seconds }}"
   delegate_to: localhost
@@ -45,7 +45,7 @@
   run_once: true
   when: __pgpool_is_new | bool
 
-- name: Ask once more and attach what a late vote took down
+- name: Reattach backends that a late vote detached
   ansible.builtin.include_tasks: attach.yml
   loop: "{{ range(3) | list }}"
   loop_control:
@@ -60,7 +60,7 @@
       - __pgpool_down | length == 0
       - __pgpool_rows | length == ansible_play_hosts | length
     fail_msg: >-
-      Pgpool-II does not call every backend up (node id, address, port, status):
+      Pgpool-II does not report every backend as up (node id, address, port, status):
       {{ __pgpool_nodes.stdout_lines | join(' | ') }}. See its log
       (journalctl -u {{ __pgpool_unit }}) and the server's log of the node that is down.
     quiet: true

@@ -4,8 +4,8 @@
     name: "{{ __pgpool_unit }}"
     state: stopped
 
-# One line a server, in the order of the old numbers.
-- name: Remove what it remembers of the servers
+# The file has one line per server, in the order of the old ids.
+- name: Remove Pgpool-II's status file
   ansible.builtin.file:
     path: "{{ pgpool_layout.pgpool_log }}/pgpool_status"
     state: absent

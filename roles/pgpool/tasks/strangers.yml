@@ -1,5 +1,6 @@
 ---
-# A watchdog that is not in the files of one that runs is sent away by it, and ends (WD_REJECT_MESSAGE in watchdog.c).
+# A running watchdog rejects a node that is not in its configuration, which then exits (WD_REJECT_MESSAGE in
+# watchdog.c).
 - name: Ask the watchdog for its nodes
   ansible.builtin.command:
     argv: "{{ __pgpool_watchdog_info }}"
@@ -8,11 +9,11 @@
   become_user: "{{ pgpool_os_user }}"
   register: __pgpool_known
   changed_when: false
-  failed_when: false # one that does not answer says nothing about the others
+  failed_when: false # a watchdog that does not answer is ignored
   check_mode: false
   when: __pgpool_was_running | bool
 
-- name: Say whether all of them know this one
+- name: Record whether a running watchdog does not know this node
   ansible.builtin.set_fact:
     pgpool_is_stranger: >-
       {{ not __pgpool_was_running | bool

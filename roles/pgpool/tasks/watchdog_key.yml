@@ -1,13 +1,13 @@
 ---
-- name: See with which key its watchdog was started
+- name: Read the current watchdog key
   ansible.builtin.slurp:
     src: "{{ __pgpool_restart_file.destination }}"
   register: __pgpool_started_with
-  failed_when: false # a node that has none yet has no other key
+  failed_when: false # a node without the file has no old key
   no_log: "{{ pgpool_secure_logging }}"
 
-# It is there until Pgpool-II has read the new key, also when this run is cut off.
-- name: Note that the watchdog gets another key
+# The marker stays until Pgpool-II has read the new key, even if this run is interrupted.
+- name: Mark that the watchdog key changes
   ansible.builtin.file:
     path: "{{ __pgpool_key_note }}"
     state: touch
@@ -19,7 +19,7 @@
     - __pgpool_started_with.content | b64decode | regex_search(__pgpool_key_line)
       != __pgpool_restart_file.content | regex_search(__pgpool_key_line)
 
-- name: See whether its watchdog has to be restarted with the others'
+- name: Check whether all watchdogs must restart together
   ansible.builtin.stat:
     path: "{{ __pgpool_key_note }}"
   register: __pgpool_other_key

@@ -1,7 +1,7 @@
 ---
 __pgpool_unit: "{{ pgpool_layout.pgpool_service }}.service"
 __pgpool_unit_state: "{{ pgpool_units[pgpool_layout.pgpool_service] | default({}) }}"
-# One that is just being started has read the files as they were, too. What is stopped in between reads the new ones.
+# A service that is still starting has read the old files too. A service stopped during the run reads the new ones.
 __pgpool_was_running: >-
   {{ not pgpool_anew | bool and __pgpool_unit_state.active | default('') in ['active', 'activating', 'reloading'] }}
 __pgpool_some_run: >-
@@ -29,7 +29,7 @@ __pgpool_show_nodes:
   - "--username={{ pgpool_cluster.pgpool.user }}"
   - --dbname=postgres
   - --command=show pool_nodes
-# A member that takes part, with the number of its state before the name of it.
+# Matches an active member: the number of its state, then the state's name.
 __pgpool_member_line: " [0-9]+ (?:LEADER|STANDBY)"
 # Some Pgpool-II was started by this run.
 __pgpool_is_new: >-
@@ -39,7 +39,7 @@ __pgpool_leaders: >-
   {{ ansible_play_hosts | map('extract', hostvars) | selectattr('pgpool_is_leader', 'defined')
   | selectattr('pgpool_is_leader') | map(attribute='inventory_hostname') | list }}
 __pgpool_order: "{{ ansible_play_hosts | difference(__pgpool_leaders) + __pgpool_leaders }}"
-# Ids of the backends that Pgpool-II calls neither up nor waiting (for a first client); the 4th column is its status.
+# Ids of the backends whose status (4th column) is neither "up" nor "waiting" (for a first client).
 __pgpool_rows: "{{ __pgpool_nodes.stdout_lines | default([]) | map('split', ',') | list }}"
 __pgpool_down: "{{ __pgpool_rows | rejectattr('3', 'in', ['up', 'waiting']) | map(attribute='0') | list }}"
 __pgpool_restart_file: "{{ pgpool_manifest | selectattr('destination', 'search', '/pgpool-restart[.]conf$') | first }}"

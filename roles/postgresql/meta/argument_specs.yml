@@ -3,8 +3,8 @@ argument_specs:
   main:
     short_description: PostgreSQL's configuration, the first primary, its roles, databases and extensions
     description:
-      - Makes a database cluster on the initial primary only if no node holds one. Reloads what changed; restarts only
-        what PostgreSQL itself calls pending, standbys first, one at a time.
+      - Creates a database cluster on the initial primary only if no node holds one. Reloads changed files. Restarts
+        only servers with a pending restart, standbys first, one at a time.
     options:
       postgresql_cluster:
         type: dict
@@ -13,23 +13,23 @@ argument_specs:
       postgresql_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       postgresql_files_known:
         type: dict
         default: {}
-        description: Owner, group, mode and checksum of what is there, as the probe reports it; empty looks again.
+        description: >-
+          Owner, group, mode and checksum of existing files, from the probe. If empty, the role checks the files itself.
       postgresql_is_adopted:
         type: bool
         default: false
-        description: >-
-          Whether this node's server is in use and being taken over; role adoption brings its files then.
+        description: Whether this node's server is being adopted. If so, the role adoption installs its files.
       postgresql_left_alone:
         type: list
         elements: str
         default: []
         description: >-
-          Directories above the data and of the archive that were there before and keep their owner and mode, as the
-          probe reports them.
+          Existing directories (the data directory's parent, the archive) that keep their owner and mode, from the
+          probe.
       postgresql_manifest:
         type: list
         elements: dict
@@ -41,15 +41,13 @@ argument_specs:
         elements: dict
         required: true
         description: >-
-          Roles with C(name), C(password), C(attributes) and C(groups), and C(hashed) where the password is what the
-          server stores of it for MD5.
+          Roles with C(name), C(password), C(attributes) and C(groups), and C(hashed) if the password is a stored MD5
+          hash.
       postgresql_databases:
         type: list
         elements: dict
         required: true
-        description: >-
-          Databases with C(name) and C(owner), and for one that is to be made perhaps C(locale), C(encoding) and
-          C(template).
+        description: Databases with C(name) and C(owner). New ones may also have C(locale), C(encoding) and C(template).
       postgresql_locales:
         type: list
         elements: str
@@ -79,7 +77,7 @@ argument_specs:
       postgresql_server:
         type: dict
         required: true
-        description: What this node's server said, as the probe reports it.
+        description: This node's server state, from the probe.
       postgresql_units:
         type: dict
         required: true
@@ -101,26 +99,26 @@ argument_specs:
       postgresql_command:
         type: str
         default: ""
-        description:
-          - The pgmahout binary on the controller, that pauses failover while the primary restarts; empty as in role
-            operation.
+        description: >-
+          The pgmahout binary on the controller, used to pause failover while the primary restarts. If empty, as in the
+          role C(operation).
       postgresql_pauses:
         type: list
         elements: str
         default: []
-        description:
-          - Why automatic failover is paused, of each node where it is. What an earlier run of this role has paused and
-            not ended, because it was cut, this one ends.
+        description: >-
+          The reason of the failover pause on each paused node. A pause left by an interrupted run of this role is
+          ended.
       postgresql_secure_logging:
         type: bool
         default: true
-        description: Hide what holds secrets from the output and the logs.
+        description: Hide secrets in the output and the logs.
       postgresql_wait_seconds:
         type: int
         default: 120
         description: How long to wait for a server that was started or restarted.
   try:
-    short_description: Have PostgreSQL read its new configuration without starting it, and change nothing
+    short_description: Validate the new configuration without starting PostgreSQL, and change nothing
     options:
       postgresql_cluster:
         type: dict
@@ -129,11 +127,11 @@ argument_specs:
       postgresql_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       postgresql_files_known:
         type: dict
         default: {}
-        description: Checksum of what is there, as the probe reports it; what has not changed is not tried.
+        description: Checksums of existing files, from the probe. An unchanged configuration is not validated.
       postgresql_manifest:
         type: list
         elements: dict
@@ -145,30 +143,30 @@ argument_specs:
         default: postgres
         description: Operating system user of the server.
   look_for_locales:
-    short_description: See whether the node has the locales of databases or can make them, and change nothing
+    short_description: Check that the node has or can create the database locales, and change nothing
     options:
       postgresql_locales:
         type: list
         elements: str
         required: true
-        description: Their names.
+        description: Names of the locales.
   look_for_tablespaces:
-    short_description: See whether the directories of tablespaces can be PostgreSQL's, and change nothing
+    short_description: Check that PostgreSQL can own the tablespace directories, and change nothing
     options:
       postgresql_tablespaces:
         type: list
         elements: str
         required: true
-        description: Their paths.
+        description: Paths of the directories.
       postgresql_os_user:
         type: str
         default: postgres
         description: Operating system user of the server.
   make_locales:
-    short_description: Make the locales of databases that the node does not have
+    short_description: Create the missing database locales
     options:
       postgresql_locales:
         type: list
         elements: str
         required: true
-        description: Their names.
+        description: Names of the locales.

@@ -1,5 +1,5 @@
 ---
-- name: Ask what the databases are like that exist
+- name: Read the locales and encodings of the existing databases
   ansible.builtin.command:
     argv: "{{ __postgresql_psql + ['--command=' ~ __postgresql_contents_query] }}"
     chdir: /
@@ -10,7 +10,7 @@
   check_mode: false
   when: postgresql_databases | map('list') | flatten | intersect(['locale', 'encoding']) | length > 0
 
-# The module fails where it cannot change what a database has, so one that exists is not told to it.
+# The module fails if it cannot change a database's locale or encoding, so these are passed only for new databases.
 - name: Create the databases
   community.postgresql.postgresql_db:
     name: "{{ item.name }}"
@@ -32,9 +32,9 @@
   loop_control:
     label: "{{ item.name }}"
 
-- name: Say which databases differ from the inventory and are left as they are
+- name: Report databases that differ from the inventory
   ansible.builtin.debug:
     msg: >-
-      {{ __postgresql_left | join(', ') }}: left as it is, for a database keeps the locale and the encoding that it was
-      made with. To have others, make a new database and copy the old one into it with pg_dump and pg_restore.
+      {{ __postgresql_left | join(', ') }}: left as it is, because a database keeps the locale and encoding that it was
+      created with. To change them, create a new database and copy the old one into it with pg_dump and pg_restore.
   when: __postgresql_left | length > 0

@@ -1,11 +1,11 @@
 ---
-- name: Say what would be made
+- name: Show what would be created
   ansible.builtin.debug:
     msg: "Would make a new cluster in {{ __postgresql_data_directory }}, with roles, databases and extensions."
   changed_when: true
   when: ansible_check_mode
 
-# Beside its place and then moved: an initdb that was killed leaves nothing that looks like a cluster.
+# initdb runs in a sibling directory that is then renamed, so a killed initdb leaves nothing that looks like a cluster.
 - name: Remove what an interrupted run left
   ansible.builtin.file:
     path: "{{ __postgresql_new_data }}"
@@ -31,8 +31,8 @@
   become_user: "{{ postgresql_os_user }}"
   when: not ansible_check_mode
 
-# In the place of an empty directory or of none; one that holds something by now is not replaced.
-- name: Put the database cluster in its place
+# Replaces only a missing or empty directory, never one that has gained content meanwhile.
+- name: Move the database cluster into place
   ansible.builtin.command:
     argv:
       - mv

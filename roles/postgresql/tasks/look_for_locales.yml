@@ -1,5 +1,5 @@
 ---
-- name: See which locales of databases are missing
+- name: Find the missing database locales
   ansible.builtin.command:
     argv: >-
       {{ ['sh', '-c', lookup('ansible.builtin.file', 'make_locales'), 'make_locales', 'look'] + postgresql_locales }}
@@ -8,7 +8,7 @@
   failed_when: false # the next task fails, and says what to do
   check_mode: false
 
-- name: Check that the node can make them
+- name: Check that the node can create the missing locales
   ansible.builtin.assert:
     that:
       - __postgresql_locales.rc == 0

@@ -1,6 +1,6 @@
 ---
-# The role makes a missing directory and takes an empty one of root's. It refuses one that holds files of others.
-- name: Look at the directories of the tablespaces
+# The role creates a missing directory and takes over an empty one owned by root. It refuses one with foreign files.
+- name: Inspect the tablespace directories
   ansible.builtin.command:
     argv: >-
       {{ ['sh', '-c', __postgresql_look_at_tablespaces, postgresql_os_user] + postgresql_tablespaces }}
@@ -8,12 +8,12 @@
   changed_when: false
   check_mode: false
 
-- name: Check that they can be PostgreSQL's
+- name: Check that PostgreSQL can own the tablespace directories
   ansible.builtin.assert:
     that:
       - __postgresql_tablespaces.stdout | length == 0
     fail_msg: >-
-      pgmahout_tablespaces: on {{ inventory_hostname }} {{ __postgresql_tablespaces.stdout_lines | join(', ') }} is no
-      directory below another one that PostgreSQL may have: it holds what belongs to others. Nothing was changed. Name a
-      new directory below it.
+      pgmahout_tablespaces: on {{ inventory_hostname }} {{ __postgresql_tablespaces.stdout_lines | join(', ') }} cannot
+      be given to PostgreSQL: it is a top-level path, or belongs to another user, or is not empty. Nothing was changed.
+      Name a new directory below it.
     quiet: true

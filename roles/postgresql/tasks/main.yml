@@ -1,5 +1,5 @@
 ---
-# One that was there keeps its owner and mode: others may live in it.
+# An existing directory keeps its owner and mode, because other programs may use it.
 - name: Create the directories of the data and of the archive
   pgmahout_place:
     path: "{{ item.path }}"
@@ -24,15 +24,15 @@
   loop: "{{ postgresql_tablespaces }}"
   when: postgresql_ready
 
-- name: Have PostgreSQL judge its configuration
+- name: Validate PostgreSQL's configuration
   ansible.builtin.include_tasks: try.yml
   when: postgresql_ready
 
-- name: See to the locales of the databases
+- name: Create the database locales
   ansible.builtin.include_tasks: make_locales.yml
   when: postgresql_locales | length > 0
 
-- name: Bring PostgreSQL's configuration
+- name: Copy PostgreSQL's configuration
   ansible.builtin.include_role:
     name: rendered_files
   vars:
@@ -44,14 +44,14 @@
     rendered_files_secure_logging: "{{ postgresql_secure_logging }}"
   when: not postgresql_is_adopted
 
-- name: Reload what runs already
+- name: Reload the running servers
   ansible.builtin.meta: flush_handlers
 
-- name: Make the cluster on its first primary
+- name: Create the database cluster on the initial primary
   ansible.builtin.include_tasks: initdb.yml
   when: __postgresql_new_cluster | bool
 
-- name: Bring the scripts that Pgpool-II expects in the data directory
+- name: Copy Pgpool-II's recovery scripts into the data directory
   ansible.builtin.include_role:
     name: rendered_files
   vars:
@@ -80,14 +80,14 @@
     - __postgresql_was_running | bool
     - not postgresql_is_adopted
 
-# One that was cut while the primary restarted; by now perhaps nothing waits for a restart any more.
-- name: End the pause that an earlier run has left
+# That run was interrupted during the primary's restart. No restart may be pending by now, so this is a separate task.
+- name: Resume automatic failover that an earlier run left paused
   ansible.builtin.include_tasks: resume.yml
   when:
     - __postgresql_is_primary | bool
     - __postgresql_was_left_paused | bool
 
-- name: Bring the primary's roles, databases and extensions
+- name: Create the roles, databases and extensions on the primary
   ansible.builtin.include_tasks: objects.yml
   when:
     - __postgresql_is_primary | bool

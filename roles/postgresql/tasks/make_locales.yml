@@ -1,9 +1,9 @@
 ---
-# Without the locale a server neither makes the database nor lets anybody use it, also when it came from the primary.
+# Without the locale a server can neither create the database nor accept connections to it, even as a standby.
 - name: Look for the locales
   ansible.builtin.include_tasks: look_for_locales.yml
 
-- name: Install what makes locales
+- name: Install the package locales
   ansible.builtin.apt:
     name: locales
     state: present
@@ -13,15 +13,15 @@
     - __postgresql_locales.stdout | length > 0
     - not ansible_check_mode
 
-- name: Say which locales would be made
+- name: Show which locales would be created
   ansible.builtin.debug:
-    msg: "Would make the locales of databases that this node has not: {{ __postgresql_locales.stdout }}"
+    msg: "Would make the locales of databases that this node lacks: {{ __postgresql_locales.stdout }}"
   changed_when: true
   when:
     - __postgresql_locales.stdout | length > 0
     - ansible_check_mode
 
-- name: Make the locales
+- name: Create the locales
   ansible.builtin.command:
     argv: >-
       {{ ['sh', '-c', lookup('ansible.builtin.file', 'make_locales'), 'make_locales', 'make'] + postgresql_locales }}
@@ -32,7 +32,7 @@
     - __postgresql_locales.stdout | length > 0
     - not ansible_check_mode
 
-- name: Check that the node has them
+- name: Check that the locales were created
   ansible.builtin.assert:
     that:
       - __postgresql_locales.rc | default(0) == 0

@@ -13,7 +13,7 @@
   delay: 1
   when: not __postgresql_was_running | bool
 
-- name: See to passwords that are stored for MD5
+- name: Convert MD5 passwords to SCRAM
   ansible.builtin.include_tasks: passwords.yml
   when: __postgresql_md5_users | length > 0
 
@@ -53,7 +53,7 @@
     label: "{{ item.name }}"
   no_log: "{{ postgresql_secure_logging }}"
 
-- name: Bring the databases
+- name: Create the missing databases
   ansible.builtin.include_tasks: databases.yml
 
 - name: Create the extensions
@@ -70,9 +70,9 @@
   loop_control:
     label: "{{ item.name }} in {{ item.database }}"
 
-# Every user may call them after "create extension", and pgpool_switch_xlog asks for no rights. A database that was made
-# from template1 has the extension, too.
-- name: Ask for the databases
+# After "create extension" every user may call Pgpool-II's functions, and pgpool_switch_xlog checks no privileges. A
+# database created from template1 has the extension too.
+- name: List the databases
   ansible.builtin.command:
     argv: "{{ __postgresql_psql + ['--command=' ~ __postgresql_databases_query] }}"
     chdir: /
@@ -82,7 +82,7 @@
   changed_when: false
   check_mode: false
 
-- name: Leave the functions of Pgpool-II to superusers
+- name: Restrict Pgpool-II's functions to superusers
   ansible.builtin.command:
     argv: "{{ __postgresql_psql + ['--set=ON_ERROR_STOP=1'] }}"
     stdin: "{{ __postgresql_revoke_script }}"
@@ -93,4 +93,4 @@
   become_user: "{{ postgresql_os_user }}"
   register: __postgresql_revoked
   changed_when: __postgresql_revoked.stdout | default('') | length > 0
-  check_mode: false # it only says then what it would revoke
+  check_mode: false # in check mode the script only lists what it would revoke

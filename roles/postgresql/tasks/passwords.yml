@@ -1,6 +1,6 @@
 ---
-# Pgpool-II lets nobody in by an MD5 hash, and the module that makes the roles leaves one of the same password as it is.
-- name: Say whose passwords would be stored anew
+# Pgpool-II cannot authenticate with an MD5 hash, and postgresql_user keeps an MD5 hash if the password is unchanged.
+- name: Show which passwords would be converted to SCRAM
   ansible.builtin.debug:
     msg: >-
       Would store for SCRAM, not for MD5: the passwords of {{ __postgresql_md5_users | map(attribute='name')
@@ -8,7 +8,7 @@
   changed_when: true
   when: ansible_check_mode
 
-- name: Store passwords for SCRAM that are stored for MD5
+- name: Store MD5 passwords as SCRAM verifiers
   ansible.builtin.command:
     argv: "{{ __postgresql_psql + ['--set=ON_ERROR_STOP=1'] }}"
     stdin: |

@@ -1,5 +1,5 @@
 ---
-- name: Ask the server what its files hold
+- name: Ask the server for pending restarts and configuration errors
   ansible.builtin.command:
     argv: "{{ __postgresql_psql + ['--command=select pg_sleep(0.5)', '--command=' ~ __postgresql_files_query] }}"
     chdir: /
@@ -10,7 +10,7 @@
   check_mode: false
   when: postgresql_reloaded is defined or postgresql_server.pending_restart | length > 0
 
-- name: Say what is pending
+- name: Record the pending parameters and errors
   ansible.builtin.set_fact:
     postgresql_pending: "{{ __postgresql_seen.pending }}"
     postgresql_errors: "{{ __postgresql_seen.errors }}"
@@ -20,7 +20,7 @@
       from_json }}
 
 # PostgreSQL keeps the old values when a file is wrong, and only its log says so.
-- name: Give the server its old files back where it refuses new ones
+- name: Restore the old files if the server rejected the new ones
   ansible.builtin.include_role:
     name: rendered_files
     tasks_from: put_back
@@ -40,7 +40,7 @@
     fail_msg: "{{ rendered_files_refused | default('') }}"
     quiet: true
 
-- name: Say what waits for a restart of the primary
+- name: List the parameters that need a restart of the primary
   ansible.builtin.debug:
     msg: >-
       {{ __postgresql_waiting | map(attribute='name') | join(', ') }} will take effect on the primary
@@ -55,9 +55,9 @@
     - __postgresql_waiting | length > 0
     - not postgresql_restart_primary
 
-# All nodes take every turn, and only the one whose turn it is does something: so the turns come in the order of the
-# list. With the condition on the include itself they would come in the order in which the nodes answered.
-- name: Restart one node after the other
+# Every node runs every iteration, and only the selected node acts. That keeps the order of the list; with the condition
+# on the include itself, nodes would go in the order in which they answered.
+- name: Restart PostgreSQL, one node at a time
   ansible.builtin.include_tasks: turn.yml
   loop: "{{ __postgresql_order }}"
   loop_control:

@@ -3,12 +3,12 @@
   ansible.builtin.include_tasks: restart_server.yml
   when: not __postgresql_is_primary | bool
 
-# Whoever took its place meanwhile would have parameters of its own, and this one might not start as its standby.
-- name: Restart the primary while nobody may take its place
+# A standby promoted meanwhile would have different parameters, and this server might not start as its standby.
+- name: Restart the primary with automatic failover paused
   when: __postgresql_is_primary | bool
   block:
-    # Else it does so when it stops, and nobody can write meanwhile.
-    - name: Let it write its memory to disk
+    # Otherwise the shutdown checkpoint does this work while clients cannot write.
+    - name: Run a checkpoint
       ansible.builtin.command:
         argv: "{{ __postgresql_psql + ['--command=CHECKPOINT'] }}"
         chdir: /
@@ -25,10 +25,10 @@
         operation_words: [--reason, "{{ __postgresql_pause_reason }}"]
         operation_command: "{{ postgresql_command }}"
 
-    - name: Restart it
+    - name: Restart the primary
       ansible.builtin.include_tasks: restart_server.yml
   always:
-    - name: End the pause, where it is not somebody else's
+    - name: Resume automatic failover, unless it was paused for another reason
       ansible.builtin.include_tasks: resume.yml
       when: >-
         __postgresql_was_left_paused | bool

@@ -4,10 +4,10 @@
     name: "{{ __postgresql_unit }}"
     state: restarted
   register: __postgresql_restarted
-  failed_when: false # it gets its old files back then
+  failed_when: false # on failure the old files are restored below
   when: postgresql_cluster.patroni is not defined
 
-# A Patroni that stops gives the leader's key away.
+# Restarting Patroni itself would release the leader key.
 - name: Have Patroni restart PostgreSQL
   ansible.builtin.command:
     argv: ["{{ postgresql_layout.libexec }}/guard", restart]
@@ -15,10 +15,10 @@
   become: true
   become_user: "{{ postgresql_os_user }}"
   changed_when: true
-  failed_when: false # it gets its old files back then
+  failed_when: false # on failure the old files are restored below
   when: postgresql_cluster.patroni is defined
 
-- name: Wait until the server is back, a standby streaming again
+- name: Wait until the server answers and, if a standby, streams
   ansible.builtin.command:
     argv: "{{ __postgresql_psql + ['--command=' ~ __postgresql_back_query] }}"
     chdir: /
@@ -26,7 +26,7 @@
   become_user: "{{ postgresql_os_user }}"
   register: __postgresql_back
   changed_when: false
-  failed_when: false # one that runs and does not stream is another matter than one that does not start
+  failed_when: false # "does not stream" and "did not start" are handled separately below
   until: __postgresql_back.stdout | default('') == 't'
   retries: "{{ postgresql_wait_seconds }}"
   delay: 1
@@ -34,8 +34,8 @@
     - not ansible_check_mode
     - __postgresql_restarted.msg is not defined
 
-# Of who may connect it has been told before, by a reload.
-- name: Give it its old configuration back where it does not start
+# Only postgresql.conf: the server has already accepted the access rules in a reload.
+- name: Restore the old configuration if PostgreSQL did not start
   ansible.builtin.include_role:
     name: rendered_files
     tasks_from: put_back

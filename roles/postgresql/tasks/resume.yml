@@ -1,5 +1,5 @@
 ---
-- name: Go on with automatic failover
+- name: Resume automatic failover
   ansible.builtin.include_role:
     name: operation
     apply: {delegate_to: localhost, become: false}

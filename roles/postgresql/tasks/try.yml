@@ -1,6 +1,6 @@
 ---
-# A reload tells nobody of a value that the server does not take, and the next start fails on every node.
-- name: Have the server read its new configuration, without starting it
+# A reload does not report an invalid value to the caller, and the next start would fail on every node.
+- name: Validate the new configuration without starting the server
   ansible.builtin.command:
     argv:
       - sh
@@ -18,17 +18,17 @@
   changed_when: false
   failed_when: false # the next task fails, and says what to do
   check_mode: false
-  no_log: true # the node's journal keeps what a module is given, and commands in the file may hold keys
+  no_log: true # the node's journal logs module arguments, and commands in the file may hold keys
   when:
     - __postgresql_configuration.content is defined
     - __postgresql_known_configuration != __postgresql_configuration.content | string | hash('sha1')
 
-- name: Check that PostgreSQL would start with it
+- name: Check that PostgreSQL would start with the new configuration
   ansible.builtin.assert:
     that:
       - __postgresql_trial.rc | default(0) == 0
     fail_msg: >-
-      PostgreSQL would not start with its new configuration, so every node keeps the one that it has:
-      {{ __postgresql_trial.stderr_lines | default([]) | join(' ') }} Set it right in pgmahout_postgresql_settings, or
-      bring to the nodes what is missing there; then run again.
+      PostgreSQL would not start with its new configuration, so every node keeps the one that it has: {{
+      __postgresql_trial.stderr_lines | default([]) | join(' ') }} Correct pgmahout_postgresql_settings, or install what
+      is missing on the nodes; then run again.
     quiet: true

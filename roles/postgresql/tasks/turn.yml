@@ -1,11 +1,11 @@
 ---
-- name: Restart the node whose turn it is
+- name: Restart PostgreSQL on the next node
   ansible.builtin.include_tasks:
     file: restart.yml
     apply:
       when: postgresql_turn == inventory_hostname
 
-- name: End where it does not start with its new files
+- name: Stop the run if the service did not start with its new files
   ansible.builtin.include_role:
     name: rendered_files
     tasks_from: end_turn

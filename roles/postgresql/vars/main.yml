@@ -2,7 +2,7 @@
 __postgresql_is_primary: "{{ inventory_hostname == postgresql_primary }}"
 __postgresql_was_running: "{{ postgresql_server.in_recovery is defined }}"
 __postgresql_data_directory: "{{ postgresql_cluster.postgresql.data_directory }}"
-# Named like a clone's, which removes what a run has left there.
+# The same name as a clone's work directory, so that a clone removes leftovers too.
 __postgresql_new_data: "{{ __postgresql_data_directory }}.pgmahout-new"
 # The parent belongs to the server's user: a clone is made beside the data directory and then swapped in.
 __postgresql_directories:
@@ -10,7 +10,7 @@ __postgresql_directories:
     mode: "0750"
   - path: "{{ postgresql_cluster.postgresql.archive_directory }}"
     mode: "0700"
-# Names those of its arguments that are not the user's ($0), nor missing, nor empty and root's.
+# Prints each argument, unless it is missing, owned by the user ($0), or empty and owned by root.
 __postgresql_look_at_tablespaces: |
   for place; do
     case $place in /*/*) ;; *) echo "$place"; continue ;; esac
@@ -30,13 +30,13 @@ __postgresql_is_in_service: >-
   {{ __postgresql_unit_state.active | default('') == 'active' and __postgresql_unit_state.file | default('') ==
   'enabled' }}
 __postgresql_new_cluster: "{{ not postgresql_cluster_exists and __postgresql_is_primary | bool }}"
-# A stopped node that would come up as primary and is not the one must not be started. One that is fenced does not
-# start: role standbys sees to it.
+# A stopped node that would start as a second primary must not be started. A fenced node cannot start; the role standbys
+# handles it.
 __postgresql_may_start: >-
   {{ __postgresql_is_primary | bool or (postgresql_data.state == 'cluster' and postgresql_data.standby
   and postgresql_data.fence | default('') | length == 0) }}
-# For sessions that send passwords: nothing writes their statements down, neither the server's log nor the views that
-# others may read. An extension that is not loaded takes its parameter as well.
+# For sessions that send passwords: keeps their statements out of the server's log and the statistics views. The
+# parameter of an extension is accepted even if the extension is not loaded.
 __postgresql_silent_options: >-
   -c password_encryption=scram-sha-256 -c standard_conforming_strings=on -c track_activities=off -c log_statement=none
   -c log_min_duration_statement=-1 -c log_min_duration_sample=-1 -c log_transaction_sample_rate=0
@@ -52,20 +52,20 @@ __postgresql_psql:
   - "--port={{ postgresql_cluster.postgresql.port }}"
   - "--username={{ postgresql_cluster.postgresql.superuser }}"
   - --dbname=postgres
-# Not template0, and none that a "drop database" has left half (datconnlimit -2).
+# Excludes template0 and databases left by an interrupted "drop database" (datconnlimit -2).
 __postgresql_databases_query: >-
   select coalesce(json_agg(datname order by datname), '[]') from pg_database where datallowconn and datconnlimit <> -2
 __postgresql_contents_query: >-
   select json_object_agg(datname, json_build_array(datcollate, datctype, pg_encoding_to_char(encoding)))
   from pg_database
-# Of each database that exists how it sorts text, its kinds of characters and its encoding.
+# Collation, ctype and encoding of each existing database.
 __postgresql_there: "{{ __postgresql_contents.stdout | default('{}') | from_json }}"
-# PostgreSQL makes a database that differs from its template in these only from template0.
+# A database that differs from template1 in these can only be created from template0.
 __postgresql_differs_from_template1: >-
   {{ 'template1' in __postgresql_there and [item.locale | default(__postgresql_there.template1[0]),
   item.locale | default(__postgresql_there.template1[1]), item.encoding | default(__postgresql_there.template1[2])]
   != __postgresql_there.template1 }}
-# "de_DE.utf8" is "de_DE.UTF-8", and of "POSIX" PostgreSQL makes "C".
+# "de_DE.utf8" equals "de_DE.UTF-8", and PostgreSQL stores "POSIX" as "C".
 __postgresql_left: >-
   {%- set left = [] -%}
   {%- for wanted in postgresql_databases if wanted.name in __postgresql_there -%}
@@ -83,14 +83,14 @@ __postgresql_no_locale: >-
   {{ inventory_hostname }} lacks a locale that databases use, and cannot make it:
   {{ __postgresql_locales.stderr_lines | default([]) | join(' ') }}. Correct the locale in pgmahout_databases, or make
   it there (on EL by a package like glibc-langpack-de), then run again.
-# What everybody may execute of the extension pgpool_recovery in the database that psql is connected to.
+# One REVOKE for each function of pgpool_recovery that PUBLIC may execute in the current database.
 __postgresql_revoke_query: >-
   select format('revoke execute on function %s from public', p.oid::regprocedure) from pg_extension e
   join pg_depend d on d.refclassid = 'pg_extension'::regclass and d.refobjid = e.oid and d.deptype = 'e'
   join pg_proc p on d.classid = 'pg_proc'::regclass and d.objid = p.oid
   where e.extname = 'pgpool_recovery'
   and exists (select from aclexplode(coalesce(p.proacl, acldefault('f', p.proowner))) where grantee = 0) order by 1;
-# Versions of Ansible differ in what a backslash inside of an expression is.
+# Ansible releases differ in how they read a backslash in an expression.
 __postgresql_backslash: "\\"
 __postgresql_revoke_script: |
   {% for name in __postgresql_all_databases.stdout | default('[]') | from_json %}
@@ -101,8 +101,8 @@ __postgresql_revoke_script: |
   \gexec
   {% endif %}
   {% endfor %}
-# pg_file_settings calls a parameter that needs a restart an error too; it is none here. A parameter that was taken out
-# of the file has no row of its own: its name stands in the message only.
+# pg_file_settings also reports a parameter that needs a restart as an error; this query does not. A parameter removed
+# from the file has no row of its own: its name appears only in the message.
 __postgresql_files_query: >-
   select json_build_object(
   'pending', (select coalesce(json_agg(json_build_object('name', s.name, 'live', s.setting, 'file', f.setting)
@@ -117,7 +117,7 @@ __postgresql_files_query: >-
   select concat('pg_hba.conf:', line_number, ': ', error) from pg_hba_file_rules where error is not null) e))
 __postgresql_back_query: >-
   select not pg_is_in_recovery() or exists (select from pg_stat_wal_receiver where status = 'streaming')
-# By its reason a run knows the pause that one before it could not end from somebody else's.
+# This reason lets a run tell a pause left by an earlier run from any other pause.
 __postgresql_pause_reason: site.yml restarts the primary for its new parameters
 __postgresql_was_left_paused: "{{ postgresql_pauses | unique | list == [__postgresql_pause_reason] }}"
 # A standby does not start with one of these lower than on its primary; so when one is lowered, the primary goes first.

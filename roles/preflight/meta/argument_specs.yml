@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Stop before anything is changed if a machine or the network is not as it must be
+    short_description: Stop before any change if a machine or the network is unfit
     options:
       preflight_cluster:
         type: dict
@@ -18,15 +18,15 @@ argument_specs:
       preflight_probe:
         type: dict
         required: true
-        description: What the node said, as the probe of role cluster_state reports it.
+        description: The result of the role cluster_state's probe for this node.
       preflight_minimum_memory_mb:
         type: int
         default: 900
-        description: Least memory of a node.
+        description: Minimum memory of a node, in MiB.
       preflight_minimum_free_mb:
         type: int
         default: 1024
-        description: Least free space for the data and for the archive.
+        description: Minimum free space for the data and for the archive, in MiB.
       preflight_own_package:
         type: bool
         default: false
@@ -35,4 +35,4 @@ argument_specs:
         type: int
         default: 10
         description: >-
-          Most seconds by which the clocks may differ. They are read one after the other, so a few seconds mean nothing.
+          Maximum clock difference in seconds. The clocks are read one after another, so a few seconds mean nothing.

@@ -3,7 +3,7 @@ galaxy_info:
   role_name: preflight
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Stop before anything is changed if a machine or the network is not as it must be
+  description: Stop before any change if a machine or the network is unfit
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

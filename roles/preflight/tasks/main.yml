@@ -16,7 +16,7 @@
       machine to a newer release.
     quiet: true
 
-- name: Check that the machines are different machines
+- name: Check that machine ids and host names are unique
   ansible.builtin.assert:
     that:
       - __preflight_machine_ids | unique | length == __preflight_machine_ids | length
@@ -64,7 +64,7 @@
       {{ preflight_minimum_free_mb }} each).
     quiet: true
 
-- name: Check that the ports are free, or ours
+- name: Check that no other program uses our ports
   ansible.builtin.assert:
     that:
       - __preflight_taken | length == 0
@@ -75,6 +75,6 @@
       pgmahout_stats_port, pgmahout_health_port).
     quiet: true
 
-- name: Check that nobody else answers at the VIP
+- name: Check that no other machine uses the VIP
   ansible.builtin.include_tasks: vip.yml
   when: not __preflight_vip_is_ours | bool

@@ -1,18 +1,18 @@
 ---
-# A connection attempt, whatever becomes of it, makes the kernel ask the network who has the address; the answer is in
-# its neighbour table. This needs no ping on the node, and sees hosts that drop ping.
-- name: Call the VIP
+# Any connection attempt makes the kernel resolve the address, and the answer appears in its neighbour table. This needs
+# no ping on the node, and finds hosts that drop pings.
+- name: Try to connect to the VIP
   ansible.builtin.wait_for:
     host: "{{ preflight_cluster.vip }}"
     port: "{{ preflight_cluster.pgpool.port }}"
     connect_timeout: 1
     timeout: 2
   register: __preflight_call
-  failed_when: false # nobody shall answer
+  failed_when: false # no answer is expected
   check_mode: false
   run_once: true
 
-- name: Look who answered
+- name: Look up the VIP in the neighbour table
   ansible.builtin.command:
     argv: [ip, neigh, show, to, "{{ preflight_cluster.vip }}"]
   register: __preflight_neighbour
@@ -20,7 +20,7 @@
   check_mode: false
   run_once: true
 
-- name: Check that it was nobody
+- name: Check that no machine answered at the VIP
   ansible.builtin.assert:
     that:
       - "'lladdr' not in __preflight_neighbour.stdout"

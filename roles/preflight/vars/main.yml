@@ -22,7 +22,7 @@ __preflight_host_names: "{{ __preflight_facts | map(attribute='fqdn') | list }}"
 __preflight_clocks: "{{ __preflight_facts | map(attribute='date_time.epoch') | map('int') | list }}"
 __preflight_addresses: >-
   {{ ansible_facts['all_ipv4_addresses'] | default([]) + ansible_facts['all_ipv6_addresses'] | default([]) }}
-# Whoever of ours holds the VIP is the leader; anybody else is a conflict.
+# If one of our nodes holds the VIP, it is the leader. Any other holder is a conflict.
 __preflight_vip_is_ours: >-
   {{ preflight_cluster.vip in (__preflight_facts | map(attribute='all_ipv4_addresses', default=[]) | flatten
   + __preflight_facts | map(attribute='all_ipv6_addresses', default=[]) | flatten) }}

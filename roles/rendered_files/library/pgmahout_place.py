@@ -1,6 +1,6 @@
 #!/usr/bin/python
 # Part of pgmahout, under the PostgreSQL License (see LICENSE).
-"""Puts a file or a directory in its place, and lets no link lead root to another one."""
+"""Installs a file or directory as root without following symlinks that another user could have created."""
 from __future__ import absolute_import, division, print_function
 
 __metaclass__ = type
@@ -8,23 +8,23 @@ __metaclass__ = type
 DOCUMENTATION = r"""
 ---
 module: pgmahout_place
-short_description: Put a file or a directory in its place, through no link of somebody else's
+short_description: Install a file or directory without following untrusted symlinks
 description:
-  - Of a path below a directory that another user may write, root must believe no name twice. Here each directory is opened
-    from the one before it, and owner, mode and content are given to what is open.
-  - A link on the way is followed where root alone may have made it. Elsewhere it is refused. In the place of the file
-    itself a link is replaced.
-  - Missing directories on the way belong to whoever owns the one that they are in.
+  - Below a directory that another user may write, a name can change between two uses. So each directory is opened
+    relative to its parent, and owner, mode and content are set through the open descriptor.
+  - A symlink in the path is followed only if root alone could have created it; otherwise the module fails. A symlink at
+    the file's own path is replaced.
+  - Missing parent directories are created with the owner of the directory above them.
 options:
   path:
-    description: Where it belongs.
+    description: Destination path.
     type: path
     required: true
   content:
     description: The file's content in Base64. Without it a directory is made.
     type: str
   owner:
-    description: Its user. Without it nothing changes hands.
+    description: Owning user. If omitted, the owner is unchanged.
     type: str
   group:
     description: Its group.
@@ -34,16 +34,17 @@ options:
     type: str
     required: true
   validate:
-    description: Command that judges the file before it is put in place, with C(%s) for a copy of it.
+    description: Command that validates the file before it is installed; C(%s) stands for a copy of the file.
     type: str
   hidden:
     description:
-      - Regular expression in any case. Of each line that it is found in, what follows may hold a secret and is left out of
-        the difference. Marks stand there that differ where the lines do.
+      - Case-insensitive regular expression. In each matching line, the text after the match may be secret and is masked
+        in the diff. The markers differ where the lines do.
     type: str
     default: ""
   keep:
-    description: Directory of root's where a file that is replaced stays, below the same path. Without it none does.
+    description: >-
+      Root-owned directory in which a replaced file is saved under its full path. If omitted, no copy is saved.
     type: path
 attributes:
   check_mode:
@@ -67,7 +68,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 path:
-  description: Where it is.
+  description: The destination path.
   returned: always
   type: str
 """
@@ -89,17 +90,17 @@ MOST_LINKS = 40  # as the kernel
 
 
 class Refused(Exception):
-    """A place that root must not touch; says why, and what to do."""
+    """A path that root must not touch. The message gives the reason and the remedy."""
 
 
 def is_roots(fd):
-    """Whether root alone may have made what is in the directory."""
+    """Whether only root can have created the directory's entries."""
     status = os.fstat(fd)
     return status.st_uid == 0 and not status.st_mode & 0o022
 
 
 def make_directory(name, parent):
-    """One on the way."""
+    """Creates a missing directory with its parent's owner, and returns it open."""
     os.mkdir(name, 0o755, dir_fd=parent)
     status = os.fstat(parent)
     made = os.open(name, DIRECTORY, dir_fd=parent)
@@ -109,7 +110,7 @@ def make_directory(name, parent):
 
 
 def open_directory(path, makes):
-    """The directory, open. Raises FileNotFoundError where one is missing that may not be made."""
+    """Opens the directory. Raises FileNotFoundError if a part is missing and `makes` is false."""
     fd, trusted, links = os.open("/", DIRECTORY), True, 0
     names = path.split("/")
     while names:
@@ -146,7 +147,7 @@ def ids(params):
 
 
 def give(fd, path, owner, mode):
-    """To its owner, with its mode, and what SELinux calls such a path."""
+    """Sets the owner, the mode and the path's default SELinux context."""
     os.fchown(fd, *owner)
     os.fchmod(fd, mode)
     try:
@@ -160,14 +161,14 @@ def give(fd, path, owner, mode):
 
 
 def has(fd, owner, mode):
-    """Whether it belongs to them, with that mode."""
+    """Whether the file has that owner and mode."""
     status = os.fstat(fd)
     return all(want in (-1, now) for want, now in zip(owner, (status.st_uid, status.st_gid))) \
         and stat.S_IMODE(status.st_mode) == mode
 
 
 def shown(text, other, hidden, mark):
-    """The text without what may hold a secret; `mark` stands where `other` has no such line."""
+    """The text with possible secrets masked; `mark` is used for lines that `other` lacks."""
     known = set(other.splitlines())
     lines = []
     for line in text.splitlines():
@@ -179,7 +180,7 @@ def shown(text, other, hidden, mark):
 
 
 def difference(path, before, after, hidden):
-    """As --diff prints it."""
+    """The diff in the form that --diff expects."""
     before, after = before.decode("utf-8", "replace"), after.decode("utf-8", "replace")
     if hidden:
         pattern = re.compile(hidden, re.IGNORECASE)
@@ -189,7 +190,7 @@ def difference(path, before, after, hidden):
 
 
 def judge(module, content):
-    """Ends the module where the command does not like the file."""
+    """Fails the module if the validate command rejects the content."""
     command = module.params["validate"]
     if not command:
         return
@@ -198,12 +199,12 @@ def judge(module, content):
         copy.flush()
         code, out, error = module.run_command([copy.name if word == "%s" else word for word in shlex.split(command)])
     if code != 0:
-        module.fail_json(msg="%s is not put in place, for %s does not take it: %s" % (
+        module.fail_json(msg="%s was not installed because %s rejects it: %s" % (
             module.params["path"], command, (error or out).strip()))
 
 
 def look(name, parent, owner, mode):
-    """What the file holds, and whether it is a file of that owner and mode. A link holds nothing."""
+    """The file's content, and whether it has that owner and mode. A symlink counts as missing."""
     try:
         fd = os.open(name, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK | os.O_CLOEXEC, dir_fd=parent)
     except (IOError, OSError) as error:
@@ -212,12 +213,12 @@ def look(name, parent, owner, mode):
         raise
     with os.fdopen(fd, "rb") as file:
         if not stat.S_ISREG(os.fstat(fd).st_mode):
-            raise Refused("%s is no file" % name)
+            raise Refused("%s is not a regular file" % name)
         return file.read(), has(fd, owner, mode)
 
 
 def write(path, parent, content, owner, mode):
-    """Whole or not at all, also when the power fails."""
+    """Writes the file atomically and durably."""
     name = os.path.basename(path)
     draft = ".%s.%d.pgmahout" % (name, os.getpid())
     sink = os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600, dir_fd=parent)
@@ -235,7 +236,7 @@ def write(path, parent, content, owner, mode):
 
 
 def keep(directory, path, content):
-    """What is replaced, for root alone."""
+    """Saves the replaced content, readable by root only."""
     place = directory + path
     if not os.path.isdir(os.path.dirname(place)):
         os.makedirs(os.path.dirname(place), 0o700)
@@ -245,7 +246,7 @@ def keep(directory, path, content):
 
 
 def place_file(module, content, owner, mode):
-    """Whether something changes, and the difference."""
+    """Installs the file. Returns whether it changed, and the diff."""
     path = module.params["path"]
     try:
         parent = open_directory(os.path.dirname(path), not module.check_mode)
@@ -263,7 +264,7 @@ def place_file(module, content, owner, mode):
 
 
 def place_directory(module, owner, mode):
-    """The same for a directory."""
+    """Like place_file, for a directory."""
     path = module.params["path"]
     try:
         fd = open_directory(path, not module.check_mode)
@@ -295,7 +296,7 @@ def main():
         except KeyError as error:
             if not module.check_mode:
                 raise Refused("%s is to belong to a user or group that is not there: %s" % (path, error))
-            owner = (-2, -2)  # whom a package will bring
+            owner = (-2, -2)  # a package will create the user later
         if params["content"] is None:
             changed, told = place_directory(module, owner, mode)
         else:

@@ -1,16 +1,16 @@
 ---
 argument_specs:
   main:
-    short_description: Bring the rendered files of one stage to the node
+    short_description: Copy the rendered files of one stage to the node
     description:
-      - The one place where rendered files are copied. Only what differs in content, owner, group or mode is touched;
-        each file notifies the topic that its C(on_change) names.
+      - All rendered files are copied by this role. It touches only files that differ in content, owner, group or mode.
+        Each file notifies the handler topic in its C(on_change).
     options:
       rendered_files_stage:
         type: str
         required: true
         choices: [system, node, postgresql, pgpool, recovery, proxy, backup, monitoring, etcd]
-        description: Which of the files.
+        description: The stage whose files are handled.
       rendered_files_manifest:
         type: list
         elements: dict
@@ -20,28 +20,28 @@ argument_specs:
       rendered_files_known:
         type: dict
         default: {}
-        description:
-          - Owner, group, mode and checksum of what is there, by path, as the probe of role cluster_state reports it.
-            Empty makes the role look for itself.
+        description: >-
+          Owner, group, mode and checksum of existing files, by path, from the probe of the role cluster_state. If
+          empty, the role checks the files itself.
       rendered_files_read:
         type: dict
         default: {}
-        description:
-          - When the service that runs last read its files, in seconds since 1970, by the topic that they notify. A file
-            that is newer notifies its topic although it needs no copying.
+        description: >-
+          When the running service last read its files, in seconds since 1970, by handler topic. A newer file notifies
+          its topic even if it needs no copying, because a run may have stopped between copy and reload.
       rendered_files_secure_logging:
         type: bool
         default: true
-        description: Hide the files that hold secrets from the output, with their differences.
+        description: Hide files that contain secrets, and their diffs, in the output.
   put_back:
-    short_description: Give a service that does not take its new files the old ones back
+    short_description: Restore the old files of a service that rejects its new ones
     description:
-      - Notes in C(rendered_files_refused) what the service says and how it goes on. Whoever calls it ends the run.
+      - Sets C(rendered_files_refused) to the service's error and its current state. The caller must fail the run.
     options:
       rendered_files_stage:
         type: str
         required: true
-        description: Which of the files.
+        description: The stage whose files are handled.
       rendered_files_manifest:
         type: list
         elements: dict
@@ -56,29 +56,29 @@ argument_specs:
         type: str
         required: true
         choices: [reloaded, restarted]
-        description: How it reads its old files again.
+        description: Whether the service is C(reloaded) or C(restarted) to read its old files.
       rendered_files_since:
         type: float
         required: true
         description: >-
-          When the service last took its files, in seconds since 1970. Files that were replaced later are put back.
+          When the service last read its files, in seconds since 1970. Files replaced after that are restored.
       rendered_files_which:
         type: str
         default: .
-        description: Regular expression for the paths of files that may be put back.
+        description: Regular expression for the paths of the files that may be restored.
       rendered_files_problem:
         type: str
         default: ""
-        description: What the service says; if not given, the last lines of its journal.
+        description: The service's error message; by default the last lines of its journal.
   end_turn:
-    short_description: End the run where a service did not come up with its new files on the node whose turn it was
+    short_description: Fail a rolling restart if the service did not start with its new files on a node
     description:
-      - All other nodes that have not restarted with these files get the old ones back as well.
+      - The old files are also restored on all nodes that have not restarted yet.
     options:
       rendered_files_stage:
         type: str
         required: true
-        description: Which of the files.
+        description: The stage whose files are handled.
       rendered_files_manifest:
         type: list
         elements: dict
@@ -93,22 +93,22 @@ argument_specs:
         type: str
         required: true
         choices: [reloaded, restarted]
-        description: How it reads its old files again.
+        description: Whether the service is C(reloaded) or C(restarted) to read its old files.
       rendered_files_since:
         type: float
         required: true
         description: >-
-          When the service last took its files, in seconds since 1970. Files that were replaced later are put back.
+          When the service last read its files, in seconds since 1970. Files replaced after that are restored.
       rendered_files_which:
         type: str
         default: .
-        description: Regular expression for the paths of files that may be put back.
+        description: Regular expression for the paths of the files that may be restored.
       rendered_files_turn:
         type: str
         required: true
-        description: The node whose turn it was.
+        description: The node that was just restarted.
       rendered_files_order:
         type: list
         elements: str
         required: true
-        description: The nodes in the order of their turns.
+        description: The nodes in restart order.

@@ -3,7 +3,7 @@ galaxy_info:
   role_name: rendered_files
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Bring the rendered files of one stage to the node
+  description: Copy the rendered files of one stage to the node
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

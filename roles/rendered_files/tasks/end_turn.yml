@@ -1,7 +1,7 @@
 ---
-# Where nodes are restarted one after the other, all have their new files already. Those whose turn has not come would
-# not start with them after a crash either.
-- name: Put the old files back where the service still runs with them
+# In a rolling restart all nodes already have their new files. The nodes not yet restarted would fail to start with them
+# after a crash too.
+- name: Restore the old files on the nodes that have not restarted
   ansible.builtin.include_tasks: put_back.yml
   vars:
     rendered_files_problem: "it does not start with them on {{ rendered_files_turn }}"

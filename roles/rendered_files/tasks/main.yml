@@ -20,7 +20,7 @@
       {{ __rendered_files_wanted | selectattr('destination', 'match', item ~ '/[^/]+$') | first }}
   loop: "{{ __rendered_files_there.skipped_paths | default({}) | list }}"
 
-# Loops go over names: of each item the whole is printed with -v, and a file's content may hold keys.
+# The loops run over paths, because -v prints each item in full and a file's content may hold keys.
 - name: "Copy the files of stage {{ rendered_files_stage }}"
   pgmahout_place: &rendered_files_copy
     path: "{{ item }}"
@@ -34,13 +34,13 @@
   loop: "{{ __rendered_files_to_copy | rejectattr('secret') | map(attribute='destination') | list }}"
   notify: "{{ __rendered_files_file.on_change }}"
 
-- name: "Copy the files that hold secrets of stage {{ rendered_files_stage }}"
+- name: "Copy the secret files of stage {{ rendered_files_stage }}"
   pgmahout_place: *rendered_files_copy
   loop: "{{ __rendered_files_to_copy | selectattr('secret') | map(attribute='destination') | list }}"
   no_log: "{{ rendered_files_secure_logging }}"
   notify: "{{ __rendered_files_file.on_change }}"
 
-- name: "See to files that were copied earlier and that no service has read, of stage {{ rendered_files_stage }}"
+- name: "Notify services that have not read their current files of stage {{ rendered_files_stage }}"
   ansible.builtin.debug:
     msg: "{{ item }} is newer than the last {{ __rendered_files_file.on_change | replace('_', ' of ') }}"
   loop: "{{ __rendered_files_unread | map(attribute='destination') | list }}"

@@ -2,8 +2,8 @@
 __rendered_files_wanted: "{{ rendered_files_manifest | selectattr('stage', 'equalto', rendered_files_stage) | list }}"
 __rendered_files_directories: >-
   {{ __rendered_files_wanted | map(attribute='destination') | map('dirname') | unique | list }}
-# Destinations that are not there, or not as they should be: first by what is known, then by what "find" found. On a
-# cluster that is in order this takes no round trip, where a loop of copies would take two for each file.
+# Destinations that are missing or differ, by the probe's data and then by the result of "find". On an up-to-date
+# cluster this needs no round trip, whereas a loop of copies would need two per file.
 __rendered_files_differing: >-
   {%- set known = dict(rendered_files_known) -%}
   {%- for file in __rendered_files_there.files | default([]) -%}
@@ -19,8 +19,8 @@ __rendered_files_differing: >-
   {%- endif -%}
   {%- endfor -%}
   {{- differing -}}
-# Files as they should be that their service has not read: a run ended between copying and reloading. One from the
-# future is left alone, or a clock that was wrong once would make every run reload.
+# Up-to-date files that their service has not read, because a run stopped between copy and reload. Files dated in the
+# future are ignored; otherwise a clock that was wrong once would cause a reload in every run.
 __rendered_files_unread: >-
   {%- set unread = [] -%}
   {%- for file in __rendered_files_wanted if file.on_change in rendered_files_read
@@ -33,12 +33,12 @@ __rendered_files_unread: >-
   {{- unread -}}
 __rendered_files_to_copy: >-
   {{ __rendered_files_wanted | selectattr('destination', 'in', __rendered_files_differing) | list }}
-# The one whose turn it is in a loop over destinations.
+# The current file in a loop over destinations.
 __rendered_files_file: "{{ __rendered_files_wanted | selectattr('destination', 'equalto', item) | first }}"
-# Where configurations stay that others have replaced.
+# Where replaced configuration files are saved.
 __rendered_files_kept: /var/backups/pgmahout/replaced
-# Only what a service runs with is worth keeping: not a file that none has read since it was copied. Passwords and keys
-# are never kept, for they would not fit the others any more.
+# Only a file that the service has read is worth saving. Passwords and keys are never saved, because old ones would not
+# match those of the other nodes.
 __rendered_files_is_in_use: >-
   {{ __rendered_files_file.destination is search('[.](conf|cfg)$') and __rendered_files_file.on_change in
   rendered_files_read and (rendered_files_known[item] | default({})).written | default(0) | float

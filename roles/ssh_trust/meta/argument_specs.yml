@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: A key for user postgres on each node, good for the node agent only
+    short_description: An SSH key for the user postgres on each node, valid only for the node agent
     options:
       ssh_trust_home:
         type: str
@@ -15,11 +15,11 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Addresses from which the keys are taken, the virtual one among them. None takes them from anywhere.
+        description: Addresses from which the keys are accepted, including the virtual IP. If empty, any address.
       ssh_trust_linger:
         type: str
         required: true
-        description: The file that is there when the user's service manager is kept running.
+        description: The file that exists when lingering is enabled for the user.
       ssh_trust_user:
         type: str
         default: postgres
@@ -35,4 +35,5 @@ argument_specs:
       ssh_trust_files_known:
         type: dict
         default: {}
-        description: Owner, group, mode and checksum of what is there, as the probe reports it; empty looks again.
+        description: >-
+          Owner, group, mode and checksum of existing files, from the probe. If empty, the role checks the files itself.

@@ -3,7 +3,7 @@ galaxy_info:
   role_name: ssh_trust
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: A key for user postgres on each node, good for the node agent only
+  description: An SSH key for the user postgres on each node, valid only for the node agent
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

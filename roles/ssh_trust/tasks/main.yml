@@ -1,5 +1,5 @@
 ---
-- name: Say what cannot be known before the packages are installed
+- name: Show what would be done once the user exists
   ansible.builtin.debug:
     msg: "Would create a key for user {{ ssh_trust_user }} and authorise the nodes' keys; the user does not exist yet."
   changed_when: true
@@ -22,7 +22,7 @@
       vars:
         __ssh_trust_directory: "{{ ssh_trust_files_known[ssh_trust_home ~ '/.ssh'] | default({}) }}"
 
-    # By ssh-keygen itself: Ansible's module copies the key there, with attributes that not every disk has.
+    # Uses ssh-keygen directly: Ansible's module copies the key with attributes that not every file system supports.
     - name: Create the key
       ansible.builtin.command:
         argv:
@@ -38,7 +38,7 @@
       become: true
       become_user: "{{ ssh_trust_user }}"
 
-    - name: Read its public half
+    - name: Read the public key
       ansible.builtin.command:
         argv: [ssh-keygen, -y, -f, "{{ __ssh_trust_file }}"]
         chdir: /
@@ -49,7 +49,7 @@
       check_mode: false
       failed_when: __ssh_trust_public.rc != 0 and not ansible_check_mode
 
-    - name: Tell the others
+    - name: Share the public key with the other nodes
       ansible.builtin.set_fact:
         ssh_trust_key:
           public_key: "{{ __ssh_trust_public.stdout.split()[:2] | join(' ') }}"
@@ -60,8 +60,8 @@
         cmd: "loginctl enable-linger {{ ssh_trust_user }}"
         creates: "{{ ssh_trust_linger }}"
 
-    # "restrict" and the forced command leave a stolen key nothing but the node agent's own operations, and the variable
-    # none of those that only the controller may order. "from" serves them to the nodes' addresses only.
+    # "restrict" and the forced command limit a stolen key to the agent's operations. The variable excludes the
+    # operations reserved for the controller. "from" accepts the key only from the nodes' addresses.
     - name: Authorise the nodes' keys for the node agent only
       ansible.posix.authorized_key:
         user: "{{ ssh_trust_user }}"
@@ -75,8 +75,8 @@
       become_user: "{{ ssh_trust_user }}"
       when: __ssh_trust_known | length > 0
 
-    # Of nodes that left, and of machines that were made anew. Only when the key of every node is known.
-    - name: Take away the other keys of the node agent
+    # These belong to removed nodes and rebuilt machines. Runs only if the key of every node is known.
+    - name: Revoke obsolete keys for the node agent
       ansible.builtin.lineinfile:
         path: "{{ ssh_trust_home }}/.ssh/authorized_keys"
         regexp: >-

@@ -1,12 +1,12 @@
 ---
-# sshd gives the forced command to the user's shell. An agent that is older than these keys takes no notice.
+# sshd runs the forced command through the user's shell. An older agent ignores the variable.
 __ssh_trust_asker: PGMAHOUT_ASKER=node
-# In check mode a node that has no key yet knows none.
+# In check mode a node may have no key yet.
 __ssh_trust_known: >-
   {{ ansible_play_hosts | map('extract', hostvars) | selectattr('ssh_trust_key', 'defined')
   | map(attribute='ssh_trust_key') | selectattr('public_key', 'defined') | map(attribute='public_key') | select
   | list }}
-# Type and key without the comment, which is a person's.
+# Type and key only, because users may edit the comment.
 __ssh_trust_pattern: >-
   {%- set patterns = [] -%}
   {%- for key in __ssh_trust_known -%}

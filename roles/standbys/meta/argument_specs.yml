@@ -3,7 +3,7 @@ argument_specs:
   main:
     short_description: Make every node that is not the primary a streaming standby
     description:
-      - Runs C(pgmahout clone) on the controller, for all standbys at once. It leaves alone what streams already.
+      - Runs C(pgmahout clone) on the controller, for all standbys at once. Skips nodes that already stream.
     options:
       standbys_command:
         type: str
@@ -12,11 +12,11 @@ argument_specs:
       standbys_facts:
         type: dict
         required: true
-        description: What the machines said, by host, as pgmahout takes it.
+        description: Facts by host, in the format of pgmahout's C(--facts).
       standbys_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       standbys_manifest:
         type: list
         elements: dict
@@ -26,7 +26,7 @@ argument_specs:
       standbys_primary:
         type: str
         required: true
-        description: Host that is primary.
+        description: The primary's host.
       standbys_ready:
         type: bool
         default: true
@@ -34,13 +34,14 @@ argument_specs:
       standbys_name_primary:
         type: bool
         default: false
-        description: Name the primary to the clone, which cannot ask standbys that were made by hand.
+        description: >-
+          Pass the primary's name to C(pgmahout clone), which cannot query standbys that were set up manually.
       standbys_replace:
         type: bool
         default: false
-        description:
-          - Whether data of this cluster that is no healthy standby, such as a former primary's, may be thrown away
-            for a new base backup. What it holds alone is lost then.
+        description: >-
+          Allow a new base backup to replace data of this cluster that is not a healthy standby, such as a former
+          primary's. Transactions that exist only there are lost.
       standbys_streaming:
         type: bool
         default: false
@@ -52,4 +53,4 @@ argument_specs:
       standbys_secure_logging:
         type: bool
         default: true
-        description: Hide the files that hold secrets from the output, with their differences.
+        description: Hide files that contain secrets, and their diffs, in the output.

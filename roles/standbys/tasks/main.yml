@@ -1,5 +1,5 @@
 ---
-- name: Say what would be cloned
+- name: Show what would be cloned
   ansible.builtin.debug:
     msg: >-
       Would make {{ inventory_hostname }} a standby of {{ standbys_primary }}, by a base backup if it holds no data.
@@ -14,7 +14,7 @@
     - not ansible_check_mode
     - __standbys_wanted | bool
   block:
-    - name: Clone it
+    - name: Run pgmahout clone
       ansible.builtin.command:
         argv: >-
           {{ [standbys_command, 'clone'] + (['--inventory'] | product(ansible_inventory_sources) | flatten)
@@ -27,13 +27,13 @@
       delegate_to: localhost
       become: false
   rescue:
-    - name: Say why it was not cloned
+    - name: Report why the clone failed
       ansible.builtin.fail:
         msg: >-
           {{ ([ansible_failed_result.msg] + ansible_failed_result.stdout_lines | default([])
           + ansible_failed_result.stderr_lines | default([])) | join(' ') }}
 
-- name: Bring the scripts that Pgpool-II expects in the data directory
+- name: Copy Pgpool-II's recovery scripts into the data directory
   ansible.builtin.include_role:
     name: rendered_files
   vars:

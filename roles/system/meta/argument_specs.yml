@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: What the operating system must do for a PostgreSQL server
+    short_description: Prepare the operating system for a PostgreSQL server
     options:
       system_data_directory:
         type: str
@@ -18,7 +18,7 @@ argument_specs:
       system_time_sync:
         type: bool
         default: true
-        description: Install chrony on a machine on which nothing keeps the clock (never in a container).
+        description: Install chrony if no time service runs (never in a container).
       system_sysctl:
         type: dict
         default:
@@ -31,14 +31,17 @@ argument_specs:
       system_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       system_manifest:
         type: list
         elements: dict
         required: true
         no_log: false
-        description: The node's files as C(pgmahout render --json) lists them.
+        description: >-
+          The node's files as C(pgmahout render --json) lists them. Stage C(system) holds the kernel's network
+          parameters.
       system_files_known:
         type: dict
         default: {}
-        description: Owner, group, mode and checksum of what is there, as the probe reports it; empty looks again.
+        description: >-
+          Owner, group, mode and checksum of existing files, from the probe. If empty, the role checks the files itself.

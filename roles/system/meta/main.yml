@@ -3,7 +3,7 @@ galaxy_info:
   role_name: system
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: What the operating system must do for a PostgreSQL server
+  description: Prepare the operating system for a PostgreSQL server
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

@@ -13,8 +13,8 @@
   loop: "{{ system_sysctl | dict2items }}"
   when: not __system_is_container | bool
 
-# A network namespace of one's own, as containers have it, has parameters of its own.
-- name: Let connections to dark hosts end in time, and the guard call other hosts
+# These parameters are per network namespace, so they apply in containers too.
+- name: Set the network parameters for TCP timeouts and the guard's probes
   ansible.builtin.include_role:
     name: rendered_files
   vars:
@@ -22,13 +22,13 @@
     rendered_files_known: "{{ system_files_known }}"
     rendered_files_manifest: "{{ system_manifest }}"
 
-- name: Keep the clock right
+- name: Set up time synchronisation
   ansible.builtin.include_tasks: time.yml
   when:
     - system_time_sync
     - not __system_is_container | bool
     - not __system_keeps_time | bool
 
-- name: Let SELinux know the directories
+- name: Label the directories for SELinux
   ansible.builtin.include_tasks: selinux.yml
   when: ansible_facts['selinux'].status | default('disabled') == 'enabled'

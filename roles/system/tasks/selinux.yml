@@ -4,7 +4,7 @@
     name: [policycoreutils-python-utils, python3-libselinux]
     state: present
 
-- name: Name the type of our directories
+- name: Set the SELinux type of the data and archive directories
   community.general.sefcontext:
     target: "{{ item }}(/.*)?"
     setype: postgresql_db_t

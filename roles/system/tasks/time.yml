@@ -12,7 +12,7 @@
     enabled: true
   when: not ansible_check_mode
 
-- name: Say what would be installed
+- name: Show what would be installed
   ansible.builtin.debug:
     msg: "Would install and start chrony: no service keeps the clock."
   changed_when: true

@@ -4,7 +4,7 @@ __system_logind: |
   # Written by pgmahout.
   [Login]
   RemoveIPC=no
-# A container shares its host's kernel and clock: neither is ours to set there.
+# A container shares its host's kernel and clock, so neither is configured there.
 __system_is_container: "{{ 'container' in ansible_facts['virtualization_tech_guest'] | default([]) }}"
 __system_time_units: [chrony.service, chronyd.service, ntpsec.service, ntp.service, systemd-timesyncd.service]
 __system_keeps_time: >-

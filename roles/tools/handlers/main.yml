@@ -1,5 +1,5 @@
 ---
-# Where they do not run yet, role guard starts them.
+# The role guard starts the services that do not run yet.
 - name: Restart our services
   ansible.builtin.systemd:
     name: "{{ item }}.service"

@@ -6,23 +6,24 @@ argument_specs:
       tools_command:
         type: str
         default: ""
-        description: Path of the pgmahout binary on the controller; empty takes this tree's build, then the system's.
+        description: >-
+          Path of the pgmahout binary on the controller. If empty, this tree's build is used, or else the installed one.
   look:
-    short_description: Look whether there is a package for the nodes, and say in C(tools_needs) what it needs
+    short_description: Check that the node package exists, and set C(tools_needs) to its dependencies
     options:
       tools_package:
         type: str
         default: ""
         description: >-
-          Path of the .deb or .rpm on the controller; empty takes this tree's build, then what the installed package
-          carries.
+          Path of the .deb or .rpm on the controller. If empty, this tree's build is used, or else the node package
+          inside the installed one. Given the controller's package, the role extracts the node package from it.
   main:
-    short_description: Our package on the node, and the files that everything else needs
+    short_description: Install the pgmahout package and the files that all other roles need
     options:
       tools_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       tools_units:
         type: dict
         required: true
@@ -30,7 +31,7 @@ argument_specs:
       tools_os_user:
         type: str
         default: postgres
-        description: Operating system user of the servers, whose the node's memory of crashes is.
+        description: Operating system user of the servers, which owns the node's state directory.
       tools_ready:
         type: bool
         default: true
@@ -39,16 +40,17 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          Path of the .deb or .rpm on the controller; empty takes this tree's build, then what the installed package
-          carries.
+          Path of the .deb or .rpm on the controller. If empty, this tree's build is used, or else the node package
+          inside the installed one. Given the controller's package, the role extracts the node package from it.
       tools_installed_version:
         type: str
         default: ""
-        description: Version of our package that the node has; empty when it has none.
+        description: Version of the pgmahout package on the node; empty if it is not installed.
       tools_files_known:
         type: dict
         default: {}
-        description: Owner, group, mode and checksum of what is there, as the probe reports it; empty looks again.
+        description: >-
+          Owner, group, mode and checksum of existing files, from the probe. If empty, the role checks the files itself.
       tools_manifest:
         type: list
         elements: dict
@@ -58,14 +60,14 @@ argument_specs:
       tools_secure_logging:
         type: bool
         default: true
-        description: Hide the files that hold secrets from the output, with their differences.
+        description: Hide files that contain secrets, and their diffs, in the output.
   package_only:
-    short_description: Our package on the node, with the files as they are
+    short_description: Install the pgmahout package without changing the rendered files
     options:
       tools_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       tools_units:
         type: dict
         required: true
@@ -74,19 +76,19 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          Path of the .deb or .rpm on the controller; empty takes this tree's build, then what the installed package
-          carries.
+          Path of the .deb or .rpm on the controller. If empty, this tree's build is used, or else the node package
+          inside the installed one. Given the controller's package, the role extracts the node package from it.
       tools_installed_version:
         type: str
         default: ""
-        description: Version of our package that the node has; empty when it has none.
+        description: Version of the pgmahout package on the node; empty if it is not installed.
   files:
-    short_description: The files that everything else needs, without our package
+    short_description: Copy the files that all other roles need, without the package
     options:
       tools_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       tools_units:
         type: dict
         required: true
@@ -94,7 +96,8 @@ argument_specs:
       tools_files_known:
         type: dict
         default: {}
-        description: Owner, group, mode and checksum of what is there, as the probe reports it; empty looks again.
+        description: >-
+          Owner, group, mode and checksum of existing files, from the probe. If empty, the role checks the files itself.
       tools_manifest:
         type: list
         elements: dict
@@ -104,4 +107,4 @@ argument_specs:
       tools_secure_logging:
         type: bool
         default: true
-        description: Hide the files that hold secrets from the output, with their differences.
+        description: Hide files that contain secrets, and their diffs, in the output.

@@ -3,7 +3,7 @@ galaxy_info:
   role_name: tools
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Our package on the node, and the files that everything else needs
+  description: Install the pgmahout package and the files that all other roles need
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

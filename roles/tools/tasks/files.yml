@@ -1,5 +1,5 @@
 ---
-- name: Copy the files that everything else needs
+- name: Copy the files that all other roles need
   ansible.builtin.include_role:
     name: rendered_files
   vars:
@@ -9,5 +9,5 @@
     rendered_files_read: "{{ {'restart_guard': __tools_started | float} if __tools_all_run | bool else {} }}"
     rendered_files_secure_logging: "{{ tools_secure_logging }}"
 
-- name: Let systemd read its units before anything is started, and our services what is new
+- name: Reload systemd and restart the pgmahout services if needed
   ansible.builtin.meta: flush_handlers

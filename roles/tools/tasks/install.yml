@@ -1,5 +1,5 @@
 ---
-- name: Create the directory of our package
+- name: Create the package cache directory
   ansible.builtin.file:
     path: "{{ __tools_cache }}"
     state: directory
@@ -7,7 +7,7 @@
     group: root
     mode: "0755"
 
-- name: Copy our package
+- name: Copy the pgmahout package
   ansible.builtin.copy:
     src: "{{ __tools_file }}"
     dest: "{{ __tools_copy }}"
@@ -15,23 +15,23 @@
     group: root
     mode: "0644"
 
-- name: Complete what a cut run has left
+- name: Complete an interrupted package installation
   ansible.builtin.include_role:
     name: packages
     tasks_from: debian_interrupted
   when: ansible_facts['os_family'] == 'Debian'
 
-- name: Install our package (Debian, Ubuntu)
+- name: Install the pgmahout package (Debian, Ubuntu)
   ansible.builtin.include_tasks: install_debian.yml
   when:
     - not ansible_check_mode
     - ansible_facts['os_family'] == 'Debian'
 
-- name: Install our package (EL)
+- name: Install the pgmahout package (EL)
   ansible.builtin.dnf:
     name: "{{ __tools_copy }}"
     state: present
-    # Built here, signed by nobody; its checksum was just compared by the copy.
+    # The package is built locally and unsigned; the copy has just verified its checksum.
     disable_gpg_check: true
     allow_downgrade: true
   register: __tools_dnf
@@ -39,7 +39,7 @@
     - not ansible_check_mode
     - ansible_facts['os_family'] != 'Debian'
 
-- name: Install our package again, another build of the same version (EL)
+- name: Reinstall another build of the same version (EL)
   ansible.builtin.command:
     argv: [dnf, -y, --nogpgcheck, reinstall, "{{ __tools_copy }}"]
   changed_when: true
@@ -48,7 +48,7 @@
     - ansible_facts['os_family'] != 'Debian'
     - __tools_dnf is not changed
 
-- name: Note what the node was installed from
+- name: Record the checksum of the installed package
   ansible.builtin.copy:
     content: "{{ __tools_marker_content }}"
     dest: "{{ __tools_marker }}"

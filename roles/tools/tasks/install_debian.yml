@@ -1,18 +1,18 @@
 ---
-- name: Ask the package its name
+- name: Read the package's name
   ansible.builtin.command:
     argv: [dpkg-deb, --show, --showformat, "${Package}", "{{ __tools_copy }}"]
   register: __tools_name
   changed_when: false
 
-# Whoever names the controller's package means the one in it.
-- name: Take the nodes' package out of the controller's
+# If the user names the controller's package, install the node package inside it.
+- name: Extract the controller's package
   ansible.builtin.command:
     argv: [dpkg-deb, --extract, "{{ __tools_copy }}", "{{ __tools_unpacked }}"]
   changed_when: true
   when: __tools_name.stdout == 'pgmahout'
 
-- name: Look for the nodes' package in the controller's
+- name: Find the node package inside it
   ansible.builtin.find:
     paths: ["{{ __tools_unpacked }}{{ __tools_carried }}"]
     patterns: ["pgmahout-node*.deb"]
@@ -20,15 +20,15 @@
   when: __tools_name.stdout == 'pgmahout'
 
 # A newer package may need a further library. apt installs that first, so that the new programs run at once.
-- name: Read what it needs
+- name: Read the package's dependencies
   ansible.builtin.command:
     argv: [dpkg-deb, --field, "{{ __tools_chosen }}", Depends]
   register: __tools_needs
   changed_when: false
   when: tools_installed_version | length > 0
 
-# The apt module takes names alone, and a library has another name in another release of the distribution.
-- name: Install what it needs # noqa: command-instead-of-module
+# The apt module takes only names, not alternatives, and library names differ between distribution releases.
+- name: Install the package's dependencies # noqa: command-instead-of-module
   ansible.builtin.command:
     argv:
       - apt-get
@@ -44,18 +44,17 @@
     - tools_installed_version | length > 0
     - __tools_needs.stdout | length > 0
 
-# dpkg puts it in the place of an older one of ours file by file. apt would remove that one first, and meanwhile a
-# failover would find nothing to run.
-- name: Put it in the place of an older one
+# dpkg replaces an older package of ours file by file. apt would remove it first, leaving a failover nothing to run.
+- name: Replace the installed package with dpkg
   ansible.builtin.command:
     argv: [dpkg, --install, "{{ __tools_chosen }}"]
   register: __tools_dpkg
   changed_when: true
-  failed_when: false # what it lacks, or the lock, is what the next task is for
+  failed_when: false # the next task handles missing dependencies and a held lock
   when: tools_installed_version | length > 0
 
-# The apt module leaves a package of the same version alone, although this is another build.
-- name: Install it with what it needs # noqa: command-instead-of-module
+# The apt module skips a package of the same version, even if it is another build.
+- name: Install the package and its dependencies with apt # noqa: command-instead-of-module
   ansible.builtin.command:
     argv:
       - apt-get
@@ -71,7 +70,7 @@
   changed_when: true
   when: __tools_dpkg.rc | default(1) != 0
 
-- name: Forget what was taken out
+- name: Remove the extracted files
   ansible.builtin.file:
     path: "{{ __tools_unpacked }}"
     state: absent

@@ -1,24 +1,24 @@
 ---
-- name: Find the nodes' package
+- name: Find the node package
   ansible.builtin.import_tasks: package.yml
 
-# The version alone cannot tell one build from the next: the marker says from which file the node was installed. The
-# command goes with the controller's package, where a node was the controller, too.
-- name: Install our package
+# The version does not distinguish builds, so the marker records the installed file's checksum. On a node that was also
+# the controller, removing the controller's package removes /usr/bin/pgmahout too.
+- name: Install the pgmahout package
   ansible.builtin.include_tasks: install.yml
   when: >-
     tools_installed_version | length == 0
     or tools_files_known[__tools_marker].checksum | default('') != __tools_marker_content | hash('sha1')
     or '/usr/bin/pgmahout' not in tools_files_known
 
-- name: See to a package that was installed earlier and that our services do not run
+- name: Restart the pgmahout services if they predate the installed package
   ansible.builtin.debug:
     msg: The package was installed after our services were started.
   changed_when: true
   notify: restart_guard
   when: __tools_is_newer | bool
 
-- name: Create the directory for what the node must know after a crash
+- name: Create the state directory
   ansible.builtin.file:
     path: "{{ tools_layout.state }}"
     state: directory
@@ -31,5 +31,5 @@
   vars:
     __tools_there: "{{ tools_files_known[tools_layout.state] | default({}) }}"
 
-- name: Bring the files that everything else needs
+- name: Install the files that all other roles need
   ansible.builtin.import_tasks: files.yml

@@ -1,9 +1,9 @@
 ---
-- name: Find the nodes' package
+- name: Find the node package
   ansible.builtin.import_tasks: package.yml
 
-- name: Install our package
+- name: Install the pgmahout package
   ansible.builtin.import_tasks: install.yml
 
-- name: Let our services run it
+- name: Restart the pgmahout services
   ansible.builtin.meta: flush_handlers

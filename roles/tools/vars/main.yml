@@ -1,13 +1,13 @@
 ---
-# As the roles that call it look for it.
+# The same search order as in the roles that run the command.
 __tools_commands: >-
   {{ [tools_command] if tools_command | length > 0 else [__tools_build ~ '/tools/pgmahout', '/usr/local/bin/pgmahout',
   '/usr/bin/pgmahout'] }}
 __tools_command: >-
   {{ lookup('ansible.builtin.first_found', {'files': __tools_commands, 'skip': true}) | default('', true) }}
 __tools_extension: "{{ 'deb' if ansible_facts['os_family'] == 'Debian' else 'rpm' }}"
-# Where the nodes' package may be on the controller, first one wins: this tree's own build, also one from when nodes and
-# controller had the same package, and then what the installed package carries.
+# Search order for the node package on the controller: this tree's build, then an older build with one package for nodes
+# and controller, then the node package inside the installed one.
 __tools_build: "{{ role_path | dirname | dirname }}/build/release"
 __tools_carried: /usr/lib/pgmahout
 __tools_places:
@@ -29,11 +29,11 @@ __tools_copy: "{{ __tools_cache }}/{{ __tools_file | basename }}"
 __tools_unpacked: "{{ __tools_cache }}/unpacked"
 __tools_chosen: "{{ __tools_inner.files | default([]) | map(attribute='path') | first | default(__tools_copy) }}"
 __tools_services: "{{ [tools_layout.guard_service, tools_layout.heal_service] }}"
-# Not every cluster has these. They run what is installed, too.
+# Optional services, which also run the installed executables.
 __tools_further_services: >-
   {{ [tools_layout.archive_service | default('pgmahout-archive'),
   tools_layout.metrics_service | default('pgmahout-metrics')] }}
-# One that ends again and again is "activating" between two tries.
+# A service in a restart loop is "activating" between attempts.
 __tools_running: >-
   {{ tools_units | dict2items | selectattr('key', 'in', __tools_services + __tools_further_services)
   | selectattr('value.active', 'in', ['active', 'activating']) | map(attribute='key') | list }}
@@ -42,7 +42,7 @@ __tools_starts: >-
   | selectattr('started', 'defined') | map(attribute='started') | list }}
 __tools_all_run: "{{ __tools_starts | length == __tools_services | length }}"
 __tools_started: "{{ __tools_starts | min | default(0) }}"
-# Our services run what was installed before: a run ended between installing and restarting.
+# The services still run the previous package, because a run stopped between installation and restart.
 __tools_is_newer: >-
   {{ __tools_all_run | bool
   and (tools_files_known[__tools_marker] | default({})).written | default(0) > __tools_started | float }}

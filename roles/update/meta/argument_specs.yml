@@ -1,16 +1,16 @@
 ---
 argument_specs:
   main:
-    short_description: New packages for one node of a running cluster, and the restarts that they need
+    short_description: Update the packages on one node of a running cluster and restart what needs it
     description:
-      - Installs what C(pgmahout update) has proposed for this node, with its services held back, and restarts
-        PostgreSQL by C(pgmahout restart). A primary gives its place up first.
+      - Installs the updates that C(pgmahout update) proposed for this node, without restarting their services, then
+        restarts PostgreSQL with C(pgmahout restart). A primary switches over first. Run it on one node at a time.
       - To be played for one node at a time.
     options:
       update_node:
         type: dict
         required: true
-        description: What the node gets, as C(pgmahout update --dry-run --json) says it.
+        description: This node's updates, from C(pgmahout update --dry-run --json).
       update_cluster:
         type: dict
         required: true
@@ -18,11 +18,12 @@ argument_specs:
       update_layout:
         type: dict
         required: true
-        description: Where things are on this node.
+        description: Paths and service names on this node.
       update_command:
         type: str
         default: ""
-        description: The pgmahout binary on the controller; empty means that of this tree's build, or an installed one.
+        description: >-
+          The pgmahout binary on the controller. If empty, this tree's build is used, or else the installed one.
       update_os_user:
         type: str
         default: postgres
@@ -32,14 +33,15 @@ argument_specs:
         default: 400
         description: How long one restart or the switchover may take.
   look:
-    short_description: Have pgmahout say what every node would get
+    short_description: Ask pgmahout which updates each node would get
     description:
-      - "Result: C(update_nodes), in their order, and C(update_pools), whose Pgpool-II restarts."
+      - "Result: C(update_nodes), in update order, and C(update_pools), the nodes whose Pgpool-II must restart."
     options:
       update_command:
         type: str
         default: ""
-        description: The pgmahout binary on the controller; empty means that of this tree's build, or an installed one.
+        description: >-
+          The pgmahout binary on the controller. If empty, this tree's build is used, or else the installed one.
       update_package:
         type: str
         default: ""

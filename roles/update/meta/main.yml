@@ -3,7 +3,7 @@ galaxy_info:
   role_name: update
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: New packages for one node of a running cluster, and the restarts that they need
+  description: Update the packages on one node of a running cluster and restart what needs it
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

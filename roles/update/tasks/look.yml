@@ -1,5 +1,5 @@
 ---
-- name: Have the command look
+- name: Run pgmahout update as a dry run
   ansible.builtin.include_role:
     name: operation
   vars:
@@ -10,10 +10,10 @@
       {{ ['--playbook', role_path | dirname | dirname ~ '/site.yml']
       + (['--package', update_package] if update_package | length > 0 else []) }}
 
-- name: Say who gets something
+- name: Record the nodes that get updates
   ansible.builtin.set_fact:
     update_nodes: "{{ operation_answer['update'].nodes }}"
 
-- name: Say whose Pgpool-II restarts
+- name: Record the nodes whose Pgpool-II must restart
   ansible.builtin.set_fact:
     update_pools: "{{ update_nodes | selectattr('restarts', 'contains', 'pgpool') | map(attribute='node') | list }}"

@@ -1,5 +1,5 @@
 ---
-- name: Say what would come
+- name: Show what would be updated
   ansible.builtin.debug:
     msg: >-
       Would install {{ (__update_packages + (['pgmahout-node'] if __update_ours | bool else [])) | join(' ')
@@ -7,6 +7,6 @@
   changed_when: true
   when: ansible_check_mode
 
-- name: Bring it
+- name: Update the node
   ansible.builtin.include_tasks: node.yml
   when: not ansible_check_mode

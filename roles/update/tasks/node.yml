@@ -1,5 +1,5 @@
 ---
-# Asked now, and not taken from the proposal: another may have become primary since.
+# Asked now rather than taken from the plan, because the primary may have changed since.
 - name: Ask PostgreSQL whether it is the primary
   ansible.builtin.command:
     argv: "{{ __update_is_in_recovery }}"
@@ -10,11 +10,11 @@
   become_user: "{{ update_os_user }}"
   register: __update_recovery
   changed_when: false
-  failed_when: false # one that does not run is no primary, and is started below
+  failed_when: false # a stopped server is not the primary, and is started below
   when: "'postgresql' in update_node.restarts"
 
 # The files of a running primary are never replaced: new sessions load libraries, which must fit the server.
-- name: Have a standby take the primary's place
+- name: Switch over to a standby
   ansible.builtin.include_role:
     name: operation
     apply:
@@ -26,14 +26,14 @@
     operation_timeout: "{{ update_wait_seconds }}"
   when: __update_recovery.stdout | default('') == 'f'
 
-- name: Bring pgmahout
+- name: Update the pgmahout package
   ansible.builtin.include_role:
     name: tools
     tasks_from: package_only
   when: __update_ours | bool
 
-# A run was cut between the two.
-- name: Restart our services, which run files that were replaced
+# An earlier run was interrupted between installation and restart.
+- name: Restart the pgmahout services that run replaced executables
   ansible.builtin.systemd:
     name: "{{ item }}.service"
     state: restarted
@@ -58,8 +58,8 @@
     NEEDRESTART_SUSPEND: "1"
   when: __update_packages | length > 0
 
-# Debian's package gives it another one each time.
-- name: Give Pgpool-II's passwords their mode back
+# Debian's package changes the mode on every upgrade.
+- name: Restore the mode of pool_passwd
   ansible.builtin.file:
     path: "{{ update_layout.pgpool_conf }}/pool_passwd"
     state: file

@@ -1,5 +1,5 @@
 ---
-# Our own package is no source's: role tools brings it.
+# The pgmahout package is in no repository; the role tools installs it.
 __update_packages: >-
   {%- set names = [] -%}
   {%- for change in update_node.packages if change.name != 'pgmahout-node' -%}

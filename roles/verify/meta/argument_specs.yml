@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Prove the cluster, by pgmahout verify
+    short_description: Check the cluster with pgmahout verify
     options:
       verify_command:
         type: str
@@ -10,17 +10,16 @@ argument_specs:
       verify_facts:
         type: dict
         required: true
-        description: What the machines said, by host, as pgmahout takes it.
+        description: Facts by host, in the format of pgmahout's C(--facts).
       verify_in_check_mode:
         type: bool
         default: false
-        description: Whether to prove it in check mode too, where nothing else would have been changed before.
+        description: Verify in check mode too. Useful only if the run has no earlier changes to make.
       verify_settle:
         type: int
         default: 30
-        description: >-
-          Seconds for which it asks again while something is not well; what was only slow to settle is told.
+        description: Seconds for which failed checks are retried. Checks that passed late are reported.
       verify_timeout:
         type: int
         default: 180
-        description: Seconds after which the check is given up.
+        description: Timeout of the verification, in seconds.

@@ -3,7 +3,7 @@ galaxy_info:
   role_name: verify
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Prove the cluster, by pgmahout verify
+  description: Check the cluster with pgmahout verify
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

@@ -1,9 +1,9 @@
 ---
-- name: Prove that the cluster is what the inventory says
+- name: Verify that the cluster matches the inventory
   when: not ansible_check_mode or verify_in_check_mode
   run_once: true
   block:
-    - name: Ask every node
+    - name: Run pgmahout verify
       ansible.builtin.command:
         argv: >-
           {{ [verify_command, 'verify'] + (['--inventory'] | product(ansible_inventory_sources) | flatten)
@@ -18,7 +18,7 @@
       become: false
       timeout: "{{ verify_timeout }}"
   rescue:
-    - name: Say why it was given up
+    - name: Report why the command failed
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg | default('The command could not be run.') }}"
 

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Prometheus and Alertmanager on a host that is no node of the cluster
+    short_description: Prometheus and Alertmanager on a host outside the cluster
     description:
       - All hosts of the group C(monitoring) run it together, after the nodes.
     options:
@@ -12,12 +12,12 @@ argument_specs:
       watcher_layout:
         type: dict
         required: true
-        description: Where things are, as on a node.
+        description: Paths and service names, as on a node.
       watcher_machines:
         type: dict
         required: true
         no_log: true
-        description: What the nodes said of themselves, with the settings.
+        description: The nodes' facts and settings.
       watcher_command:
         type: str
         required: true
@@ -25,7 +25,7 @@ argument_specs:
       watcher_closes_ports:
         type: bool
         default: true
-        description: Whether strangers are kept from its ports.
+        description: Whether to restrict access to the host's monitoring ports.
       watcher_secure_logging:
         type: bool
         default: true

@@ -3,7 +3,7 @@ galaxy_info:
   role_name: watcher
   namespace: pgmahout
   author: the pgmahout maintainers
-  description: Prometheus and Alertmanager on a host that is no node of the cluster
+  description: Prometheus and Alertmanager on a host outside the cluster
   license: PostgreSQL
   min_ansible_version: "2.14"
   platforms:

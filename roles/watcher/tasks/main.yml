@@ -1,33 +1,33 @@
 ---
-- name: Look at the host's system
+- name: Gather the host's facts
   ansible.builtin.setup:
     gather_subset: ["!all", "!min", "os_family"]
 
-- name: Look at its services
+- name: List the host's services
   ansible.builtin.service_facts:
 
-- name: Look at its packages
+- name: List the host's packages
   ansible.builtin.package_facts:
 
-- name: Ask from which address it reaches the nodes
+- name: Find this host's source address towards the nodes
   ansible.builtin.command:
     argv: [ip, -json, route, get, "{{ watcher_cluster.nodes[0].address }}"]
   register: __watcher_route
   changed_when: false
   check_mode: false
 
-- name: Keep the address
+- name: Record the address
   ansible.builtin.set_fact:
     watcher_address: "{{ (__watcher_route.stdout | from_json)[0].prefsrc }}"
 
-- name: Ask who listens
+- name: List the listening ports
   ansible.builtin.command:
     argv: [ss, -H, -l, -t, -n]
   register: __watcher_sockets
   changed_when: false
   check_mode: false
 
-- name: Render the files of all such hosts
+- name: Render the files of all monitoring hosts
   ansible.builtin.command:
     argv: >-
       {{ [watcher_command, 'monitoring', '--facts', '-'] + __watcher_words
@@ -42,14 +42,14 @@
   delegate_to: localhost
   become: false
 
-- name: Show what is wrong with them
+- name: Report rendering errors
   ansible.builtin.fail:
     msg: "{{ __watcher_rendered.stderr | default(__watcher_rendered.msg, true) }}"
   when: __watcher_rendered.rc | default(1) != 0
   run_once: true
 
-# Handlers know no variables of this role. What is registered is never read as a template again, and passwords may hold
-# braces.
+# Handlers cannot see this role's variables. A registered result is never templated again, which matters because
+# passwords may contain braces.
 - name: Keep the files in memory
   ansible.builtin.debug:
     msg: "{{ __watcher_rendered.stdout | from_json }}"
@@ -57,11 +57,11 @@
   no_log: "{{ watcher_secure_logging }}"
   run_once: true
 
-- name: Keep what runs
+- name: Record the state of the services
   ansible.builtin.set_fact:
     watcher_units: "{{ __watcher_units }}"
 
-- name: Check that the host can run them
+- name: Check that the host can run Prometheus and Alertmanager
   ansible.builtin.assert:
     that:
       - ansible_facts['os_family'] == 'Debian'
@@ -73,7 +73,7 @@
       'Prometheus has packages for Debian and Ubuntu only.' }}
     quiet: true
 
-- name: Install what is missing
+- name: Install the missing packages
   when:
     - __watcher_missing | length > 0
     - not ansible_check_mode
@@ -87,13 +87,13 @@
         policy_rc_d: 101
         lock_timeout: 300
 
-    - name: Leave the services out that we run under names of our own
+    - name: Disable the packages' services that pgmahout's units replace
       ansible.builtin.systemd:
         name: "{{ item }}.service"
         enabled: false
       loop: "{{ __watcher_missing | difference(['nftables']) }}"
 
-- name: Say what would be installed
+- name: Show what would be installed
   ansible.builtin.debug:
     msg: "Would install: {{ __watcher_missing | join(' ') }}"
   changed_when: true
@@ -101,7 +101,7 @@
     - __watcher_missing | length > 0
     - ansible_check_mode
 
-- name: Keep strangers from its ports
+- name: Restrict access to the monitoring ports
   ansible.builtin.include_role:
     name: firewall
   vars:
@@ -125,7 +125,7 @@
     monitoring_units: "{{ watcher_units }}"
     monitoring_ready: "{{ not ansible_check_mode or __watcher_missing | length == 0 }}"
 
-- name: Ask whether it hears the nodes
+- name: Wait until Prometheus scrapes every node
   ansible.builtin.uri:
     url: 'http://127.0.0.1:{{ watcher_said.msg.ports.prometheus }}/api/v1/query?query=up{job="pgmahout"}'
   register: __watcher_seen
@@ -135,12 +135,12 @@
   failed_when: false
   when: not ansible_check_mode
 
-- name: Check that it hears them
+- name: Check that Prometheus scrapes every node
   ansible.builtin.assert:
     that: __watcher_silent | length == 0
     fail_msg: >-
-      The Prometheus of {{ inventory_hostname }} hears nothing from {{ __watcher_silent | join(', ') }}. The nodes
-      answer pgmahout_monitoring_network, which is {{ watcher_cluster.monitoring.network }}; this host's address is
+      The Prometheus of {{ inventory_hostname }} gets no metrics from {{ __watcher_silent | join(', ') }}. The nodes
+      accept only pgmahout_monitoring_network, which is {{ watcher_cluster.monitoring.network }}; this host's address is
       {{ watcher_address }}.
     quiet: true
   when: not ansible_check_mode
