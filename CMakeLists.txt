@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-# The collection says which version this is; all else follows it.
+# galaxy.yml is the single source of the version.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS galaxy.yml)
 file(STRINGS galaxy.yml PGMAHOUT_GALAXY_VERSION REGEX "^version: ")
 string(REGEX REPLACE "^version: " "" PGMAHOUT_GALAXY_VERSION "${PGMAHOUT_GALAXY_VERSION}")

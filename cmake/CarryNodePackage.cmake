@@ -1,4 +1,4 @@
-# Run by cpack before it packs: the nodes' package goes into the controller's, so that one file is all that people need.
+# Run by cpack before packing: puts the node package inside the controller's, so that users need only one file.
 if(CPACK_COMPONENTS_ALL STREQUAL "node")
   return()
 endif()

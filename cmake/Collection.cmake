@@ -1,5 +1,5 @@
 include(GNUInstallDirs)
-# The playbooks and roles, where Ansible looks for collections: whoever has the package has "pgmahout.cluster.site" too.
+# Install the playbooks and roles where Ansible finds collections, so that the package provides "pgmahout.cluster.site".
 set(PGMAHOUT_COLLECTION ${CMAKE_INSTALL_DATADIR}/ansible/collections/ansible_collections/pgmahout/cluster)
 install(DIRECTORY callback_plugins meta playbooks plugins roles DESTINATION ${PGMAHOUT_COLLECTION}
   COMPONENT controller PATTERN __pycache__ EXCLUDE)

@@ -1,4 +1,4 @@
-# What a shell needs to complete the commands, made by the program itself, so that it knows every option.
+# The program generates its own shell completions, so they cover every option.
 function(install_completion shell folder name)
   set(script ${CMAKE_CURRENT_BINARY_DIR}/completion.${shell})
   add_custom_command(OUTPUT ${script} COMMAND pgmahout completion ${shell} > ${script} DEPENDS pgmahout VERBATIM)
@@ -10,7 +10,7 @@ install_completion(bash bash-completion/completions pgmahout)
 install_completion(zsh zsh/vendor-completions _pgmahout)
 install_completion(fish fish/vendor_completions.d pgmahout.fish)
 
-# The manual is what the commands say of themselves, too.
+# The manual pages are generated from the commands' help too.
 set(manual ${CMAKE_CURRENT_BINARY_DIR}/manual)
 add_custom_command(OUTPUT ${manual}/pgmahout.1 COMMAND pgmahout manual ${manual} DEPENDS pgmahout VERBATIM)
 add_custom_target(manual ALL DEPENDS ${manual}/pgmahout.1)

@@ -1,6 +1,6 @@
 # Read by cpack itself, for each kind of package.
 
-# The same files make the same package, byte for byte: nodes that have it are left alone when somebody only packs again.
+# Reproducible packages: repacking the same files gives the same checksum, so the nodes do not reinstall.
 if(NOT DEFINED ENV{SOURCE_DATE_EPOCH})
   set(ENV{SOURCE_DATE_EPOCH} 1767225600)
 endif()

@@ -11,7 +11,7 @@ add_custom_command(
   DEPENDS ${PGMAHOUT_TEMPLATES} ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
   COMMENT "Embedding the templates")
 
-# The look at a node that the roles and "pgmahout preflight" share.
+# Embeds the node check that the roles and "pgmahout preflight" share.
 set(PGMAHOUT_OBSTACLES_CPP ${CMAKE_BINARY_DIR}/generated/obstacles_program.cpp)
 set(obstacles ${CMAKE_SOURCE_DIR}/roles/cluster_state/module_utils/pgmahout_obstacles.py)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${obstacles})

@@ -23,7 +23,7 @@ if(RPMBUILD)
   list(APPEND CPACK_GENERATOR RPM)
 endif()
 
-# The first packages were one for all, without a revision.
+# The earliest packages had no revision and served both controller and nodes.
 set(CPACK_DEBIAN_PACKAGE_RELEASE 2)
 set(CPACK_DEBIAN_CONTROLLER_PACKAGE_NAME pgmahout)
 set(CPACK_DEBIAN_NODE_PACKAGE_NAME pgmahout-node)
@@ -32,20 +32,20 @@ set(CPACK_DEBIAN_PACKAGE_SECTION database)
 set(CPACK_DEBIAN_PACKAGE_HOMEPAGE "https://pgmahout.invalid")
 # Written out, not taken from dpkg-shlibdeps: Ubuntu 24.04 and Debian 13 renamed libssh-4 and
 # libssl3 for the 64-bit time_t transition, and the shared objects' names stayed the same. The
-# versions are those of the symbols that are used; tests/packages/run holds them to the executables.
+# versions are those of the symbols that are used; tests/packages/run checks them against the executables.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS OFF)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
   "libc6 (>= 2.34), libstdc++6 (>= 11), libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64, libcurl4 | libcurl4t64")
 set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS
   "${CPACK_DEBIAN_PACKAGE_DEPENDS}, libmicrohttpd12 (>= 0.9.71) | libmicrohttpd12t64")
-# Whoever has Ansible by other means does without the package. Older ones have an ansible-core that is too old.
+# Only recommended, because Ansible may be installed by other means. Older versions have too old an ansible-core.
 set(CPACK_DEBIAN_CONTROLLER_PACKAGE_RECOMMENDS "ansible (>= 7.7), openssh-client")
-# On a machine that is both, the command is the controller's, for it belongs to the playbooks.
+# On a machine that is both controller and node, the controller's command wins, because it must match the playbooks.
 set(CPACK_DEBIAN_CONTROLLER_PACKAGE_REPLACES pgmahout-node)
 set(CPACK_DEBIAN_CONTROLLER_PACKAGE_CONTROL_EXTRA
   "${CMAKE_CURRENT_LIST_DIR}/controller/preinst;${CMAKE_CURRENT_LIST_DIR}/controller/prerm")
 set(CPACK_DEBIAN_NODE_PACKAGE_RECOMMENDS logrotate)
-# Both together let dpkg put it in the place of the old one, with no moment in which a file is missing.
+# Conflicts plus Replaces lets dpkg swap out the old package without a moment in which a file is missing.
 set(CPACK_DEBIAN_NODE_PACKAGE_CONFLICTS "pgmahout (<< 0.1.0-2)")
 set(CPACK_DEBIAN_NODE_PACKAGE_REPLACES "pgmahout (<< 0.1.0-2)")
 set(CPACK_DEBIAN_NODE_PACKAGE_CONTROL_EXTRA ${CMAKE_CURRENT_LIST_DIR}/node/conffiles)

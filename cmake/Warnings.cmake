@@ -3,7 +3,7 @@ add_library(pgmahout_options INTERFACE)
 # Designated initializers name what differs from the defaults; the rest is meant to be left out.
 target_compile_options(pgmahout_options INTERFACE
   -Wall -Wextra -Wconversion -Wshadow -Wpedantic -Wno-missing-field-initializers)
-# What a source calls itself does not depend on where the checkout is: the same code, the same object.
+# Keep the checkout's path out of the objects, so that the same code gives the same object.
 target_compile_options(pgmahout_options INTERFACE -ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
 if(PGMAHOUT_WERROR)
   target_compile_options(pgmahout_options INTERFACE -Werror)
@@ -14,7 +14,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(pgmahout_options INTERFACE -Wno-maybe-uninitialized -Wno-restrict)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  # std::ranges::stable_sort of libstdc++ 12 calls what the same library calls deprecated.
+  # std::ranges::stable_sort of libstdc++ 12 calls a function that the same library deprecates.
   target_compile_options(pgmahout_options INTERFACE -Wno-deprecated-declarations)
 endif()
 if(PGMAHOUT_SANITIZE)

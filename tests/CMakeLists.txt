@@ -1,12 +1,13 @@
 find_path(DOCTEST_INCLUDE_DIR doctest/doctest.h REQUIRED)
 file(GLOB_RECURSE UNIT_SOURCES CONFIGURE_DEPENDS unit/*.cpp)
 add_executable(unit_tests ${UNIT_SOURCES})
-# doctest's own code needs a macro that nobody else may see, and where the checkout is changes.
+# Not in the unity build: main.cpp defines doctest's implementation macro, and source_directory.cpp depends on the
+# checkout's path.
 set_source_files_properties(unit/main.cpp unit/source_directory.cpp
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 set_source_files_properties(unit/source_directory.cpp
   PROPERTIES COMPILE_DEFINITIONS PGMAHOUT_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-# clang-tidy looks for its settings beside the file that it is given, which a unity build makes here.
+# clang-tidy reads its settings from beside the source file, and a unity build generates its sources here.
 configure_file(unit/.clang-tidy ${CMAKE_CURRENT_BINARY_DIR}/.clang-tidy COPYONLY)
 target_include_directories(unit_tests SYSTEM PRIVATE ${DOCTEST_INCLUDE_DIR})
 target_include_directories(unit_tests PRIVATE unit)
@@ -14,7 +15,7 @@ target_link_libraries(unit_tests PRIVATE pgmahout_core)
 add_test(NAME unit COMMAND unit_tests)
 
 if(PGMAHOUT_FUZZ)
-  # What is not instrumented is searched blindly.
+  # The fuzzer gets no coverage feedback from code that is not instrumented.
   target_compile_options(pgmahout_core PRIVATE -fsanitize=fuzzer-no-link)
   add_executable(inventory_fuzz fuzz/inventory_fuzz.cpp)
   add_executable(answers_fuzz fuzz/answers_fuzz.cpp fuzz/agent.cpp fuzz/records.cpp)

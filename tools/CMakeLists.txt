@@ -3,20 +3,20 @@ include(../cmake/EmbedTemplates.cmake)
 file(GLOB_RECURSE CORE_SOURCES CONFIGURE_DEPENDS core/*.cpp)
 add_library(pgmahout_core STATIC ${CORE_SOURCES} ${PGMAHOUT_TEMPLATES_CPP} ${PGMAHOUT_OBSTACLES_CPP}
   ${CMAKE_SOURCE_DIR}/cmake/fmt.cpp ${CMAKE_SOURCE_DIR}/cmake/spdlog.cpp)
-# The builds join files (less to compile and to lint), but for the libraries' own.
+# Unity builds merge sources to save compile and lint time; the third-party sources are excluded.
 set_source_files_properties(${CMAKE_SOURCE_DIR}/cmake/fmt.cpp ${CMAKE_SOURCE_DIR}/cmake/spdlog.cpp
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(pgmahout_core PUBLIC core)
 target_link_libraries(pgmahout_core PUBLIC pgmahout_options pgmahout_dependencies)
 target_compile_definitions(pgmahout_core PUBLIC PGMAHOUT_VERSION="${PROJECT_VERSION}")
 
-# Both packages have what people type: a node answers them, too.
+# The user commands go into both packages, because they also work on a node.
 macro(install_for_people)
   install(${ARGV} COMPONENT controller)
   install(${ARGV} COMPONENT node)
 endmacro()
 
-# The CLI for people.
+# The command-line tool.
 file(GLOB CLI_SOURCES CONFIGURE_DEPENDS pgmahout/*.cpp)
 add_executable(pgmahout ${CLI_SOURCES})
 target_link_libraries(pgmahout PRIVATE pgmahout_core)
@@ -36,6 +36,6 @@ foreach(name IN ITEMS failover follow_primary escalation de_escalation recovery_
   install(FILES ${link} DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/pgmahout COMPONENT node)
 endforeach()
 
-# What grows on a node is bounded by the distribution's own means.
+# The distribution's tmpfiles and logrotate limit the files that grow on a node.
 install(FILES on_node/tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME pgmahout.conf COMPONENT node)
 install(FILES on_node/logrotate.conf DESTINATION /etc/logrotate.d RENAME pgmahout COMPONENT node)
