@@ -20,6 +20,7 @@ namespace {
 struct PreflightOptions {
   inventory::LoadOptions load;
   bool json = false;
+  bool verbose = false;
   int deadline_seconds = kPreflightSeconds;
 };
 
@@ -42,7 +43,8 @@ model::ExitCode preflight(const PreflightOptions& options) {
                                             options.deadline_seconds);
   if (stop.token().stop_requested()) return model::ExitCode::interrupted;
   std::cout << (options.json ? report::verification_json(verification)
-                             : report::verification_text(verification, report::stdout_style()));
+                             : report::verification_text(verification, report::stdout_style(),
+                                                         options.verbose));
   return exit_code(verification);
 }
 
@@ -63,6 +65,7 @@ void add_preflight(CLI::App& app, Action& action) {
   const auto options = std::make_shared<PreflightOptions>();
   add_inventory_options(*command, options->load)->required();
   command->add_flag("--json", options->json, "Print the report as JSON");
+  command->add_flag("--verbose", options->verbose, "Also list the checks that are ok");
   command
       ->add_option("--deadline", options->deadline_seconds,
                    "Seconds to wait for the machines to answer")

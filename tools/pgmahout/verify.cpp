@@ -17,12 +17,14 @@ namespace {
 struct VerifyOptions {
   inventory::LoadOptions load;
   bool json = false;
+  bool verbose = false;
   VerifyPatience patience;
 };
 
-void print(const model::Verification& verification, bool json) {
-  std::cout << (json ? report::verification_json(verification)
-                     : report::verification_text(verification, report::stdout_style()));
+void print(const model::Verification& verification, const VerifyOptions& options) {
+  std::cout << (options.json ? report::verification_json(verification)
+                             : report::verification_text(verification, report::stdout_style(),
+                                                         options.verbose));
 }
 
 model::ExitCode verify(const VerifyOptions& options) {
@@ -36,7 +38,7 @@ model::ExitCode verify(const VerifyOptions& options) {
                       {shell, clock, stop.token()});
   if (!verification) return refuse({verification.error()});
   if (stop.token().stop_requested()) return model::ExitCode::interrupted;
-  print(*verification, options.json);
+  print(*verification, options);
   return exit_code(*verification);
 }
 
@@ -51,6 +53,7 @@ void add_verify(CLI::App& app, Action& action) {
   command->add_option("--facts", options->load.facts,
                       "JSON file with host facts, or - for stdin (default: gather them)");
   command->add_flag("--json", options->json, "Print the report as JSON");
+  command->add_flag("--verbose", options->verbose, "Also list the checks that are ok");
   command
       ->add_option("--deadline", options->patience.deadline_seconds,
                    "Seconds to wait for the nodes to answer")

@@ -32,7 +32,7 @@ TEST_CASE("the document of a diagnosis is as its schema says") {
                      "tests/schemas/diagnose/broken.json");
 }
 
-TEST_CASE("a diagnosis for people says what, by what, why, what follows and what next") {
+TEST_CASE("the text has the problem, its evidence, effect, consequences and next step") {
   const auto text = report::diagnosis_text(sample_diagnoses(), {.colour = false, .width = 80});
   CHECK(text ==
         "critical  the slot of n1 is gone (slot.missing)\n"
@@ -51,5 +51,5 @@ TEST_CASE("a diagnosis for people says what, by what, why, what follows and what
 TEST_CASE("nothing is wrong, and nothing is known") {
   CHECK(report::diagnosis_text({.cluster = "zoo"}, {}) == "cluster zoo: nothing is wrong\n");
   CHECK(contains(report::diagnosis_text({.cluster = "zoo", .nobody_answers = true}, {}),
-                 "nobody answers"));
+                 "no node answers"));
 }

@@ -65,18 +65,17 @@ model::ClusterStatus broken_status() {
 }  // namespace
 
 TEST_CASE("the status for people") {
-  CHECK(
-      report::status_text(sample_status(), {.colour = false, .width = 120}) ==
-      "cluster zoo: primary n0, virtual IP 192.0.2.9 on n0, n0 leads a quorum\n"
-      "\n"
-      "node  role     state      timeline  position   behind          sync    slot    Pgpool-II   "
-      "watchdog  guard\n"
-      "n0    primary  writable   2         0/3000148  -               -       -       up primary  "
-      "leader    on\n"
-      "n1    standby  streaming  2         0/3000148  2.0 KiB, 1.5 s  quorum  active  up standby  "
-      "member    on\n"
-      "\n"
-      "all is well\n");
+  CHECK(report::status_text(sample_status(), {.colour = false, .width = 120}) ==
+        "cluster zoo: primary n0, virtual IP 192.0.2.9 on n0, n0 leads a quorum\n"
+        "\n"
+        "node  role     state      timeline  position   behind          sync    slot    Pgpool-II  "
+        " watchdog  guard\n"
+        "n0    primary  writable   2         0/3000148  -               -       -       up primary "
+        " leader    on\n"
+        "n1    standby  streaming  2         0/3000148  2.0 KiB, 1.5 s  quorum  active  up standby "
+        " member    on\n"
+        "\n"
+        "all is well\n");
 }
 
 TEST_CASE("what is wrong stands below, with what to do") {
@@ -99,7 +98,7 @@ TEST_CASE("a pause of automatic failover stands in the head, too") {
         std::string::npos);
 }
 
-TEST_CASE("of a standby whose lag nobody knows that is said") {
+TEST_CASE("an unknown lag is shown as unknown") {
   auto status = sample_status();
   status.nodes[1].lag_bytes.reset();
   CHECK(contains(report::status_text(status, {.width = 120}), "0/3000148  unknown  quorum"));
@@ -113,7 +112,7 @@ TEST_CASE("a narrow terminal gets fewer columns") {
   CHECK(narrow.find("watchdog") == std::string::npos);
 }
 
-TEST_CASE("who is not what it should be has an asterisk") {
+TEST_CASE("an unexpected role has an asterisk") {
   auto status = sample_status();
   status.nodes[1].role = model::Role::primary;
   CHECK(report::status_text(status, {.width = 120}).find("primary*") != std::string::npos);
@@ -147,7 +146,7 @@ TEST_CASE("the status for Nagios") {
   CHECK(report::nagios_exit_code(status) == 3);
 }
 
-TEST_CASE("where nobody can be asked Nagios is told why, on one line") {
+TEST_CASE("Nagios gets the reason on one line when no node can be asked") {
   CHECK(report::status_nagios(model::Error{.what = "no such file:\nx|y"}) ==
         "PGMAHOUT UNKNOWN - no such file: x y\n");
 }

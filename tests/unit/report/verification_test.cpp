@@ -20,8 +20,15 @@ model::Verification sample() {
 
 }  // namespace
 
-TEST_CASE("the table shows evidence and remedy of what is not ok") {
-  CHECK(report::verification_text(sample(), {.colour = false, .width = 80}) ==
+TEST_CASE("checks that are ok are only counted") {
+  const std::string verbose = report::verification_text(sample(), {}, true);
+  CHECK(report::verification_text(sample(), {}) == verbose.substr(verbose.find("fail ")));
+  CHECK(report::verification_text({.cluster = "zoo", .checks = {sample().checks.front()}}, {}) ==
+        "cluster zoo: 1 checks, 1 ok\n");
+}
+
+TEST_CASE("the verbose table lists every check, with evidence and remedy if it is not ok") {
+  CHECK(report::verification_text(sample(), {.colour = false, .width = 80}, true) ==
         "ok         a.good    all is well\n"
         "fail       b.bad     nothing is broken\n"
         "           - n1: it is\n"
@@ -34,7 +41,7 @@ TEST_CASE("the table shows evidence and remedy of what is not ok") {
 
 TEST_CASE("colours only when asked for") {
   CHECK(report::verification_text(sample(), {.colour = false}).find('\033') == std::string::npos);
-  const std::string text = report::verification_text(sample(), {.colour = true});
+  const std::string text = report::verification_text(sample(), {.colour = true}, true);
   CHECK(text.find("\033[1;31mfail") != std::string::npos);
   CHECK(text.find("\033[32mok") != std::string::npos);
 }

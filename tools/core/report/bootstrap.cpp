@@ -65,7 +65,7 @@ Json logins_json(const std::vector<model::LoginOutcome>& logins) {
 
 Json verification_or_null(const std::optional<model::Verification>& verification) {
   if (!verification) return nullptr;
-  return Json::parse(verification_json(*verification));
+  return verification_document(*verification);
 }
 
 Json failures_json(const model::PlaybookRun& run) {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "report/entry.hpp"
 #include "report/or_null.hpp"
 #include "report/table.hpp"
 
@@ -15,27 +16,23 @@ namespace {
 
 using nlohmann::ordered_json;
 
-constexpr std::size_t kMarkWidth = 6;
-
-std::string mark_of(bool holds, const TextStyle& style) {
-  std::string word = holds ? "ok    " : "FAIL  ";
-  if (!style.colour) return word;
-  return (holds ? "\033[32m" : "\033[1;31m") + word + "\033[0m";
-}
-
-// What holds is counted; what does not says why, and what to do.
+// Counts the preconditions that hold, and lists the others.
 std::string conditions_text(const std::vector<model::Precondition>& conditions,
                             const TextStyle& style) {
+  constexpr std::size_t kMargin = 6;
   const auto holding = std::ranges::count_if(conditions, &model::Precondition::holds);
   std::string text;
   if (holding > 0)
-    text = mark_of(true, style) + fmt::format("{} check{}\n", holding, holding == 1 ? "" : "s");
-  for (const auto& condition : conditions) {
-    if (condition.holds) continue;
-    text += mark_of(false, style) + "expected: " + condition.what + "\n" +
-            indented(condition.evidence, kMarkWidth, "- ", style.width);
-    if (!condition.next.empty()) text += indented(condition.next, kMarkWidth, "> ", style.width);
-  }
+    text = entry_text({.mark = {"ok", Tone::good},
+                       .what = fmt::format("{} check{}", holding, holding == 1 ? "" : "s")},
+                      kMargin, style);
+  for (const auto& condition : conditions)
+    if (!condition.holds)
+      text += entry_text({.mark = {"FAIL", Tone::bad},
+                          .what = "expected: " + condition.what,
+                          .evidence = {condition.evidence},
+                          .next = condition.next},
+                         kMargin, style);
   return text;
 }
 
@@ -52,7 +49,7 @@ bool is_security_fix(const model::PackageChange& change) {
   return change.origin.contains("security") || change.origin.contains("Security");
 }
 
-// A row for what several nodes get alike.
+// Nodes with the same change share a row.
 std::string packages_text(const model::Update& update, int width) {
   struct Row {
     model::PackageChange change;

@@ -9,17 +9,17 @@
 
 namespace pgmahout::report {
 
-/// What is wanted, for people: which checks failed, or how many there were, and what would be done.
+/// The proposal as text: the number of checks that hold, those that failed, and the steps.
 [[nodiscard]] std::string proposal_text(const model::Proposal& proposal, const TextStyle& style);
 
 /// "1 of 12 checks failed"
 [[nodiscard]] std::string failed_checks(const model::Proposal& proposal);
 
-/// How it ended, for people: a sentence or two.
+/// The result as a sentence or two.
 [[nodiscard]] std::string result_text(const model::ChangeResult& result);
 
-/// The whole change for programs; docs/schemas/change.json is its schema. Without a result nothing
-/// was done: it was only asked for, refused, or it failed.
+/// The change as JSON, see docs/schemas/change.json. There is no result after a dry run, a refusal
+/// or a failure.
 struct ChangeReport {
   const model::Proposal& proposal;
   bool dry_run = false;

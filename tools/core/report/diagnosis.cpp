@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "report/entry.hpp"
 #include "report/or_null.hpp"
 
 namespace pgmahout::report {
@@ -9,36 +10,23 @@ namespace pgmahout::report {
 namespace {
 
 using model::Diagnosis;
-using model::Severity;
 using nlohmann::ordered_json;
 
-constexpr std::size_t kIndent = 10;  // the longest severity and two blanks
-
-std::string_view colour_for(Severity severity) {
-  if (severity == Severity::note) return "\033[2m";
-  return severity == Severity::critical ? "\033[1;31m" : "\033[33m";
-}
-
-std::string severity_cell(Severity severity, bool colour) {
-  std::string cell(to_string(severity));
-  const std::string blanks(kIndent - cell.size(), ' ');
-  return (colour ? std::string(colour_for(severity)) + cell + "\033[0m" : cell) + blanks;
-}
-
 std::string diagnosis_paragraph(const Diagnosis& diagnosis, const TextStyle& style) {
-  std::string text = indented(diagnosis.what + " (" + diagnosis.id + ")", kIndent, "", style.width);
-  text.replace(0, kIndent, severity_cell(diagnosis.severity, style.colour));
-  for (const auto& line : diagnosis.evidence) text += indented(line, kIndent, "- ", style.width);
-  text += indented(diagnosis.why, kIndent, "", style.width);
+  Entry entry{.mark = mark_of(diagnosis.severity),
+              .what = diagnosis.what + " (" + diagnosis.id + ")",
+              .evidence = diagnosis.evidence,
+              .explanation = {diagnosis.why},
+              .next = diagnosis.next};
   for (const auto& each : diagnosis.follows)
-    text += indented("so: " + each.what + " (" + each.id + ")", kIndent, "", style.width);
-  return text + indented(diagnosis.next, kIndent, "> ", style.width);
+    entry.explanation.push_back("so: " + each.what + " (" + each.id + ")");
+  return entry_text(entry, kSeverityMargin, style);
 }
 
 std::string last_line(const model::Diagnoses& diagnoses) {
   const std::string of = diagnoses.about.empty() ? "cluster " + diagnoses.cluster
                                                  : diagnoses.about + " of " + diagnoses.cluster;
-  if (diagnoses.nobody_answers) return of + ": nobody answers, so nothing is known\n";
+  if (diagnoses.nobody_answers) return of + ": no node answers, so nothing is known\n";
   if (diagnoses.found.empty()) return of + ": nothing is wrong\n";
   return of + ": " + std::to_string(diagnoses.found.size()) +
          (diagnoses.found.size() == 1 ? " diagnosis\n" : " diagnoses\n");
@@ -77,7 +65,7 @@ std::string diagnosis_json(const model::Diagnoses& diagnoses) {
                               {"silent", diagnoses.silent},
                               {"unseen", diagnoses.unseen},
                               {"diagnoses", found}};
-  // Evidence quotes what servers said, in whatever encoding.
+  // Evidence quotes the servers, whose encoding may not be UTF-8.
   return document.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
 }
 

@@ -7,22 +7,22 @@
 
 namespace pgmahout::report {
 
-/// For people: who is what, a table of the nodes, and what is not as it should be, explained.
+/// A summary, a table of the nodes, and the findings.
 [[nodiscard]] std::string status_text(const model::ClusterStatus& status, const TextStyle& style);
 
-/// For programs; docs/schemas/status.json is its schema. Ends with a newline.
+/// As JSON, see docs/schemas/status.json. Ends with a newline.
 [[nodiscard]] std::string status_json(const model::ClusterStatus& status, int exit_code);
 
-/// For Nagios and its kin: one line with the worst and performance data, the others below.
+/// For Nagios and similar tools: the worst finding and performance data, then the other findings.
 [[nodiscard]] std::string status_nagios(const model::ClusterStatus& status);
 
-/// The same where nobody could be asked: one line with the reason.
+/// The same when no node could be asked: one line with the reason.
 [[nodiscard]] std::string status_nagios(const model::Error& error);
 
-/// What a Nagios plugin ends with when it could not look.
+/// The exit code of a Nagios plugin that could not check.
 inline constexpr int kNagiosUnknown = 3;
 
-/// What a Nagios plugin ends with: 0 ok, 1 warning, 2 critical, 3 unknown.
+/// The exit code for Nagios: 0 ok, 1 warning, 2 critical, 3 unknown.
 [[nodiscard]] int nagios_exit_code(const model::ClusterStatus& status);
 
 /// In Prometheus' text format, for a textfile collector.

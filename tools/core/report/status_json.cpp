@@ -76,7 +76,7 @@ std::string status_json(const model::ClusterStatus& status, int exit_code) {
       {"last_trial", or_null(status.last_trial)},
       {"nodes", nodes},
       {"findings", findings}};
-  // Findings quote what servers said, in whatever encoding.
+  // Findings quote the servers, whose encoding may not be UTF-8.
   return document.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
 }
 

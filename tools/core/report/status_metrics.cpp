@@ -17,7 +17,7 @@ using model::ClusterStatus;
 using model::NodeStatus;
 using model::Severity;
 
-// A bar begins the performance data, and each line is one of its own.
+// Nagios reads a bar as the start of the performance data, and a newline as a new message.
 std::string on_one_line(std::string text) {
   std::ranges::replace_if(
       text, [](char letter) { return letter == '\n' || letter == '|'; }, ' ');
@@ -42,7 +42,7 @@ std::string performance_data(const ClusterStatus& status) {
   return data;
 }
 
-// Of each node that has one.
+// One sample for each node that has a value.
 void of_nodes(MetricsText& metrics, const ClusterStatus& status, std::string_view name,
               const std::function<std::optional<double>(const NodeStatus&)>& of) {
   metrics.family(name);
@@ -96,7 +96,7 @@ void add_findings(MetricsText& metrics, const std::vector<model::Finding>& findi
         static_cast<double>(std::ranges::count(findings, severity, &model::Finding::severity)));
   if (findings.empty()) return;
   metrics.family("finding");
-  std::set<std::pair<std::string, std::string>> told;  // a series may stand there once
+  std::set<std::pair<std::string, std::string>> told;  // a series may appear only once
   for (const auto& finding : findings)
     if (told.emplace(finding.id, finding.node).second)
       metrics.value({{"id", finding.id},

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "report/copy_progress.hpp"
+#include "report/entry.hpp"
 #include "report/status.hpp"
 #include "report/table.hpp"
 
@@ -12,34 +13,18 @@ namespace {
 
 using model::ClusterStatus;
 using model::NodeStatus;
-using model::Severity;
-
-constexpr std::size_t kSeverityWidth = 10;  // the longest and two blanks
-
-std::string_view severity_colour(Severity severity) {
-  switch (severity) {
-    case Severity::note:
-      return "\033[2m";
-    case Severity::warning:
-    case Severity::unknown:
-      return "\033[33m";
-    case Severity::critical:
-      break;
-  }
-  return "\033[1;31m";
-}
 
 const std::string& or_nobody(const std::string& name) {
   static const std::string kNobody = "nobody";
   return name.empty() ? kNobody : name;
 }
 
-// All else may be well then, and yet the next lost primary is not replaced.
+// A pause is shown at the top: the cluster may look healthy, but a lost primary is not replaced.
 std::string pause_line(const ClusterStatus& status, const TextStyle& style) {
   const auto found = std::ranges::find(status.findings, "failover.paused", &model::Finding::id);
   if (found == status.findings.end()) return "";
   const std::string text = indented(found->what, 0, "", style.width);
-  return style.colour ? "\033[1;31m" + text.substr(0, text.size() - 1) + "\033[0m\n" : text;
+  return in_tone(text.substr(0, text.size() - 1), Tone::bad, style) + "\n";
 }
 
 std::string head(const ClusterStatus& status) {
@@ -51,7 +36,7 @@ std::string head(const ClusterStatus& status) {
     text += fmt::format("last change: {} from {} to {}, lost: {}\n", status.last_change->at,
                         status.last_change->from, status.last_change->to, status.last_change->loss);
   if (!status.last_backup.empty()) text += "last backup: " + status.last_backup + "\n";
-  if (!status.last_trial.empty()) text += "last trial restore: " + status.last_trial + "\n";
+  if (!status.last_trial.empty()) text += "last test restore: " + status.last_trial + "\n";
   return text;
 }
 
@@ -62,7 +47,7 @@ std::string lag_cell(const NodeStatus& node) {
   return cell;
 }
 
-// An asterisk: it is not what it is expected to be.
+// An asterisk marks a role other than the expected one.
 std::string role_cell(const NodeStatus& node) {
   if (node.role == model::Role::unknown || node.role == model::Role::none) return "";
   const bool odd = node.expected != model::Role::unknown && node.role != node.expected;
@@ -92,14 +77,10 @@ Table table_of(const ClusterStatus& status) {
 }
 
 std::string finding_text(const model::Finding& finding, const TextStyle& style) {
-  const std::string word(to_string(finding.severity));
   const std::string where = finding.node.empty() ? "" : finding.node + ": ";
-  std::string text = indented(where + finding.what, kSeverityWidth, "", style.width);
-  text.replace(
-      0, word.size(),
-      style.colour ? std::string(severity_colour(finding.severity)) + word + "\033[0m" : word);
-  return text +
-         (finding.next.empty() ? "" : indented(finding.next, kSeverityWidth, "> ", style.width));
+  return entry_text(
+      {.mark = mark_of(finding.severity), .what = where + finding.what, .next = finding.next},
+      kSeverityMargin, style);
 }
 
 }  // namespace

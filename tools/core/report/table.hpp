@@ -5,10 +5,10 @@
 
 namespace pgmahout::report {
 
-/// One column of a table for people.
+/// One column of a text table.
 struct Column {
   std::string title;
-  int spare = 0;  ///< left out first where the terminal is too narrow: the highest; 0: never
+  int spare = 0;  ///< on a narrow terminal the highest is dropped first; 0: never
 };
 
 /// Columns and the cells below them; each row has a cell for each column.
@@ -17,8 +17,8 @@ struct Table {
   std::vector<std::vector<std::string>> rows;
 };
 
-/// The table in lines of at most `width` bytes as long as a column can be spared for it, two blanks
-/// between columns; an empty cell is a dash.
+/// The table with two blanks between columns and a dash for an empty cell. Spare columns are
+/// dropped until the lines fit into `width` bytes.
 [[nodiscard]] std::string table_text(const Table& table, int width);
 
 }  // namespace pgmahout::report

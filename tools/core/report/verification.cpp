@@ -5,6 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <string_view>
 
+#include "report/entry.hpp"
+
 namespace pgmahout::report {
 
 namespace {
@@ -13,47 +15,15 @@ using model::Verdict;
 
 constexpr std::array kVerdicts{Verdict::ok, Verdict::skipped, Verdict::warn, Verdict::no_answer,
                                Verdict::fail};
-constexpr int kVerdictWidth = 11;  // the longest verdict and two blanks
-
-std::string_view colour_of(Verdict verdict) {
-  switch (verdict) {
-    case Verdict::ok:
-      return "\033[32m";
-    case Verdict::skipped:
-      return "\033[2m";
-    case Verdict::warn:
-    case Verdict::no_answer:
-      return "\033[33m";
-    case Verdict::fail:
-      break;
-  }
-  return "\033[1;31m";
-}
-
-std::string padded(std::string_view text, std::size_t width) {
-  std::string result(text);
-  result.resize(std::max(width, result.size()), ' ');
-  return result;
-}
-
-std::string verdict_cell(Verdict verdict, bool colour) {
-  const std::string cell = padded(to_string(verdict), kVerdictWidth);
-  return colour ? std::string(colour_of(verdict)) + cell + "\033[0m" : cell;
-}
 
 std::string check_text(const model::CheckResult& check, std::size_t id_width,
                        const TextStyle& style) {
-  std::string text = verdict_cell(check.verdict, style.colour);
-  const int rest = style.width - kVerdictWidth - static_cast<int>(id_width) - 2;
-  if (rest < static_cast<int>(check.title.size()))  // too narrow for two columns
-    text += check.id + "\n" + indented(check.title, kVerdictWidth, "", style.width);
-  else
-    text += padded(check.id, id_width + 2) + check.title + "\n";
-  if (check.verdict == Verdict::ok) return text;
-  for (const std::string& line : check.evidence)
-    text += indented(line, kVerdictWidth, "- ", style.width);
-  if (!check.remedy.empty()) text += indented(check.remedy, kVerdictWidth, "> ", style.width);
-  return text;
+  constexpr std::size_t kMargin = 11;  // the longest verdict and two blanks
+  Entry entry{
+      .mark = mark_of(check.verdict), .label = check.id, .what = check.title, .next = check.remedy};
+  entry.label.resize(id_width + 2, ' ');
+  if (check.verdict != Verdict::ok) entry.evidence = check.evidence;
+  return entry_text(entry, kMargin, style);
 }
 
 std::string summary_text(const model::Verification& verification, int width) {
@@ -72,15 +42,19 @@ std::string summary_text(const model::Verification& verification, int width) {
 
 }  // namespace
 
-std::string verification_text(const model::Verification& verification, const TextStyle& style) {
+std::string verification_text(const model::Verification& verification, const TextStyle& style,
+                              bool verbose) {
+  auto shown = verification.checks;
+  if (!verbose)
+    std::erase_if(shown, [](const auto& check) { return check.verdict == Verdict::ok; });
   std::size_t id_width = 0;
-  for (const auto& check : verification.checks) id_width = std::max(id_width, check.id.size());
+  for (const auto& check : shown) id_width = std::max(id_width, check.id.size());
   std::string text;
-  for (const auto& check : verification.checks) text += check_text(check, id_width, style);
+  for (const auto& check : shown) text += check_text(check, id_width, style);
   return text + summary_text(verification, style.width);
 }
 
-std::string verification_json(const model::Verification& verification) {
+nlohmann::ordered_json verification_document(const model::Verification& verification) {
   nlohmann::ordered_json summary;
   for (const Verdict verdict : kVerdicts)
     summary[std::string(to_string(verdict))] = count(verification, verdict);
@@ -91,14 +65,17 @@ std::string verification_json(const model::Verification& verification) {
                       {"verdict", to_string(check.verdict)},
                       {"evidence", check.evidence},
                       {"remedy", check.remedy}});
-  const nlohmann::ordered_json document{{"version", 1},
-                                        {"cluster", verification.cluster},
-                                        {"exit_code", to_int(exit_code(verification))},
-                                        {"summary", summary},
-                                        {"checks", checks}};
-  // Evidence quotes what servers said, in whatever encoding: a wrong byte must not stop a report.
+  return {{"version", 1},
+          {"cluster", verification.cluster},
+          {"exit_code", to_int(exit_code(verification))},
+          {"summary", summary},
+          {"checks", checks}};
+}
+
+std::string verification_json(const model::Verification& verification) {
+  // Evidence quotes the servers, whose encoding may not be UTF-8.
   const auto replace = nlohmann::ordered_json::error_handler_t::replace;
-  return document.dump(2, ' ', false, replace) + "\n";
+  return verification_document(verification).dump(2, ' ', false, replace) + "\n";
 }
 
 }  // namespace pgmahout::report

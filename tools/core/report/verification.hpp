@@ -1,5 +1,6 @@
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 
 #include "model/verification.hpp"
@@ -7,11 +8,15 @@
 
 namespace pgmahout::report {
 
-/// A table for people: one line a check, below it what was seen and what to do when it is not ok.
+/// The checks that are not ok, each with its evidence and remedy, then a line of counts. `verbose`
+/// lists the ok checks too.
 [[nodiscard]] std::string verification_text(const model::Verification& verification,
-                                            const TextStyle& style);
+                                            const TextStyle& style, bool verbose = false);
 
-/// The same for programs; docs/verify.md describes the schema. Ends with a newline.
+/// The same as a JSON value, for use inside another document.
+[[nodiscard]] nlohmann::ordered_json verification_document(const model::Verification& verification);
+
+/// The same as JSON text, which ends with a newline.
 [[nodiscard]] std::string verification_json(const model::Verification& verification);
 
 }  // namespace pgmahout::report
