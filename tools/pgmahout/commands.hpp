@@ -18,6 +18,7 @@ using Action = std::function<model::ExitCode()>;
 void add_attach(CLI::App& app, Action& action);
 void add_backup(CLI::App& app, Action& action);
 void add_bootstrap(CLI::App& app, Action& action);
+void add_checks(CLI::App& app, Action& action);
 void add_clone(CLI::App& app, Action& action);
 void add_drill(CLI::App& app, Action& action);
 void add_completion(CLI::App& app, Action& action);

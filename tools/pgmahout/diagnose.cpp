@@ -5,11 +5,11 @@
 #include <iostream>
 #include <memory>
 
-#include "agent/ask_evidence.hpp"
+#include "agent/ask_agents.hpp"
+#include "checks.hpp"
 #include "commands.hpp"
 #include "decide/diagnose/diagnose.hpp"
 #include "decide/verify/verify.hpp"
-#include "diagnose_list.hpp"
 #include "facts.hpp"
 #include "observe/expect.hpp"
 #include "ports/signal_stop.hpp"
@@ -114,8 +114,8 @@ void add_diagnose(CLI::App& app, Action& action) {
       "Show each problem with its evidence and the command to run next; changes nothing");
   const auto options = std::make_shared<DiagnoseOptions>();
   command->footer(
-      "example: pgmahout diagnose --all -i inventories/proxmox --bundle diagnosis.tar.gz\n"
-      "on a node: pgmahout diagnose postgres2");
+      "example: pgmahout diagnose --all -i inventories/proxmox --bundle diagnosis.tar.gz\non a "
+      "node: pgmahout diagnose postgres2");
   auto* about = command->add_option_group("about", "What to diagnose");
   about->add_option("node", options->node, "A single node");
   about->add_flag("--all", options->all, "The whole cluster");

@@ -15,6 +15,7 @@ int run(int argc, char** argv) {
   cli::add_attach(app, action);
   cli::add_backup(app, action);
   cli::add_bootstrap(app, action);
+  cli::add_checks(app, action);
   cli::add_clone(app, action);
   cli::add_drill(app, action);
   cli::add_completion(app, action);

@@ -62,7 +62,7 @@ TEST_CASE("a switchover of a cluster that is well") {
   CHECK(switchover_of({}, "n2").allowed());
 }
 
-TEST_CASE("whom a switchover promotes when nobody is named") {
+TEST_CASE("the standby that a switchover promotes by default") {
   Reported told;
   told.server(0).standbys.front().sync_state = "async";
   CHECK(switchover_of(told).to == "n2");
@@ -75,7 +75,7 @@ TEST_CASE("whom a switchover promotes when nobody is named") {
   CHECK(switchover_of(told).to == "n1");
 }
 
-TEST_CASE("nobody is named, and nobody can take the primary's place") {
+TEST_CASE("no standby is named, and none can be promoted") {
   Reported told;
   for (const int id : {1, 2}) told.forget(id);
   CHECK(is_missing(switchover_of(told), "can take its place"));
@@ -84,7 +84,7 @@ TEST_CASE("nobody is named, and nobody can take the primary's place") {
 TEST_CASE("a node is away: neither command sends to the other") {
   Reported told;
   told.silence(2);
-  CHECK(way_out(switchover_of(told), "every node answers").contains("stops PostgreSQL there"));
+  CHECK(way_out(switchover_of(told), "every node answers").contains("stop PostgreSQL there"));
   CHECK(way_out(failover_of(told), "nobody is primary").contains("stop PostgreSQL on n0"));
 }
 
@@ -103,7 +103,7 @@ TEST_CASE("a node can be named with any Pgpool-II") {
   CHECK(switchover_of(told, "n2").allowed());
 }
 
-TEST_CASE("what keeps a switchover from being made") {
+TEST_CASE("what prevents a switchover") {
   const auto broken = [](auto&& breaking, const std::string& words) {
     Reported told;
     breaking(told);
@@ -116,19 +116,21 @@ TEST_CASE("what keeps a switchover from being made") {
   broken([](auto& told) { told.node(2).units.clear(); }, "run on every node");
   broken([](auto& told) { told.node(0).watchdog->quorum = false; }, "with a quorum");
   broken([](auto& told) { told.node(0).watchdog->leader = false; }, "with a quorum");
-  broken([](auto& told) { told.node(0).beliefs->at(2).up = false; }, "knows who is what");
-  broken([](auto& told) { told.node(0).beliefs->at(2).primary = true; }, "knows who is what");
+  broken([](auto& told) { told.node(0).beliefs->at(2).up = false; },
+         "knows the role of every node");
+  broken([](auto& told) { told.node(0).beliefs->at(2).primary = true; },
+         "knows the role of every node");
   broken([](auto& told) { told.node(1).pause = model::Pause{}; }, "not paused");
   broken([](auto& told) { told.server(1).state.in_turn = true; }, "no failover");
   broken([](auto& told) { told.server(1).state.promoting = true; }, "no failover");
   broken([](auto& told) { told.server(1).state.frozen = true; }, "no failover");
   broken([](auto& told) { told.node(0).beliefs = std::unexpected(model::Error{}); },
-         "knows who is what");
+         "knows the role of every node");
   broken([](auto& told) { told.server(0).standbys.front().lag_bytes = 1 << 30; }, "close behind");
   broken([](auto& told) { told.server(1).replay_paused = true; }, "close behind");
 }
 
-TEST_CASE("what was agreed to is made, or nothing") {
+TEST_CASE("only the confirmed switchover is made") {
   const auto again = [](const Reported& told, const std::string& from, const std::string& to) {
     const model::Proposal agreed{.from = from, .to = to};
     return decide::propose_switchover(
@@ -142,7 +144,7 @@ TEST_CASE("what was agreed to is made, or nothing") {
   CHECK(again({}, "n1", "n0").nothing_to_do.empty());
 }
 
-TEST_CASE("who is told to give its place up is primary still, and nobody else is at it") {
+TEST_CASE("the node that steps down must still be primary, with no failover in progress") {
   using namespace observed;
   const auto why_not = [](const std::string& from, const model::Observation& seen) {
     const auto ready = decide::gives_up_its_place(from, seen, {});
@@ -170,7 +172,7 @@ TEST_CASE("a failover by hand when the primary is gone") {
   CHECK(is_missing(failover_of(without_primary(), "n0"), "n0 is a standby"));
 }
 
-TEST_CASE("nobody fails over a primary that works") {
+TEST_CASE("a working primary is not failed over") {
   CHECK(is_missing(failover_of({}), "nobody is primary"));
 }
 
@@ -191,11 +193,11 @@ TEST_CASE("no failover by hand in the smaller part of a network") {
   CHECK_FALSE(is_missing(failover_of(told), "smaller part"));
 }
 
-TEST_CASE("nobody knows whose place is to be filled") {
+TEST_CASE("the lost primary is unknown") {
   auto told = without_primary();
   told.silence(2);
   told.server(1).state.follows.clear();
-  CHECK(is_missing(failover_of(told, "", true), "whose place"));
+  CHECK(is_missing(failover_of(told, "", true), "the lost primary is known"));
 }
 
 TEST_CASE("another failover is at work") {
@@ -234,7 +236,18 @@ TEST_CASE("a pause is for those that are not paused") {
   CHECK(proposal.steps.front().ends_with(": n1"));
 }
 
-TEST_CASE("whoever leads can order every node, or nothing is begun") {
+TEST_CASE("the evidence of a precondition is a whole sentence") {
+  Reported told;
+  const auto fenced = [&] {
+    return decide::nobody_is_fenced(decide::gather(told.cluster, told.reports)).evidence;
+  };
+  told.node(1).fence = model::Fence{};
+  CHECK(fenced() == "n1 is fenced");
+  told.node(2).fence = model::Fence{};
+  CHECK(fenced() == "n1 and n2 are fenced");
+}
+
+TEST_CASE("the leader must be able to stop and start every node") {
   const Reported told;
   const auto& leader = told.cluster.nodes.front();
   using Ways = std::vector<model::Way>;
@@ -245,7 +258,7 @@ TEST_CASE("whoever leads can order every node, or nothing is begun") {
   const auto closed = decide::orders_all(
       leader, Ways{{.to = "n0", .by = "ssh"}, {.to = "n1", .by = "ssh", .obstacle = "no key"}});
   CHECK_FALSE(closed.holds);
-  CHECK(closed.evidence == "not on n1: no key");
+  CHECK(closed.evidence == "it fails on n1: no key");
   CHECK_FALSE(closed.next.empty());
   CHECK_FALSE(decide::orders_all(leader, std::unexpected(model::Error{.what = "silent"})).holds);
   CHECK(decide::stops_and_starts(leader, {}).holds);

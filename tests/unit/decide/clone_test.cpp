@@ -125,7 +125,7 @@ TEST_CASE("a clone is proposed when all of its nodes can be copied to") {
   CHECK(proposal.nothing_to_do.empty());
   CHECK(proposal.steps ==
         std::vector<std::string>{"leave it alone, it streams: n2",
-                                 "copy the data of n1, in the place of what is there: n3"});
+                                 "copy the data of n1, replacing the existing data: n3"});
   CHECK(decide::propose_clone(cluster, "n1", {whole}).nothing_to_do == "n2: it streams");
   const auto refused = decide::propose_clone(cluster, "n1", {whole, bare, barred});
   CHECK_FALSE(refused.allowed());

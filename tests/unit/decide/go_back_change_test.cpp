@@ -35,13 +35,13 @@ TEST_CASE("a standby prepares the data while the primary serves") {
   CHECK(told.back("n1").to == "n1");
 }
 
-TEST_CASE("who has begun goes on, and nobody else") {
+TEST_CASE("a restore continues only on the node that started it") {
   BackedUp told;
   told.stop(1);
   told.node(1).going_back = model::GoingBack{.moment = "yesterday"};
   CHECK(told.back().to == "n1");
   CHECK(told.back().allowed());
-  CHECK(missing(told.back("n2")) == "no other node has begun to go back");
+  CHECK(missing(told.back("n2")) == "no other node has started a restore");
 }
 
 TEST_CASE("a cluster goes back without a primary, too, when all nodes say that they have none") {
@@ -53,13 +53,14 @@ TEST_CASE("a cluster goes back without a primary, too, when all nodes say that t
   CHECK(missing(told.back()) == "the primary and most nodes answer, or all do");
 }
 
-TEST_CASE("a dark host of a standby does not keep the others from going back") {
+TEST_CASE("an unreachable standby does not prevent a restore") {
   BackedUp told;
   told.silence(1);
   const auto proposal = told.back();
   CHECK(proposal.allowed());
   CHECK(proposal.to == "n2");
-  CHECK(proposal.steps.back() == "leave n1 out, silent now: it becomes a standby when it is back");
+  CHECK(proposal.steps.back() ==
+        "leave n1 out: a node that does not answer becomes a standby when it is back");
   told.silence(2);
   CHECK(missing(told.back("n0")) == "the primary and most nodes answer, or all do");
 }
@@ -72,12 +73,12 @@ TEST_CASE("the last standby stays with its primary while the watchdog has no lea
   CHECK(missing(told.back()) == "a Pgpool-II leads, with a quorum");
 }
 
-TEST_CASE("without a place for backups there is nothing to go back to") {
+TEST_CASE("without a backup repository there is nothing to go back to") {
   CHECK(missing(decide::propose_to_go_back(Reported().cluster, Reported().reports, "", "")) ==
-        "the cluster has a place for backups");
+        "the cluster has a backup repository");
 }
 
-TEST_CASE("who has begun can be copied anew instead") {
+TEST_CASE("the node of a cancelled restore is copied again") {
   BackedUp told;
   CHECK(!decide::propose_to_stay(told.cluster, told.reports).nothing_to_do.empty());
   told.node(2).going_back = model::GoingBack{.moment = "yesterday"};

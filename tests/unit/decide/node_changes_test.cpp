@@ -67,7 +67,7 @@ TEST_CASE("a standby may be held down as long as commits are confirmed") {
   CHECK(lacks(hold_of(told, "n2"), "and answers"));
 }
 
-TEST_CASE("of two that accept writes a person may hold one down") {
+TEST_CASE("one of two writers may be fenced by hand") {
   Reported told;
   told.forget(1);
   told.server(1).state = *observed::primary(1, observed::history(2, {{1, 900}})).server;
@@ -89,7 +89,7 @@ TEST_CASE("of two that accept writes a person may hold one down") {
   CHECK(beside(told, "n0").empty());
 }
 
-TEST_CASE("who is not known to be a standby is not held down when nobody else is primary") {
+TEST_CASE("a node of unknown role is not fenced while no other node is primary") {
   Reported told;
   told.cluster.replication.synchronous = model::Synchronous::off;
   told.stop(0);
@@ -98,7 +98,7 @@ TEST_CASE("who is not known to be a standby is not held down when nobody else is
   CHECK(hold_of(told, "n1").allowed());
 }
 
-TEST_CASE("only what a person holds is let go by a person") {
+TEST_CASE("only a fence set by hand is lifted by hand") {
   Reported told;
   CHECK(let_go_of(told, "n2").nothing_to_do == "n2 is not fenced");
   told.stop(2);
@@ -112,7 +112,7 @@ TEST_CASE("only what a person holds is let go by a person") {
   CHECK(hold_of(told, "n2").nothing_to_do.empty());
 }
 
-TEST_CASE("who may be attached") {
+TEST_CASE("which nodes may be attached") {
   Reported told;
   CHECK(lacks(attach_of(told, "n7"), "n7 is a node"));
   CHECK(attach_of(told, "n1").nothing_to_do == "n1 is attached already");
@@ -144,7 +144,7 @@ TEST_CASE("what an earlier restart left stopped is started first") {
   CHECK(lacks(restart_of(told, {"n1"}), "every other node streams"));
 }
 
-TEST_CASE("a standby that does not stream is restarted when somebody names it") {
+TEST_CASE("a standby that does not stream is restarted when it is named") {
   Reported told;
   told.forget(2);
   told.server(2).state.receiving = false;
@@ -155,7 +155,7 @@ TEST_CASE("a standby that does not stream is restarted when somebody names it") 
   CHECK(lacks(restart_of(told), "every other node streams"));
 }
 
-TEST_CASE("nobody restarts a primary whose place no standby can take") {
+TEST_CASE("a primary without a successor is not restarted") {
   Reported told;
   for (const int id : {1, 2}) {
     told.stop(id);

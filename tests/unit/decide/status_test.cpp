@@ -50,7 +50,7 @@ TEST_CASE("a cluster in which all is well") {
   CHECK(node_in(status, 1).lag_bytes == 0);
 }
 
-TEST_CASE("a host that is silent costs nobody else's answers") {
+TEST_CASE("a silent host does not hide the other nodes' answers") {
   Reported told;
   told.silence(2);
   told.forget(2);
@@ -62,7 +62,7 @@ TEST_CASE("a host that is silent costs nobody else's answers") {
   CHECK(node_in(status, 2).expected == model::Role::standby);
 }
 
-TEST_CASE("of a cluster that nobody speaks for nothing is known") {
+TEST_CASE("the status is unknown when no node answers") {
   Reported told;
   for (int id = 0; id < 3; ++id) told.silence(id);
   const auto status = judged(told);
@@ -95,7 +95,7 @@ TEST_CASE("an old primary is back beside the new one") {
   CHECK(node_in(status, 1).expected == model::Role::standby);
 }
 
-TEST_CASE("a fenced node tells why") {
+TEST_CASE("a fenced node reports the reason") {
   Reported told;
   told.stop(2);
   told.forget(2);
@@ -130,18 +130,18 @@ TEST_CASE("why a standby does not stream") {
     CHECK(severity_of(status, "standby.not_streaming", "n2") == Severity::warning);
     return status.findings.front().what;
   };
-  CHECK(what().find("knows nothing of it") != std::string::npos);
+  CHECK(what().find("not connected to n0") != std::string::npos);
   standby.follows = "n1";
   CHECK(what().find("follows n1 and not n0") != std::string::npos);
   standby.frozen = true;
-  CHECK(what().find("told to follow nobody") != std::string::npos);
+  CHECK(what().find("it is frozen") != std::string::npos);
   standby.frozen = false;
   told.server(0).state.timeline = {2};
   told.server(0).state.history = observed::history(2, {{1, 500}});
   CHECK(what().find("must be rewound") != std::string::npos);
 }
 
-TEST_CASE("commits that wait, and commits that nobody confirms") {
+TEST_CASE("commits that wait, and commits that no standby confirms") {
   Reported waiting;
   for (auto& row : waiting.server(0).standbys) row.state = "catchup";
   CHECK(severity_of(judged(waiting), "synchronous.blocked", "n0") == Severity::critical);
@@ -162,7 +162,7 @@ TEST_CASE("a standby that is behind") {
   CHECK(severity_of(judged(told), "standby.replay_paused", "n1") == Severity::warning);
 }
 
-TEST_CASE("a standby that does not stream lacks what lies between it and the primary") {
+TEST_CASE("the lag of a standby that does not stream comes from the WAL positions") {
   Reported told;
   told.forget(2);
   told.server(0).state.write = {5000};
@@ -182,7 +182,7 @@ TEST_CASE("a standby that does not stream lacks what lies between it and the pri
   CHECK_FALSE(node_in(judged(told), 2).lag_bytes);
 }
 
-TEST_CASE("where a standby's WAL is on its way") {
+TEST_CASE("the lag is split into sent, written and flushed WAL") {
   Reported told;
   auto& row = told.server(0).standbys.front();
   std::tie(row.sent_lag_bytes, row.write_lag_bytes, row.flush_lag_bytes) = std::tuple{1, 2, 3};
@@ -255,7 +255,7 @@ TEST_CASE("a node that is not guarded, and another version") {
   CHECK(severity_of(judged(told), "server.versions") == Severity::note);
 }
 
-TEST_CASE("the latest change of all journals is told") {
+TEST_CASE("the latest change of all journals is reported") {
   Reported told;
   told.node(1).last_change = model::ChangeNote{"2026-03-01T12:00:00.000Z", "n2", "n1", "none"};
   told.node(2).last_change = model::ChangeNote{"2026-03-01T13:00:00.000Z", "n1", "n0", "none"};
@@ -263,7 +263,7 @@ TEST_CASE("the latest change of all journals is told") {
   CHECK(judged(told).last_change->to == "n0");
 }
 
-TEST_CASE("a node that others cannot order is named, with whom and why") {
+TEST_CASE("a node that others cannot reach over SSH is reported, with the nodes and the reason") {
   const model::Way closed{.to = "n1",
                           .by = "ssh",
                           .obstacle = "the key is not accepted",
@@ -285,7 +285,7 @@ TEST_CASE("a node that others cannot order is named, with whom and why") {
   CHECK(judged(told).findings.front().next.contains("sshd_config:3: AllowUsers ann"));
 }
 
-TEST_CASE("of a dark host and a stopped server the ways tell nothing new") {
+TEST_CASE("an unreachable host or a stopped server causes no findings about routes") {
   Reported told;
   const model::Way dark{
       .to = "n1", .by = "ssh", .obstacle = "no answer", .next = "?", .silent = true};
@@ -303,7 +303,7 @@ TEST_CASE("of a dark host and a stopped server the ways tell nothing new") {
   CHECK_FALSE(severity_of(judged(told), "way.questions", "n1"));
 }
 
-TEST_CASE("a Pgpool-II without a free session is told") {
+TEST_CASE("a Pgpool-II without a free session is reported") {
   Reported told;
   told.node(1).pool_free = 1;
   CHECK_FALSE(severity_of(judged(told), "pgpool.full", "n1"));

@@ -122,7 +122,7 @@ TEST_CASE("a standby may be away when its update had begun") {
   sources.offer_all("postgresql-15", kNew);
   sources.told.stop(2);
   sources.told.forget(2);
-  CHECK(sources.why_not() == "every other node streams from the primary: n2 do not");
+  CHECK(sources.why_not() == "every other node streams from the primary: n2 does not stream");
   sources.at("n2").installed["postgresql-15"] = "15.19-0+deb12u1";
   CHECK(sources.why_not().empty());
   CHECK(order_of(sources.propose()) == std::vector<std::string>{"n2", "n1", "n0"});
@@ -134,7 +134,7 @@ TEST_CASE("a standby may be away when its update had begun") {
   CHECK(sources.propose().update->nodes.front().postgresql);
 }
 
-TEST_CASE("what a cut run has left is completed") {
+TEST_CASE("an interrupted installation is completed") {
   Sources sources;
   sources.at("n2").interrupted = true;
   sources.at("n2").apt_error = "E: Unmet dependencies";

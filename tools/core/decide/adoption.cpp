@@ -32,26 +32,24 @@ std::string joined(const std::vector<std::string>& words) {
   return text;
 }
 
-// Why nothing is known of the server itself.
+// Why the server could not be inspected.
 Error nothing_known(const FoundServer& found, const std::string& node) {
   if (!found.sudo_error.empty())
     return cannot("the login to " + node +
                       " may not become root, who alone sees everything: " + found.sudo_error,
                   "name one who may with --ssh-user, or let this one use sudo without a password");
   if (!found.error.empty())
-    return cannot(
-        "PostgreSQL " + found.instance.title() + " on " + node +
-            " did not tell how it is set up: " + found.error,
-        "the OS user postgres has to be let in as superuser by its pg_hba.conf: local all "
-        "postgres peer");
+    return cannot("PostgreSQL " + found.instance.title() + " on " + node +
+                      " did not tell how it is set up: " + found.error,
+                  "the OS user postgres has to be let in as superuser by its pg_hba.conf: local "
+                  "all postgres peer");
   std::vector<std::string> running;
   for (const auto& instance : found.instances)
     if (instance.state.starts_with("online")) running.push_back(instance.title());
   if (running.empty())
-    return cannot(
-        "no PostgreSQL of the packages of Debian or Ubuntu runs on " + node,
-        "start it; one in a container, or installed otherwise, has to be copied to such a "
-        "server first");
+    return cannot("no PostgreSQL of the packages of Debian or Ubuntu runs on " + node,
+                  "start it; one in a container, or installed otherwise, has to be copied to such "
+                  "a server first");
   return cannot(node + " has the running servers " + joined(running),
                 "say which with --instance " + running.front());
 }
@@ -74,8 +72,7 @@ void about_rules(const FoundServer& found, const AdoptionWish& wish, model::Erro
     if (rule.options.contains("map="))
       errors.push_back(
           cannot("the pg_hba.conf of " + wish.node + " uses a map of pg_ident.conf: " + who,
-                 "the cluster has a pg_ident.conf of its own: let these in without a "
-                 "map first"));
+                 "the cluster has a pg_ident.conf of its own: let these in without a map first"));
   }
 }
 
@@ -83,10 +80,10 @@ void about_rules(const FoundServer& found, const AdoptionWish& wish, model::Erro
 void about_sockets(const FoundServer& found, const AdoptionWish& wish, model::Errors& errors) {
   const std::string sockets = value_of(found, "unix_socket_directories");
   if (sockets == "/var/run/postgresql" || sockets == "/run/postgresql") return;
-  errors.push_back(cannot(wish.node + " has sockets in " + sockets +
-                              ", and the cluster's servers have theirs in /var/run/postgresql only",
-                          "have applications connect there, set unix_socket_directories to it and "
-                          "restart the server"));
+  errors.push_back(cannot(
+      wish.node + " has sockets in " + sockets +
+          ", and the cluster's servers have theirs in /var/run/postgresql only",
+      "have applications connect there, set unix_socket_directories to it and restart the server"));
 }
 
 std::string free_name(const std::string& wanted, const std::set<std::string>& taken) {
@@ -97,7 +94,8 @@ std::string free_name(const std::string& wanted, const std::set<std::string>& ta
 
 bool is_hash(const model::Secret& stored) { return stored.reveal().starts_with("md5"); }
 
-// Those who come as clients: standbys do not go through Pgpool-II, and its files know no colon.
+// The client roles. Standbys do not connect through Pgpool-II, and its files allow no colon in a
+// name.
 bool is_client(const model::FoundRole& role) {
   return !role.stored.empty() && (role.superuser || !role.replication) && !role.name.contains(':');
 }
@@ -155,7 +153,7 @@ void add_limits(const FoundServer& found, model::AdoptedServer& adopted) {
     adopted.num_init_children = (2 * found.sessions + kStep - 1) / kStep * kStep;
 }
 
-// What every node of a cluster has, whatever the server had.
+// Settings that every node gets, whatever the server had.
 void add_changes(const FoundServer& found, model::AdoptedServer& adopted) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kOurs{
       {{"archive_mode", "on"},

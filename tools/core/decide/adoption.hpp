@@ -11,30 +11,29 @@
 
 namespace pgmahout::decide {
 
-/// What a person wants of a server that is taken over.
+/// The user's choices for adopting an existing server.
 struct AdoptionWish {
   std::string node;                                ///< its host
   std::set<std::string> lost_slots;                ///< logical ones that a failover may lose
-  bool keeps_trust = false;                        ///< whom it lets in without a password
+  bool keeps_trust = false;                        ///< keep its rules that ask for no password
   std::map<std::string, model::Secret> passwords;  ///< by role; known to be right
 };
 
-/// Why it cannot be taken over, each with what to do; empty: it can.
+/// Why the server cannot be adopted, each with a remedy; empty if it can.
 [[nodiscard]] model::Errors objections_to_adoption(const model::FoundServer& found,
                                                    const AdoptionWish& wish);
 
-/// The roles that Pgpool-II can let in only if it is told the password: SCRAM stores nothing by
-/// which it could log in.
+/// The roles whose password Pgpool-II must be given: it cannot log in with what SCRAM stores.
 [[nodiscard]] std::vector<model::FoundRole> roles_without_hash(const model::FoundServer& found);
 
-/// How the inventory describes it. Only for one without objections.
+/// The server as the inventory describes it. Only for a server without objections.
 [[nodiscard]] model::AdoptedServer adopt(const model::FoundServer& found, const AdoptionWish& wish);
 
-/// What the server has set and pgmahout does not decide, and what pgmahout would set otherwise: so
-/// that whoever uses it finds it as it was.
+/// The parameters to carry over so that applications see no change: the server's own settings that
+/// pgmahout does not control, and those that pgmahout would set differently.
 [[nodiscard]] model::Parameters kept_parameters(const model::FoundServer& found);
 
-/// The rules for those who come through Pgpool-II, as far as it knows them.
+/// The pg_hba.conf rules that pool_hba.conf can express.
 [[nodiscard]] std::vector<model::HbaRule> pool_rules(const model::FoundServer& found);
 
 }  // namespace pgmahout::decide

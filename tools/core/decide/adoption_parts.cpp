@@ -8,7 +8,8 @@ namespace pgmahout::decide {
 
 namespace {
 
-// Where the cluster decides: what it owns, what differs by node, and who follows whom.
+// Parameters that the cluster controls: its own, those that differ by node, and those of
+// replication.
 constexpr std::array<std::string_view, 36> kDecidedByUs{"allow_alter_system",
                                                         "archive_cleanup_command",
                                                         "archive_mode",
@@ -46,7 +47,7 @@ constexpr std::array<std::string_view, 36> kDecidedByUs{"allow_alter_system",
                                                         "wal_sender_timeout",
                                                         "recovery_min_apply_delay"};
 
-// What a new cluster gets from us, and whoever uses this one knows otherwise.
+// Parameters that pgmahout would set differently than applications expect of this server.
 constexpr std::array<std::string_view, 18> kSuggestedByUs{"datestyle",
                                                           "effective_cache_size",
                                                           "huge_pages",
@@ -78,7 +79,7 @@ bool is_kept(const std::string& name, const model::FoundParameter& parameter) {
   return parameter.is_set || is_one_of(kSuggestedByUs, name);
 }
 
-// A list in which Pgpool-II knows every name.
+// Whether Pgpool-II understands every name in the list.
 bool is_plain(const std::string& list) {
   return !list.contains('+') && !list.contains("samegroup") && !list.contains("samerole") &&
          !list.contains("sameuser") && !list.contains('/');
@@ -94,7 +95,7 @@ model::Parameters kept_parameters(const model::FoundServer& found) {
   model::Parameters kept;
   for (const auto& [name, parameter] : found.parameters)
     if (is_kept(name, parameter)) kept[name] = parameter.value;
-  // What it has chosen by itself would be fixed by being named.
+  // Writing down a value that the server chose itself would pin it.
   const auto buffers = found.parameters.find("wal_buffers");
   if (buffers != found.parameters.end() && !buffers->second.is_set) kept["wal_buffers"] = "-1";
   return kept;

@@ -10,11 +10,11 @@ namespace pgmahout::decide {
 
 namespace {
 
-model::Precondition has_its_place(const Evidence& evidence, const model::Node& node) {
+model::Precondition is_primary_or_streams(const Evidence& evidence, const model::Node& node) {
   const std::string what = node.name + " is the primary, or streams from it";
   if (evidence.primary == &node || evidence.streams(node)) return {.what = what, .holds = true};
   return {.what = what,
-          .evidence = "it is neither",
+          .evidence = node.name + " is not the primary and does not stream",
           .next = "pgmahout rejoin " + node.name + " makes it a standby"};
 }
 
@@ -34,7 +34,7 @@ model::Proposal propose_attach(const model::Cluster& cluster, const model::Repor
   model::Proposal proposal{.command = "attach", .cluster = cluster.name, .to = name};
   proposal.preconditions = {node_answers(evidence, name, node)};
   if (node == nullptr) return proposal;
-  proposal.preconditions.push_back(has_its_place(evidence, *node));
+  proposal.preconditions.push_back(is_primary_or_streams(evidence, *node));
   proposal.preconditions.push_back(leader_has_quorum(evidence));
   if (is_up(evidence, *node)) proposal.nothing_to_do = name + " is attached already";
   proposal.steps = {"tell " + model::traits_of(cluster).manager + " to use it again: " + name};

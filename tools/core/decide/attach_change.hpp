@@ -8,8 +8,8 @@
 
 namespace pgmahout::decide {
 
-/// Pgpool-II is to use a node that it takes for down: it may, when the node is the primary or
-/// streams from it. One that is attached and does not would answer with yesterday's rows.
+/// Proposes to attach a node that Pgpool-II has down. The node must be the primary or stream from
+/// it, or it would serve stale rows.
 [[nodiscard]] model::Proposal propose_attach(const model::Cluster& cluster,
                                              const model::Reports& reports,
                                              const std::string& name);

@@ -15,12 +15,12 @@ std::string step_of(const CloneForecast& forecast, const std::string& source) {
     case CloneAction::nothing:
       break;
     case CloneAction::start:
-      return "start PostgreSQL, a standby that is whole: " + forecast.node;
+      return "start PostgreSQL, which is a complete standby: " + forecast.node;
     case CloneAction::copy:
-      return "copy the data of " + source + ", in the place of what is there: " + forecast.node;
+      return "copy the data of " + source + ", replacing the existing data: " + forecast.node;
     case CloneAction::stop_and_copy:
       return "stop PostgreSQL, copy the data of " + source +
-             ", in the place of what is there: " + forecast.node;
+             ", replacing the existing data: " + forecast.node;
   }
   return "leave it alone, " + forecast.decision->reason + ": " + forecast.node;
 }
@@ -31,7 +31,7 @@ model::Proposal propose_clone(const model::Cluster& cluster,
                               const model::Result<std::string>& primary,
                               const std::vector<CloneForecast>& forecasts, bool from_backups) {
   model::Proposal proposal{.command = "clone", .cluster = cluster.name};
-  proposal.preconditions = {model::holds_if(primary, "it is known who is primary")};
+  proposal.preconditions = {model::holds_if(primary, "the primary is known")};
   if (!primary) return proposal;
   for (const auto& forecast : forecasts)
     proposal.preconditions.push_back(model::holds_if(

@@ -9,13 +9,13 @@
 
 namespace pgmahout::decide {
 
-/// What a node says that a clone would do there.
+/// What a clone would do on a node, as the node reports.
 struct CloneForecast {
   std::string node;
   model::Result<CloneDecision> decision;
 };
 
-/// Nodes are to become standbys of that primary, or of whoever is not known.
+/// Proposes to make the nodes standbys of `primary`, which is an error if the primary is unknown.
 [[nodiscard]] model::Proposal propose_clone(const model::Cluster& cluster,
                                             const model::Result<std::string>& primary,
                                             const std::vector<CloneForecast>& forecasts,

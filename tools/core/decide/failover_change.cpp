@@ -13,21 +13,20 @@ namespace {
 using model::Precondition;
 
 Precondition nobody_is_primary(const Evidence& evidence) {
-  const auto writer = std::ranges::find_if(
-      evidence.seen.nodes, [](const model::NodeState& node) { return node.accepts_writes(); });
-  if (writer == evidence.seen.nodes.end()) return {.what = "nobody is primary", .holds = true};
+  const auto writers = evidence.nodes_where(&Evidence::accepts_writes);
+  if (writers.empty()) return {.what = "nobody is primary", .holds = true};
   return {.what = "nobody is primary",
-          .evidence = writer->name + " accepts writes",
+          .evidence = writers.front() + " accepts writes",
           .next =
-              "to change the primary of a cluster that works: pgmahout switchover; while a node "
-              "is away: stop PostgreSQL on " +
-              writer->name + ", and a failover does the rest"};
+              "to change the primary of a cluster that works: pgmahout switchover; while a node is "
+              "away: stop PostgreSQL on " +
+              writers.front() + ", and a failover does the rest"};
 }
 
 Precondition lost_one_is_known(const model::Node* lost) {
-  if (lost != nullptr) return {.what = "it is known whose place is to be filled", .holds = true};
-  return {.what = "it is known whose place is to be filled",
-          .evidence = "no standby says whom it followed, or several nodes are silent",
+  if (lost != nullptr) return {.what = "the lost primary is known", .holds = true};
+  return {.what = "the lost primary is known",
+          .evidence = "no standby reports which node it followed, or several nodes do not answer",
           .next = "bring another node back; see pgmahout status"};
 }
 
@@ -38,37 +37,39 @@ Precondition candidate_answers(const FailoverWish& wish, const Evidence& evidenc
   const std::string what =
       wish.to.empty() ? "a standby answers" : wish.to + " is a standby that answers";
   if (standby != evidence.seen.nodes.end()) return {.what = what, .holds = true};
-  return {.what = what, .evidence = "it is not", .next = "see pgmahout status"};
+  return {.what = what,
+          .evidence = wish.to.empty() ? "no standby answers"
+                                      : wish.to + " is no standby, or does not answer",
+          .next = "see pgmahout status"};
 }
 
 Precondition loss_is_excluded(const FailoverWish& wish, const Evidence& evidence,
                               const model::Node* lost) {
-  const std::string what = "that nothing acknowledged is lost can be proven, or need not be";
+  const std::string what =
+      "it can be proven that no acknowledged commit is lost, or a loss is allowed";
   auto replication = wish.cluster.replication;
   if (wish.allow_data_loss) replication.durability = model::Durability::preferred;
   const int lost_id = lost == nullptr ? -1 : lost->id;
   if (!too_few_standbys(evidence.seen, lost_id, replication)) return {.what = what, .holds = true};
-  return {.what = what,
-          .evidence =
-              "too few standbys answer: one that does not may have confirmed commits that "
-              "no other has",
-          .next =
-              "bring one back; or give such commits up with --allow-data-loss, which keeps "
-              "what is known of them"};
+  return {
+      .what = what,
+      .evidence =
+          "too few standbys answer: one that does not may have confirmed commits that no other has",
+      .next =
+          "bring one back; or give such commits up with --allow-data-loss, which keeps what is "
+          "known of them"};
 }
 
-// Without confirmations that prove something a failover promotes nobody in the smaller part of a
-// network, whoever asks for it.
+// Unless confirmations prove that nothing is lost, no node is promoted in the smaller part of a
+// split network, not even by hand.
 Precondition enough_hosts_answer(const FailoverWish& wish, const Evidence& evidence) {
   auto replication = wish.cluster.replication;
   if (wish.allow_data_loss) replication.durability = model::Durability::preferred;
-  const auto silent = std::ranges::count_if(
-      wish.cluster.nodes, [&](const auto& node) { return evidence.report(node) == nullptr; });
-  std::string lonely =
-      too_few_hosts(replication, static_cast<std::size_t>(silent), wish.cluster.nodes.size());
-  const std::string what = "this is not the smaller part of a network that is cut";
-  if (lonely.empty()) return {.what = what, .holds = true};
-  return {.what = what, .evidence = std::move(lonely), .next = "bring another host back"};
+  const auto silent = evidence.nodes_where(&Evidence::is_silent);
+  std::string objection = too_few_hosts(replication, silent.size(), wish.cluster.nodes.size());
+  const std::string what = "this is not the smaller part of a split network";
+  if (objection.empty()) return {.what = what, .holds = true};
+  return {.what = what, .evidence = std::move(objection), .next = "bring another host back"};
 }
 
 Precondition nobody_promotes(const Evidence& evidence) {
@@ -78,7 +79,7 @@ Precondition nobody_promotes(const Evidence& evidence) {
   if (at_work == evidence.seen.nodes.end())
     return {.what = "no other failover is at work", .holds = true};
   return {.what = "no other failover is at work",
-          .evidence = at_work->name + " is part of one",
+          .evidence = at_work->name + " takes part in a failover",
           .next = "wait until it is over, a minute at most"};
 }
 

@@ -8,16 +8,16 @@
 
 namespace pgmahout::decide {
 
-/// A failover that a person asks for.
+/// A failover requested by the user.
 struct FailoverWish {
   const model::Cluster& cluster;
   const model::Reports& reports;
-  std::string to;                ///< empty: whoever is best
+  std::string to;                ///< empty: the best standby
   bool allow_data_loss = false;  ///< also when it cannot be proven that nothing is lost
 };
 
-/// Whose place would be filled, and whether all holds that it needs: nobody is primary, it is known
-/// who was, and enough standbys answer to prove that nothing acknowledged is lost.
+/// Finds the lost primary and checks the preconditions: no node is primary, the lost one is known,
+/// and enough standbys answer to prove that no acknowledged commit is lost.
 [[nodiscard]] model::Proposal propose_failover(const FailoverWish& wish);
 
 }  // namespace pgmahout::decide

@@ -5,8 +5,8 @@
 
 namespace pgmahout::decide {
 
-/// Judges, as a failover does, whether a standby could take this primary's place now and what would
-/// be lost. The primary itself says which standbys follow it.
+/// Whether a standby could replace this primary now, and what would be lost, by the rules of a
+/// failover. It uses the primary's own list of standbys.
 [[nodiscard]] model::FailoverNow failover_now(const model::Cluster& cluster,
                                               const model::ServerReport& primary);
 

@@ -12,12 +12,12 @@ namespace {
 const model::Node* choose(const Evidence& evidence, const std::string& named) {
   if (!named.empty()) return evidence.cluster.find(named);
   if (const auto* begun = who_goes_back(evidence.cluster, evidence.reports)) return begun;
-  const auto pair = choose_for_backup(evidence.seen);
+  const auto pair = choose_for_backup(evidence.seen, evidence.cluster.replication);
   return pair ? evidence.cluster.find(pair->maker) : &evidence.cluster.nodes.back();
 }
 
 model::Precondition has_backups(const Evidence& evidence) {
-  const std::string what = "the cluster has a place for backups";
+  const std::string what = "the cluster has a backup repository";
   if (evidence.cluster.backup.wanted()) return {.what = what, .holds = true};
   return {.what = what,
           .evidence = "pgmahout_backup_target is not set",
@@ -26,34 +26,27 @@ model::Precondition has_backups(const Evidence& evidence) {
 
 model::Precondition nobody_else_goes_back(const Evidence& evidence, const model::Node* node) {
   const auto* other = who_goes_back(evidence.cluster, evidence.reports);
-  const std::string what = "no other node has begun to go back";
+  const std::string what = "no other node has started a restore";
   if (other == nullptr || other == node) return {.what = what, .holds = true};
   return {.what = what,
-          .evidence = other->name + " has",
-          .next = "go on there, or end it by pgmahout restore --cancel"};
+          .evidence = other->name + " has started one",
+          .next = "continue it there, or end it with pgmahout restore --cancel"};
 }
 
-std::vector<std::string> silent_nodes(const Evidence& evidence) {
-  std::vector<std::string> silent;
-  for (const model::Node& node : evidence.cluster.nodes)
-    if (evidence.report(node) == nullptr) silent.push_back(node.name);
-  return silent;
-}
-
-// A standby whose host is dark can wait: it is one again when it comes back. Without a primary the
-// dark host may have been that, and have what nobody else has.
+// An unreachable standby can wait: it rejoins when it is back. But if there is no primary, the
+// unreachable host may have been the primary and have commits that no other node has.
 model::Precondition enough_answer(const Evidence& evidence) {
-  const auto silent = silent_nodes(evidence);
+  const auto silent = evidence.nodes_where(&Evidence::is_silent);
   const bool most = 2 * silent.size() < evidence.cluster.nodes.size();
   const std::string what = "the primary and most nodes answer, or all do";
   if (silent.empty() || (most && evidence.primary != nullptr)) return {.what = what, .holds = true};
   return {.what = what,
-          .evidence = listed(silent) + " did not say how they are",
+          .evidence = listed(silent, "does not answer", "do not answer"),
           .next = "bring them back first"};
 }
 
 // Such a primary stops itself unless the watchdog has a quorum, which it lacks for some seconds
-// after its leader's host is lost.
+// after the leader's host is lost.
 bool leaves_primary_short(const Evidence& evidence, const model::Node& node) {
   if (evidence.primary == nullptr || !evidence.streams(node)) return false;
   const auto& nodes = evidence.cluster.nodes;
@@ -69,18 +62,18 @@ std::vector<std::string> steps_of(const Evidence& evidence, const model::Node& n
   std::vector<std::string> others;
   for (const model::Node& other : evidence.cluster.nodes)
     if (&other != &node && evidence.report(other) != nullptr) others.push_back(other.name);
-  std::vector<std::string> steps{
-      "stop " + node.name + ", and bring its data back to " + moment +
-      (serves_on ? "; " + evidence.primary->name + " serves on meanwhile" : "; nobody serves")};
+  std::vector<std::string> steps{"stop " + node.name + ", and bring its data back to " + moment +
+                                 (serves_on
+                                      ? "; " + evidence.primary->name + " keeps serving meanwhile"
+                                      : "; no node serves")};
   if (serves_on && !commits_go_on_without(evidence, node).holds)
     steps.push_back("commits wait from then on: too few other standbys confirm them");
-  steps.emplace_back("say up to which commit they go, and ask once more");
-  if (!others.empty())
-    steps.push_back("stop " + listed(others) + ", and let " + node.name + " lead");
-  steps.emplace_back("what was written since is given up, and stays among the backups");
-  if (const auto silent = silent_nodes(evidence); !silent.empty())
+  steps.emplace_back("show the last restored commit, and ask again");
+  if (!others.empty()) steps.push_back("stop " + listed(others) + ", and promote " + node.name);
+  steps.emplace_back("give up what was written since; it stays in the backups");
+  if (const auto silent = evidence.nodes_where(&Evidence::is_silent); !silent.empty())
     steps.push_back("leave " + listed(silent) +
-                    " out, silent now: it becomes a standby when it is back");
+                    " out: a node that does not answer becomes a standby when it is back");
   return steps;
 }
 
@@ -89,7 +82,7 @@ std::vector<std::string> steps_of(const Evidence& evidence, const model::Node& n
 const model::Node* who_goes_back(const model::Cluster& cluster, const model::Reports& reports) {
   for (const model::Node& node : cluster.nodes) {
     const auto& report = reports.nodes.at(static_cast<std::size_t>(node.id));
-    // A server that streams has left its record behind, and is part of the cluster.
+    // A server that streams is part of the cluster again, and its record is stale.
     if (report && report->going_back && !(report->server && report->server->state.receiving))
       return &node;
   }
@@ -103,7 +96,7 @@ GoingBackStage left_to_do(const model::Cluster& cluster, const model::Reports& r
   const Evidence evidence = gather(cluster, reports);
   const auto& data = *evidence.report(*node)->going_back;
   if (data.ready && evidence.primary == node) return GoingBackStage::tidy_up;
-  // Beside a primary the data are made anew: "the last moment" is a later one by now.
+  // While a primary runs, the data is restored again: "the latest time" has moved on.
   const bool goes_on = data.ready && data.moment == moment && evidence.primary == nullptr;
   return goes_on ? GoingBackStage::lead : GoingBackStage::prepare;
 }
@@ -134,7 +127,7 @@ model::Proposal propose_to_stay(const model::Cluster& cluster, const model::Repo
   const model::Node* node = who_goes_back(cluster, reports);
   model::Proposal proposal{.command = "restore", .cluster = cluster.name};
   if (node == nullptr) {
-    proposal.nothing_to_do = "no node that answers has begun to go back";
+    proposal.nothing_to_do = "no node that answers has started a restore";
     return proposal;
   }
   proposal.to = node->name;
@@ -142,9 +135,10 @@ model::Proposal propose_to_stay(const model::Cluster& cluster, const model::Repo
   if (evidence.primary == nullptr || evidence.primary == node)
     proposal.preconditions = {
         {.what = "another node is primary",
-         .evidence = evidence.primary == nullptr ? "no node is" : node->name + " leads already",
+         .evidence = evidence.primary == nullptr ? "no node is primary"
+                                                 : node->name + " is primary already",
          .next =
-             "run the restore again; pgmahout restore --undo then goes to where the cluster was"}};
+             "run the restore again; pgmahout restore --undo then returns to the state before it"}};
   if (evidence.primary != nullptr)
     proposal.steps = {"throw the data of " + node->name + " away, which are of " +
                       reports.nodes.at(static_cast<std::size_t>(node->id))->going_back->moment +

@@ -9,9 +9,9 @@
 
 namespace pgmahout::decide {
 
-/// The whole cluster is to go back to that moment, by the data of one node: of the one that is
-/// named, or that has begun to before, or of a standby that is not missed. `from` of the proposal
-/// is the primary that gives its place up, `to` that node.
+/// Proposes to restore the whole cluster to `moment` on one node: the named one, else the one that
+/// has started a restore, else a standby that can be spared. The proposal's `from` is the current
+/// primary, `to` that node.
 [[nodiscard]] model::Proposal propose_to_go_back(const model::Cluster& cluster,
                                                  const model::Reports& reports,
                                                  const std::string& moment,
@@ -24,15 +24,16 @@ enum class GoingBackStage : std::uint8_t {
   tidy_up,  ///< the journal gets its line, and failover is resumed
 };
 
-/// The step at which a restore to that moment begins, after one that was cut off.
+/// The step at which a restore to `moment` starts, which is a later one after an interrupted
+/// restore.
 [[nodiscard]] GoingBackStage left_to_do(const model::Cluster& cluster,
                                         const model::Reports& reports, const std::string& moment);
 
-/// That node is to be a standby of the primary again.
+/// Proposes to cancel a restore: its node becomes a standby of the primary again.
 [[nodiscard]] model::Proposal propose_to_stay(const model::Cluster& cluster,
                                               const model::Reports& reports);
 
-/// The node that has begun to go back, or null.
+/// The node on which a restore was started, or null.
 [[nodiscard]] const model::Node* who_goes_back(const model::Cluster& cluster,
                                                const model::Reports& reports);
 

@@ -11,8 +11,8 @@ const model::NodeState& seen_of(const Evidence& evidence, const model::Node& nod
   return evidence.seen.nodes.at(static_cast<std::size_t>(node.id));
 }
 
-// Whom the standbys follow has commits that clients were told of: it is not given up for one that
-// they do not follow.
+// The node that the standbys follow has acknowledged commits, so it is never given up for a node
+// that they do not follow.
 const model::Node* primary_without(const Evidence& evidence, const model::Node& node) {
   const auto& replication = evidence.cluster.replication;
   auto rest = evidence.seen;
@@ -26,9 +26,8 @@ const model::Node* primary_without(const Evidence& evidence, const model::Node& 
 }
 
 std::vector<std::string> writers_beside(const Evidence& evidence, const model::Node& node) {
-  std::vector<std::string> names;
-  for (const model::NodeState& other : evidence.seen.nodes)
-    if (other.id != node.id && other.accepts_writes()) names.push_back(other.name);
+  auto names = evidence.nodes_where(&Evidence::accepts_writes);
+  std::erase(names, node.name);
   return names;
 }
 
@@ -40,7 +39,7 @@ model::Precondition is_not_primary(const Evidence& evidence, const model::Node& 
       evidence.server(node) != nullptr)
     return {.what = what, .holds = true};
   return {.what = what,
-          .evidence = "it runs and does not say what it is, and nobody else is primary",
+          .evidence = "it runs but does not report its role, and no other node is primary",
           .next = "see pgmahout diagnose"};
 }
 
@@ -50,7 +49,7 @@ model::Precondition another_stays(const Evidence& evidence, const model::Node& n
   if (other != nullptr)
     return {.what = other->name + " accepts writes too, and stays", .holds = true};
   return {.what = "another node that accepts writes may stay without " + node.name,
-          .evidence = listed(writers) + " was left behind",
+          .evidence = listed(writers, "is a stale primary", "are stale primaries"),
           .next = "pgmahout fence " + writers.front()};
 }
 
@@ -61,8 +60,8 @@ std::vector<model::Precondition> may_be_down(const Evidence& evidence, const mod
   return {is_not_primary(evidence, node), commits_go_on_without(evidence, node)};
 }
 
-// As decide_rejoin() has it: nobody is undone for a primary on an older timeline that its standbys
-// have left, nor where nothing tells the ways of the two apart.
+// As in decide_rejoin(): a node is not rewound for a primary on an older timeline that its standbys
+// have left, nor when the two timeline histories cannot be told apart.
 bool may_rejoin(const Evidence& evidence, const model::NodeState& node,
                 const model::NodeState& other) {
   const auto& own = *node.server;
@@ -128,7 +127,7 @@ model::Proposal propose_let_go(const model::Cluster& cluster, const model::Repor
   if (!report->fence)
     proposal.nothing_to_do = name + " is not fenced";
   else if (!report->fence->held)
-    proposal.nothing_to_do = "nobody holds " + name + " down: pgmahout-heal makes it a standby " +
+    proposal.nothing_to_do = name + " was not fenced by hand: pgmahout-heal makes it a standby " +
                              "when it can, and pgmahout rejoin " + name + " does so now";
   proposal.steps = {"let it become a standby of the primary again: " + name};
   return proposal;

@@ -8,18 +8,18 @@
 
 namespace pgmahout::decide {
 
-/// Who stays primary when that node is held down, which accepts writes beside it. Null: it does not
-/// write, or nobody else who does may stay.
+/// The node that stays primary when the named node, a second writer, is fenced. Null if the named
+/// node does not accept writes, or no other writer may stay.
 [[nodiscard]] const model::Node* primary_beside(const model::Cluster& cluster,
                                                 const model::Reports& reports,
                                                 const std::string& name);
 
-/// A standby is to be kept down until a person lets it go, or one of two nodes that accept writes:
-/// what only that one has is given up. The only primary gives its place up first.
+/// Proposes to keep a node down until the user unfences it: a standby, or one of two writers, whose
+/// own writes are then given up. The only primary needs a switchover first.
 [[nodiscard]] model::Proposal propose_hold(const model::Cluster& cluster,
                                            const model::Reports& reports, const std::string& name);
 
-/// What that began is to end. A fence that nobody holds is not a person's to lift.
+/// Proposes to lift a fence that was set by hand. The user cannot lift other fences.
 [[nodiscard]] model::Proposal propose_let_go(const model::Cluster& cluster,
                                              const model::Reports& reports,
                                              const std::string& name);

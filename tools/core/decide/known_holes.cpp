@@ -66,7 +66,7 @@ Version leading_version(std::string_view text) {
   return {numbers[0], numbers[1], numbers[2]};
 }
 
-// PostgreSQL counts a series by one number, Pgpool-II by two.
+// A release series is one number for PostgreSQL, and two for Pgpool-II.
 bool same_series(Program program, const Version& one, const Version& other) {
   return one.major_number == other.major_number &&
          (program == Program::postgresql || one.minor_number == other.minor_number);

@@ -10,7 +10,7 @@
 
 namespace pgmahout::decide {
 
-/// The programs of others whose security holes are known here.
+/// The programs whose security holes are tracked.
 enum class Program : std::uint8_t { postgresql, pgpool };
 
 /// A published security hole, or several that the same releases repair.
@@ -18,7 +18,7 @@ struct KnownHole {
   Program program = Program::postgresql;
   std::string_view published;                ///< the day, as "2026-09-29"
   std::span<const std::string_view> names;   ///< by which a package's changelog names them
-  std::string_view harm;                     ///< what somebody can do
+  std::string_view harm;                     ///< what an attacker can do
   std::string_view limit;                    ///< what keeps the harm small until it is repaired
   std::span<const model::Version> repaired;  ///< the first release of each series without it
 };
@@ -26,13 +26,12 @@ struct KnownHole {
 /// The table, which known_holes.cpp holds together with its sources.
 [[nodiscard]] std::span<const KnownHole> known_holes();
 
-/// What is open in that version, one sentence a hole. Distributions repair a package without
-/// another version of the program: a hole whose names all stand in the package's changelog is
-/// closed.
+/// One sentence for each hole that is open in that version. Distributions fix a package without
+/// changing the version, so a hole counts as closed if the changelog has all its names.
 [[nodiscard]] std::vector<std::string> open_holes(Program program, std::string_view version,
                                                   const std::vector<std::string>& in_changelog);
 
-/// What to say of the table on that day (since 1970) when it is old; else nothing.
+/// A warning if the table is old on that day (days since 1970); else empty.
 [[nodiscard]] std::string age_of_holes(std::int64_t today);
 
 }  // namespace pgmahout::decide

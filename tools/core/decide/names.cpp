@@ -4,7 +4,7 @@ namespace pgmahout::decide {
 
 namespace {
 
-// Shorter than that a standby is away for a restart, and commits wait for it.
+// A standby that is away for less may just be restarting, and commits wait for it.
 constexpr std::int64_t kBeforeDegradingMs = 10000;
 
 }  // namespace

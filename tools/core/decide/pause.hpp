@@ -6,7 +6,7 @@
 
 namespace pgmahout::decide {
 
-/// What a pause of automatic failover, or its end, would change.
+/// Proposes to pause or resume automatic failover.
 [[nodiscard]] model::Proposal propose_pause(const model::Cluster& cluster,
                                             const model::Reports& reports, bool pause);
 

@@ -12,36 +12,26 @@ namespace {
 using model::Precondition;
 using Names = std::vector<std::string>;
 
-Precondition holds_when_empty(std::string what, const Names& odd, const std::string& verb,
-                              std::string next) {
-  if (odd.empty()) return {.what = std::move(what), .holds = true};
-  return {.what = std::move(what), .evidence = listed(odd) + " " + verb, .next = std::move(next)};
+// Holds if there are no offenders. The verb has a singular and a plural form.
+Precondition holds_when_empty(std::string what, const Names& offenders, const std::string& singular,
+                              const std::string& plural, std::string next) {
+  if (offenders.empty()) return {.what = std::move(what), .holds = true};
+  return {.what = std::move(what),
+          .evidence = listed(offenders, singular, plural),
+          .next = std::move(next)};
 }
 
-template <typename Odd>
-Names nodes_where(const Evidence& evidence, const Odd& odd) {
-  Names names;
-  for (const model::Node& node : evidence.cluster.nodes)
-    if (odd(node)) names.push_back(node.name);
-  return names;
-}
-
-// What the leading Pgpool-II believes and is not so.
-Names wrongly_believed(const Evidence& evidence, const model::Beliefs& beliefs) {
-  return nodes_where(evidence, [&](const model::Node& node) {
+// The nodes that the leading cluster manager has down, or in the wrong role.
+Names wrongly_viewed(const Evidence& evidence, const model::Beliefs& beliefs) {
+  return evidence.nodes_where([&](const Evidence&, const model::Node& node) {
     const auto found = std::ranges::find(beliefs, node.id, &model::BackendBelief::id);
-    const bool is_primary = evidence.primary == &node;
-    return found == beliefs.end() || !found->up || found->primary != is_primary;
+    return found == beliefs.end() || !found->up || found->primary != (evidence.primary == &node);
   });
 }
 
-std::string way_to_one_primary(std::ptrdiff_t writing) {
-  if (writing == 0) return "use pgmahout failover";
-  if (writing == 1) return "see pgmahout status";
-  return "pgmahout fence the one that the others do not follow";
+std::string or_see_status(const std::string& next) {
+  return next.empty() ? "see pgmahout status" : next;
 }
-
-std::string or_look(const std::string& next) { return next.empty() ? "see pgmahout status" : next; }
 
 }  // namespace
 
@@ -52,8 +42,8 @@ Precondition node_answers(const Evidence& evidence, const std::string& name,
     return {.what = what,
             .evidence = "the cluster has no such node",
             .next = "see pgmahout status for their names"};
-  if (evidence.report(*node) != nullptr) return {.what = what, .holds = true};
-  return {.what = what, .evidence = "it does not answer", .next = "is the machine up?"};
+  if (!evidence.is_silent(*node)) return {.what = what, .holds = true};
+  return {.what = what, .evidence = name + " does not answer", .next = "is the machine up?"};
 }
 
 Precondition commits_go_on_without(const Evidence& evidence, const model::Node& node) {
@@ -72,31 +62,32 @@ Precondition commits_go_on_without(const Evidence& evidence, const model::Node& 
 }
 
 Precondition every_node_answers(const Evidence& evidence) {
-  return holds_when_empty(
-      "every node answers",
-      nodes_where(evidence, [&](const auto& node) { return evidence.report(node) == nullptr; }),
-      "did not say how they are",
-      "bring them back; whoever must get off the primary all the same stops PostgreSQL there, "
-      "and a failover does the rest");
+  return holds_when_empty("every node answers", evidence.nodes_where(&Evidence::is_silent),
+                          "does not answer", "do not answer",
+                          "bring them back; to leave the primary anyway, stop PostgreSQL there, "
+                          "and a failover does the rest");
 }
 
 Precondition one_primary(const Evidence& evidence) {
-  const auto writing = std::ranges::count_if(
-      evidence.seen.nodes, [](const model::NodeState& node) { return node.accepts_writes(); });
-  if (writing == 1 && evidence.primary != nullptr)
-    return {.what = "exactly one node is primary", .holds = true};
-  return {.what = "exactly one node is primary",
-          .evidence = std::to_string(writing) + " nodes accept writes",
-          .next = way_to_one_primary(writing)};
+  const std::string what = "exactly one node is primary";
+  const auto writers = evidence.nodes_where(&Evidence::accepts_writes);
+  if (writers.size() == 1 && evidence.primary != nullptr) return {.what = what, .holds = true};
+  if (writers.empty())
+    return {.what = what, .evidence = "no node accepts writes", .next = "use pgmahout failover"};
+  return {.what = what,
+          .evidence = listed(writers, "accepts writes, but is a stale primary", "accept writes"),
+          .next = writers.size() == 1 ? "see pgmahout status"
+                                      : "pgmahout fence the one that the others do not follow"};
 }
 
-Precondition others_stream(const Evidence& evidence) {
-  return holds_when_empty("every other node streams from the primary",
-                          nodes_where(evidence,
-                                      [&](const auto& node) {
-                                        return evidence.primary != &node && !evidence.streams(node);
-                                      }),
-                          "do not", "see pgmahout status; pgmahout-heal sees to standbys");
+Precondition others_stream(const Evidence& evidence,
+                           const std::function<bool(const model::Node&)>& is_excused) {
+  const auto missing = evidence.nodes_where([&](const Evidence&, const model::Node& node) {
+    return evidence.primary != &node && !evidence.streams(node) &&
+           !(is_excused && is_excused(node));
+  });
+  return holds_when_empty("every other node streams from the primary", missing, "does not stream",
+                          "do not stream", "see pgmahout status; pgmahout-heal repairs standbys");
 }
 
 Precondition candidate_is_near(const Evidence& evidence, const model::Node& candidate,
@@ -112,30 +103,22 @@ Precondition candidate_is_near(const Evidence& evidence, const model::Node& cand
     return {.what = what, .holds = true};
   return {.what = what,
           .evidence = row == nullptr
-                          ? "the primary knows nothing of it"
-                          : std::to_string(row->lag_bytes.value_or(0)) + " bytes behind, " +
-                                std::to_string(lag_bytes) + " are allowed",
+                          ? candidate.name + " is not connected to the primary"
+                          : candidate.name + " is " + std::to_string(row->lag_bytes.value_or(0)) +
+                                " bytes behind, " + std::to_string(lag_bytes) + " are allowed",
           .next = "wait until it has replayed; see pgmahout status --watch"};
 }
 
 Precondition nobody_is_fenced(const Evidence& evidence) {
-  return holds_when_empty("no node is fenced",
-                          nodes_where(evidence,
-                                      [&](const auto& node) {
-                                        const auto* report = evidence.report(node);
-                                        return report != nullptr && report->fence.has_value();
-                                      }),
-                          "are", "pgmahout-heal makes them standbys; see pgmahout status");
+  return holds_when_empty("no node is fenced", evidence.nodes_where(&Evidence::is_fenced),
+                          "is fenced", "are fenced",
+                          "pgmahout-heal makes a fenced node a standby; see pgmahout status");
 }
 
-// The old primary comes back by them.
+// These services bring the old primary back.
 Precondition all_are_guarded(const Evidence& evidence) {
   return holds_when_empty("pgmahout-guard and pgmahout-heal run on every node",
-                          nodes_where(evidence,
-                                      [&](const auto& node) {
-                                        return evidence.report(node) != nullptr &&
-                                               !is_guarded(evidence, node);
-                                      }),
+                          evidence.nodes_where(&Evidence::is_unguarded), "is not guarded",
                           "are not guarded", "systemctl enable --now pgmahout-guard pgmahout-heal");
 }
 
@@ -152,57 +135,54 @@ Precondition leader_has_quorum(const Evidence& evidence) {
 
 Precondition manager_agrees(const Evidence& evidence) {
   const auto stack = model::traits_of(evidence.cluster);
-  const std::string what = stack.manager + " knows who is what";
+  const std::string what = stack.manager + " knows the role of every node";
   const auto* beliefs = leading_beliefs(evidence);
   if (beliefs == nullptr)
     return {.what = what,
-            .evidence = "the leading " + stack.manager + " does not say what it believes",
+            .evidence = "the leading " + stack.manager + " does not report its view of the nodes",
             .next = "systemctl status " + stack.failover_log + " on the leading node"};
-  return holds_when_empty(what, wrongly_believed(evidence, *beliefs), "are something else for it",
-                          "the guards correct it within seconds");
+  return holds_when_empty(
+      what, wrongly_viewed(evidence, *beliefs), "is marked as down or in the wrong role",
+      "are marked as down or in the wrong role", "the guards correct it within seconds");
 }
 
-// Pgpool-II changes the primary by the same command as when one is lost.
+// Pgpool-II changes the primary with the same command that it runs when the primary is lost.
 Precondition not_paused(const Evidence& evidence) {
   return holds_when_empty("automatic failover is not paused",
-                          nodes_where(evidence,
-                                      [&](const auto& node) {
-                                        const auto* report = evidence.report(node);
-                                        return report != nullptr && report->pause.has_value();
-                                      }),
-                          "are paused", "pgmahout resume");
+                          evidence.nodes_where(&Evidence::is_paused), "has failover paused",
+                          "have failover paused", "pgmahout resume");
 }
 
 Precondition no_failover_at_work(const Evidence& evidence) {
-  return holds_when_empty("no failover is at work",
-                          nodes_where(evidence,
-                                      [&](const auto& node) {
-                                        const auto* server = evidence.server(node);
-                                        return server != nullptr &&
-                                               (server->state.in_turn || server->state.promoting ||
-                                                server->state.frozen);
-                                      }),
-                          "are part of one", "wait until it is over, half a minute at most");
+  const auto involved = evidence.nodes_where([](const Evidence& all, const model::Node& node) {
+    const auto* server = all.server(node);
+    return server != nullptr &&
+           (server->state.in_turn || server->state.promoting || server->state.frozen);
+  });
+  return holds_when_empty("no failover is at work", involved, "takes part in a failover",
+                          "take part in a failover",
+                          "wait until it is over, half a minute at most");
 }
 
 Precondition stops_and_starts(const model::Node& node, const model::Result<void>& rehearsed) {
   const std::string what = "PostgreSQL can be stopped and started on " + node.name;
   if (rehearsed) return {.what = what, .holds = true};
-  return {
-      .what = what, .evidence = rehearsed.error().what, .next = or_look(rehearsed.error().hint)};
+  return {.what = what,
+          .evidence = rehearsed.error().what,
+          .next = or_see_status(rehearsed.error().hint)};
 }
 
 Precondition orders_all(const model::Node& node,
                         const model::Result<std::vector<model::Way>>& ways) {
   const std::string what = node.name + " can stop and start PostgreSQL on every node";
   if (!ways)
-    return {.what = what, .evidence = ways.error().what, .next = or_look(ways.error().hint)};
+    return {.what = what, .evidence = ways.error().what, .next = or_see_status(ways.error().hint)};
   const auto closed = std::ranges::find_if(
       *ways, [](const model::Way& way) { return way.by == "ssh" && !way.is_open(); });
   if (closed == ways->end()) return {.what = what, .holds = true};
   return {.what = what,
-          .evidence = "not on " + closed->to + ": " + closed->obstacle,
-          .next = or_look(closed->next)};
+          .evidence = "it fails on " + closed->to + ": " + closed->obstacle,
+          .next = or_see_status(closed->next)};
 }
 
 }  // namespace pgmahout::decide

@@ -1,23 +1,26 @@
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "decide/status/evidence.hpp"
 #include "model/change.hpp"
 
-// What must hold before a cluster is changed on purpose; each says what was seen instead.
+// What must hold before a planned change. A precondition that fails says what was seen instead.
 namespace pgmahout::decide {
 
-/// The node that has this name, which may be null, is there and says how it is.
+/// The named node exists (`node` is not null) and answers.
 [[nodiscard]] model::Precondition node_answers(const Evidence& evidence, const std::string& name,
                                                const model::Node* node);
-/// So many stream without that one that commits go on being confirmed.
+/// Enough other standbys stream to confirm commits without this node.
 [[nodiscard]] model::Precondition commits_go_on_without(const Evidence& evidence,
                                                         const model::Node& node);
 [[nodiscard]] model::Precondition every_node_answers(const Evidence& evidence);
 [[nodiscard]] model::Precondition one_primary(const Evidence& evidence);
-[[nodiscard]] model::Precondition others_stream(const Evidence& evidence);
+/// Every node but the primary streams, unless `is_excused` is given and true for it.
+[[nodiscard]] model::Precondition others_stream(
+    const Evidence& evidence, const std::function<bool(const model::Node&)>& is_excused = {});
 [[nodiscard]] model::Precondition candidate_is_near(const Evidence& evidence,
                                                     const model::Node& candidate,
                                                     std::int64_t lag_bytes);
@@ -27,11 +30,11 @@ namespace pgmahout::decide {
 [[nodiscard]] model::Precondition manager_agrees(const Evidence& evidence);
 [[nodiscard]] model::Precondition not_paused(const Evidence& evidence);
 [[nodiscard]] model::Precondition no_failover_at_work(const Evidence& evidence);
-/// That node has just rehearsed being stopped and started.
+/// The node's rehearsal of a stop and a start has succeeded.
 [[nodiscard]] model::Precondition stops_and_starts(const model::Node& node,
                                                    const model::Result<void>& rehearsed);
-/// That node has just tried its ways, and can order every node: what a failover and a switchover
-/// do from there.
+/// The node can stop and start PostgreSQL on every node over SSH, as a failover or a switchover
+/// from there must.
 [[nodiscard]] model::Precondition orders_all(const model::Node& node,
                                              const model::Result<std::vector<model::Way>>& ways);
 

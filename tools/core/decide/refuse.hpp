@@ -7,7 +7,7 @@
 
 namespace pgmahout::decide {
 
-/// The error of a thing that could be done and must not be: why, and what to do instead.
+/// The error for an action that is possible but unsafe: the reason, and what to do instead.
 [[nodiscard]] inline std::unexpected<model::Error> refuse(std::string what, std::string hint) {
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::refused, .what = std::move(what), .hint = std::move(hint)});

@@ -8,8 +8,7 @@
 
 namespace pgmahout::decide {
 
-/// Whether that node can be made a standby of the present primary, which is the proposal's `from`.
-/// What it takes is for the node itself to say.
+/// Proposes to make the node a standby of the current primary. The node itself reports the steps.
 [[nodiscard]] model::Proposal propose_rejoin(const model::Cluster& cluster,
                                              const model::Reports& reports,
                                              const std::string& node);

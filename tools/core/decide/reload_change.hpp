@@ -9,7 +9,7 @@
 
 namespace pgmahout::decide {
 
-/// Those nodes (none named: all) are to read their files again: PostgreSQL, and Pgpool-II.
+/// Proposes to reload PostgreSQL and the cluster manager on the named nodes; none named: on all.
 [[nodiscard]] model::Proposal propose_reload(const model::Cluster& cluster,
                                              const model::Reports& reports,
                                              const std::vector<std::string>& names);

@@ -19,12 +19,9 @@ bool is_stopped(const Evidence& evidence, const model::Node& node) {
   return report != nullptr && !report->postmaster;
 }
 
-// Its restart takes nobody away.
+// Restarting such a node takes no working standby away.
 bool is_away(const Evidence& evidence, const model::Node& node) {
-  const auto* server = evidence.server(node);
-  const bool follows_nobody =
-      server != nullptr && server->state.in_recovery && !evidence.streams(node);
-  return is_stopped(evidence, node) || follows_nobody;
+  return is_stopped(evidence, node) || evidence.is_idle_standby(node);
 }
 
 RestartOrder order_of(const RestartWish& wish, const Evidence& evidence) {
@@ -53,21 +50,13 @@ model::Precondition names_are_known(const RestartWish& wish) {
           .next = "see pgmahout status for their names"};
 }
 
-// One at a time: meanwhile the others have to be there. Whoever names a standby that does not
-// stream restarts it for that.
+// The other nodes must stream while one restarts. A standby that does not stream is no obstacle if
+// the user names it: the restart is meant to repair it.
 model::Precondition others_are_there(const RestartWish& wish, const Evidence& evidence) {
-  std::vector<std::string> missing;
-  for (const model::Node& node : wish.cluster.nodes) {
-    const bool is_there = evidence.primary == &node || evidence.streams(node);
-    const bool will_be = wish.names.empty() ? is_stopped(evidence, node)
-                                            : is_wanted(wish, node) && is_away(evidence, node);
-    if (!is_there && !will_be) missing.push_back(node.name);
-  }
-  const std::string what = "every other node streams from the primary";
-  if (missing.empty()) return {.what = what, .holds = true};
-  return {.what = what,
-          .evidence = listed(missing) + " do not",
-          .next = "see pgmahout status; pgmahout-heal sees to standbys"};
+  return others_stream(evidence, [&](const model::Node& node) {
+    return wish.names.empty() ? is_stopped(evidence, node)
+                              : is_wanted(wish, node) && is_away(evidence, node);
+  });
 }
 
 model::Precondition has_a_successor(const RestartOrder& order) {

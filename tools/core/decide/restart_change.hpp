@@ -9,15 +9,16 @@
 
 namespace pgmahout::decide {
 
-/// PostgreSQL is to be restarted on those nodes.
+/// A restart of PostgreSQL requested by the user.
 struct RestartWish {
   const model::Cluster& cluster;
   const model::Reports& reports;
   std::vector<std::string> names;  ///< empty: on all of them
 };
 
-/// In which order: those that are stopped or do not stream, then the other standbys, one after the
-/// other. The primary is the last: another takes its place, and it starts as a standby.
+/// The order of a restart: first the nodes that are stopped or do not stream, then the other
+/// standbys, one at a time. The primary comes last: a standby is promoted, and it starts as a
+/// standby.
 struct RestartOrder {
   std::vector<const model::Node*> standbys;
   const model::Node* primary = nullptr;  ///< null: it is not among them
@@ -26,11 +27,11 @@ struct RestartOrder {
   bool operator==(const RestartOrder&) const = default;
 };
 
-/// The order for what the nodes said.
+/// The order for the nodes' current state.
 [[nodiscard]] RestartOrder restart_order(const RestartWish& wish);
 
-/// What must hold for it. A node that an earlier restart left stopped is no obstacle: it is
-/// started. Neither is a standby that does not stream and is named.
+/// Checks the preconditions. A node that an earlier restart left stopped is no obstacle and is
+/// started. Nor is a named standby that does not stream.
 [[nodiscard]] model::Proposal propose_restart(const RestartWish& wish);
 
 }  // namespace pgmahout::decide

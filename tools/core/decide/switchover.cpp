@@ -13,7 +13,8 @@ namespace {
 
 using model::Precondition;
 
-// A few bytes more or less change from moment to moment: who is proposed is to be who is promoted.
+// Lag is compared in whole segments. A few bytes change all the time, and the proposed standby must
+// be the one that is promoted.
 constexpr std::int64_t kWalSegmentBytes = std::int64_t{16} << 20U;
 
 Precondition candidate_is_known(const SwitchoverWish& wish, const model::Node* candidate) {
@@ -32,19 +33,19 @@ bool is_part_of_failover(const model::NodeState& node) {
   return node.server && (node.server->in_turn || node.server->promoting || node.server->frozen);
 }
 
-// A person who agreed to a node gets that node.
+// The user gets the node that was confirmed.
 const model::Node* candidate_of(const SwitchoverWish& wish, const Evidence& evidence) {
   if (!wish.to.empty()) return wish.cluster.find(wish.to);
   if (wish.agreed != nullptr) return wish.cluster.find(wish.agreed->to);
   return best_candidate(evidence);
 }
 
-// What is otherwise than somebody has agreed to; empty: nothing.
+// How the situation differs from what the user confirmed; empty if it does not.
 std::string difference(const model::Proposal& now, const model::Proposal& agreed) {
   if (now.from.empty()) return "nobody is primary";
   if (now.from != agreed.from) return now.from + " is primary";
   if (now.to == agreed.to) return "";
-  return (now.to.empty() ? "nobody" : now.to) + " would take it";
+  return (now.to.empty() ? "nobody" : now.to) + " would be promoted";
 }
 
 Precondition is_as_agreed(const model::Proposal& now, const model::Proposal& agreed) {

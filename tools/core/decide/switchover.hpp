@@ -11,30 +11,29 @@
 
 namespace pgmahout::decide {
 
-/// A switchover that somebody asks for.
+/// A switchover requested by the user.
 struct SwitchoverWish {
   const model::Cluster& cluster;
   const model::Reports& reports;
-  std::string to;  ///< empty: whoever is best
+  std::string to;  ///< empty: the best standby
   StatusLimits limits;
-  /// What a person said yes to a while ago, of which this is the last look; null: nobody was asked.
+  /// The proposal that the user confirmed earlier, to be checked again; null if there was none.
   const model::Proposal* agreed = nullptr;
 };
 
-/// Who would be primary after it, and whether all holds that it needs. A switchover is made on a
-/// cluster that is well: the primary stops in order, so that nothing can be lost, and comes back as
-/// a standby without a rewind. Whoever needs another primary on a sick cluster wants a failover.
+/// Chooses the new primary and checks the preconditions. A switchover needs a healthy cluster: the
+/// primary shuts down cleanly, so nothing is lost, and returns as a standby without a rewind. An
+/// unhealthy cluster needs a failover.
 [[nodiscard]] model::Proposal propose_switchover(const SwitchoverWish& wish);
 
-/// Whether that node may be told now to give its place up: it is the present primary, and no
-/// failover is at work. Whoever asks has looked before, and others may have changed the primary
-/// since. Error: refused.
+/// Refuses unless `from` is still the primary and no failover is in progress. The primary may have
+/// changed since the caller checked.
 [[nodiscard]] model::Result<void> gives_up_its_place(const std::string& from,
                                                      const model::Observation& seen,
                                                      const model::Replication& replication);
 
-/// The standby that a switchover promotes when nobody names one: of those that stream one that
-/// confirms commits, then the one that is least behind, then the one of the lowest number; or null.
+/// The standby to promote if the user names none, or null. Among those that stream it prefers one
+/// that confirms commits, then the smallest lag, then the lowest id.
 [[nodiscard]] const model::Node* best_candidate(const Evidence& evidence);
 
 }  // namespace pgmahout::decide

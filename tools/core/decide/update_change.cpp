@@ -24,10 +24,10 @@ using PackageNames = std::vector<std::string>;
 constexpr const char* kOwnPackage = "pgmahout-node";
 // As much as a switchover allows a standby to be behind.
 constexpr std::int64_t kUpdateLagBytes = std::int64_t{16} << 20U;
-// For what apt and dpkg write besides.
+// Room for the other files that apt and dpkg write.
 constexpr std::int64_t kSpareKb = 50LL * 1024;
 
-// What the sources of PostgreSQL and Pgpool-II make, with extensions.
+// The packages built from the sources of PostgreSQL and Pgpool-II, and extensions.
 bool is_of_servers(const std::string& package) {
   constexpr std::array<std::string_view, 6> kBegin{"postgresql", "libpq",   "libecpg",
                                                    "libpgtypes", "pgpool2", "libpgpool"};
@@ -57,12 +57,12 @@ std::string own_package_version(const PackageLook& look) {
   return version.empty() ? package_version(look, "pgmahout") : version;
 }
 
-/// All that the rules look at.
+/// The input of the preconditions.
 struct UpdateSituation {
   const UpdateWish& wish;
   Evidence evidence;
 
-  /// What the node's machine said, or null.
+  /// The node's package report, or null.
   [[nodiscard]] const PackageLook* look(const Node& node) const {
     const auto found = wish.looks.find(node.name);
     return found == wish.looks.end() || !found->second ? nullptr : &*found->second;
@@ -70,7 +70,7 @@ struct UpdateSituation {
   [[nodiscard]] std::string server_package() const {
     return "postgresql-" + std::to_string(wish.cluster.postgresql.version.major_number);
   }
-  /// An earlier update got as far as this node, and no further.
+  /// Whether an earlier update was interrupted on this node.
   [[nodiscard]] bool was_begun(const Node& node) const {
     const auto* mine = look(node);
     const auto* primarys = evidence.primary == nullptr ? nullptr : look(*evidence.primary);
@@ -132,7 +132,7 @@ model::Update update_plan(const UpdateSituation& situation) {
   return plan;
 }
 
-/// A condition that each machine meets by itself; what a machine lacks is told with its name.
+/// A precondition that is checked on each machine; the evidence names the machines that fail.
 template <typename Lacks>
 Precondition on_each_machine(const UpdateSituation& situation, std::string what, std::string next,
                              const Lacks& lacks) {
@@ -147,7 +147,7 @@ Precondition on_each_machine(const UpdateSituation& situation, std::string what,
 }
 
 Precondition machines_answer(const UpdateSituation& situation) {
-  const std::string what = "every machine tells what packages it has";
+  const std::string what = "every machine reports its packages";
   for (const auto& [node, look] : situation.wish.looks) {
     if (!look)
       return {.what = what,
@@ -164,25 +164,26 @@ Precondition machines_answer(const UpdateSituation& situation) {
 }
 
 Precondition apt_works(const UpdateSituation& situation) {
-  return on_each_machine(
-      situation, "apt installs the packages on every node",
-      "by hand: on a standby \"dnf update\" of the packages, then pgmahout restart NODE; the "
-      "primary last, after a pgmahout switchover",
-      [](const PackageLook& look) {
-        if (look.manager == "apt") return std::string();
-        return look.manager.empty()
-                   ? std::string("it has no apt")
-                   : "it has " + look.manager + ", whose packages restart servers as they like";
-      });
+  return on_each_machine(situation, "apt installs the packages on every node",
+                         "by hand: on a standby \"dnf update\" of the packages, then pgmahout "
+                         "restart NODE; the primary last, after a pgmahout switchover",
+                         [](const PackageLook& look) {
+                           if (look.manager == "apt") return std::string();
+                           return look.manager.empty()
+                                      ? std::string("it has no apt")
+                                      : "it has " + look.manager +
+                                            ", whose packages restart servers as they like";
+                         });
 }
 
 Precondition sources_answer(const UpdateSituation& situation) {
-  return on_each_machine(situation, "every package source can be read",
-                         "see to the node's way to it, or take it out of /etc/apt/sources.list.d",
-                         [](const PackageLook& look) { return look.source_error; });
+  return on_each_machine(
+      situation, "every package source can be read",
+      "repair the node's access to it, or remove it from /etc/apt/sources.list.d",
+      [](const PackageLook& look) { return look.source_error; });
 }
 
-// What was cut off is completed first, and looked at again then.
+// An interrupted installation is completed first, and checked again then.
 Precondition apt_agrees(const UpdateSituation& situation) {
   return on_each_machine(
       situation, "apt would install them", "\"apt-get --simulate upgrade\" there says more",
@@ -192,7 +193,7 @@ Precondition apt_agrees(const UpdateSituation& situation) {
 Precondition others_stay(const UpdateSituation& situation) {
   return on_each_machine(
       situation, "no other package is changed, and none is removed",
-      "install these on every node first, by apt-get install, or mend the sources",
+      "install these on every node first, by apt-get install, or correct the sources",
       [](const PackageLook& look) {
         PackageNames others;
         for (const auto& change : look.changes)
@@ -207,13 +208,13 @@ Precondition others_stay(const UpdateSituation& situation) {
 Precondition nothing_is_held(const UpdateSituation& situation) {
   return on_each_machine(
       situation, "none of them is held",
-      "apt-mark unhold lets it go; apt-mark hold afterwards, if it is still wanted",
+      "apt-mark unhold releases it; apt-mark hold afterwards, if it is still wanted",
       [](const PackageLook& look) {
         PackageNames held;
         for (const auto& change : look.changes)
           if (std::ranges::find(look.held, change.name) != look.held.end())
             held.push_back(change.name);
-        return held.empty() ? "" : listed(held);
+        return held.empty() ? "" : listed(held, "is held", "are held");
       });
 }
 
@@ -244,8 +245,8 @@ Precondition there_is_space(const UpdateSituation& situation) {
       });
 }
 
-// Otherwise a standby could replay what a newer primary wrote for a mended fault, or the nodes'
-// sources are out of step and the next run changes them again.
+// With different versions, a standby might replay WAL that a newer primary wrote for a fixed bug.
+// Or the nodes' sources are out of step, and the next run changes the packages again.
 Precondition all_get_the_same(const UpdateSituation& situation) {
   std::map<std::string, std::map<std::string, PackageNames>> nodes;  // by package, by version
   for (const Node& node : situation.wish.cluster.nodes) {
@@ -287,8 +288,8 @@ Precondition standbys_are_there(const UpdateSituation& situation) {
   const std::string what = "every other node streams from the primary";
   if (missing.empty()) return {.what = what, .holds = true};
   return {.what = what,
-          .evidence = listed(missing) + " do not",
-          .next = "see pgmahout status; pgmahout-heal sees to standbys"};
+          .evidence = listed(missing, "does not stream", "do not stream"),
+          .next = "see pgmahout status; pgmahout-heal repairs standbys"};
 }
 
 Precondition nobody_lags(const UpdateSituation& situation) {
@@ -300,7 +301,7 @@ Precondition nobody_lags(const UpdateSituation& situation) {
   return {.what = "every standby is close behind and replays", .holds = true};
 }
 
-// What a machine has not told, or does not do by apt, is not judged.
+// Machines that did not report, or do not use apt, are not checked.
 std::vector<Precondition> package_conditions(const UpdateSituation& situation) {
   std::vector<Precondition> conditions{machines_answer(situation)};
   if (conditions.back().holds) conditions.push_back(apt_works(situation));
@@ -322,7 +323,7 @@ std::vector<Precondition> cluster_conditions(const UpdateSituation& situation) {
 }
 
 std::string update_step(const NodeUpdate& update) {
-  const std::string what = update.completes ? "complete what a cut run has left, and install"
+  const std::string what = update.completes ? "complete the interrupted installation, and install"
                            : update.packages.empty() ? "what is installed already"
                                                      : "install";
   if (update.postgresql)
@@ -346,8 +347,8 @@ PackageNames update_steps(const UpdateSituation& situation, const model::Update&
   }
   if (!pools.empty())
     steps.push_back(
-        "restart Pgpool-II, one after the other, the leader last, with which the "
-        "virtual IP moves: " +
+        "restart Pgpool-II, one after the other, the leader last, with which the virtual IP "
+        "moves: " +
         listed(pools));
   return steps;
 }
@@ -361,7 +362,7 @@ model::Proposal propose_update(const UpdateWish& wish) {
   const auto plan = update_plan(situation);
   proposal.update = plan;
   if (plan.nodes.empty() && proposal.allowed()) {
-    proposal.nothing_to_do = "all nodes have what their sources have, and run it";
+    proposal.nothing_to_do = "all nodes run the latest packages of their sources";
     return proposal;
   }
   for (auto& condition : cluster_conditions(situation)) proposal.preconditions.push_back(condition);

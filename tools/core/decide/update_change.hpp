@@ -7,7 +7,7 @@
 
 namespace pgmahout::decide {
 
-/// The cluster's packages are to be what the nodes' sources have now.
+/// An update of the cluster's packages to what the nodes' sources offer now.
 struct UpdateWish {
   const model::Cluster& cluster;
   const model::Reports& reports;
@@ -15,9 +15,9 @@ struct UpdateWish {
   model::NodePackage own;  ///< what pgmahout becomes on the nodes
 };
 
-/// What comes, and whether all holds that it needs. The nodes follow one another: first those that
-/// an update has left half done, then the other standbys, and the primary last, after a switchover.
-/// Only a node whose update had begun may be away.
+/// Lists the packages and checks the preconditions. The order is: nodes with an interrupted update,
+/// the other standbys, then the primary after a switchover. Only a node whose update has begun may
+/// be down.
 [[nodiscard]] model::Proposal propose_update(const UpdateWish& wish);
 
 }  // namespace pgmahout::decide

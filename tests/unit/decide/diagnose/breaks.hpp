@@ -6,8 +6,7 @@
 
 #include "../diagnosed.hpp"
 
-/// One thing that is broken, and what is to be found then and nothing else: the diagnosis of that
-/// node, and what it explains.
+/// One fault, the only diagnosis that it must cause, and that diagnosis's consequences.
 struct Broken {
   std::string id;
   std::string node;

@@ -79,6 +79,8 @@ std::vector<Broken> broken_services() {
        }},
       {"node.versions", "", [](Diagnosed& told) { told.node(1).agent_version = "2"; }},
       {"server.versions", "", [](Diagnosed& told) { told.server(1).version = "15.10"; }},
+      {"certificate.ends", "n1", [](Diagnosed& told) { told.node(1).certificate_days = 89; }},
+      {"clients.in_clear", "n0", [](Diagnosed& told) { told.server(0).in_clear = {"app"}; }},
       {"clock.apart", "", [](Diagnosed& told) { told.known(2).at = "2026-03-01T12:00:30.000Z"; }},
       {"kernel.settings", "", [](Diagnosed& told) { told.fail_check("node.tcp_retries"); }},
       {"inventory.differs", "", [](Diagnosed& told) { told.fail_check("node.files"); }},

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "breaks.hpp"
-#include "decide/diagnose/rule.hpp"
+#include "decide/rule_book.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;
@@ -40,7 +40,7 @@ TEST_CASE("a cluster in which nothing is wrong") {
   CHECK(exit_code(diagnoses) == model::ExitCode::ok);
 }
 
-TEST_CASE("one thing is broken, and its name is told and no other") {
+TEST_CASE("each fault gets its diagnosis and no other") {
   for (const auto& broken : everything_broken()) {
     CAPTURE(broken.id);
     Diagnosed told;
@@ -59,11 +59,11 @@ TEST_CASE("one thing is broken, and its name is told and no other") {
   }
 }
 
-TEST_CASE("every rule has its case, but for the one that needs two things") {
+TEST_CASE("every rule has a case; failover.waits needs two faults and has its own test") {
   std::set<std::string> tried{"failover.waits"};
   for (const auto& broken : everything_broken()) tried.insert(broken.id);
   std::set<std::string> rules;
-  for (const auto& rule : decide::diagnosis_rules()) {
+  for (const auto& rule : decide::kRuleBook) {
     CAPTURE(rule.id);
     CHECK(rules.insert(std::string(rule.id)).second);
     for (const auto text : {rule.what, rule.shown_by, rule.why, rule.next})
@@ -72,21 +72,34 @@ TEST_CASE("every rule has its case, but for the one that needs two things") {
   CHECK(tried == rules);
 }
 
-TEST_CASE("every finding of the status has a rule, or is told by the rules of replication") {
-  std::set<std::string> explained{"standby.not_streaming"};
-  for (const auto& rule : decide::diagnosis_rules())
-    if (!rule.status.empty()) explained.insert(std::string(rule.status));
-  for (const auto& broken : everything_broken()) {
-    Diagnosed told;
-    broken.act(told);
-    for (const auto& finding : decide::judge_status(told.cluster, told.reports).findings) {
-      CAPTURE(finding.id);
-      CHECK(explained.contains(finding.id));
-    }
+TEST_CASE("no finding of the status has two rows") {
+  std::set<std::string_view> findings;
+  for (const auto& rule : decide::kRuleBook) {
+    CAPTURE(rule.id);
+    if (!rule.finding.empty()) CHECK(findings.insert(rule.finding).second);
   }
 }
 
-TEST_CASE("why nobody takes the lost primary's place") {
+TEST_CASE("an expired certificate is a problem, unencrypted clients are only a note") {
+  Diagnosed told;
+  told.server(0).in_clear = {"app from 192.0.2.7"};
+  CHECK(exit_code(told.diagnose()) == model::ExitCode::ok);
+  told.node(1).certificate_days = -1;
+  const auto diagnoses = told.diagnose();
+  REQUIRE(ids_of(diagnoses) ==
+          std::vector<std::string>{"certificate.ends n1", "clients.in_clear n0"});
+  CHECK(diagnoses.found.front().evidence ==
+        std::vector<std::string>{"its certificate has expired"});
+  CHECK(exit_code(diagnoses) == model::ExitCode::not_as_it_should_be);
+}
+
+TEST_CASE("a failed check that another diagnosis covers is not reported again") {
+  Diagnosed told;
+  told.fail_check("postgresql.streaming");
+  CHECK(told.diagnose().found.empty());
+}
+
+TEST_CASE("the reason for a missing failover is reported") {
   Diagnosed told;
   told.darken(0);
   told.known(1).refusal = "2026-03-01T11:59:00.000Z: n2 does not answer";
@@ -96,7 +109,7 @@ TEST_CASE("why nobody takes the lost primary's place") {
   CHECK(contains(diagnoses.found.at(1).evidence.at(0), "n2 does not answer"));
 }
 
-TEST_CASE("a host that is dark explains what is said of it, and is as bad as that") {
+TEST_CASE("an unreachable host explains its consequences, and takes their severity") {
   Diagnosed told;
   told.darken(1);
   told.darken(2);
@@ -108,7 +121,7 @@ TEST_CASE("a host that is dark explains what is said of it, and is as bad as tha
   CHECK(diagnoses.silent == std::vector<std::string>{"n1", "n2"});
 }
 
-TEST_CASE("nobody answers, so nothing is known") {
+TEST_CASE("no node answers, so nothing is known") {
   Diagnosed told;
   for (int id = 0; id < 3; ++id) told.darken(id);
   const auto diagnoses = told.diagnose();
@@ -125,11 +138,11 @@ TEST_CASE("one node is asked about") {
   CHECK(told.diagnose("n0").found.empty());
 }
 
-TEST_CASE("a log tells of the past: what is over is not told") {
+TEST_CASE("problems in the log that are over are not reported") {
   Diagnosed told;
   told.log(1,
-           "2026-03-01 10:00:00.000 UTC [7] LOG:  server process (PID 8) was terminated by "
-           "signal 11: Segmentation fault");
+           "2026-03-01 10:00:00.000 UTC [7] LOG:  server process (PID 8) was terminated by signal "
+           "11: Segmentation fault");
   told.log(1, "FATAL:  password authentication failed for user \"repl\"");
   CHECK(told.diagnose().found.empty());
   told.cut(1);
@@ -137,7 +150,7 @@ TEST_CASE("a log tells of the past: what is over is not told") {
   CHECK(ids_of(told.diagnose()) == std::vector<std::string>{"replication.stopped n1"});
 }
 
-TEST_CASE("what could not be looked at is said") {
+TEST_CASE("what could not be checked is reported") {
   Diagnosed told;
   told.known(1).log = std::unexpected(model::Error{.what = "cannot read the log"});
   const auto diagnoses = told.diagnose();

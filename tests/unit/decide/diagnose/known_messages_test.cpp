@@ -8,7 +8,7 @@ namespace {
 
 std::string_view streaming_of(const std::string& line) {
   const auto found = decide::last_message({line}, decide::streaming_messages(), "");
-  return found ? found->diagnosis : "";
+  return found ? found->diagnosis->id : "";
 }
 
 }  // namespace
@@ -27,12 +27,12 @@ TEST_CASE("a slot that is used, as it is in every log, is no fault") {
         "replication.slot_gone");
 }
 
-TEST_CASE("the last message counts, unless all is well behind it") {
+TEST_CASE("the last message counts, unless a later line shows recovery") {
   const std::vector<std::string> lines{"password authentication failed", "no pg_hba.conf entry",
                                        "something else"};
   const auto found = decide::last_message(lines, decide::streaming_messages(), "streaming");
   REQUIRE(found);
-  CHECK(found->diagnosis == "replication.hba");
+  CHECK(found->diagnosis->id == "replication.hba");
   CHECK(found->line == lines.at(1));
   CHECK_FALSE(decide::last_message(lines, decide::streaming_messages(), "something"));
   CHECK_FALSE(decide::last_message({}, decide::streaming_messages(), ""));

@@ -2,12 +2,9 @@
 
 #include <doctest/doctest.h>
 
-#include <fstream>
-#include <iterator>
 #include <set>
 
 #include "decide/verify/breaks.hpp"
-#include "source_directory.hpp"
 
 using namespace pgmahout;
 using test::Break;
@@ -50,7 +47,7 @@ TEST_CASE("each broken thing is seen by its check and by no other") {
   }
 }
 
-TEST_CASE("every rule has a test that breaks its thing") {
+TEST_CASE("every check has a test that makes it fail") {
   std::set<std::string> broken{"postgresql.answers", "postgresql.one_primary", "pgpool.answers"};
   for (const Break& one : all_breaks())
     for (const std::string& seen : one.seen) broken.insert(seen.substr(0, seen.find(' ')));
@@ -63,16 +60,7 @@ TEST_CASE("every rule has a test that breaks its thing") {
   }
 }
 
-TEST_CASE("the documentation tells of every check") {
-  std::ifstream stream(source_directory() + "/docs/verify.md");
-  const std::string text{std::istreambuf_iterator<char>(stream), {}};
-  for (const decide::Rule& rule : decide::verification_rules()) {
-    CAPTURE(rule.id);
-    CHECK(text.find("| `" + std::string(rule.id) + "` |") != std::string::npos);
-  }
-}
-
-TEST_CASE("a backend to which nobody has connected yet is up") {
+TEST_CASE("a backend without connections yet is up") {
   World world;
   world.pgpool(2).backends[1].status = "waiting";
   CHECK(test::not_ok(world) == std::vector<std::string>{});
@@ -119,7 +107,7 @@ TEST_CASE("a failure weighs more than a silent node") {
   CHECK(exit_code(world.verify()) == model::ExitCode::not_as_it_should_be);
 }
 
-TEST_CASE("a stopped PostgreSQL fails once and skips what it could have told") {
+TEST_CASE("a stopped PostgreSQL fails once and the checks that need it are skipped") {
   World world;
   world.node(2).postgresql = std::unexpected(refused());
   CHECK(test::check(world, "postgresql.answers").verdict == model::Verdict::fail);
@@ -127,7 +115,7 @@ TEST_CASE("a stopped PostgreSQL fails once and skips what it could have told") {
   CHECK(count(world.verify(), model::Verdict::fail) == 1);
 }
 
-TEST_CASE("a stopped Pgpool-II fails once and skips what it could have told") {
+TEST_CASE("a stopped Pgpool-II fails once and the checks that need it are skipped") {
   World world;
   world.node(2).pgpool = std::unexpected(refused());
   world.node(2).watchdog = std::unexpected(refused());
@@ -157,7 +145,7 @@ TEST_CASE("asynchronous replication waits for nobody") {
   CHECK(test::not_ok(world).empty());
 }
 
-TEST_CASE("a fence is told with its reason, wrong names with the wanted ones") {
+TEST_CASE("the evidence has a fence's reason, and the expected synchronous names") {
   World world;
   world.node(2).fenced = "postgres1 is primary";
   CHECK(test::check(world, "node.fence").evidence ==
@@ -168,23 +156,23 @@ TEST_CASE("a fence is told with its reason, wrong names with the wanted ones") {
                                  "(\"postgres2\", \"postgres3\")"});
 }
 
-TEST_CASE("both sides of the race between a fence and a promotion are told in seconds") {
+TEST_CASE("both sides of the race between a fence and a promotion are reported in seconds") {
   World world;
   const std::string held =
-      "cut off, postgres1 has ended after 15 s at the slowest (wd_heartbeat_deadtime + wd_interval "
-      "+ fence_after + stop_bound); postgres1 is promoted after 16 s at the earliest "
+      "cut off, postgres1 has stopped after 15 s at the slowest (wd_heartbeat_deadtime + "
+      "wd_interval + fence_after + stop_bound); postgres1 is promoted after 16 s at the earliest "
       "(promotion_wait)";
   CHECK(test::check(world, "failover.timers").evidence == std::vector<std::string>{held});
   world.node(1).guard_timers->promotion_wait_ms = 15500;
   CHECK(test::check(world, "failover.timers").verdict == model::Verdict::ok);
   world.pgpool(2).parameters["wd_heartbeat_deadtime"] = "1min";
   const auto result = test::check(world, "failover.timers");
-  CHECK(result.evidence.front().starts_with("cut off, postgres3 has ended after 65 s"));
+  CHECK(result.evidence.front().starts_with("cut off, postgres3 has stopped after 65 s"));
   CHECK(result.evidence.front().contains("; postgres2 is promoted after 15.5 s"));
   CHECK(result.evidence.back() == "with less than 0.5 s between, both may accept writes at once");
 }
 
-TEST_CASE("whoever lets postgres call hosts by ICMP lets it do enough") {
+TEST_CASE("any ping_group_range that includes a group of postgres is enough") {
   World world;
   world.node(1).kernel[model::kPingGroups] = "114 114";
   CHECK(test::not_ok(world).empty());

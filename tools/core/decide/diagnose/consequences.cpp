@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <array>
 
-#include "decide/diagnose/rule.hpp"
+#include "decide/diagnose/causes.hpp"
 
 namespace pgmahout::decide {
 
@@ -9,7 +9,7 @@ namespace {
 
 enum class Where : std::uint8_t { same_node, anywhere };
 
-// The cause explains the effect; a name that ends with a dot means all that begin with it.
+// An id that ends with a dot matches all ids that begin with it.
 struct Explanation {
   std::string_view cause;
   std::string_view effect;
@@ -20,7 +20,7 @@ constexpr auto kSame = Where::same_node;
 constexpr auto kAny = Where::anywhere;
 
 constexpr std::array kExplanations{
-    // A full disk ends the server and whatever leans on it.
+    // A full disk stops the server and everything that depends on it.
     Explanation{"disk.full", "disk.nearly_full", kSame}, Explanation{"disk.full", "server.", kSame},
     Explanation{"disk.full", "archive.failing", kSame}, Explanation{"disk.full", "primary.", kSame},
     Explanation{"disk.nearly_full", "archive.failing", kSame},
@@ -46,7 +46,7 @@ constexpr std::array kExplanations{
     Explanation{"primary.cut_off", "primary.none", kAny},
     Explanation{"primary.cut_off", "slot.", kSame}, Explanation{"node.fenced", "slot.", kSame},
     Explanation{"node.fenced", "commits.too_few_standbys", kAny},
-    // Nobody to write to.
+    // No primary.
     Explanation{"primary.unreachable", "primary.none", kAny},
     Explanation{"primary.stopped", "primary.none", kAny},
     Explanation{"primary.stopped", "server.stopped", kSame},
@@ -72,15 +72,24 @@ constexpr std::array kExplanations{
     Explanation{"pgpool.hangs", "vip.nowhere", kAny},
     Explanation{"pgpool.silent", "vip.nowhere", kAny}};
 
-bool is_meant(std::string_view pattern, const std::string& id) {
+constexpr bool matches_id(std::string_view pattern, std::string_view id) {
   return pattern.ends_with('.') ? id.starts_with(pattern) : id == pattern;
 }
+
+constexpr bool matches_a_rule(std::string_view pattern) {
+  return std::ranges::any_of(kRuleBook,
+                             [&](const auto& rule) { return matches_id(pattern, rule.id); });
+}
+
+static_assert(std::ranges::all_of(kExplanations, [](const Explanation& each) {
+  return matches_a_rule(each.cause) && matches_a_rule(each.effect);
+}));
 
 }  // namespace
 
 bool explains(const model::Diagnosis& cause, const model::Diagnosis& effect) {
   return std::ranges::any_of(kExplanations, [&](const Explanation& each) {
-    return is_meant(each.cause, cause.id) && is_meant(each.effect, effect.id) &&
+    return matches_id(each.cause, cause.id) && matches_id(each.effect, effect.id) &&
            (each.where == Where::anywhere || cause.node == effect.node);
   });
 }

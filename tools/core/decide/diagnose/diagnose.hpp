@@ -9,8 +9,7 @@
 
 namespace pgmahout::decide {
 
-/// All that a diagnosis is made of. The reports and the evidence are those of the cluster's nodes,
-/// by id.
+/// The input of diagnose(). `reports` and `evidences` are indexed by node id.
 struct Symptoms {
   const model::Cluster& cluster;
   const model::Reports& reports;
@@ -19,8 +18,8 @@ struct Symptoms {
   StatusLimits limits;
 };
 
-/// What is wrong, the worst first; what follows from another diagnosis stands below it. `about`
-/// limits it to what concerns that node; empty: all.
+/// The problems, the worst first, each with its consequences. `about` limits them to those that
+/// concern that node; empty: all.
 [[nodiscard]] model::Diagnoses diagnose(const Symptoms& symptoms, const std::string& about = "");
 
 }  // namespace pgmahout::decide

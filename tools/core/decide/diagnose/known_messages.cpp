@@ -9,7 +9,8 @@ namespace pgmahout::decide {
 
 namespace {
 
-// Of two that one line says the first counts: a lost connection is how every other fault ends.
+// The first match counts. Network errors come last, because every other fault also ends the
+// connection.
 constexpr std::array kStreaming{
     KnownMessage{"replication.slot_gone", "", "replication slot \"", "\" does not exist"},
     KnownMessage{"replication.slot_gone", "", "replication slot \"", "\" is active for PID"},
@@ -61,7 +62,7 @@ bool is_letter_or_digit(char letter) {
          (letter >= 'a' && letter <= 'z');
 }
 
-// As a word of its own.
+// The SQLSTATE must be a whole word.
 bool has_sqlstate(std::string_view line, std::string_view sqlstate) {
   if (sqlstate.empty()) return false;
   for (auto at = line.find(sqlstate); at != std::string_view::npos;
@@ -89,8 +90,8 @@ std::optional<std::int64_t> digits(std::string_view text, std::size_t from, std:
   return value;
 }
 
-// Days since 1970 of the Gregorian calendar; years are counted from March on, so that the day of a
-// leap year is the last one.
+// Days since 1970 in the Gregorian calendar. Years start in March here, so that the leap day is the
+// last one.
 std::int64_t days_of(std::int64_t year, std::int64_t month, std::int64_t day) {
   if (month <= 2) --year;
   const std::int64_t era = year / 400;

@@ -1,3 +1,5 @@
+#include <array>
+
 #include "decide/preflight/rules.hpp"
 
 namespace pgmahout::decide {
@@ -13,7 +15,7 @@ std::string numbers_of(const std::string& version) {
 }
 
 // Parses the first three numbers.
-model::Result<model::Version> version_of(const std::string& text) {
+model::Result<model::Version> parsed_version(const std::string& text) {
   std::string numbers = numbers_of(text);
   std::size_t dots = 0;
   for (std::size_t at = 0; at < numbers.size(); ++at)
@@ -21,15 +23,13 @@ model::Result<model::Version> version_of(const std::string& text) {
   return model::parse_version(numbers);
 }
 
-}  // namespace
-
 Outcome judge_ansible(const PreflightSituation& situation) {
   const auto& here = situation.seen.controller;
   const auto& limits = situation.limits;
   const std::string window = "from " + model::to_string(limits.ansible_at_least) + " to below " +
                              model::to_string(limits.ansible_below);
   Outcome outcome;
-  const auto version = version_of(here.ansible_version);
+  const auto version = parsed_version(here.ansible_version);
   if (!version)
     outcome.fail("ansible-playbook does not report its version (wanted: " + window + ")" +
                  (here.error.empty() ? "" : ": " + here.error));
@@ -54,11 +54,24 @@ Outcome judge_collections(const PreflightSituation& situation) {
       outcome.fail(name + " is not installed" + wanted);
       continue;
     }
-    const auto version = version_of(found->second);
+    const auto version = parsed_version(found->second);
     if (!version || *version < needed.at_least || version->major_number >= needed.below)
       outcome.fail(name + " is " + found->second + wanted);
   }
   return outcome;
 }
+
+constexpr auto kControllerChecks = std::to_array<PreflightRule>({
+    {"controller.ansible", "ansible-core on the controller is a supported version",
+     "install a supported version of ansible-core on this machine", judge_ansible},
+    {"controller.collections", "the collections that the roles use are installed here",
+     "install the package ansible of Debian 12, Ubuntu 24.04 or newer, or run ansible-galaxy "
+     "collection install -r requirements.yml (the file is beside site.yml)",
+     judge_collections},
+});
+
+}  // namespace
+
+std::span<const PreflightRule> controller_checks() { return kControllerChecks; }
 
 }  // namespace pgmahout::decide

@@ -1,6 +1,8 @@
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <sstream>
+#include <utility>
 
 #include "decide/known_holes.hpp"
 #include "decide/preflight/rules.hpp"
@@ -13,6 +15,19 @@ using model::MachineProbe;
 using model::Node;
 using model::PackageState;
 using model::Verdict;
+
+Outcome judge_package_manager(const PreflightSituation& situation) {
+  return each_machine(situation, [](const Node& /*node*/, const MachineProbe& probe) {
+    Outcome outcome;
+    const auto& packages = probe.packages;
+    if (packages.manager.empty()) outcome.fail("it has neither apt nor dnf");
+    for (const auto& package : packages.half_installed)
+      outcome.add(Verdict::warn, package + " is half installed");
+    if (!packages.locked_by.empty())
+      outcome.add(Verdict::warn, "process " + packages.locked_by + " is installing something");
+    return outcome;
+  });
+}
 
 /// A package, by its name in this package manager, and the required branch.
 struct Wanted {
@@ -48,14 +63,6 @@ std::vector<std::string> available(const PackageState& packages, const Wanted& w
   return found == packages.available.end() ? std::vector<std::string>{} : found->second;
 }
 
-std::string list_of(std::vector<std::string> versions) {
-  std::ranges::sort(versions);
-  versions.erase(std::ranges::unique(versions).begin(), versions.end());
-  std::string text;
-  for (const auto& version : versions) text += (text.empty() ? "" : ", ") + version;
-  return text.empty() ? "none" : text;
-}
-
 // Only a warning if the package may exist after all:
 // - reading the sources failed partway
 // - the source is pgdg, which site.yml configures, possibly with a mirror that is unknown here
@@ -63,6 +70,14 @@ Verdict verdict_on_missing(const model::Cluster& cluster, const PackageState& pa
   const bool unsure =
       !packages.source_error.empty() || cluster.repository == model::Repository::pgdg;
   return unsure ? Verdict::warn : Verdict::fail;
+}
+
+std::string list_of(std::vector<std::string> versions) {
+  std::ranges::sort(versions);
+  versions.erase(std::ranges::unique(versions).begin(), versions.end());
+  std::string text;
+  for (const auto& version : versions) text += (text.empty() ? "" : ", ") + version;
+  return text.empty() ? "none" : text;
 }
 
 void judge_wanted(const model::Cluster& cluster, const PackageState& packages, const Wanted& wanted,
@@ -78,12 +93,20 @@ void judge_wanted(const model::Cluster& cluster, const PackageState& packages, c
       wanted.package + " " + wanted.branch + " is wanted; its sources have " + list_of(versions));
 }
 
-// The version that is installed, or the one that site.yml would install.
-std::string version_of(const PackageState& packages, const Wanted& wanted) {
-  if (is_installed(packages, wanted)) return packages.installed.at(wanted.package);
-  for (const auto& version : available(packages, wanted))
-    if (is_of_branch(version, wanted.branch)) return version;
-  return {};
+Outcome judge_package_source(const PreflightSituation& situation) {
+  return each_machine(situation, [&](const Node& /*node*/, const MachineProbe& probe) {
+    Outcome outcome;
+    const auto& packages = probe.packages;
+    if (packages.manager.empty()) {
+      outcome.add(Verdict::skipped, "it has neither apt nor dnf");
+      return outcome;
+    }
+    for (const Wanted& wanted : wanted_of(situation.cluster, packages.manager))
+      judge_wanted(situation.cluster, packages, wanted, outcome);
+    if (outcome.verdict != Verdict::ok && !packages.source_error.empty())
+      outcome.add(Verdict::warn, packages.source_error);
+    return outcome;
+  });
 }
 
 std::vector<std::string> repaired_names(const PackageState& packages) {
@@ -91,7 +114,13 @@ std::vector<std::string> repaired_names(const PackageState& packages) {
   return {std::istream_iterator<std::string>(stream), {}};
 }
 
-}  // namespace
+// The version that is installed, or the one that site.yml would install.
+std::string version_of(const PackageState& packages, const Wanted& wanted) {
+  if (is_installed(packages, wanted)) return packages.installed.at(wanted.package);
+  for (const auto& version : available(packages, wanted))
+    if (is_of_branch(version, wanted.branch)) return version;
+  return {};
+}
 
 Outcome judge_known_holes_of_packages(const PreflightSituation& situation) {
   Outcome outcome = each_machine(situation, [&](const Node& /*node*/, const MachineProbe& probe) {
@@ -113,35 +142,6 @@ Outcome judge_known_holes_of_packages(const PreflightSituation& situation) {
   return outcome;
 }
 
-Outcome judge_package_manager(const PreflightSituation& situation) {
-  return each_machine(situation, [](const Node& /*node*/, const MachineProbe& probe) {
-    Outcome outcome;
-    const auto& packages = probe.packages;
-    if (packages.manager.empty()) outcome.fail("it has neither apt nor dnf");
-    for (const auto& package : packages.half_installed)
-      outcome.add(Verdict::warn, package + " is half installed");
-    if (!packages.locked_by.empty())
-      outcome.add(Verdict::warn, "process " + packages.locked_by + " is installing something");
-    return outcome;
-  });
-}
-
-Outcome judge_package_source(const PreflightSituation& situation) {
-  return each_machine(situation, [&](const Node& /*node*/, const MachineProbe& probe) {
-    Outcome outcome;
-    const auto& packages = probe.packages;
-    if (packages.manager.empty()) {
-      outcome.add(Verdict::skipped, "it has neither apt nor dnf");
-      return outcome;
-    }
-    for (const Wanted& wanted : wanted_of(situation.cluster, packages.manager))
-      judge_wanted(situation.cluster, packages, wanted, outcome);
-    if (outcome.verdict != Verdict::ok && !packages.source_error.empty())
-      outcome.add(Verdict::warn, packages.source_error);
-    return outcome;
-  });
-}
-
 Outcome judge_upgrades(const PreflightSituation& situation) {
   return each_machine(situation, [](const Node& /*node*/, const MachineProbe& probe) {
     Outcome outcome;
@@ -150,5 +150,27 @@ Outcome judge_upgrades(const PreflightSituation& situation) {
     return outcome;
   });
 }
+
+constexpr auto kPackageChecks = std::to_array<PreflightRule>({
+    {"packages.manager", "the package manager is consistent and not locked",
+     "site.yml waits for the lock and completes what was interrupted; if it fails: dpkg "
+     "--configure -a, then apt-get -f install",
+     judge_package_manager},
+    {"packages.source", "the required package versions are available",
+     "set pgmahout_postgresql_version, pgmahout_pgpool_version or pgmahout_repository to match "
+     "(pgmahout init --pg-version), or check that the machine can reach its package sources",
+     judge_package_source},
+    {"packages.holes", "PostgreSQL and Pgpool-II have no known security hole",
+     "install the fixed release, or the distribution's fixed package, one node at a time",
+     judge_known_holes_of_packages},
+    {"packages.upgrades", "no automatic upgrade restarts the servers",
+     "site.yml excludes PostgreSQL and Pgpool-II from automatic upgrades, because all nodes would "
+     "restart in the same night; pgmahout update upgrades them one node at a time",
+     judge_upgrades},
+});
+
+}  // namespace
+
+std::span<const PreflightRule> package_checks() { return kPackageChecks; }
 
 }  // namespace pgmahout::decide

@@ -1,14 +1,14 @@
 #pragma once
 
 #include <functional>
-#include <string_view>
+#include <span>
+#include <string>
 
 #include "decide/outcome.hpp"
 #include "decide/preflight/limits.hpp"
 #include "model/cluster.hpp"
 #include "model/preflight.hpp"
 
-// The check functions, one file per subject. preflight.cpp has the table of rules.
 namespace pgmahout::decide {
 
 /// The input of every rule.
@@ -18,13 +18,13 @@ struct PreflightSituation {
   PreflightLimits limits;
 };
 
-/// A named check. `title` states what holds when it passes; `remedy` says what to do when it fails.
-struct PreflightRule {
-  std::string_view id;
-  std::string_view title;
-  std::string_view remedy;
-  Outcome (*judge)(const PreflightSituation&);
-};
+using PreflightRule = Check<PreflightSituation>;
+
+// The rows of each subject, in the order of the report.
+[[nodiscard]] std::span<const PreflightRule> controller_checks();
+[[nodiscard]] std::span<const PreflightRule> machine_checks();
+[[nodiscard]] std::span<const PreflightRule> network_checks();
+[[nodiscard]] std::span<const PreflightRule> package_checks();
 
 /// Checks every machine that answered and prefixes the evidence with the node's name. Other
 /// machines are skipped, because the rule node.reach reports them.
@@ -32,39 +32,6 @@ struct PreflightRule {
     const PreflightSituation& situation,
     const std::function<Outcome(const model::Node&, const model::MachineProbe&)>& judge);
 
-// controller.cpp
-Outcome judge_ansible(const PreflightSituation& situation);
-Outcome judge_collections(const PreflightSituation& situation);
-
-// access.cpp
-Outcome judge_reach(const PreflightSituation& situation);
-Outcome judge_sudo(const PreflightSituation& situation);
-Outcome judge_python(const PreflightSituation& situation);
-
-// machine.cpp
-Outcome judge_system(const PreflightSituation& situation);
-Outcome judge_identity(const PreflightSituation& situation);
-Outcome judge_host_name(const PreflightSituation& situation);
-Outcome judge_memory(const PreflightSituation& situation);
-Outcome judge_space(const PreflightSituation& situation);
-Outcome judge_clocks(const PreflightSituation& situation);
-Outcome judge_time_service(const PreflightSituation& situation);
-Outcome judge_remove_ipc(const PreflightSituation& situation);
-
-// network.cpp
-Outcome judge_address(const PreflightSituation& situation);
-Outcome judge_peers(const PreflightSituation& situation);
-Outcome judge_vip(const PreflightSituation& situation);
-Outcome judge_ports(const PreflightSituation& situation);
-
-// data.cpp
-Outcome judge_data(const PreflightSituation& situation);
-Outcome judge_obstacles(const PreflightSituation& situation);
-
-// packages.cpp
-Outcome judge_package_manager(const PreflightSituation& situation);
-Outcome judge_package_source(const PreflightSituation& situation);
-Outcome judge_known_holes_of_packages(const PreflightSituation& situation);
-Outcome judge_upgrades(const PreflightSituation& situation);
+[[nodiscard]] bool has_address(const model::MachineProbe& probe, const std::string& address);
 
 }  // namespace pgmahout::decide

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "decide/present_primary.hpp"
+#include "model/layout.hpp"
 
 namespace pgmahout::decide {
 
@@ -67,6 +68,46 @@ bool Evidence::streams(const model::Node& node) const {
   return own == nullptr || (own->state.in_recovery && own->state.receiving);
 }
 
+bool Evidence::is_idle_standby(const model::Node& node) const {
+  const auto* own = server(node);
+  return own != nullptr && own->state.in_recovery && !streams(node);
+}
+
+bool Evidence::any_node_answers() const {
+  return std::ranges::any_of(reports.nodes, [](const auto& each) { return each.has_value(); });
+}
+
+bool Evidence::accepts_writes(const model::Node& node) const {
+  return seen.nodes.at(static_cast<std::size_t>(node.id)).accepts_writes();
+}
+
+bool Evidence::is_fenced(const model::Node& node) const {
+  return !is_silent(node) && report(node)->fence.has_value();
+}
+
+bool Evidence::is_paused(const model::Node& node) const {
+  return !is_silent(node) && report(node)->pause.has_value();
+}
+
+bool Evidence::holds_vip(const model::Node& node) const {
+  return !is_silent(node) && report(node)->holds_vip;
+}
+
+bool Evidence::runs_unit(const model::Node& node, const std::string& unit) const {
+  const auto* found = is_silent(node) ? nullptr : named(report(node)->units, unit);
+  return found != nullptr && found->active == "active";
+}
+
+bool Evidence::is_unguarded(const model::Node& node) const {
+  const auto layout = model::layout_of(cluster, node);
+  return !is_silent(node) &&
+         !(runs_unit(node, layout.guard_service) && runs_unit(node, layout.heal_service));
+}
+
+bool confirms_commits(const model::StandbyRow& row) {
+  return row.state == "streaming" && (row.sync_state == "sync" || row.sync_state == "quorum");
+}
+
 Evidence gather(const model::Cluster& cluster, const model::Reports& reports) {
   Evidence evidence{.cluster = cluster,
                     .reports = reports,
@@ -88,6 +129,11 @@ std::string listed(const std::vector<std::string>& names) {
     text += names[index];
   }
   return text;
+}
+
+std::string listed(const std::vector<std::string>& names, const std::string& singular,
+                   const std::string& plural) {
+  return listed(names) + " " + (names.size() == 1 ? singular : plural);
 }
 
 }  // namespace pgmahout::decide

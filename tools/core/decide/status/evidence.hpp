@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -9,31 +10,60 @@
 
 namespace pgmahout::decide {
 
-/// What the nodes said, and what follows from it for the whole cluster. It refers to the cluster
-/// and the reports, which outlive it.
+/// The nodes' reports and what follows from them. The status and the preconditions of a change
+/// share its predicates. The cluster and the reports must outlive it.
 struct Evidence {
   const model::Cluster& cluster;
   const model::Reports& reports;
   model::Observation seen;     ///< the servers alone, as the rules of failover see them
   const model::Node* primary;  ///< the present primary, or null
-  const model::Node* leader;   ///< whose Pgpool-II leads the watchdogs, or null
+  const model::Node* leader;   ///< the node whose cluster manager leads, or null
 
   /// The node's report, or null when it gave none.
   [[nodiscard]] const model::NodeReport* report(const model::Node& node) const;
-  /// What its server said, or null.
+  /// The report of its PostgreSQL, or null.
   [[nodiscard]] const model::ServerReport* server(const model::Node& node) const;
-  /// How the primary sees that standby, or null.
+  /// The standby's row in the primary's pg_stat_replication, or null.
   [[nodiscard]] const model::StandbyRow* row(const model::Node& standby) const;
   /// That standby's slot on the primary, or null.
   [[nodiscard]] const model::SlotUse* slot(const model::Node& standby) const;
-  /// It streams from the primary, and the primary knows it.
+  /// Whether it streams from the primary, as both servers report.
   [[nodiscard]] bool streams(const model::Node& node) const;
+  /// Whether it is a standby that answers but does not stream.
+  [[nodiscard]] bool is_idle_standby(const model::Node& node) const;
+  [[nodiscard]] bool is_silent(const model::Node& node) const { return report(node) == nullptr; }
+  [[nodiscard]] bool any_node_answers() const;
+
+  // These are false for a silent node.
+  [[nodiscard]] bool accepts_writes(const model::Node& node) const;
+  [[nodiscard]] bool is_fenced(const model::Node& node) const;
+  [[nodiscard]] bool is_paused(const model::Node& node) const;
+  [[nodiscard]] bool holds_vip(const model::Node& node) const;
+  [[nodiscard]] bool runs_unit(const model::Node& node, const std::string& unit) const;
+  /// Whether pgmahout-guard or pgmahout-heal does not run.
+  [[nodiscard]] bool is_unguarded(const model::Node& node) const;
+
+  /// The names of the nodes for which `holds(evidence, node)` is true.
+  template <typename Predicate>
+  [[nodiscard]] std::vector<std::string> nodes_where(const Predicate& holds) const {
+    std::vector<std::string> names;
+    for (const model::Node& node : cluster.nodes)
+      if (std::invoke(holds, *this, node)) names.push_back(node.name);
+    return names;
+  }
 };
 
-/// Gathers it.
+/// Finds the primary and the leader in the reports.
 [[nodiscard]] Evidence gather(const model::Cluster& cluster, const model::Reports& reports);
+
+/// Whether the standby streams and counts as synchronous.
+[[nodiscard]] bool confirms_commits(const model::StandbyRow& row);
 
 /// "a", "a and b", "a, b and c".
 [[nodiscard]] std::string listed(const std::vector<std::string>& names);
+
+/// The names with the verb that agrees with them: "a is fenced", "a and b are fenced".
+[[nodiscard]] std::string listed(const std::vector<std::string>& names, const std::string& singular,
+                                 const std::string& plural);
 
 }  // namespace pgmahout::decide

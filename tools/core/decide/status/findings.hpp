@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+#include <string>
 #include <vector>
 
 #include "decide/status/evidence.hpp"
@@ -7,40 +9,26 @@
 
 namespace pgmahout::decide {
 
-using Findings = std::vector<model::Finding>;
+/// Every problem that the nodes' reports show, the worst first. Each has a row in the rule book.
+[[nodiscard]] std::vector<model::Finding> status_findings(const Evidence& evidence,
+                                                          const StatusLimits& limits);
 
-// Each looks at one side of the cluster and adds what is not as it should be, one file a side.
+/// Why a standby that answers does not stream, judging by the servers' reports alone.
+enum class NotStreaming : std::uint8_t {
+  frozen,         ///< it follows no node, as during a failover while the standbys are compared
+  diverged,       ///< it has WAL that the primary lacks
+  follows_other,  ///< it follows another node, or a host outside the cluster
+  unconnected,    ///< it follows the primary, but is not in its pg_stat_replication
+  not_ready,      ///< the primary shows it in a state other than streaming
+};
 
-/// findings_servers.cpp: who answers, who is primary, who is stopped or fenced.
-void find_in_servers(const Evidence& evidence, Findings& findings);
+/// Only for a node with the finding standby.not_streaming.
+[[nodiscard]] NotStreaming why_not_streaming(const Evidence& evidence, const model::Node& node);
 
-/// findings_replication.cpp: who streams, how far behind, by which slot, who confirms commits.
-void find_in_replication(const Evidence& evidence, const StatusLimits& limits, Findings& findings);
-
-/// findings_pgpool.cpp: what Pgpool-II believes, and its watchdogs.
-void find_in_pgpool(const Evidence& evidence, Findings& findings);
-
-/// findings_patroni.cpp: whether Patroni answers, and etcd has a quorum.
-void find_in_patroni(const Evidence& evidence, Findings& findings);
-
-/// findings_vip.cpp: who has the virtual IP.
-void find_in_vip(const Evidence& evidence, Findings& findings);
-
-/// findings_guard.cpp: whether every node is guarded, by one version of ours.
-void find_in_guard(const Evidence& evidence, Findings& findings);
-
-/// findings_ways.cpp: who can neither be ordered nor asked by whom, as a failover would.
-void find_in_ways(const Evidence& evidence, Findings& findings);
-
-/// findings_encryption.cpp: certificates that end, and clients that do not encrypt.
-void find_in_encryption(const Evidence& evidence, Findings& findings);
-
-/// findings_backup.cpp: backups that are missing, and WAL that does not get to them.
-/// The last trial restore of any node, or null.
+/// The latest test restore of any node, or null.
 [[nodiscard]] const model::TrialNote* newest_trial(const Evidence& evidence);
-void find_in_backups(const Evidence& evidence, Findings& findings);
 
-/// The node's note on the backups in which that time is latest; null: no node has one.
+/// The backup note of the node on which `time` is latest; null if no node has a note.
 [[nodiscard]] const model::BackupNote* newest_note(const Evidence& evidence,
                                                    std::string model::BackupNote::*time);
 

@@ -2,18 +2,11 @@
 
 #include <algorithm>
 
-#include "model/layout.hpp"
-
 namespace pgmahout::decide {
 
 namespace {
 
 using model::Role;
-
-bool is_active(const model::NodeReport& report, const std::string& unit) {
-  const auto found = std::ranges::find(report.units, unit, &model::UnitState::name);
-  return found != report.units.end() && found->active == "active";
-}
 
 std::string state_of_standby(const model::ServerState& server, const model::StandbyRow* row) {
   if (server.frozen) return "frozen";
@@ -68,8 +61,8 @@ std::string watchdog_word(const model::NodeReport& report) {
   return report.watchdog->quorum ? "member" : "no quorum";
 }
 
-// What a standby lacks of which the primary knows nothing: by both servers' own words, where it is
-// on the primary's way.
+// The lag of a standby that is not connected, from both servers' positions. Unknown unless the
+// standby is on the primary's timeline history.
 std::optional<std::int64_t> lag_by_positions(const Evidence& evidence,
                                              const model::ServerState& standby) {
   const auto* on = evidence.primary == nullptr ? nullptr : evidence.server(*evidence.primary);
@@ -82,8 +75,8 @@ std::optional<std::int64_t> lag_by_positions(const Evidence& evidence,
   return static_cast<std::int64_t>(written - std::min(standby.replay.bytes, written));
 }
 
-// The age of what it replayed last says nothing of a standby that receives nothing: it may have
-// replayed all that it has, and lack a day.
+// The age of the last replayed transaction means nothing for a standby that receives no WAL: it may
+// have replayed all that it has and still be a day behind.
 void add_lag(const Evidence& evidence, const model::Node& node, model::NodeStatus& status) {
   const auto* own = evidence.server(node);
   const bool is_standby = own != nullptr && own->state.in_recovery;
@@ -107,13 +100,6 @@ const model::Beliefs* leading_beliefs(const Evidence& evidence) {
   return report != nullptr && report->beliefs ? &*report->beliefs : nullptr;
 }
 
-bool is_guarded(const Evidence& evidence, const model::Node& node) {
-  const auto* report = evidence.report(node);
-  const auto layout = model::layout_of(evidence.cluster, node);
-  return report != nullptr && is_active(*report, layout.guard_service) &&
-         is_active(*report, layout.heal_service);
-}
-
 model::NodeStatus node_status(const Evidence& evidence, const model::Node& node) {
   model::NodeStatus status{.name = node.name,
                            .address = node.address,
@@ -122,7 +108,7 @@ model::NodeStatus node_status(const Evidence& evidence, const model::Node& node)
                            .state = state_of(evidence, node),
                            .slot = slot_word(evidence, node),
                            .pgpool = pgpool_word(evidence, node),
-                           .guarded = is_guarded(evidence, node)};
+                           .guarded = !evidence.is_silent(node) && !evidence.is_unguarded(node)};
   add_lag(evidence, node, status);
   const auto* report = evidence.report(node);
   if (report == nullptr) return status;

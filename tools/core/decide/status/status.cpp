@@ -1,7 +1,6 @@
 #include "decide/status/status.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "decide/status/findings.hpp"
 #include "decide/status/nodes.hpp"
@@ -11,7 +10,7 @@ namespace pgmahout::decide {
 
 namespace {
 
-std::string name_or_nobody(const model::Node* node) { return node == nullptr ? "" : node->name; }
+std::string name_or_empty(const model::Node* node) { return node == nullptr ? "" : node->name; }
 
 bool has_quorum_somewhere(const Evidence& evidence) {
   return std::ranges::any_of(evidence.reports.nodes, [](const auto& report) {
@@ -19,14 +18,7 @@ bool has_quorum_somewhere(const Evidence& evidence) {
   });
 }
 
-std::string vip_holder(const Evidence& evidence) {
-  for (const model::Node& node : evidence.cluster.nodes)
-    if (const auto* report = evidence.report(node); report != nullptr && report->holds_vip)
-      return node.name;
-  return "";
-}
-
-// Times are of one form, so the latest is the greatest.
+// All times have the same format, so they sort as text.
 std::optional<model::ChangeNote> last_change(const Evidence& evidence) {
   std::optional<model::ChangeNote> last;
   for (const auto& report : evidence.reports.nodes)
@@ -35,7 +27,7 @@ std::optional<model::ChangeNote> last_change(const Evidence& evidence) {
   return last;
 }
 
-// Each node has seen another one last.
+// The nodes know of different backups; the newest counts.
 std::string last_backup(const Evidence& evidence) {
   const auto* last = newest_note(evidence, &model::BackupNote::ended);
   if (last == nullptr) return "";
@@ -46,22 +38,7 @@ std::string last_trial(const Evidence& evidence) {
   const auto* last = newest_trial(evidence);
   if (last == nullptr) return "";
   if (!last->wrong.empty()) return "failed on " + last->at;
-  return last->at + ", the data of " + last->moment + " were whole";
-}
-
-Findings all_findings(const Evidence& evidence, const StatusLimits& limits) {
-  Findings findings;
-  find_in_servers(evidence, findings);
-  find_in_replication(evidence, limits, findings);
-  constexpr std::array kByStack{find_in_pgpool, find_in_patroni};
-  kByStack.at(static_cast<std::size_t>(evidence.cluster.stack))(evidence, findings);
-  find_in_vip(evidence, findings);
-  find_in_guard(evidence, findings);
-  find_in_ways(evidence, findings);
-  find_in_encryption(evidence, findings);
-  find_in_backups(evidence, findings);
-  std::ranges::stable_sort(findings, std::ranges::greater{}, &model::Finding::severity);
-  return findings;
+  return last->at + ", the data of " + last->moment + " was intact";
 }
 
 }  // namespace
@@ -69,13 +46,14 @@ Findings all_findings(const Evidence& evidence, const StatusLimits& limits) {
 model::ClusterStatus judge_status(const model::Cluster& cluster, const model::Reports& reports,
                                   const StatusLimits& limits) {
   const Evidence evidence = gather(cluster, reports);
+  const auto vip_holders = evidence.nodes_where(&Evidence::holds_vip);
   model::ClusterStatus status{.cluster = cluster.name,
-                              .primary = name_or_nobody(evidence.primary),
-                              .leader = name_or_nobody(evidence.leader),
+                              .primary = name_or_empty(evidence.primary),
+                              .leader = name_or_empty(evidence.leader),
                               .vip = cluster.vip,
-                              .vip_holder = vip_holder(evidence),
+                              .vip_holder = vip_holders.empty() ? "" : vip_holders.front(),
                               .quorum = has_quorum_somewhere(evidence),
-                              .findings = all_findings(evidence, limits),
+                              .findings = status_findings(evidence, limits),
                               .last_change = last_change(evidence),
                               .last_trial = last_trial(evidence),
                               .last_backup = last_backup(evidence),

@@ -8,13 +8,12 @@
 
 namespace pgmahout::decide {
 
-/// From where on something is worth a word.
+/// Thresholds above which the status reports a finding.
 struct StatusLimits {
   std::int64_t lag_bytes = std::int64_t{16} << 20U;  ///< a segment of WAL
 };
 
-/// What the reports say of the cluster, with everything explained in which they disagree. The
-/// reports are those of the cluster's nodes, by id.
+/// The state of the cluster and its findings. `reports` is indexed by node id.
 [[nodiscard]] model::ClusterStatus judge_status(const model::Cluster& cluster,
                                                 const model::Reports& reports,
                                                 const StatusLimits& limits = {});

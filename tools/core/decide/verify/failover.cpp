@@ -1,17 +1,39 @@
 #include <fmt/format.h>
 
+#include <array>
 #include <cmath>
 #include <optional>
 #include <tuple>
 
 #include "decide/verify/parameter_value.hpp"
-#include "decide/verify/rules.hpp"
+#include "decide/verify/rule.hpp"
 
 namespace pgmahout::decide {
 
 namespace {
 
-// Of all nodes: any may be the primary that is cut off, and any may be promoted.
+Outcome judge_pauses(const Situation& situation) {
+  return each_node(situation, [](const Answered& answered) {
+    Outcome outcome;
+    if (!answered.state.paused.empty())
+      outcome.fail("automatic failover is paused " + answered.state.paused);
+    return outcome;
+  });
+}
+
+Outcome judge_ways(const Situation& situation) {
+  return each_node(situation, [](const Answered& answered) {
+    Outcome outcome;
+    if (!answered.state.ways) outcome.fail(answered.state.ways.error().what);
+    for (const auto& way : answered.state.ways.value_or(std::vector<model::Way>{}))
+      if (!way.is_open())
+        outcome.fail(fmt::format("it cannot {} {}: {}", way.by == "ssh" ? "control" : "query",
+                                 way.to, way.obstacle));
+    return outcome;
+  });
+}
+
+// The worst case over all nodes: any may be the isolated primary, and any may be promoted.
 struct Race {
   double end = 0;  // of the primary, in seconds after it was heard last
   std::string ends;
@@ -31,7 +53,7 @@ Outcome add_to_race(const Answered& answered, const model::PgpoolState& state, R
   const auto interval = live_seconds(state, "wd_interval");
   if (!timers) outcome.fail(timers.error().what);
   if (!deadtime || !interval)
-    outcome.fail("Pgpool-II does not tell its wd_heartbeat_deadtime and wd_interval");
+    outcome.fail("Pgpool-II does not report its wd_heartbeat_deadtime and wd_interval");
   if (outcome.verdict != model::Verdict::ok) return outcome;
   const double end =
       *deadtime + *interval + (timers->fence_after_ms + timers->stop_bound_ms) / 1000.0;
@@ -42,30 +64,7 @@ Outcome add_to_race(const Answered& answered, const model::PgpoolState& state, R
   return outcome;
 }
 
-}  // namespace
-
-Outcome judge_pauses(const Situation& situation) {
-  return each_node(situation, [](const Answered& answered) {
-    Outcome outcome;
-    if (!answered.state.paused.empty())
-      outcome.fail("automatic failover is paused " + answered.state.paused);
-    return outcome;
-  });
-}
-
-Outcome judge_ways(const Situation& situation) {
-  return each_node(situation, [](const Answered& answered) {
-    Outcome outcome;
-    if (!answered.state.ways) outcome.fail(answered.state.ways.error().what);
-    for (const auto& way : answered.state.ways.value_or(std::vector<model::Way>{}))
-      if (!way.is_open())
-        outcome.fail(fmt::format("it cannot {} {}: {}", way.by == "ssh" ? "order" : "ask", way.to,
-                                 way.obstacle));
-    return outcome;
-  });
-}
-
-// The same sum as settings::slowest_fence(), of what runs.
+// The same sum as settings::slowest_fence(), with the live values.
 Outcome judge_timers(const Situation& situation) {
   Race race;
   Outcome outcome =
@@ -75,7 +74,7 @@ Outcome judge_timers(const Situation& situation) {
   if (race.ends.empty()) return outcome;
   const double margin = static_cast<double>(situation.expectation.fence_margin_ms) / 1000;
   outcome.note(fmt::format(
-      "cut off, {} has ended after {:g} s at the slowest (wd_heartbeat_deadtime + wd_interval + "
+      "cut off, {} has stopped after {:g} s at the slowest (wd_heartbeat_deadtime + wd_interval + "
       "fence_after + stop_bound); {} is promoted after {:g} s at the earliest (promotion_wait)",
       race.ends, race.end, race.promotes, race.promotion));
   if (race.end + margin > race.promotion + 1e-6)
@@ -83,5 +82,21 @@ Outcome judge_timers(const Situation& situation) {
         fmt::format("with less than {:g} s between, both may accept writes at once", margin));
   return outcome;
 }
+
+constexpr auto kFailoverChecks = std::to_array<Rule>({
+    {"failover.paused", "automatic failover is not paused on any node",
+     "pgmahout resume, when the reason for the pause is gone", judge_pauses, InDiagnose::covered},
+    {"failover.ways",
+     "every node can fence, stop and start the others over SSH, and log in to their PostgreSQL",
+     "pgmahout status says what to do about each; site.yml writes keys, passwords and sudoers",
+     judge_ways, InDiagnose::covered},
+    {"failover.timers", "a primary that is cut off stops before a standby is promoted",
+     "run site.yml, which renders matching timers and restarts the services that use others",
+     judge_timers, InDiagnose::inventory_differs, model::Stack::pgpool},
+});
+
+}  // namespace
+
+std::span<const Rule> failover_checks() { return kFailoverChecks; }
 
 }  // namespace pgmahout::decide

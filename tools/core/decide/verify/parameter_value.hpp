@@ -12,12 +12,12 @@ namespace pgmahout::decide {
 [[nodiscard]] bool same_postgresql_value(std::string_view rendered,
                                          const model::LiveParameter& live);
 
-/// The same for Pgpool-II, whose PGPOOL SHOW ALL prints numbers in the largest unit that fits and
-/// tells neither type nor base unit, so that the name has to.
+/// The same for Pgpool-II. PGPOOL SHOW ALL prints numbers in the largest unit that fits, without
+/// type or base unit, so these are derived from the name.
 [[nodiscard]] bool same_pgpool_value(std::string_view name, std::string_view rendered,
                                      std::string_view live);
 
-/// A time of which the base unit is the second: "2", "2s", "500ms"; nothing when it is no time.
+/// A duration in seconds, the default unit: "2", "2s", "500ms"; nothing if it is not a duration.
 [[nodiscard]] std::optional<double> seconds(std::string_view text);
 
 }  // namespace pgmahout::decide

@@ -1,11 +1,27 @@
 #include <algorithm>
+#include <array>
 #include <set>
 
-#include "decide/verify/rules.hpp"
+#include "decide/verify/rule.hpp"
 
 namespace pgmahout::decide {
 
 namespace {
+
+constexpr std::string_view kReadPatroniJournal =
+    "journalctl -u pgmahout-patroni -u pgmahout-guard on that node";
+
+Outcome judge_patroni_answers(const Situation& situation) {
+  return each_node(situation, [](const Answered& answered) {
+    const auto& patroni = answered.state.patroni;
+    if (!patroni) return failed_request(patroni.error());
+    Outcome outcome;
+    outcome.note("Patroni " + patroni->version);
+    if (model::parse_version(patroni->version).value_or(model::Version{}).major_number < 4)
+      outcome.fail("it is older than 4.0, and knows no quorum commit");
+    return outcome;
+  });
+}
 
 // The rule patroni.answers reports the nodes that are skipped here.
 Outcome each_patroni(
@@ -17,28 +33,6 @@ Outcome each_patroni(
       judge(answered, *answered.state.patroni, outcome);
     else
       outcome.add(model::Verdict::skipped, "Patroni could not be asked");
-    return outcome;
-  });
-}
-
-Outcome failed_to_answer(const model::Error& error) {
-  Outcome outcome;
-  outcome.add(
-      error.kind == model::ErrorKind::no_answer ? model::Verdict::no_answer : model::Verdict::fail,
-      error.what);
-  return outcome;
-}
-
-}  // namespace
-
-Outcome judge_patroni_answers(const Situation& situation) {
-  return each_node(situation, [](const Answered& answered) {
-    const auto& patroni = answered.state.patroni;
-    if (!patroni) return failed_to_answer(patroni.error());
-    Outcome outcome;
-    outcome.note("Patroni " + patroni->version);
-    if (model::parse_version(patroni->version).value_or(model::Version{}).major_number < 4)
-      outcome.fail("it is older than 4.0, and knows no quorum commit");
     return outcome;
   });
 }
@@ -79,7 +73,7 @@ Outcome judge_etcd_members(const Situation& situation) {
     Outcome outcome;
     const auto& etcd = answered.state.etcd;
     if (answered.node.id >= std::ssize(members)) return outcome;
-    if (!etcd) return failed_to_answer(etcd.error());
+    if (!etcd) return failed_request(etcd.error());
     leaders.insert(etcd->leader);
     if (etcd->leader.empty()) outcome.fail("it sees no leader");
     for (const auto& node : members)
@@ -108,5 +102,29 @@ Outcome judge_etcd_disk(const Situation& situation) {
     return outcome;
   });
 }
+
+constexpr auto kPatroniChecks = std::to_array<Rule>({
+    {"patroni.answers", "Patroni 4 or later answers on every node", kReadPatroniJournal,
+     judge_patroni_answers, InDiagnose::inventory_differs, model::Stack::patroni},
+    {"patroni.members", "every Patroni counts all nodes as members", kReadPatroniJournal,
+     judge_patroni_members, InDiagnose::covered, model::Stack::patroni},
+    {"patroni.leader", "the node with the leader key is the primary and has the virtual IP",
+     kReadPatroniJournal, judge_patroni_leader, InDiagnose::inventory_differs,
+     model::Stack::patroni},
+    {"patroni.settings", "the settings in etcd match the inventory, and Patroni is not paused",
+     "pgmahout-heal on the leader sets them: see its journal", judge_patroni_settings,
+     InDiagnose::inventory_differs, model::Stack::patroni},
+    {"etcd.members", "every member of etcd answers, votes, and sees the same leader",
+     "journalctl -u pgmahout-etcd on that node; check the ports of etcd in the firewall",
+     judge_etcd_members, InDiagnose::inventory_differs, model::Stack::patroni},
+    {"etcd.disk", "etcd has no alarm, under 1 GiB of data, and 99 % of its writes within 16 ms",
+     "mount a disk of its own at /var/lib/pgmahout-etcd; after an alarm: etcdctl defrag, then "
+     "etcdctl alarm disarm",
+     judge_etcd_disk, InDiagnose::inventory_differs, model::Stack::patroni},
+});
+
+}  // namespace
+
+std::span<const Rule> patroni_checks() { return kPatroniChecks; }
 
 }  // namespace pgmahout::decide

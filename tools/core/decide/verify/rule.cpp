@@ -8,26 +8,21 @@ namespace {
 
 using model::Verdict;
 
-// Evidence speaks of one node: the node's name goes before each line.
-Outcome with_name(const std::string& name, Outcome outcome) {
-  for (std::string& line : outcome.evidence) line.insert(0, name + ": ");
-  return outcome;
-}
-
-// A part of a node that could not be asked: another rule tells the fault, unless nothing came back.
-Outcome unanswered(const model::Error& error, const std::string& who) {
+// A service that could not be asked is skipped, because another check reports the fault. A timeout
+// is "no answer".
+Outcome unanswered(const model::Error& error, const std::string& service) {
   Outcome outcome;
   const bool silent = error.kind == model::ErrorKind::no_answer;
-  outcome.add(silent ? Verdict::no_answer : Verdict::skipped, who + " could not be asked");
+  outcome.add(silent ? Verdict::no_answer : Verdict::skipped, service + " could not be asked");
   return outcome;
 }
 
 template <typename Part, typename Judge>
 Outcome each_part(const Situation& situation, model::Result<Part> model::NodeInspection::*part,
-                  const std::string& who, const Judge& judge) {
+                  const std::string& service, const Judge& judge) {
   return each_node(situation, [&](const Answered& answered) {
     const model::Result<Part>& state = answered.state.*part;
-    return state ? judge(answered, *state) : unanswered(state.error(), who);
+    return state ? judge(answered, *state) : unanswered(state.error(), service);
   });
 }
 
@@ -47,7 +42,7 @@ Outcome each_node(const Situation& situation,
                   const std::function<Outcome(const Answered&)>& judge) {
   Outcome all;
   for (const Answered& answered : answered_nodes(situation))
-    all.merge(with_name(answered.node.name, judge(answered)));
+    all.merge(answered.node.name, judge(answered));
   for (const model::Node& node : situation.cluster.nodes) {
     const auto state = situation.inspection.nodes.find(node.name);
     if (state == situation.inspection.nodes.end() || !state->second)
@@ -82,6 +77,13 @@ std::vector<Answered> primaries(const Situation& situation) {
   return found;
 }
 
+std::set<std::string> leader_hosts(const Situation& situation) {
+  std::set<std::string> hosts;
+  for (const Answered& answered : answered_nodes(situation))
+    if (answered.state.watchdog) hosts.insert(answered.state.watchdog->leader_host);
+  return hosts;
+}
+
 Outcome without_primary(const Situation& situation) {
   const auto count = primaries(situation).size();
   const bool all_answered = answered_nodes(situation).size() == situation.cluster.nodes.size();
@@ -97,7 +99,9 @@ Outcome on_primary(
   const std::vector<Answered> found = primaries(situation);
   if (found.size() != 1) return without_primary(situation);
   const Answered& primary = found.front();
-  return with_name(primary.node.name, judge(primary, *primary.state.postgresql));
+  Outcome outcome;
+  outcome.merge(primary.node.name, judge(primary, *primary.state.postgresql));
+  return outcome;
 }
 
 }  // namespace pgmahout::decide

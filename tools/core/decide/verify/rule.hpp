@@ -2,6 +2,8 @@
 
 #include <cstdint>
 #include <functional>
+#include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,12 +16,12 @@
 
 namespace pgmahout::decide {
 
-/// Numbers that separate good from bad.
+/// Thresholds of the checks.
 struct VerifyLimits {
   std::int64_t lag_bytes = 16LL * 1024 * 1024;  ///< one WAL segment of the usual size
 };
 
-/// All that a rule may look at.
+/// The input of every check.
 struct Situation {
   const model::Cluster& cluster;
   const model::Expectation& expectation;
@@ -27,14 +29,22 @@ struct Situation {
   VerifyLimits limits;
 };
 
-/// A named check: what holds when it is ok, what to do when it does not, and who judges.
-struct Rule {
-  std::string_view id;
-  std::string_view title;
-  std::string_view remedy;
-  Outcome (*judge)(const Situation&);
-  model::OnlyFor only = std::nullopt;
-};
+using Rule = Check<Situation>;
+
+// The rows of each subject, in the order of the report.
+[[nodiscard]] std::span<const Rule> node_checks();
+[[nodiscard]] std::span<const Rule> postgresql_checks();
+[[nodiscard]] std::span<const Rule> settings_checks();
+[[nodiscard]] std::span<const Rule> pgpool_checks();
+[[nodiscard]] std::span<const Rule> patroni_checks();
+[[nodiscard]] std::span<const Rule> failover_checks();
+[[nodiscard]] std::span<const Rule> client_checks();
+[[nodiscard]] std::span<const Rule> backup_checks();
+
+// Remedies that several subjects share.
+inline constexpr std::string_view kRunSite = "run site.yml to apply the inventory";
+inline constexpr std::string_view kHba =
+    "compare pg_hba.conf, pool_hba.conf and pool_passwd with the inventory; run site.yml";
 
 /// A node of the cluster that answered, with all that is known of it.
 struct Answered {
@@ -47,18 +57,18 @@ struct Answered {
 [[nodiscard]] Outcome each_node(const Situation& situation,
                                 const std::function<Outcome(const Answered&)>& judge);
 
-/// The same for the nodes whose PostgreSQL answered; where it did not the node is skipped, because
-/// the rule postgresql.answers tells that.
+/// The same for the nodes whose PostgreSQL answered. The others are skipped, because
+/// postgresql.answers reports them.
 [[nodiscard]] Outcome each_postgresql(
     const Situation& situation,
     const std::function<Outcome(const Answered&, const model::PostgresqlState&)>& judge);
 
-/// The same for Pgpool-II; the rule pgpool.answers tells what is skipped.
+/// The same for Pgpool-II; pgpool.answers reports the skipped nodes.
 [[nodiscard]] Outcome each_pgpool(
     const Situation& situation,
     const std::function<Outcome(const Answered&, const model::PgpoolState&)>& judge);
 
-/// The same for the watchdog as each node's Pgpool-II sees it; watchdog.answers tells the rest.
+/// The same for each node's watchdog; watchdog.answers reports the skipped nodes.
 [[nodiscard]] Outcome each_watchdog(
     const Situation& situation,
     const std::function<Outcome(const Answered&, const model::WatchdogState&)>& judge);
@@ -69,8 +79,11 @@ struct Answered {
 /// Every node that PostgreSQL says is not in recovery.
 [[nodiscard]] std::vector<Answered> primaries(const Situation& situation);
 
-/// What a rule finds that needs the one primary when there is none, or more than one: skipped,
-/// since the rule postgresql.one_primary tells that.
+/// The addresses that the watchdogs name as their leader.
+[[nodiscard]] std::set<std::string> leader_hosts(const Situation& situation);
+
+/// The outcome of a check that needs exactly one primary when there is none or several: skipped,
+/// because postgresql.one_primary reports that.
 [[nodiscard]] Outcome without_primary(const Situation& situation);
 
 /// Judges the one primary's PostgreSQL; without_primary() when there is not exactly one.

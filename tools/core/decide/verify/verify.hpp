@@ -9,7 +9,7 @@ namespace pgmahout::decide {
 /// Every rule, in the order of the report.
 [[nodiscard]] std::span<const Rule> verification_rules();
 
-/// Judges what was observed: every rule once. Pure: the same situation, the same verification.
+/// Runs the checks of the cluster's stack on what was observed. Pure.
 [[nodiscard]] model::Verification verify(const Situation& situation);
 
 }  // namespace pgmahout::decide

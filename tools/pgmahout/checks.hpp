@@ -4,7 +4,7 @@
 
 namespace pgmahout::cli {
 
-/// The diagnosis rules as the Markdown table in docs/diagnose.md.
+/// All diagnoses as a Markdown table.
 [[nodiscard]] std::string diagnoses_markdown();
 
 }  // namespace pgmahout::cli

@@ -1,0 +1,406 @@
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "model/cluster_status.hpp"
+
+namespace pgmahout::decide {
+
+/// One problem that `pgmahout diagnose` can name. "{node}" in a text stands for the node's name.
+struct DiagnosisRule {
+  std::string_view id;
+  std::string_view finding;  ///< its id in `pgmahout status`; empty: only diagnose reports it
+  model::Severity severity;  ///< the usual one; a finding may override it
+  std::string_view what;
+  std::string_view shown_by;  ///< how it is detected, for the documentation
+  std::string_view why;       ///< its effect on the cluster
+  std::string_view next;      ///< what to do, or which service repairs it
+};
+
+/// The rule book of status and diagnose. A cause must come before its effects (see
+/// diagnose/consequences.cpp).
+inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
+    // Machines.
+    {"disk.full", "", model::Severity::critical, "a disk of {node} is full",
+     "less than 3 % is free on the filesystem of the data or the WAL",
+     "PostgreSQL stops when it cannot write WAL, and does not start again",
+     "make room on {node} (df -h), then start PostgreSQL with systemctl"},
+    {"disk.nearly_full", "", model::Severity::warning, "a disk of {node} is nearly full",
+     "less than 10 % is free under the data, WAL, archive, log or state directory",
+     "PostgreSQL stops when the disk is full", "make room on {node}: df -h"},
+    {"watchdog.two_leaders", "watchdog.two_leaders", model::Severity::critical,
+     "two Pgpool-II instances act as leader", "the watchdogs name different leaders",
+     "both may hold the virtual IP and mark nodes as down",
+     "repair the network between them, then systemctl restart pgpool2 on the node that disagrees"},
+    {"crash.out_of_memory", "", model::Severity::warning,
+     "the kernel killed a service on {node} for lack of memory",
+     "systemd reports oom-kill for a unit, or a backend died by signal 9 and the kernel counts OOM "
+     "kills",
+     "all its sessions were lost; a crash of the primary may cause a failover",
+     "journalctl -k on {node} names the process; add memory, or lower shared_buffers, work_mem or "
+     "max_connections"},
+    {"crash.killed", "", model::Severity::warning, "a backend on {node} was killed by signal 9",
+     "PostgreSQL's log of the last hour",
+     "PostgreSQL then ends all sessions, and the guard restarts it",
+     "find out what sent the signal; never kill -9 a backend, use pg_terminate_backend()"},
+    {"crash.signal", "", model::Severity::warning, "a backend on {node} crashed",
+     "PostgreSQL's log of the last hour: terminated by a signal",
+     "PostgreSQL then ends all sessions, and the guard restarts it",
+     "read the preceding lines in the log on {node}; update PostgreSQL and its extensions"},
+
+    // Why a server does not run.
+    {"server.config_broken", "", model::Severity::critical,
+     "PostgreSQL on {node} has errors in its configuration",
+     "postgres -C fails, or the log reports configuration errors",
+     "it does not start until they are corrected",
+     "run site.yml, which renders the files of {node} again, or correct the line"},
+    {"server.tablespace", "", model::Severity::critical,
+     "{node} lacks the directory of a tablespace that was created on the primary",
+     "the log: a directory does not exist",
+     "replay stops at that statement on every start, and commits may wait for this standby",
+     "add the directory to pgmahout_tablespaces and run site.yml; or on {node}: install -d -o "
+     "postgres -g postgres -m 0700 DIRECTORY, and the guard starts PostgreSQL"},
+    {"server.disk_full", "", model::Severity::critical,
+     "PostgreSQL on {node} ran out of disk space", "the log: no space left on device (53100)",
+     "it does not start without free space", "make room on {node} (df -h), then start PostgreSQL"},
+    {"server.port_taken", "", model::Severity::critical,
+     "another process uses PostgreSQL's port on {node}", "the log: could not bind",
+     "it does not start until the port is free", "ss -lptn on {node} names the process"},
+    {"server.memory", "", model::Severity::critical, "{node} has too little memory for PostgreSQL",
+     "the log: shared memory cannot be allocated", "it does not start with this shared_buffers",
+     "lower shared_buffers in the inventory and run site.yml, or free memory on {node}"},
+    {"server.rights", "", model::Severity::critical,
+     "PostgreSQL on {node} cannot access its data directory or a file in it",
+     "the log: wrong ownership or permissions", "it does not start",
+     "chown -R postgres:postgres and chmod 0700 the data directory on {node}"},
+    {"server.wal_missing", "", model::Severity::critical, "{node} lacks WAL that it needs to start",
+     "the log: no valid checkpoint record, or a timeline that it cannot follow",
+     "its data is unusable without that WAL",
+     "pgmahout clone copies {node} again; if it was the primary, save its data first"},
+    {"server.wrong_version", "", model::Severity::critical,
+     "the data on {node} belongs to another version of PostgreSQL",
+     "the log: database files are incompatible with server", "it does not start",
+     "run site.yml to install the inventory's version on {node}"},
+    {"server.corrupt", "", model::Severity::critical, "PostgreSQL on {node} found damaged data",
+     "the log: PANIC, or an invalid page", "the damaged data is lost on this node",
+     "check its disk; pgmahout clone copies {node} again from a healthy primary"},
+    {"replication.parameters", "", model::Severity::warning,
+     "{node} has lower settings than the primary and cannot continue replay",
+     "the log: hot standby is not possible because of insufficient parameter settings",
+     "replay waits, or the server has stopped",
+     "run site.yml to give all nodes the same settings, then pgmahout restart {node}"},
+    {"server.start_failed", "", model::Severity::warning, "PostgreSQL on {node} does not start",
+     "systemd reports its unit as failed; the last lines of the log are shown",
+     "{node} is out of the cluster until it starts",
+     "read the journals of PostgreSQL and pgmahout-heal on {node}"},
+
+    // Fences.
+    {"node.held", "node.held", model::Severity::warning, "{node} was fenced by hand",
+     "the fence that pgmahout fence has set, with its reason",
+     "it neither serves clients nor confirms commits", "pgmahout unfence {node}"},
+    {"primary.cut_off", "", model::Severity::critical,
+     "{node} stopped itself because it was cut off", "its fence says that its own guard set it",
+     "an isolated primary must stop, because another node may be promoted",
+     "repair its network; the gate lets {node} start when the other nodes confirm that none was "
+     "promoted"},
+    {"node.fenced", "node.fenced", model::Severity::warning, "{node} is fenced",
+     "its fence, with the reason", "PostgreSQL may not start there in its former role",
+     "pgmahout-heal makes it a standby, and journalctl -u pgmahout-heal on {node} shows what that "
+     "waits for; by hand: pgmahout rejoin {node}"},
+
+    // The primary.
+    {"primary.two", "primary.two", model::Severity::critical, "several nodes accept writes",
+     "more than one server is out of recovery", "writes to the wrong node will be lost",
+     "the guards stop the stale primary shortly; if not, pgmahout fence the one that the others do "
+     "not follow"},
+    {"primary.unreachable", "", model::Severity::critical, "the primary {node} is unreachable",
+     "there is no primary, and the host of the last one does not answer",
+     "clients cannot write until a standby is promoted", "start {node}, or pgmahout failover"},
+    {"primary.stopped", "", model::Severity::critical, "the primary {node} is down",
+     "there is no primary; the host of the last one answers, but PostgreSQL does not run",
+     "clients cannot write until it starts or a standby is promoted",
+     "start PostgreSQL on {node}, or pgmahout failover"},
+    {"primary.hangs", "", model::Severity::critical, "the primary {node} runs but does not answer",
+     "there is no primary; the postmaster of the last one runs but does not answer", "clients wait",
+     "check the log and the disk of {node}; pgmahout failover"},
+    {"host.silent", "node.silent", model::Severity::warning, "{node} does not answer",
+     "its agent does not answer: the host is down, cut off or refuses logins (unknown if no node "
+     "answers)",
+     "its state is unknown, and other problems reported for it follow from this",
+     "ping {node}; ssh {node}; start the machine"},
+    {"watchdog.no_quorum", "watchdog.no_quorum", model::Severity::critical,
+     "Pgpool-II has no quorum", "a watchdog sees too few of the others",
+     "no failover happens without a quorum",
+     "systemctl start pgpool2 on more nodes, or repair the network between them"},
+    {"failover.paused", "failover.paused", model::Severity::warning, "automatic failover is paused",
+     "pgmahout pause is in force", "a lost primary is not replaced", "pgmahout resume"},
+    {"failover.waits", "", model::Severity::critical,
+     "no standby is promoted to replace the lost primary",
+     "there is no primary, and failover is paused, lacks a quorum or a guard, or was refused in a "
+     "node's journal",
+     "clients cannot write",
+     "repair what the evidence names; pgmahout failover --dry-run shows the candidate and what "
+     "would be lost"},
+    {"primary.none", "primary.none", model::Severity::critical, "there is no primary",
+     "no server that answers is out of recovery, or only a stale primary is",
+     "clients cannot write", "pgmahout failover --dry-run shows which node could be promoted"},
+
+    // Replication.
+    {"slot.missing", "slot.missing", model::Severity::warning, "the slot of {node} is gone",
+     "the primary has no such slot", "the primary keeps no WAL for it, and it cannot stream",
+     "pgmahout-heal creates it within seconds; if not: pgmahout rejoin {node}"},
+    {"slot.lost", "slot.lost", model::Severity::warning,
+     "the slot of {node} has lost WAL that it needs", "the slot's wal_status is lost",
+     "it cannot catch up unless the archive has the WAL",
+     "pgmahout-heal creates the slot again; if not: pgmahout rejoin {node}, which copies the node "
+     "if necessary"},
+    {"replication.frozen", "", model::Severity::warning, "{node} is frozen and follows no node",
+     "it is frozen, as during a failover while the standbys are compared",
+     "it neither receives WAL nor confirms commits", "if this persists: pgmahout rejoin {node}"},
+    {"replication.diverged", "", model::Severity::warning, "{node} has diverged from the primary",
+     "its timeline or its log: it has WAL that the primary lacks",
+     "it cannot stream until it is rewound or copied again",
+     "pgmahout rejoin {node}, first with --dry-run"},
+    {"replication.follows_other", "", model::Severity::warning,
+     "{node} does not follow the primary", "its primary_conninfo names another node",
+     "it does not receive the primary's writes", "pgmahout rejoin {node}"},
+    {"replication.slot_gone", "", model::Severity::warning,
+     "{node} cannot use its replication slot",
+     "the log: the slot does not exist, or another process uses it", "it cannot stream",
+     "pgmahout-heal repairs it within seconds; if not: pgmahout rejoin {node}"},
+    {"replication.wal_removed", "", model::Severity::warning, "{node} needs WAL that was removed",
+     "the log: the requested WAL segment has already been removed",
+     "it cannot catch up unless the archive has the WAL", "pgmahout rejoin {node}"},
+    {"replication.other_cluster", "", model::Severity::warning,
+     "{node} has the data of another cluster", "the log: the system identifier differs",
+     "it can never follow this primary", "pgmahout clone copies {node} again"},
+    {"replication.password", "", model::Severity::warning,
+     "the primary refuses the password of {node}",
+     "the log: password authentication failed (28P01)", "it cannot stream",
+     "pgmahout verify -i INVENTORY names the wrong password; run site.yml to set all passwords, "
+     "then pgmahout rejoin {node}"},
+    {"replication.hba", "", model::Severity::warning,
+     "the primary's pg_hba.conf does not let {node} in", "the log: no pg_hba.conf entry (28000)",
+     "it cannot stream", "run site.yml to render the file again, then pgmahout reload"},
+    {"replication.no_sender_left", "", model::Severity::warning,
+     "the primary has no free connection for {node}",
+     "the log: too many connections or WAL senders", "it cannot stream",
+     "raise max_wal_senders or max_connections in the inventory and run site.yml"},
+    {"replication.network", "", model::Severity::warning, "{node} cannot reach the primary",
+     "the log: the connection to the primary failed (08006) or timed out", "it cannot stream",
+     "from {node}: nc -zv PRIMARY 5432; check the firewall"},
+    {"replication.no_receiver", "", model::Severity::warning,
+     "{node} has not started to receive WAL", "no WAL receiver runs, and the log gives no reason",
+     "it gets only the WAL that is in the archive", "if this persists: pgmahout restart {node}"},
+    {"replication.stopped", "standby.not_streaming", model::Severity::warning,
+     "{node} does not stream",
+     "it answers but does not stream from the primary; diagnose names the cause instead when it "
+     "finds one",
+     "it confirms no commits, and promoting it may lose data",
+     "pgmahout-heal on {node} repairs this, and its journal shows what it waits for; see also "
+     "PostgreSQL's log there and on the primary; by hand: pgmahout rejoin {node}"},
+    {"replication.paused", "standby.replay_paused", model::Severity::warning,
+     "replay is paused on {node}", "pg_is_wal_replay_paused()",
+     "it shows old data, and the WAL that it receives fills its disk",
+     "SELECT pg_wal_replay_resume() on {node}"},
+    {"replication.conflict", "", model::Severity::warning, "queries on {node} delay its replay",
+     "it is behind, and its log reports conflicts with recovery",
+     "it shows old data, and takes longer to be promoted",
+     "pg_stat_activity on {node} names the queries; set hot_standby_feedback, or lower "
+     "max_standby_streaming_delay"},
+    {"replication.behind", "standby.behind", model::Severity::warning, "{node} is behind",
+     "its lag in bytes exceeds the limit", "it shows old data, and takes longer to be promoted",
+     "check its load, disk and network, and look for long queries on it"},
+    {"slot.at_risk", "", model::Severity::warning, "the slot of {node} is about to be lost",
+     "its wal_status is unreserved, or it keeps more than 80 % of max_slot_wal_keep_size",
+     "beyond that limit the WAL is removed, and the node must be copied again",
+     "bring {node} back now, or raise max_slot_wal_keep_size"},
+    {"slot.inactive", "slot.inactive", model::Severity::note, "the primary keeps WAL for {node}",
+     "its slot is not in use", "the WAL takes space until the node is back", "bring {node} back"},
+    {"server.silent", "server.silent", model::Severity::warning,
+     "PostgreSQL on {node} runs but does not answer", "the postmaster exists, but a query fails",
+     "it may be starting, or hang",
+     "wait if it is starting; otherwise read PostgreSQL's log on {node}"},
+    {"server.stopped", "server.stopped", model::Severity::warning,
+     "PostgreSQL on {node} does not run", "there is no postmaster",
+     "{node} neither serves clients nor confirms commits",
+     "start its service; if the gate refuses, the service's journal says why"},
+    {"commits.no_such_standby", "", model::Severity::critical,
+     "commits wait for standbys that do not exist",
+     "synchronous_standby_names names no connected standby",
+     "no commit finishes until a named standby confirms it",
+     "pgmahout-heal on the primary corrects the names; if not, ALTER SYSTEM RESET "
+     "synchronous_standby_names and reload"},
+    {"commits.too_few_standbys", "synchronous.blocked", model::Severity::critical,
+     "commits wait for standbys", "fewer standbys stream than must confirm a commit",
+     "no commit finishes until enough standbys confirm it",
+     "bring a standby back; with pgmahout_standbys_lost: degrade, commits continue without one"},
+    {"synchronous.off", "synchronous.off", model::Severity::warning, "no standby confirms commits",
+     "synchronous_standby_names is empty, though the inventory asks for synchronous replication",
+     "a failover may lose commits",
+     "pgmahout-heal sets synchronous_standby_names when enough standbys stream"},
+    {"archive.failing", "", model::Severity::warning, "archiving fails on {node}",
+     "the last attempt in pg_stat_archiver failed", "WAL stays in pg_wal until the disk is full",
+     "PostgreSQL's log on {node} says why; check the archive's disk"},
+
+    // Backups.
+    {"backup.wal_waits", "backup.wal_waits", model::Severity::warning,
+     "WAL of {node} does not reach the backup repository",
+     "the node reports the reason, and how long its disk space will last",
+     "this WAL is lost if all nodes are lost, and is deleted when the space runs out",
+     "remove the reported cause; pgmahout-archive then catches up by itself"},
+    {"backup.missing", "backup.missing", model::Severity::warning,
+     "{node} cannot make the backup that is due", "its last attempt failed; the reason is shown",
+     "a restore has more WAL to replay each day",
+     "remove the reported cause; the backup is retried every 15 minutes, or now by pgmahout "
+     "backup"},
+    {"backup.late", "backup.late", model::Severity::warning, "the last backup is old",
+     "two backups were due since the last one", "a restore has more WAL to replay each day",
+     "pgmahout backup makes one now; site.yml starts the timers"},
+    {"backup.hole", "backup.hole", model::Severity::warning, "the backups lack WAL",
+     "a node has compared the repository's files with the timelines (a note once a later backup "
+     "exists)",
+     "no restore can reach a time between the missing WAL and the next backup",
+     "pgmahout backup list shows all gaps; a backup ends an open one, within 15 minutes or now by "
+     "pgmahout backup"},
+    {"backup.not_proven", "backup.not_proven", model::Severity::warning,
+     "the backups have no recent successful test restore",
+     "the last test restore failed, or two were due since", "a restore may fail when it is needed",
+     "pgmahout backup prove; if files are damaged, pgmahout backup --full"},
+    {"backup.going_back", "backup.going_back", model::Severity::warning,
+     "a restore was started on {node} and has not finished",
+     "the node has the data of an earlier time",
+     "nodes stay down, or failover stays paused, until it finishes",
+     "run the restore again, or pgmahout restore --cancel"},
+
+    // The cluster manager and the virtual IP.
+    {"pgpool.hangs", "", model::Severity::warning, "Pgpool-II on {node} hangs",
+     "its service is active, but it did not answer in time", "its clients wait",
+     "the guard kills it; if not, systemctl restart pgpool2 on {node}"},
+    {"pgpool.silent", "pgpool.silent", model::Severity::warning,
+     "Pgpool-II on {node} does not run or refuses connections", "it does not answer",
+     "it neither serves clients nor votes",
+     "systemctl status pgpool2 on {node}; systemctl start pgpool2"},
+    {"pgpool.full", "pgpool.full", model::Severity::warning,
+     "Pgpool-II on {node} accepts no more clients", "all its sessions are in use",
+     "new clients are refused, or wait until a session ends",
+     "close idle client connections, let clients connect to HAProxy's port, or raise "
+     "pgmahout_num_init_children"},
+    {"pgpool.calls_down", "pgpool.calls_down", model::Severity::warning,
+     "Pgpool-II marks {node} as down, though it works",
+     "each Pgpool-II's view of the nodes (critical if the leader marks the primary as down)",
+     "clients do not use it",
+     "its guard attaches it within seconds; if not: pgmahout attach {node}"},
+    {"pgpool.wrong_primary", "pgpool.wrong_primary", model::Severity::warning,
+     "Pgpool-II wrongly treats {node} as the primary",
+     "each Pgpool-II's view of the nodes (critical if the leader is wrong)",
+     "its clients' writes fail",
+     "the guard restarts that Pgpool-II within seconds; if not, systemctl restart pgpool2"},
+    {"etcd.no_quorum", "etcd.no_quorum", model::Severity::critical, "etcd has no quorum",
+     "a node gets no answer from a quorum of etcd",
+     "no failover happens, and the primary stops writing when any Patroni does not answer",
+     "start pgmahout-etcd on more nodes, or repair the network between them"},
+    {"etcd.stopped", "etcd.stopped", model::Severity::warning, "etcd on {node} does not run",
+     "its service is not active", "the next lost host may cost the quorum",
+     "journalctl -u pgmahout-etcd on {node}"},
+    {"patroni.silent", "patroni.silent", model::Severity::warning,
+     "Patroni on {node} does not answer", "its REST API does not answer",
+     "the node can neither vote nor be promoted", "systemctl status pgmahout-patroni on {node}"},
+    {"vip.nowhere", "vip.nowhere", model::Severity::critical, "no node has the virtual IP",
+     "the nodes' addresses", "clients cannot connect",
+     "systemctl status pgpool2 on every node; with Patroni, pgmahout-guard"},
+    {"vip.twice", "vip.twice", model::Severity::critical, "several nodes have the virtual IP",
+     "the nodes' addresses", "clients may reach the wrong node",
+     "the guard removes it shortly from a node that does not lead; if not, ip address del there"},
+    {"vip.elsewhere", "vip.elsewhere", model::Severity::warning,
+     "{node} has the virtual IP but is not the leader", "the nodes' addresses",
+     "the address is not moved when {node} is lost",
+     "systemctl restart pgpool2 on {node}; with Patroni, pgmahout-guard"},
+
+    // Problems that do no harm yet.
+    {"node.unguarded", "node.unguarded", model::Severity::warning, "{node} is not guarded",
+     "pgmahout-guard or pgmahout-heal does not run",
+     "it is not stopped when it is cut off, and not repaired",
+     "systemctl enable --now pgmahout-guard pgmahout-heal on {node}"},
+    {"way.orders", "way.orders", model::Severity::warning,
+     "other nodes cannot stop or start {node}",
+     "the SSH login of a failover, tried three times a minute: sshd refuses it, the host key "
+     "differs, no fence can be stored, or sudo refuses",
+     "a switchover is refused; a failover waits until {node} must have stopped itself, or promotes "
+     "no node",
+     "follow the advice in the evidence; pgmahout status reports {node} until it is repaired"},
+    {"way.questions", "way.questions", model::Severity::warning,
+     "PostgreSQL on {node} refuses logins from other nodes",
+     "the other nodes log in with their .pgpass three times a minute",
+     "a failover cannot compare {node} with the others, and may promote no node", "run site.yml"},
+    {"node.versions", "node.versions", model::Severity::warning,
+     "the nodes have different versions of pgmahout", "the version that each agent reports",
+     "they may not understand one another", "run site.yml"},
+    {"server.versions", "server.versions", model::Severity::note,
+     "the nodes run different releases of PostgreSQL",
+     "the version that each server reports, as after an interrupted update",
+     "some lack the fixes that others have", "pgmahout update -i INVENTORY, on the controller"},
+    {"certificate.ends", "certificate.ends", model::Severity::warning,
+     "the certificate of {node} has expired or expires soon",
+     "the certificate of its PostgreSQL is valid for less than 90 more days",
+     "clients that verify it cannot connect once it has expired; with pgmahout_tls: required, "
+     "neither can the other nodes",
+     "run site.yml, which renews it; replace a certificate of your own with "
+     "pgmahout_tls_certificate"},
+    {"clients.in_clear", "clients.in_clear", model::Severity::note,
+     "clients connect to {node} without encryption",
+     "its unencrypted sessions, with role and address; Pgpool-II's own clients cannot be seen",
+     "their queries and results can be read on the network",
+     "add sslmode=require to their connection strings; pgmahout_tls: required would refuse them"},
+    {"clock.apart", "", model::Severity::warning, "the clocks of the nodes differ",
+     "two nodes that were asked at once report times more than 10 seconds apart",
+     "the logs and histories of the nodes do not line up",
+     "chronyc tracking, or timedatectl, on every node"},
+    {"kernel.settings", "", model::Severity::warning,
+     "kernel settings that a failover needs are missing",
+     "a check of verify on these settings failed",
+     "Pgpool-II waits minutes for an unreachable host, and the guard cannot ping",
+     "sysctl --system on that node, or run site.yml"},
+    {"inventory.differs", "", model::Severity::warning, "the cluster differs from the inventory",
+     "a check of verify failed that no other diagnosis covers",
+     "an untested configuration may fail when it is needed",
+     "pgmahout verify -i INVENTORY shows details; run site.yml"},
+});
+
+/// The index of the row that has `id` in that column. An unknown id throws, which in a constant
+/// expression is a compile error.
+[[nodiscard]] constexpr std::size_t rule_index(std::string_view DiagnosisRule::*column,
+                                               std::string_view id) {
+  std::size_t index = 0;
+  while (kRuleBook.at(index).*column != id) ++index;
+  return index;
+}
+
+/// A row of the rule book, written as a string literal. An id without a row does not compile.
+template <std::string_view DiagnosisRule::*Column>
+struct RuleBookId {
+  std::size_t index;
+
+  consteval RuleBookId(const char* id) : index(rule_index(Column, id)) {}
+  constexpr explicit RuleBookId(std::size_t row) : index(row) {}
+  constexpr const DiagnosisRule* operator->() const { return &kRuleBook.at(index); }
+  bool operator==(const RuleBookId&) const = default;
+};
+
+using DiagnosisId = RuleBookId<&DiagnosisRule::id>;
+using FindingId = RuleBookId<&DiagnosisRule::finding>;
+
+/// A text of the rule book with the node's name filled in.
+[[nodiscard]] inline std::string with_node(std::string_view text, std::string_view node) {
+  constexpr std::string_view kPlaceholder = "{node}";
+  std::string result(text);
+  for (auto at = result.find(kPlaceholder); at != std::string::npos;
+       at = result.find(kPlaceholder, at + node.size()))
+    result.replace(at, kPlaceholder.size(), node);
+  return result;
+}
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,513 @@
+#include "decide/status/findings.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+#include "decide/backup/due.hpp"
+#include "decide/backup/holes.hpp"
+#include "decide/go_back_change.hpp"
+#include "decide/rule_book.hpp"
+#include "model/layout.hpp"
+#include "model/moment.hpp"
+#include "model/stack.hpp"
+
+namespace pgmahout::decide {
+
+namespace {
+
+using model::BackupNote;
+using model::Severity;
+
+// The only way to make a finding, so that each has a row in the rule book and thus a diagnosis.
+class Findings {
+ public:
+  // The caller may override the severity and the next step, which come from the row.
+  model::Finding& add(FindingId rule, const std::string& node, std::string what) {
+    all_.push_back({.id = std::string(rule->finding),
+                    .severity = rule->severity,
+                    .node = node,
+                    .what = std::move(what),
+                    .next = with_node(rule->next, node)});
+    return all_.back();
+  }
+
+  [[nodiscard]] std::vector<model::Finding> worst_first() && {
+    std::ranges::stable_sort(all_, std::ranges::greater{}, &model::Finding::severity);
+    return std::move(all_);
+  }
+
+ private:
+  std::vector<model::Finding> all_;
+};
+
+// Servers.
+
+void add_silent_nodes(const Evidence& evidence, Findings& findings) {
+  for (const model::Node& node : evidence.cluster.nodes) {
+    if (!evidence.is_silent(node)) continue;
+    const auto& error = evidence.reports.nodes.at(static_cast<std::size_t>(node.id)).error();
+    auto& finding =
+        findings.add("node.silent", node.name, "it does not report its state: " + error.what);
+    if (!error.hint.empty()) finding.next = error.hint;
+    if (!evidence.any_node_answers()) finding.severity = Severity::unknown;
+  }
+}
+
+void add_primaries(const Evidence& evidence, Findings& findings) {
+  const auto writers = evidence.nodes_where(&Evidence::accepts_writes);
+  if (writers.size() > 1)
+    findings.add(
+        "primary.two", "",
+        listed(writers) + " accept writes" +
+            (evidence.primary == nullptr ? ""
+                                         : "; the current primary is " + evidence.primary->name));
+  else if (evidence.primary == nullptr) {
+    auto& finding =
+        findings.add("primary.none", "",
+                     writers.empty() ? "no node that answers is primary: clients cannot write"
+                                     : writers.front() + " accepts writes, but is a stale primary");
+    finding.next = "journalctl -u " + model::traits_of(evidence.cluster).failover_log +
+                   " -u pgmahout-heal on the leading node shows what the failover waits for";
+  }
+}
+
+void add_stopped(const model::Node& node, const model::NodeReport& report, Findings& findings) {
+  if (const auto& fence = report.fence) {
+    if (report.going_back) return;  // backup.going_back reports this, with the right next step
+    const std::string since = " since " + fence->since + ": " + fence->reason;
+    if (fence->held)
+      findings.add("node.held", node.name, "it is held down" + since);
+    else
+      findings.add("node.fenced", node.name, "it is fenced" + since);
+  } else if (!report.server && report.postmaster) {
+    findings.add("server.silent", node.name,
+                 "its PostgreSQL runs but does not answer: " + report.server.error().what);
+  } else if (!report.server) {
+    findings.add("server.stopped", node.name, "its PostgreSQL does not run");
+  }
+}
+
+void find_in_servers(const Evidence& evidence, Findings& findings) {
+  add_silent_nodes(evidence, findings);
+  if (evidence.any_node_answers()) add_primaries(evidence, findings);
+  for (const model::Node& node : evidence.cluster.nodes)
+    if (const auto* report = evidence.report(node)) add_stopped(node, *report, findings);
+}
+
+// Replication.
+
+std::string whole_mebibytes(std::int64_t bytes) {
+  return std::to_string(bytes / (std::int64_t{1} << 20U)) + " MiB";
+}
+
+std::string not_streaming_reason(const Evidence& evidence, const model::Node& node) {
+  const std::string& primary = evidence.primary->name;
+  const std::string& follows = evidence.server(node)->state.follows;
+  switch (why_not_streaming(evidence, node)) {
+    case NotStreaming::frozen:
+      return "it is frozen, as during a failover while the standbys are compared";
+    case NotStreaming::diverged:
+      return "it has WAL that " + primary + " lacks, so it must be rewound";
+    case NotStreaming::follows_other:
+      return "it follows " + (follows.empty() ? "no node of the cluster" : follows) + " and not " +
+             primary;
+    case NotStreaming::unconnected:
+      return "it is not connected to " + primary;
+    case NotStreaming::not_ready:
+      break;
+  }
+  return "it is in state " + evidence.row(node)->state;
+}
+
+void add_standby(const Evidence& evidence, const model::Node& node, const StatusLimits& limits,
+                 Findings& findings) {
+  const auto* row = evidence.row(node);
+  const auto* server = evidence.server(node);
+  if (evidence.is_idle_standby(node))
+    findings.add("standby.not_streaming", node.name,
+                 "it does not stream from " + evidence.primary->name + ": " +
+                     not_streaming_reason(evidence, node));
+  if (server != nullptr && server->replay_paused)
+    findings.add("standby.replay_paused", node.name, "its replay is paused");
+  if (row != nullptr && row->lag_bytes.value_or(0) > limits.lag_bytes)
+    findings.add("standby.behind", node.name,
+                 "it is " + whole_mebibytes(*row->lag_bytes) + " behind");
+}
+
+void add_slot(const Evidence& evidence, const model::Node& node, Findings& findings) {
+  const auto* slot = evidence.slot(node);
+  const std::string its_slot = "its slot " + node.slot_name + " on " + evidence.primary->name;
+  if (slot == nullptr) {
+    findings.add("slot.missing", node.name, its_slot + " is missing");
+  } else if (slot->wal_status == "lost") {
+    findings.add("slot.lost", node.name, its_slot + " has lost WAL that it needs");
+  } else if (!slot->active) {
+    auto& finding =
+        findings.add("slot.inactive", node.name,
+                     its_slot + " keeps " + whole_mebibytes(slot->retained_bytes.value_or(0)) +
+                         " of WAL for it");
+    finding.next += "; beyond max_slot_wal_keep_size (" +
+                    evidence.cluster.postgresql.max_slot_wal_keep_size +
+                    ") it must be copied again";
+  }
+}
+
+void add_confirmations(const Evidence& evidence, const model::ServerReport& primary,
+                       Findings& findings) {
+  const auto& wanted = evidence.cluster.replication;
+  if (wanted.synchronous == model::Synchronous::off) return;
+  const auto confirming = std::ranges::count_if(primary.standbys, confirms_commits);
+  if (primary.synchronous_names.empty())
+    findings.add("synchronous.off", evidence.primary->name,
+                 "no standby confirms its commits: a failover may lose some");
+  else if (confirming < wanted.confirmations)
+    findings.add("synchronous.blocked", evidence.primary->name,
+                 "commits wait: " + std::to_string(confirming) + " of " +
+                     std::to_string(wanted.confirmations) + " required standbys confirm them");
+}
+
+void find_in_replication(const Evidence& evidence, const StatusLimits& limits, Findings& findings) {
+  if (evidence.primary == nullptr) return;
+  if (const auto* primary = evidence.server(*evidence.primary))
+    add_confirmations(evidence, *primary, findings);
+  for (const model::Node& node : evidence.cluster.nodes) {
+    if (&node == evidence.primary) continue;
+    add_standby(evidence, node, limits, findings);
+    add_slot(evidence, node, findings);
+  }
+}
+
+// The cluster manager and the virtual IP.
+
+void add_watchdogs(const Evidence& evidence, Findings& findings) {
+  std::vector<std::string> without_quorum;
+  std::set<std::string> leaders;
+  for (const model::Node& node : evidence.cluster.nodes) {
+    const auto* report = evidence.report(node);
+    if (report == nullptr) continue;
+    if (!report->watchdog) {
+      findings.add("pgpool.silent", node.name,
+                   "its Pgpool-II does not answer: " + report->watchdog.error().what);
+      continue;
+    }
+    if (!report->watchdog->quorum) without_quorum.push_back(node.name);
+    if (!report->watchdog->leader_host.empty()) leaders.insert(report->watchdog->leader_host);
+  }
+  if (!without_quorum.empty())
+    findings.add("watchdog.no_quorum", "",
+                 "no quorum is seen on " + listed(without_quorum) + ": no failover happens there");
+  if (leaders.size() > 1)
+    findings.add(
+        "watchdog.two_leaders", "",
+        "the watchdogs name different leaders: " + listed({leaders.begin(), leaders.end()}));
+}
+
+// The nodes whose Pgpool-II has that value for the backend.
+std::vector<std::string> pgpools_with(const Evidence& evidence, const model::Node& backend,
+                                      bool model::BackendBelief::*field, bool value) {
+  return evidence.nodes_where([&](const Evidence&, const model::Node& node) {
+    const auto* report = evidence.report(node);
+    if (report == nullptr || !report->beliefs) return false;
+    const auto found = std::ranges::find(*report->beliefs, backend.id, &model::BackendBelief::id);
+    return found != report->beliefs->end() && (*found).*field == value;
+  });
+}
+
+// Critical when the leader is wrong about the primary, because clients use the leader.
+void add_wrong_views(const Evidence& evidence, const model::Node& node, Findings& findings) {
+  const auto has_leader = [&](const std::vector<std::string>& names) {
+    return evidence.leader != nullptr && std::ranges::count(names, evidence.leader->name) > 0;
+  };
+  const bool is_primary = evidence.primary == &node;
+  const auto down = pgpools_with(evidence, node, &model::BackendBelief::up, false);
+  if (!down.empty() && (is_primary || evidence.streams(node))) {
+    auto& finding = findings.add("pgpool.calls_down", node.name,
+                                 "Pgpool-II on " + listed(down) + " marks it as down, though it " +
+                                     (is_primary ? "is primary" : "streams"));
+    if (is_primary && has_leader(down)) finding.severity = Severity::critical;
+  }
+  const auto wrong = pgpools_with(evidence, node, &model::BackendBelief::primary, true);
+  if (!wrong.empty() && evidence.primary != nullptr && !is_primary) {
+    auto& finding =
+        findings.add("pgpool.wrong_primary", node.name,
+                     "Pgpool-II on " + listed(wrong) + " treats it as the primary, but that is " +
+                         evidence.primary->name);
+    if (has_leader(wrong)) finding.severity = Severity::critical;
+  }
+}
+
+void find_in_pgpool(const Evidence& evidence, Findings& findings) {
+  add_watchdogs(evidence, findings);
+  for (const model::Node& node : evidence.cluster.nodes)
+    if (const auto* report = evidence.report(node); report != nullptr && report->pool_free == 0)
+      findings.add("pgpool.full", node.name,
+                   "its Pgpool-II accepts no more clients: all sessions are in use");
+  for (const model::Node& node : evidence.cluster.nodes) add_wrong_views(evidence, node, findings);
+}
+
+void find_in_patroni(const Evidence& evidence, Findings& findings) {
+  std::vector<std::string> without_quorum;
+  for (const model::Node& node : evidence.cluster.nodes) {
+    const auto* report = evidence.report(node);
+    if (report == nullptr) continue;
+    const bool has_quorum = report->watchdog && report->watchdog->quorum;
+    if (!has_quorum) without_quorum.push_back(node.name);
+    // Patroni cannot list the members without etcd, and is stopped on a fenced node.
+    if (has_quorum && !report->fence && !report->beliefs &&
+        report->beliefs.error() != model::not_asked())
+      findings.add("patroni.silent", node.name,
+                   "its Patroni does not answer: " + report->beliefs.error().what);
+    const auto etcd =
+        std::ranges::find(report->units, model::kEtcdService, &model::UnitState::name);
+    if (etcd != report->units.end() && etcd->active != "active")
+      findings.add("etcd.stopped", node.name, "its etcd does not run");
+  }
+  if (!without_quorum.empty())
+    findings.add(
+        "etcd.no_quorum", "",
+        "no quorum of etcd answers " + listed(without_quorum) +
+            ": no failover happens, and the primary writes only while every Patroni answers it");
+}
+
+void find_in_vip(const Evidence& evidence, Findings& findings) {
+  if (!evidence.any_node_answers()) return;
+  const auto stack = model::traits_of(evidence.cluster);
+  const auto holders = evidence.nodes_where(&Evidence::holds_vip);
+  const std::string& vip = evidence.cluster.vip;
+  if (holders.empty()) {
+    auto& finding =
+        findings.add("vip.nowhere", "", "no node that answers has the virtual IP " + vip);
+    finding.next = "the leading " + stack.manager + " takes it once there is a quorum";
+  } else if (holders.size() > 1) {
+    findings.add("vip.twice", "", listed(holders) + " have the virtual IP " + vip);
+  } else if (evidence.leader != nullptr && holders.front() != evidence.leader->name) {
+    auto& finding = findings.add("vip.elsewhere", holders.front(),
+                                 "it has the virtual IP, but " + evidence.leader->name + " leads");
+    finding.next =
+        "if this persists: systemctl restart " + stack.vip_service + " on " + holders.front();
+  }
+}
+
+// Readiness for a failover.
+
+void add_versions(const Evidence& evidence, Findings& findings) {
+  std::set<std::string> agents;
+  std::set<std::string> servers;
+  for (const model::Node& node : evidence.cluster.nodes) {
+    if (const auto* report = evidence.report(node)) agents.insert(report->agent_version);
+    if (const auto* server = evidence.server(node)) servers.insert(server->version);
+  }
+  if (agents.size() > 1)
+    findings.add(
+        "node.versions", "",
+        "the nodes have different versions of pgmahout: " + listed({agents.begin(), agents.end()}));
+  if (servers.size() > 1)
+    findings.add("server.versions", "",
+                 "the nodes run different releases of PostgreSQL: " +
+                     listed({servers.begin(), servers.end()}));
+}
+
+void add_pauses(const Evidence& evidence, Findings& findings) {
+  const auto paused = evidence.nodes_where(&Evidence::is_paused);
+  if (paused.empty()) return;
+  const auto others = evidence.nodes_where([](const Evidence& all, const model::Node& node) {
+    return !all.is_silent(node) && !all.is_paused(node);
+  });
+  const auto& pause = *evidence.report(*evidence.cluster.find(paused.back()))->pause;
+  findings.add("failover.paused", "",
+               "automatic failover is PAUSED on " + listed(paused) +
+                   (others.empty() ? "" : ", and not on " + listed(others)) + " since " +
+                   pause.since + ": " + pause.reason);
+}
+
+void find_in_guard(const Evidence& evidence, Findings& findings) {
+  for (const auto& name : evidence.nodes_where(&Evidence::is_unguarded))
+    findings.add("node.unguarded", name,
+                 "pgmahout-guard or pgmahout-heal does not run: a primary that is cut off is not "
+                 "stopped, and nothing is repaired");
+  add_versions(evidence, findings);
+  add_pauses(evidence, findings);
+}
+
+// An unreachable host and a stopped server have their own findings, and may be back by now. A
+// timeout counts only if the other route to the same node gets an answer.
+bool has_own_finding(const Evidence& evidence, const model::NodeReport& from, const model::Node& to,
+                     const model::Way& way) {
+  if (way.by == "sql" && evidence.server(to) == nullptr) return true;
+  return way.silent && std::ranges::all_of(from.ways, [&](const model::Way& each) {
+           return each.to != way.to || each.silent;
+         });
+}
+
+// The nodes that cannot use a route, and the oldest failure: usually all report the same.
+struct ClosedRoute {
+  std::vector<std::string> from;
+  model::Way way;
+};
+
+ClosedRoute closed_to(const Evidence& evidence, const model::Node& to, std::string_view by) {
+  ClosedRoute closed;
+  for (const model::Node& node : evidence.cluster.nodes) {
+    const auto* report = evidence.report(node);
+    if (report == nullptr) continue;
+    for (const model::Way& way : report->ways) {
+      if (way.to != to.name || way.by != by || way.is_open() ||
+          has_own_finding(evidence, *report, to, way))
+        continue;
+      if (closed.from.empty() || way.since < closed.way.since) closed.way = way;
+      closed.from.push_back(node.name);
+    }
+  }
+  return closed;
+}
+
+// sshd does not tell a client why it refuses a login, but the node can read its own configuration.
+std::string ssh_remedy(const Evidence& evidence, const model::Node& node, const model::Way& way) {
+  const auto* report = evidence.report(node);
+  if (!way.turned_away || report == nullptr || report->keeps_out.empty()) return way.next;
+  std::string lines;
+  for (const auto& line : report->keeps_out) lines += (lines.empty() ? "" : "; ") + line;
+  return "on " + node.name + ", " + lines + "; then reload its sshd";
+}
+
+void find_in_routes(const Evidence& evidence, Findings& findings) {
+  for (const model::Node& node : evidence.cluster.nodes) {
+    if (const auto ssh = closed_to(evidence, node, "ssh"); !ssh.from.empty()) {
+      auto& finding = findings.add("way.orders", node.name,
+                                   "a failover or a switchover from " + listed(ssh.from) +
+                                       " could not stop or start it, since " + ssh.way.since +
+                                       ": " + ssh.way.obstacle);
+      finding.next = ssh_remedy(evidence, node, ssh.way);
+    }
+    if (const auto sql = closed_to(evidence, node, "sql"); !sql.from.empty()) {
+      auto& finding = findings.add("way.questions", node.name,
+                                   "its PostgreSQL does not let " + listed(sql.from) +
+                                       " in, since " + sql.way.since + ": " + sql.way.obstacle);
+      finding.next = sql.way.next;
+    }
+  }
+}
+
+void find_in_encryption(const Evidence& evidence, Findings& findings) {
+  // site.yml renews a certificate years ahead, so this means that it has not run for a long time.
+  constexpr std::int64_t kSoonDays = 90;
+  const bool required = evidence.cluster.tls.mode == model::TlsMode::required;
+  for (const model::Node& node : evidence.cluster.nodes) {
+    const auto* report = evidence.report(node);
+    if (report == nullptr) continue;
+    if (const auto days = report->certificate_days.value_or(kSoonDays); days < kSoonDays)
+      findings.add("certificate.ends", node.name,
+                   "its certificate " +
+                       (days < 0 ? "has expired" : "expires in " + std::to_string(days) + " days") +
+                       (required ? ": other nodes refuse an expired one" : ""));
+    if (report->server && !report->server->in_clear.empty())
+      findings.add("clients.in_clear", node.name,
+                   "not encrypted: " + listed(report->server->in_clear));
+  }
+}
+
+// Backups.
+
+bool is_overdue_now(const Evidence& evidence, unsigned days, const std::string& time) {
+  const auto* latest = newest_note(evidence, &BackupNote::now);
+  const auto now = model::parse_moment(latest == nullptr ? "" : latest->now);
+  const auto last = model::parse_moment(time);
+  return now && last && is_overdue(days, *last, *now);
+}
+
+void add_test_restore(const Evidence& evidence, Findings& findings) {
+  const auto* trial = newest_trial(evidence);
+  if (trial == nullptr) return;
+  if (!trial->wrong.empty())
+    findings.add("backup.not_proven", "", "the last test restore failed: " + trial->wrong);
+  else if (is_overdue_now(evidence, evidence.cluster.backup.trial.days, trial->at))
+    findings.add("backup.not_proven", "", "the last test restore is from " + trial->at);
+}
+
+void add_recovery_window(const Evidence& evidence, Findings& findings) {
+  const auto* last = newest_note(evidence, &BackupNote::ended);
+  if (last == nullptr) return;
+  if (is_overdue_now(evidence, evidence.cluster.backup.days(), last->ended))
+    findings.add("backup.late", "", "the last backup is from " + last->ended);
+  const auto& survey = *newest_note(evidence, &BackupNote::surveyed);
+  if (survey.hole_from.empty()) return;
+  auto& finding = findings.add("backup.hole", "", hole_in_words(survey.hole_from, survey.hole_to));
+  if (!survey.hole_to.empty()) finding.severity = Severity::note;
+}
+
+std::string outlook_of_waiting_wal(const BackupNote& note) {
+  if (note.dropped) return "; the node has no room left for it, and deletes the oldest";
+  if (note.room_ends.empty()) return "";
+  return "; the node has room for it until about " + note.room_ends;
+}
+
+void add_backup_note(const model::Node& node, const BackupNote& note, Findings& findings) {
+  if (!note.failing_since.empty())
+    findings.add(
+        "backup.missing", node.name,
+        "a backup is due since " + note.failing_since + " and cannot be made: " + note.why);
+  if (!note.wal_waits_since.empty())
+    findings.add("backup.wal_waits", node.name,
+                 "WAL does not get to the backups since " + note.wal_waits_since + ": " +
+                     note.why_it_waits + outlook_of_waiting_wal(note));
+}
+
+void find_in_backups(const Evidence& evidence, Findings& findings) {
+  if (const auto* node = who_goes_back(evidence.cluster, evidence.reports))
+    findings.add("backup.going_back", node->name,
+                 "it has the data of " + evidence.report(*node)->going_back->moment +
+                     ", and that restore has not finished");
+  if (!evidence.cluster.backup.wanted()) return;
+  add_test_restore(evidence, findings);
+  add_recovery_window(evidence, findings);
+  for (const model::Node& node : evidence.cluster.nodes)
+    if (const auto* report = evidence.report(node); report != nullptr && report->backup)
+      add_backup_note(node, *report->backup, findings);
+}
+
+}  // namespace
+
+std::vector<model::Finding> status_findings(const Evidence& evidence, const StatusLimits& limits) {
+  Findings findings;
+  find_in_servers(evidence, findings);
+  find_in_replication(evidence, limits, findings);
+  constexpr std::array kByStack{find_in_pgpool, find_in_patroni};
+  kByStack.at(static_cast<std::size_t>(evidence.cluster.stack))(evidence, findings);
+  find_in_vip(evidence, findings);
+  find_in_guard(evidence, findings);
+  find_in_routes(evidence, findings);
+  find_in_encryption(evidence, findings);
+  find_in_backups(evidence, findings);
+  return std::move(findings).worst_first();
+}
+
+NotStreaming why_not_streaming(const Evidence& evidence, const model::Node& node) {
+  const auto& server = evidence.server(node)->state;
+  if (server.frozen) return NotStreaming::frozen;
+  const auto* on = evidence.server(*evidence.primary);
+  if (on != nullptr && model::lineage_of(server.position(), server.history, on->state.history) ==
+                           model::Lineage::diverged)
+    return NotStreaming::diverged;
+  if (server.follows != evidence.primary->name) return NotStreaming::follows_other;
+  return evidence.row(node) == nullptr ? NotStreaming::unconnected : NotStreaming::not_ready;
+}
+
+const model::TrialNote* newest_trial(const Evidence& evidence) {
+  const model::TrialNote* last = nullptr;
+  for (const auto& report : evidence.reports.nodes)
+    if (report && report->trial && (last == nullptr || last->at < report->trial->at))
+      last = &*report->trial;
+  return last;
+}
+
+const BackupNote* newest_note(const Evidence& evidence, std::string BackupNote::*time) {
+  const BackupNote* last = nullptr;
+  for (const auto& report : evidence.reports.nodes)
+    if (report && report->backup && (last == nullptr || last->*time < (*report->backup).*time))
+      last = &*report->backup;
+  return last;
+}
+
+}  // namespace pgmahout::decide
