@@ -1,4 +1,4 @@
-"""Role firewall opens the internal ports again where it had closed them, and touches nothing else."""
+"""Role firewall writes rules that nft takes, and opens the internal ports again where it had closed them."""
 from stage import Row
 
 RULES, UNIT = "{{ here }}/rules.nft", "{{ here }}/pgmahout-internal-ports.service"
@@ -29,3 +29,17 @@ OPENED = (
     opens(""),
     opens("", RULES, UNIT, words=("--check",)),
 )
+
+
+def writes_rules(udp_ports: list[int]) -> Row:
+    """The real nft checks the rules, in a network namespace of its own."""
+    return Row("firewall/nftables", "+", {
+        "firewall_network": "10.0.0.0/24", "firewall_tcp_ports": [5432], "firewall_udp_ports": udp_ports,
+        "firewall_nftables_conf": "{{ here }}/nftables.conf", "__firewall_nftables_file": "{{ here }}/rules/ours.nft"},
+        programs={"systemctl": SYSTEMCTL, "nft": 'exec unshare --net /usr/sbin/nft "$@"',
+                  "nftables.conf": "table inet filter { chain input { type filter hook input priority 0; }; }"},
+        hosts=("p1",), done="reload nftables.service")
+
+
+# The stack patroni has no UDP port.
+NFTABLES = (writes_rules([9694]), writes_rules([]))

@@ -6,9 +6,8 @@
       - __firewall_backend in ['none', firewall_active]
     fail_msg: >-
       pgmahout_firewall is {{ firewall_kind }}, but the firewall that is switched on here is: {{ firewall_active }}.
-      Switch
-      the wanted one on (with a rule for SSH), or set pgmahout_firewall to auto or none. A firewall is never switched
-      on by this role.
+      Switch the wanted one on (with a rule for SSH), or set pgmahout_firewall to auto or none. This role never
+      switches a firewall on.
     quiet: true
 
 - name: Open the ports to the cluster's network

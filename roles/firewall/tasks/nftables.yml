@@ -1,7 +1,7 @@
 ---
 - name: Create the directory of our rules
   ansible.builtin.file:
-    path: /etc/nftables.d
+    path: "{{ __firewall_nftables_file | dirname }}"
     state: directory
     owner: root
     group: root
@@ -10,13 +10,15 @@
 # "insert" puts them before a final drop or reject; nftables.conf starts with "flush ruleset", so they never pile up.
 - name: Write our rules
   ansible.builtin.copy:
-    dest: /etc/nftables.d/pgmahout.nft
+    dest: "{{ __firewall_nftables_file }}"
     content: |
       # Written by pgmahout.
       insert rule {{ firewall_nftables_table }} {{ firewall_nftables_chain }} {{ __firewall_nft_family }} saddr {{
         firewall_network }} tcp dport { {{ firewall_tcp_ports | join(', ') }} } accept comment "pgmahout"
+      {% if firewall_udp_ports | length > 0 %}
       insert rule {{ firewall_nftables_table }} {{ firewall_nftables_chain }} {{ __firewall_nft_family }} saddr {{
         firewall_network }} udp dport { {{ firewall_udp_ports | join(', ') }} } accept comment "pgmahout"
+      {% endif %}
       {{ 'insert rule ' ~ firewall_nftables_table ~ ' ' ~ firewall_nftables_chain ~ ' ' ~ __firewall_watched
         ~ ' comment "pgmahout";' if firewall_watched_tcp_ports | length > 0 else '' -}}
     owner: root
@@ -27,7 +29,7 @@
 - name: Include our rules
   ansible.builtin.lineinfile:
     path: "{{ firewall_nftables_conf }}"
-    line: include "/etc/nftables.d/pgmahout.nft"
+    line: include "{{ __firewall_nftables_file }}"
     insertafter: EOF
     validate: nft -c -f %s
   notify: Reload nftables

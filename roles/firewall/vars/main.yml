@@ -10,6 +10,7 @@ __firewall_rules: >-
 __firewall_watched: >-
   {{ 'ip6' if ':' in firewall_watchers else 'ip' }} saddr {{ firewall_watchers }} tcp dport {{ '{' }} {{
   firewall_watched_tcp_ports | join(', ') }} {{ '}' }} accept
+__firewall_nftables_file: /etc/nftables.d/pgmahout.nft
 __firewall_internal_file: /etc/pgmahout/internal_ports.nft
 __firewall_internal_unit_file: /etc/systemd/system/pgmahout-internal-ports.service
 # Without members there is no address to allow, so the ports are not restricted.
