@@ -196,6 +196,9 @@ TEST_CASE("every secret of an inventory is known") {
   cluster.pgpool.password_key = model::Secret("f");
   cluster.postgresql.users.push_back({.name = "app", .password = model::Secret("g")});
   cluster.nodes.push_back({.name = "n0", .ssh_password = model::Secret("h")});
-  CHECK(model::secrets_of(cluster).size() == 8);
+  cluster.backup.key = model::Secret("i");
+  cluster.backup.secret = model::Secret("j");
+  cluster.backup.passphrase = model::Secret("k");
+  CHECK(model::secrets_of(cluster).size() == 11);
   CHECK(model::secrets_of({}).empty());
 }

@@ -350,7 +350,10 @@ std::vector<Secret> secrets_of(const Cluster& cluster) {
                           cluster.tls.authority_key,
                           cluster.monitoring.receivers,
                           cluster.monitoring.heartbeat,
-                          cluster.monitoring.mail.password};
+                          cluster.monitoring.mail.password,
+                          cluster.backup.key,
+                          cluster.backup.secret,
+                          cluster.backup.passphrase};
   for (const auto& user : cluster.postgresql.users) {
     all.push_back(user.password);
     all.push_back(user.password_hash);
