@@ -112,14 +112,15 @@ Result<void> renew_authority(OpenVault& vault, const model::Cluster& cluster) {
   return {};
 }
 
+// Neither Ansible nor pgmahout reads hidden files.
+fs::path copy_of(const OpenVault& vault) { return vault.file.parent_path() / ".vault.before"; }
+
 Result<void> write_vault(const OpenVault& vault) {
   const auto content = inventory::sealed(model::Secret(vault.text), vault.password);
   if (!content) return std::unexpected(content.error());
   if (const auto made = ports::make_directories(vault.file.parent_path()); !made) return made;
-  // Neither Ansible nor pgmahout reads hidden files.
-  const fs::path kept = vault.file.parent_path() / ".vault.before";
   std::vector<ports::FileContent> files{{vault.file, *content}};
-  if (!vault.before.empty()) files.insert(files.begin(), {kept, vault.before});
+  if (!vault.before.empty()) files.insert(files.begin(), {copy_of(vault), vault.before});
   return ports::replace_files(files);
 }
 
@@ -139,12 +140,18 @@ std::vector<std::string> not_taken(const model::Cluster& before, const model::Cl
   return names;
 }
 
-std::unexpected<model::Errors> put_back(const OpenVault& vault, model::Errors why) {
+std::unexpected<model::Errors> put_back(const OpenVault& vault,
+                                        const Result<std::string>& earlier_copy,
+                                        model::Errors why) {
   std::error_code failure;
   if (vault.before.empty())
     fs::remove(vault.file, failure);
   else if (const auto done = ports::write_file(vault.file, vault.before); !done)
     why.push_back(done.error());
+  // The cluster may still run with the secrets of the earlier copy.
+  if (earlier_copy)
+    if (const auto done = ports::write_file(copy_of(vault), *earlier_copy); !done)
+      why.push_back(done.error());
   return std::unexpected(std::move(why));
 }
 
@@ -159,6 +166,7 @@ std::expected<RenewedSecrets, model::Errors> renew_secrets(const RenewSecrets& r
   if (request.watchdog) names.emplace_back(kOfWatchdogs);
   if (request.users) std::ranges::copy(variables_of_users(*vault, *before), back_inserter(names));
   const bool given = !before->nodes.front().given_certificate.empty();
+  const auto earlier_copy = ports::read_file(copy_of(*vault));
   const auto renewed = renew_passwords(*vault, names);
   const auto signing = given ? Result<void>{} : renew_authority(*vault, *before);
   const auto written = renewed && signing ? write_vault(*vault) : Result<void>{};
@@ -166,14 +174,15 @@ std::expected<RenewedSecrets, model::Errors> renew_secrets(const RenewSecrets& r
     if (!*step) return std::unexpected(model::Errors{step->error()});
   if (!given) names.emplace_back("pgmahout_tls_ca");
   const auto after = inventory::load_cluster(request.load);
-  if (!after) return put_back(*vault, after.error());
+  if (!after) return put_back(*vault, earlier_copy, after.error());
   const auto ignored = not_taken(*before, *after, names);
   if (!ignored.empty())
     return put_back(
-        *vault, {{.kind = model::ErrorKind::refused,
-                  .what = "another file of the inventory sets " + ignored.front() +
-                          " and overrides " + vault->file.string(),
-                  .hint = "remove it from that file, and run this again; nothing was changed"}});
+        *vault, earlier_copy,
+        {{.kind = model::ErrorKind::refused,
+          .what = "another file of the inventory sets " + ignored.front() + " and overrides " +
+                  vault->file.string(),
+          .hint = "remove it from that file, and run this again; nothing was changed"}});
   return RenewedSecrets{vault->file.string(), std::move(names)};
 }
 
