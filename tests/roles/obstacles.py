@@ -294,6 +294,7 @@ CASES: tuple[tuple[Callable[[Path, Wanted], object], str], ...] = (
     (tls(key_mode=0o640), "may be read by others"),
     (tls(cert="none.crt"), "ssl_cert_file is HERE/tls/none.crt, which is not there"),
     (tls(ssl_ca_file="/none/ca.crt"), "ssl_ca_file is /none/ca.crt, which is not there"),
+    (tls(SSL_CA_File="/none/ca.crt"), "ssl_ca_file is /none/ca.crt"),
     (tls(ssl_crl_file=""), ""),
     (only_ssl, "ssl_cert_file is HERE/disk/pgsql/15/data/server.crt, which is not there; ssl_key_file is"),
     (ssl_is_off, ""),

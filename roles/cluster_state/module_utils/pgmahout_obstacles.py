@@ -407,7 +407,8 @@ def look(question: Dict[str, Any]) -> Dict[str, Any]:
     """Returns the obstacles (each with a remedy), the directories that keep owner and mode, and whether the existing
     server is being adopted."""
     wanted = Wanted(str(question["version"]).partition(".")[0], int(question["port"]), question["data_directory"],
-                    question["archive_directory"], {key: str(value) for key, value in question["settings"].items()},
+                    question["archive_directory"],
+                    {key.lower(): str(value) for key, value in question["settings"].items()},
                     question.get("instance", "main"), bool(question.get("adopt")), bool(question.get("adopt_standby")))
     account = postgres_account()
     configuration = os.path.join(DEBIAN_CLUSTERS, wanted.major, wanted.instance) if is_debian() else EL_CONFIGURATION

@@ -23,7 +23,7 @@ __cluster_state_inventory:
   archive_directory: "{{ cluster_state_cluster.postgresql.archive_directory }}"
   settings: >-
     {{ cluster_state_cluster.postgresql.settings | default({}) | dict2items
-    | selectattr('key', 'match', '^(ssl|ssl_.*(file|dir)|krb_server_keyfile)$') | items2dict }}
+    | selectattr('key', 'match', '(?i)^(ssl|ssl_.*(file|dir)|krb_server_keyfile)$') | items2dict }}
 __cluster_state_deployed: "{{ cluster_state_probe.deployed | default({}) }}"
 __cluster_state_half_converted: "{{ '/etc/pgmahout/converting' in cluster_state_probe.files | default({}) }}"
 __cluster_state_same_stack: >-

@@ -375,6 +375,10 @@ std::vector<Violation> about_backups() {
        with("    pgmahout_backup_target: /mnt/backups\n"
             "    pgmahout_postgresql_settings: {archive_command: cp %p /mnt/wal/%f}\n"),
        "archive_command brings WAL elsewhere"},
+      {"one-way-to-archive",
+       with("    pgmahout_backup_target: /mnt/backups\n"
+            "    pgmahout_postgresql_settings: {Archive_Command: cp %p /mnt/wal/%f}\n"),
+       "Archive_Command would keep WAL"},
       {"backups-lie-apart", with("    pgmahout_backup_target: /data1/pgsql/15/archive/b\n"),
        "lies in /data1/pgsql/15/archive"},
   };

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -14,6 +15,14 @@ namespace pgmahout::model {
   std::ranges::transform(result, result.begin(), [](char letter) {
     return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
   });
+  return result;
+}
+
+/// PostgreSQL's parameters with their names in lower case, for a look-up by name.
+[[nodiscard]] inline std::map<std::string, std::string> with_lower_case_names(
+    const std::map<std::string, std::string>& parameters) {
+  std::map<std::string, std::string> result;
+  for (const auto& [name, value] : parameters) result[lower_case(name)] = value;
   return result;
 }
 

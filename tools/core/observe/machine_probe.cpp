@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "model/json.hpp"
+#include "model/lower_case.hpp"
 #include "observe/root_script.hpp"
 
 namespace pgmahout::observe {
@@ -181,7 +182,7 @@ void read_line(MachineProbe& probe, Value line) {
 std::string inventory_of(const model::Cluster& cluster, const model::Node& node) {
   const model::Postgresql& postgresql = cluster.postgresql;
   nlohmann::json settings = nlohmann::json::object();
-  for (const auto& [name, value] : postgresql.settings) {
+  for (const auto& [name, value] : model::with_lower_case_names(postgresql.settings)) {
     const bool names_file = name.ends_with("file") || name.ends_with("dir");
     if (name == "ssl" || name == "krb_server_keyfile" || (name.starts_with("ssl_") && names_file))
       settings[name] = value;

@@ -148,7 +148,7 @@ constexpr std::array kLimitRows{
                                 }},
             .default_text = "10",
             .doc = "Standbys and base backups that can stream at a time: each standby takes one, a "
-                   "base backup two. PostgreSQL's own default, enough for seven nodes."},
+                   "base backup two. PostgreSQL's own default, enough for six nodes."},
     Setting{.key = "pgmahout_max_replication_slots",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumBackends,

@@ -1,6 +1,7 @@
 #include <array>
 
 #include "inventory/rules/rules.hpp"
+#include "model/lower_case.hpp"
 #include "settings/backup_target.hpp"
 
 namespace pgmahout::inventory::rules {
@@ -28,10 +29,11 @@ void object_store_wants_keys(const RuleContext& context) {
 void one_way_to_archive(const RuleContext& context) {
   const auto& cluster = context.cluster();
   if (!cluster.backup.wanted()) return;
-  for (const char* name : {"archive_command", "archive_library"})
-    if (cluster.postgresql.settings.contains(name))
+  for (const auto& [name, value] : cluster.postgresql.settings)
+    if (model::lower_case(name) == "archive_command" ||
+        model::lower_case(name) == "archive_library")
       context.refuse_parameter(
-          name, std::string(name) + " would keep WAL from reaching pgmahout_backup_target",
+          name, name + " would keep WAL from reaching pgmahout_backup_target",
           "remove it, or leave backups to the program that it calls and remove "
           "pgmahout_backup_target");
 }

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "inventory/rules/rules.hpp"
+#include "model/lower_case.hpp"
 #include "settings/derived.hpp"
 
 namespace pgmahout::inventory::rules {
@@ -22,8 +23,9 @@ constexpr std::array<std::string_view, 2> kSlots{"pgmahout_max_replication_slots
 constexpr std::int64_t kReservedForSuperuser = 3;
 
 // The user's value of the parameter, or `otherwise`.
-std::int64_t effective(const model::Parameters& parameters, const std::string& name,
+std::int64_t effective(const model::Parameters& given, const std::string& name,
                        std::int64_t otherwise) {
+  const auto parameters = model::with_lower_case_names(given);
   const auto found = parameters.find(name);
   if (found == parameters.end()) return otherwise;
   std::int64_t number = 0;

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "inventory/rules/rules.hpp"
+#include "model/lower_case.hpp"
 #include "settings/address.hpp"
 #include "settings/scalars.hpp"
 
@@ -123,8 +124,8 @@ void server_rules_well_formed(const RuleContext& context) {
 
 bool has_ssl(const model::Cluster& cluster) {
   constexpr std::array<std::string_view, 4> kOn{"on", "true", "yes", "1"};
-  const auto ssl = cluster.postgresql.settings.find("ssl");
-  if (ssl != cluster.postgresql.settings.end()) return contains(kOn, ssl->second);
+  const auto parameters = model::with_lower_case_names(cluster.postgresql.settings);
+  if (parameters.contains("ssl")) return contains(kOn, model::lower_case(parameters.at("ssl")));
   return cluster.tls.mode != model::TlsMode::off;
 }
 
