@@ -15,6 +15,8 @@ from pathlib import Path
 
 NODES = ("n1", "n2", "n3")
 RESERVED = []
+# pg_dump leaves these bytes of a table as they are, and a terminal would obey some of them.
+DUMP_LINE = b"1\t\x01\x1b[2J\x7f\xc2\x85\xff"
 
 
 def address(name):
@@ -98,6 +100,13 @@ def answer(folder, port):
         return {"result": status_of(name, primary)}
     if question["operation"] == "ways":
         return ways_of(folder)
+    if question["operation"] == "observe":
+        return {"result": {"running": True, "state": state_of(name, primary)}}
+    if question["operation"] == "given-up":
+        return {"result": {"cluster": state_of(name, primary)["system_identifier"], "history": ""}}
+    if question["operation"] == "restore-dump":
+        print(json.dumps({"progress": {"line": DUMP_LINE.decode("latin-1")}}))
+        return {"result": {"last_commit": ""}}
     with open(folder / "orders", "a", encoding="utf-8") as orders:
         orders.write(f"{question['operation']} {question.get('from')} {question.get('to')}\n")
     (folder / "primary").write_text(question.get("to", primary), encoding="utf-8")

@@ -1,11 +1,14 @@
-#include <filesystem>
-#include <fstream>
+#include <unistd.h>
 
-#include "agent/controller.hpp"
+#include <cstdio>
+#include <cstdlib>
+
+#include "agent/ask_agents.hpp"
 #include "commands.hpp"
 #include "decide/backup/place.hpp"
 #include "ports/agent/bytes.hpp"
 #include "ports/signal_stop.hpp"
+#include "report/plain_stream.hpp"
 #include "restore.hpp"
 
 namespace pgmahout::cli {
@@ -38,7 +41,8 @@ class BesideCluster {
   BesideCluster(const RestoreOptions& options, Access& access)
       : options_(options), access_(access) {
     const auto pair = decide::choose_for_backup(
-        agent::observe_all(access.reach(), access.cluster(), within(kToLookAround)));
+        agent::ask_servers(access.reach(), access.crew(), access.cluster(), within(kToLookAround)),
+        access.cluster().replication);
     if (pair) primary_ = pair->primary;
     node_ = options.node;
     if (node_.empty()) node_ = pair ? pair->maker : access.cluster().nodes.back().name;
@@ -75,6 +79,48 @@ class BesideCluster {
   std::string primary_;
 };
 
+/// The file that takes a dump, or standard output for "-". It bypasses std::cout, which escapes
+/// control characters and would change the table data. The file appears whole or not at all, and
+/// only its owner can ever open it.
+class DumpOutput {
+ public:
+  explicit DumpOutput(const std::string& name) : name_(name) {
+    if (name == "-") return;
+    std::string unfinished = name + ".part.XXXXXX";
+    const int descriptor = mkstemp(unfinished.data());
+    file_ = descriptor < 0 ? nullptr : fdopen(descriptor, "w");
+    if (descriptor >= 0) unfinished_ = unfinished;
+  }
+  ~DumpOutput() {
+    if (file_ != nullptr && file_ != stdout) (void)std::fclose(file_);
+    if (!unfinished_.empty()) (void)std::remove(unfinished_.c_str());
+  }
+  DumpOutput(const DumpOutput&) = delete;
+  DumpOutput& operator=(const DumpOutput&) = delete;
+
+  [[nodiscard]] bool is_good() const { return file_ != nullptr && std::ferror(file_) == 0; }
+
+  void write(const std::string& bytes) {
+    const auto& text = file_ == stdout && on_terminal_ ? report::plain(bytes) : bytes;
+    (void)std::fwrite(text.data(), 1, text.size(), file_);
+  }
+
+  [[nodiscard]] bool finish() {
+    if (std::fflush(file_) != 0 || !is_good()) return false;
+    if (unfinished_.empty()) return true;
+    if (fsync(fileno(file_)) != 0 || std::rename(unfinished_.c_str(), name_.c_str()) != 0)
+      return false;
+    unfinished_.clear();
+    return true;
+  }
+
+ private:
+  std::string name_;
+  std::string unfinished_;
+  std::FILE* file_ = stdout;
+  bool on_terminal_ = isatty(STDOUT_FILENO) == 1;
+};
+
 }  // namespace
 
 model::ExitCode restore_aside(const RestoreOptions& options, Access& access) {
@@ -87,28 +133,16 @@ model::ExitCode restore_aside(const RestoreOptions& options, Access& access) {
 }
 
 model::ExitCode restore_dump(const RestoreOptions& options, Access& access) {
-  const bool to_file = options.out != "-";
-  const std::string unfinished = options.out + ".part";
-  std::ofstream file;
-  // Only the owner may read the dump.
-  const auto own = std::filesystem::perms::owner_read | std::filesystem::perms::owner_write;
-  std::error_code failure;
-  if (to_file) file.open(unfinished, std::ios::binary | std::ios::trunc);
-  if (to_file) std::filesystem::permissions(unfinished, own, failure);
-  std::ostream& out = to_file ? file : std::cout;
+  DumpOutput out(options.out);
+  if (!out.is_good()) return refuse({cannot_write(options.out)});
   BesideCluster beside(options, access);
   std::string tables;
   for (const auto& table : options.tables) tables += table + "\n";
-  if (!out) return refuse({cannot_write(options.out)});
   const auto answer = beside.order(
       {{"operation", "restore-dump"}, {"database", options.database}, {"tables", tables}},
-      [&](const std::string& line) { out << agent::text_to_bytes(line) << "\n"; });
-  out.flush();
-  const bool written = !out.fail();
-  if (to_file && answer && written) std::filesystem::rename(unfinished, options.out, failure);
-  if (to_file && (!answer || !written)) std::filesystem::remove(unfinished, failure);
+      [&](const std::string& line) { out.write(agent::text_to_bytes(line) + "\n"); });
   if (!answer) return refuse({answer.error()});
-  if (!written || failure) return refuse({cannot_write(options.out)});
+  if (!out.finish()) return refuse({cannot_write(options.out)});
   const auto last = model::field<std::string>(*answer, "last_commit", "");
   std::cerr << "dumped" << (last.empty() ? "" : ", up to the commit of " + last) << "\n";
   return model::ExitCode::ok;

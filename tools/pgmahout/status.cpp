@@ -11,6 +11,7 @@
 #include "commands.hpp"
 #include "decide/status/status.hpp"
 #include "ports/signal_stop.hpp"
+#include "report/plain_stream.hpp"
 #include "status_page.hpp"
 
 namespace pgmahout::cli {
@@ -85,7 +86,8 @@ model::ExitCode say_page_is_missing(const StatusOptions& options) {
 // On a terminal each report replaces the previous one; otherwise a blank line separates them.
 void show_again(const std::string& text) {
   const bool terminal = isatty(STDOUT_FILENO) == 1;
-  std::cout << (terminal ? "\033[H\033[J" : "") << text << (terminal ? "" : "\n") << std::flush;
+  std::cout << (terminal ? report::kClearScreen : "") << text << (terminal ? "" : "\n")
+            << std::flush;
 }
 
 model::ExitCode status(const StatusOptions& options) {

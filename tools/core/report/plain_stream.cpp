@@ -36,7 +36,7 @@ std::size_t colour_at(std::string_view text, std::size_t at) {
 
 bool moves_cursor(std::string_view text) {
   constexpr std::string_view kBegin = "\033[";
-  if (text == kClearLine) return true;
+  if (text == kClearLine || text == kClearScreen) return true;
   return text.starts_with(kBegin) && text.find_first_not_of("0123456789", 2) == text.size() - 1 &&
          text.back() == 'A';
 }

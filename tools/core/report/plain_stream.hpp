@@ -32,9 +32,10 @@ class PlainStream : private std::streambuf {
   std::streambuf* below_;
 };
 
-/// Escape sequences that erase the current line and move the cursor up. They pass the filter only
-/// when written on their own, which foreign text never is.
+/// Escape sequences that erase the line, erase the screen, and move the cursor up. They pass the
+/// filter only when written on their own, which foreign text never is.
 inline constexpr std::string_view kClearLine = "\r\033[K";
+inline constexpr std::string_view kClearScreen = "\033[H\033[J";
 [[nodiscard]] std::string lines_up(std::size_t count);
 
 }  // namespace pgmahout::report
