@@ -1,6 +1,5 @@
 #include "observe/expect.hpp"
 
-#include "observe/config_text.hpp"
 #include "observe/sha256.hpp"
 #include "render/kernel.hpp"
 #include "render/render.hpp"
@@ -12,16 +11,6 @@ namespace {
 
 using model::NodeExpectation;
 using model::Result;
-
-Result<void> read_parameters(const render::RenderedFile& file, NodeExpectation& into) {
-  const bool postgresql = file.destination == into.layout.postgresql_conf + "/postgresql.conf";
-  const bool pgpool = file.destination == into.layout.pgpool_conf + "/pgpool.conf";
-  if (!postgresql && !pgpool) return {};
-  auto parameters = parse_config(file.content);
-  if (!parameters) return std::unexpected(parameters.error());
-  (postgresql ? into.postgresql : into.pgpool) = std::move(*parameters);
-  return {};
-}
 
 Result<NodeExpectation> expect_node(const model::Cluster& cluster, const model::Node& node,
                                     bool complete) {
@@ -43,7 +32,8 @@ Result<NodeExpectation> expect_node(const model::Cluster& cluster, const model::
          .mode = file.mode,
          .sha256 = of_all_machines && !complete ? std::string() : sha256(file.content),
          .secret = file.secret});
-    if (auto read = read_parameters(file, expected); !read) return std::unexpected(read.error());
+    if (file.destination.ends_with("/postgresql.conf")) expected.postgresql = file.parameters;
+    if (file.destination.ends_with("/pgpool.conf")) expected.pgpool = file.parameters;
   }
   return expected;
 }

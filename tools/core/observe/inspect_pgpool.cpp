@@ -1,5 +1,6 @@
 #include <charconv>
 
+#include "model/lower_case.hpp"
 #include "observe/inspect_parts.hpp"
 #include "observe/sql_values.hpp"
 
@@ -16,15 +17,9 @@ int to_int(const std::string& text) {
   return value;
 }
 
-std::string lower(std::string text) {
-  for (char& letter : text)
-    if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
-  return text;
-}
-
 void read_parameters(const Rows& rows, PgpoolState& state) {
   for (const ports::Row& row : rows.rows)
-    state.parameters[lower(cell(rows, row, "item"))] = cell(rows, row, "value");
+    state.parameters[model::lower_case(cell(rows, row, "item"))] = cell(rows, row, "value");
 }
 
 void read_backends(const Rows& rows, PgpoolState& state) {

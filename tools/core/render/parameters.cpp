@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "model/lower_case.hpp"
 #include "render/template.hpp"
 
 namespace pgmahout::render {
@@ -10,14 +11,6 @@ namespace pgmahout::render {
 namespace {
 
 using model::Result;
-
-std::string lower(std::string_view text) {
-  std::string result(text);
-  std::ranges::transform(result, result.begin(), [](char letter) {
-    return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
-  });
-  return result;
-}
 
 bool is_number(std::string_view text) {
   return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
@@ -32,7 +25,7 @@ bool matches(const OwnedParameter& owned, std::string_view name) {
 }
 
 std::optional<model::Error> refusal(const std::string& name, const SettingRules& rules) {
-  const std::string spelled = rules.table.ignores_case ? lower(name) : name;
+  const std::string spelled = rules.table.ignores_case ? model::lower_case(name) : name;
   for (const auto& owned : rules.owned)
     if (matches(owned, spelled))
       return model::Error{.kind = model::ErrorKind::invalid,
@@ -45,7 +38,7 @@ std::optional<model::Error> refusal(const std::string& name, const SettingRules&
 }
 
 bool same(std::string_view left, std::string_view right, bool ignore_case) {
-  return ignore_case ? lower(left) == lower(right) : left == right;
+  return ignore_case ? model::lower_case(left) == model::lower_case(right) : left == right;
 }
 
 // Our own line of that name, or null.
@@ -121,6 +114,13 @@ Result<std::vector<Section>> with_settings(std::vector<Section> ours,
   }
   if (!own.parameters.empty()) ours.push_back(std::move(own));
   return ours;
+}
+
+model::Parameters values_of(const std::vector<Section>& sections) {
+  model::Parameters values;
+  for (const auto& section : sections)
+    for (const auto& [name, value] : section.parameters) values[model::lower_case(name)] = value;
+  return values;
 }
 
 Result<std::string> fill_sections(std::string_view template_name,

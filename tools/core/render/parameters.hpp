@@ -50,6 +50,9 @@ struct SettingRules {
                                                                 const model::Parameters& settings,
                                                                 const SettingRules& rules);
 
+/// The unquoted values by name, in lower case.
+[[nodiscard]] model::Parameters values_of(const std::vector<Section>& sections);
+
 /// How a format quotes a value.
 using Quote = std::function<model::Result<std::string>(std::string_view)>;
 

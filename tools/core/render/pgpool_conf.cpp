@@ -112,6 +112,7 @@ Files pgpool_conf(const Subject& subject) {
   auto part = fill_sections("pgpool-restart.conf", restart_only(*sections, version), quote_pgpool);
   if (!part) return std::unexpected(part.error());
   std::vector files{conf(subject, std::move(*whole)), restart_conf(subject, std::move(*part))};
+  files.front().parameters = values_of(*sections);
   if (version >= model::Version{4, 2, 0}) files.push_back(node_id(subject));
   return files;
 }

@@ -211,7 +211,8 @@ Files postgresql_conf(const Subject& subject) {
                    .group = "postgres",
                    .mode = holds_secret(postgresql.settings) ? "0640" : "0644",
                    .content = std::move(*content),
-                   .on_change = OnChange::reload_postgresql}};
+                   .on_change = OnChange::reload_postgresql,
+                   .parameters = values_of(*sections)}};
 }
 
 }  // namespace pgmahout::render

@@ -59,6 +59,7 @@ struct RenderedFile {
   OnChange on_change = OnChange::none;
   /// A command with %s for the file, to check it before it is put in place; empty: none.
   std::string validate;
+  model::Parameters parameters;  ///< of postgresql.conf and pgpool.conf, names in lower case
 
   bool operator==(const RenderedFile&) const = default;
 };
