@@ -2,7 +2,6 @@
 #include <sstream>
 
 #include "act/fence.hpp"
-#include "act/stopped_server.hpp"
 #include "agent/controller.hpp"
 #include "decide/diagnose/diagnose.hpp"
 #include "decide/history/history.hpp"
@@ -108,8 +107,8 @@ void check_report(const nlohmann::json& answer) {
 void check_outcome(const nlohmann::json& answer) {
   const auto outcome = act::outcome_from_json(answer);
   if (outcome.end) require(outcome.end->timeline.number != 0);
-  const auto server = act::stopped_server_from_json(answer);
-  if (server) require(!model::field(answer, "running", true));
+  const auto server = observe::server_from_json(answer);
+  if (server) require(server->stopped.has_value() != model::field(answer, "running", true));
 }
 
 void check_error(const model::Error& error) {
@@ -133,7 +132,6 @@ void read_agent(const std::string& text) {
   if (!answer) return check_error(answer.error());
   require(answer->is_object());
   only_read(model::to_line(*answer));
-  only_read(agent::server_from_json(*answer));
   check_inspection(*answer);
   check_facts(*answer);
   check_history(*answer);

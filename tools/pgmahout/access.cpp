@@ -3,11 +3,11 @@
 #include <filesystem>
 #include <iostream>
 
-#include "act/context.hpp"
-#include "agent/ask_status.hpp"
-#include "inventory/description.hpp"
+#include "agent/ask_agents.hpp"
 #include "inventory_options.hpp"
 #include "model/deployed.hpp"
+#include "observe/description.hpp"
+#include "ports/agent/client.hpp"
 #include "ports/local/become.hpp"
 #include "ports/local/network_devices.hpp"
 #include "reachable.hpp"
@@ -53,7 +53,7 @@ model::Result<void> Access::open_here() {
         .what = std::string("this machine is not a cluster node: it has no ") + kDescription,
         .hint = "name the inventory with -i"});
   if (const auto done = ports::local::become("postgres"); !done) return done;
-  auto cluster = inventory::load_description(kDescription);
+  auto cluster = observe::load_description(kDescription);
   if (!cluster) return std::unexpected(cluster.error());
   cluster_ = std::move(*cluster);
   self_ = find_self(cluster_);
@@ -77,7 +77,7 @@ agent::Reach Access::reach() {
       model::layout_of(cluster_, self_ != nullptr ? *self_ : cluster_.nodes.front());
   const auto target_of = [this, layout](const model::Node& node) {
     if (&node == self_) return ports::Target{.node = node.name, .ssh = {}};
-    return act::agent_of(layout, node);
+    return agent::peer_target(layout, node);
   };
   return {.shell = shell_, .target_of = target_of, .argv = {layout.libexec + "/node"}};
 }

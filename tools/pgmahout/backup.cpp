@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "access.hpp"
-#include "agent/controller.hpp"
+#include "agent/ask_agents.hpp"
 #include "commands.hpp"
 #include "decide/backup/place.hpp"
 #include "model/json.hpp"
@@ -41,7 +41,8 @@ struct Asked {
   }
   [[nodiscard]] model::Result<decide::BackupPair> pair() const {
     return decide::choose_for_backup(
-        agent::observe_all(access.reach(), access.cluster(), within(kToFindOut)));
+        agent::ask_servers(access.reach(), access.crew(), access.cluster(), within(kToFindOut)),
+        access.cluster().replication);
   }
   [[nodiscard]] model::Result<nlohmann::json> order(
       const std::string& node, const nlohmann::json& request, ports::Duration time,

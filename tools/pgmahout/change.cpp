@@ -2,7 +2,7 @@
 
 #include <iostream>
 
-#include "agent/ask_ways.hpp"
+#include "agent/ask_agents.hpp"
 #include "commands.hpp"
 #include "decide/preconditions.hpp"
 #include "ports/local/standard_terminal.hpp"

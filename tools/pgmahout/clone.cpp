@@ -1,13 +1,14 @@
+#include "decide/clone.hpp"
+
 #include <memory>
 
-#include "act/clone/base_backup.hpp"
-#include "agent/controller.hpp"
+#include "agent/ask_agents.hpp"
 #include "change.hpp"
 #include "clone_display.hpp"
 #include "commands.hpp"
 #include "decide/clone_change.hpp"
-#include "decide/live_primary.hpp"
 #include "decide/preconditions.hpp"
+#include "decide/present_primary.hpp"
 #include "model/json.hpp"
 #include "ports/signal_stop.hpp"
 
@@ -44,7 +45,7 @@ model::Result<void> check(const CloneOptions& options, const model::Cluster& clu
       return std::unexpected(usage("there is no node " + name, names(cluster)));
   if (!options.from.empty() && cluster.find(options.from) == nullptr)
     return std::unexpected(usage("there is no node " + options.from, names(cluster)));
-  if (!options.max_rate.empty() && !act::clone::is_valid_rate(options.max_rate))
+  if (!options.max_rate.empty() && !decide::is_valid_rate(options.max_rate))
     return std::unexpected(
         usage("--max-rate takes kB/s, or a number with k or M, from 32 kB/s to 1 GB/s"));
   if (options.from_backups && !cluster.backup.wanted())
@@ -85,9 +86,10 @@ class Clone {
         deadline_(access.clock(), std::chrono::seconds(options.deadline_seconds), stop_.token()) {}
 
   [[nodiscard]] model::ExitCode run() {
-    const auto primary = decide::live_primary(
-        agent::observe_all(access_.reach(), access_.cluster(), deadline_.within(kToAsk)),
-        options_.from);
+    const auto primary =
+        decide::sole_primary(agent::ask_servers(access_.reach(), access_.crew(), access_.cluster(),
+                                                deadline_.within(kToAsk)),
+                             access_.cluster().replication, options_.from);
     const auto forecasts = primary ? foresee(*primary) : std::vector<decide::CloneForecast>{};
     if (deadline_.stopped()) return model::ExitCode::interrupted;
     const Change change{.proposal = decide::propose_clone(access_.cluster(), primary, forecasts,

@@ -5,9 +5,9 @@
 
 #include "command_help.hpp"
 #include "commands.hpp"
-#include "inventory/description.hpp"
 #include "inventory/hosts.hpp"
 #include "inventory/load.hpp"
+#include "observe/description.hpp"
 
 namespace pgmahout::cli {
 
@@ -17,7 +17,7 @@ namespace {
 std::vector<std::string> known_nodes(const inventory::LoadOptions& load) {
   std::vector<std::string> names;
   if (load.inventory.empty()) {
-    const auto cluster = inventory::load_description("/etc/pgmahout/cluster.json");
+    const auto cluster = observe::load_description("/etc/pgmahout/cluster.json");
     if (!cluster) return names;
     for (const auto& node : cluster->nodes) names.push_back(node.name);
     return names;

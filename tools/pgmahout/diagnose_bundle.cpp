@@ -1,5 +1,5 @@
 #include "act/bundle.hpp"
-#include "agent/ask_history.hpp"
+#include "agent/ask_agents.hpp"
 #include "decide/history/history.hpp"
 #include "decide/status/status.hpp"
 #include "diagnose.hpp"

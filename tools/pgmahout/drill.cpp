@@ -8,12 +8,12 @@
 #include <memory>
 
 #include "access.hpp"
-#include "act/journal.hpp"
 #include "change.hpp"
 #include "commands.hpp"
 #include "decide/drill/judge.hpp"
 #include "decide/drill/proposal.hpp"
 #include "observe/drill_figures.hpp"
+#include "ports/clock.hpp"
 #include "ports/local/standard_terminal.hpp"
 #include "ports/postgres/libpq_sql.hpp"
 #include "ports/signal_stop.hpp"
@@ -187,7 +187,7 @@ class DrillCommand {
                                   .tell = [](const std::string& line) {
                                     std::cerr << line << "\n" << std::flush;
                                   }};
-    const auto at = act::timestamp(access_.clock());
+    const auto at = ports::timestamp(access_.clock());
     auto drilled = agent::drill(world, order);
     drilled.at = at;
     if (exit_code(drilled) == ExitCode::refused) return end_without(proposal, drilled.error);

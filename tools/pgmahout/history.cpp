@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "access.hpp"
-#include "agent/ask_history.hpp"
+#include "agent/ask_agents.hpp"
 #include "commands.hpp"
 #include "ports/signal_stop.hpp"
 #include "report/history_json.hpp"

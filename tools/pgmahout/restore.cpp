@@ -2,7 +2,7 @@
 
 #include <memory>
 
-#include "agent/ask_history.hpp"
+#include "agent/ask_agents.hpp"
 #include "commands.hpp"
 #include "model/lsn.hpp"
 #include "model/moment.hpp"

@@ -1,3 +1,5 @@
+#include "decide/clone.hpp"
+
 #include <doctest/doctest.h>
 
 #include <cstdlib>
@@ -40,9 +42,9 @@ TEST_CASE("pg_basebackup's progress") {
 }
 
 TEST_CASE("rates that pg_basebackup takes") {
-  for (const char* good : {"32", "1024k", "10M", "1024M"}) CHECK(act::clone::is_valid_rate(good));
+  for (const char* good : {"32", "1024k", "10M", "1024M"}) CHECK(decide::is_valid_rate(good));
   for (const char* bad : {"", "31", "1025M", "-5", "10G", "10 M", "M", "1e3", "99999999999M"})
-    CHECK_MESSAGE(!act::clone::is_valid_rate(bad), bad);
+    CHECK_MESSAGE(!decide::is_valid_rate(bad), bad);
 }
 
 TEST_CASE("the state of a standby replaces what was copied, once") {

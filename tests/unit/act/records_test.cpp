@@ -6,9 +6,9 @@
 #include "act/journal.hpp"
 #include "act/lost_hosts.hpp"
 #include "act/rejoin/marker.hpp"
-#include "act/stopped_server.hpp"
 #include "fake_node.hpp"
 #include "model/json.hpp"
+#include "observe/report_json.hpp"
 
 using namespace pgmahout;
 
@@ -107,17 +107,17 @@ TEST_CASE("the word of a stopped server counts as a whole or not at all") {
                               {"fenced", true},
                               {"timeline", 3},
                               {"system_identifier", "7"}};
-  const auto server = act::stopped_server_from_json(answer);
+  const auto server = observe::server_from_json(answer).value().stopped;
   REQUIRE(server);
-  CHECK(server->timeline == 3);
+  CHECK(server->timeline.number == 3);
   CHECK(server->fenced);
   CHECK(server->follows_host.empty());
   for (const char* name : {"running", "has_data", "fenced", "timeline", "system_identifier"}) {
     auto other = answer;
     other[name] = -1;
     CAPTURE(name);
-    CHECK_FALSE(act::stopped_server_from_json(other));
+    CHECK_FALSE(observe::server_from_json(other));
   }
-  CHECK_FALSE(act::stopped_server_from_json({{"running", true}}));
-  CHECK_FALSE(act::stopped_server_from_json(nlohmann::json::object()));
+  CHECK_FALSE(observe::server_from_json({{"running", true}}));
+  CHECK_FALSE(observe::server_from_json(nlohmann::json::object()));
 }

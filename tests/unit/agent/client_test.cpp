@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "agent/controller.hpp"
+#include "observe/report_json.hpp"
 #include "ports/fake_clock.hpp"
 
 using namespace pgmahout;
@@ -75,10 +75,24 @@ TEST_CASE("a server's state with a number that does not fit is an error") {
                         {"timeline", 3},       {"write_lsn", "0/1"},  {"receive_lsn", "0/1"},
                         {"replay_lsn", "0/1"}, {"receiving", true},   {"sender_host", "h"},
                         {"sender_port", 5432}};
-  CHECK(agent::server_from_json(answer)->value().timeline.number == 3);
+  CHECK(observe::server_from_json(answer)->server->timeline.number == 3);
   for (const auto& wrong : {nlohmann::json(-1), nlohmann::json(1e300), nlohmann::json("3")}) {
     auto other = answer;
     other["timeline"] = wrong;
-    CHECK_FALSE(agent::server_from_json(other));
+    CHECK_FALSE(observe::server_from_json(other));
   }
+}
+
+TEST_CASE("a running server's answer has its lineage, beside the fields of older controllers") {
+  const model::ServerState state{.in_recovery = true,
+                                 .timeline = {2},
+                                 .receive = {0x6000},
+                                 .history = {.timeline = {2}, .ancestors = {{{1}, {0x5000}}}},
+                                 .follows = "n0"};
+  auto answer = observe::server_to_json(state);
+  const auto read = observe::server_from_json(answer).value().server.value();
+  CHECK(read.history == state.history);
+  CHECK(read.follows == "n0");
+  answer.erase("state");
+  CHECK(observe::server_from_json(answer).value().server.value().position() == state.position());
 }

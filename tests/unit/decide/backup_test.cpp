@@ -78,19 +78,19 @@ TEST_CASE("what a server has written that the cluster has not accepted waits") {
 }
 
 TEST_CASE("the standby with the highest number makes the backup, else the primary") {
-  CHECK(decide::choose_for_backup({{writing(0), streaming(1), streaming(2)}}).value() ==
+  CHECK(decide::choose_for_backup({{writing(0), streaming(1), streaming(2)}}, {}).value() ==
         decide::BackupPair{.maker = "n2", .primary = "n0"});
-  CHECK(decide::choose_for_backup({{writing(0), streaming(1), observed::silent(2)}}).value() ==
+  CHECK(decide::choose_for_backup({{writing(0), streaming(1), observed::silent(2)}}, {}).value() ==
         decide::BackupPair{.maker = "n1", .primary = "n0"});
   auto stranger = streaming(2);
   stranger.server->system_identifier = {8};
-  CHECK(decide::choose_for_backup({{writing(0), observed::standby(1, 5), stranger}}).value() ==
+  CHECK(decide::choose_for_backup({{writing(0), observed::standby(1, 5), stranger}}, {}).value() ==
         decide::BackupPair{.maker = "n0", .primary = "n0"});
 }
 
 TEST_CASE("nobody makes a backup while it is not clear who is primary") {
-  CHECK(!decide::choose_for_backup({{streaming(1), streaming(2)}}).has_value());
-  CHECK(!decide::choose_for_backup({{writing(0), writing(1)}}).has_value());
+  CHECK(!decide::choose_for_backup({{streaming(1), streaming(2)}}, {}).has_value());
+  CHECK(!decide::choose_for_backup({{writing(0), writing(1)}}, {}).has_value());
 }
 
 TEST_CASE("a restore begins with the last backup before it that lies on its way") {

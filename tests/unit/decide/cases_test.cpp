@@ -4,6 +4,7 @@
 
 #include "decide/cases/case.hpp"
 #include "decide/election.hpp"
+#include "decide/present_primary.hpp"
 #include "source_directory.hpp"
 #include "text.hpp"
 
@@ -74,9 +75,47 @@ void check_excluded(const Case& each, const decide::Election& election) {
   CHECK(names_of(each, ids) == joined(each.expected.excluded));
 }
 
+// The nodes as the election sees them: a standby that is not frozen and locked counts as silent.
+model::Observation after_the_freeze(const Case& each) {
+  auto frozen = each.seen.nodes;
+  if (!each.seen.run) return frozen;
+  for (auto& node : frozen.nodes)
+    if (each.seen.run->unfrozen.contains(node.id) || each.seen.run->fell_silent.contains(node.id))
+      node = {.name = node.name, .id = node.id, .silence = model::Error{.what = "no answer"}};
+  return frozen;
+}
+
+void check_veto(const Case& each, const decide::Election& election,
+                const model::Observation& frozen) {
+  const auto& run = *each.seen.run;
+  const auto reason = decide::veto({.election = election,
+                                    .before = each.seen.nodes,
+                                    .frozen = frozen,
+                                    .lost_id = each.seen.pgpool->node_id,
+                                    .replication = each.scene.replication,
+                                    .silent_hosts = run.silent_hosts,
+                                    .unfrozen = run.unfrozen,
+                                    .just_started = run.just_started,
+                                    .lost_is_fenced = run.lost_is_fenced,
+                                    .lost_was_fenced_before = run.lost_was_fenced_before});
+  CAPTURE(reason);
+  CHECK(!reason.empty() == *each.expected.veto);
+  if (*each.expected.veto) check_reason(each, "veto", reason);
+}
+
+void check_copy_from(const Case& each) {
+  auto seen = each.seen.nodes;
+  for (auto& node : seen.nodes)
+    if (node.stopped) node.silence.reset();  // the agent has answered
+  const auto source = decide::sole_primary(seen, each.scene.replication, "");
+  CHECK(source.value_or("refused") == each.expected.copy_from);
+  if (!source) check_reason(each, "copy_from", source.error().what);
+}
+
 void check_elect(const Case& each) {
+  const auto frozen = after_the_freeze(each);
   static const std::vector<std::string> kLosses{"none", "unknown", "certain"};
-  const auto election = decide::elect({.frozen = each.seen.nodes,
+  const auto election = decide::elect({.frozen = frozen,
                                        .lost_id = each.seen.pgpool->node_id,
                                        .proposed_id = each.seen.pgpool->new_main_id,
                                        .replication = each.scene.replication,
@@ -91,6 +130,7 @@ void check_elect(const Case& each) {
     check_reason(each, "loss", election.verdict.reason);
   }
   check_reason(each, "elect", election.reason);
+  if (election.promote && each.expected.veto) check_veto(each, election, frozen);
 }
 
 void check_gate(const Case& each) {
@@ -116,6 +156,7 @@ void check_case(const Case& each) {
   const auto& expected = each.expected;
   if (!expected.failover.empty()) check_failover(each);
   if (expected.asks_elect) check_elect(each);
+  if (!expected.copy_from.empty()) check_copy_from(each);
   if (!expected.gate.empty()) check_gate(each);
   if (expected.may_be_replaced)
     CHECK(decide::may_be_replaced(*each.seen.contact, each.scene.replication) ==

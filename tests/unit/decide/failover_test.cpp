@@ -2,7 +2,6 @@
 
 #include <doctest/doctest.h>
 
-#include "decide/live_primary.hpp"
 #include "decide/observed.hpp"
 #include "decide/present_primary.hpp"
 
@@ -99,14 +98,6 @@ TEST_CASE("a primary without enough standbys confirms nothing, unless it may go 
   CHECK_FALSE(decide::is_powerless(2, 2, {.standbys_lost = model::StandbysLost::degrade}));
 }
 
-TEST_CASE("without proof nobody is promoted beside whom another failover may have promoted") {
-  const model::LossVerdict unknown;
-  CHECK_FALSE(decide::may_be_replaced_already(unknown, true, 1).empty());
-  CHECK(decide::may_be_replaced_already(unknown, true, 0).empty());
-  CHECK(decide::may_be_replaced_already(unknown, false, 1).empty());
-  CHECK(decide::may_be_replaced_already({.loss = model::Loss::none}, true, 1).empty());
-}
-
 TEST_CASE("there is a primary already: nothing") {
   CHECK(decided(kZeroLost, {silent(0), standby(1, 100), primary(2)}).action ==
         FailoverAction::nothing);
@@ -162,13 +153,13 @@ TEST_CASE("nobody up for Pgpool-II, or a node that is none of ours") {
             .action == FailoverAction::nothing);
 }
 
-TEST_CASE("whom to copy from") {
-  CHECK(*decide::live_primary({{primary(0), standby(1, 1)}}, "") == "n0");
-  CHECK(*decide::live_primary({{primary(0), {.name = "bare", .id = 1}}}, "") == "n0");
-  CHECK_FALSE(decide::live_primary({{primary(0), primary(1)}}, "").has_value());
-  CHECK_FALSE(decide::live_primary({{primary(0), primary(1)}}, "n0").has_value());
-  CHECK_FALSE(decide::live_primary({{standby(0, 1), standby(1, 1)}}, "").has_value());
-  CHECK_FALSE(decide::live_primary({{primary(0), silent(1)}}, "").has_value());
-  CHECK(*decide::live_primary({{primary(0), silent(1)}}, "n0") == "n0");
-  CHECK_FALSE(decide::live_primary({{primary(0), standby(1, 1)}}, "n1").has_value());
+TEST_CASE("a clone copies from the only writer") {
+  CHECK(*decide::sole_primary({{primary(0), standby(1, 1)}}, {}, "") == "n0");
+  CHECK(*decide::sole_primary({{primary(0), {.name = "bare", .id = 1}}}, {}, "") == "n0");
+  CHECK_FALSE(decide::sole_primary({{primary(0), primary(1)}}, {}, "").has_value());
+  CHECK_FALSE(decide::sole_primary({{primary(0), primary(1)}}, {}, "n0").has_value());
+  CHECK_FALSE(decide::sole_primary({{standby(0, 1), standby(1, 1)}}, {}, "").has_value());
+  CHECK_FALSE(decide::sole_primary({{primary(0), silent(1)}}, {}, "").has_value());
+  CHECK(*decide::sole_primary({{primary(0), silent(1)}}, {}, "n0") == "n0");
+  CHECK_FALSE(decide::sole_primary({{primary(0), standby(1, 1)}}, {}, "n1").has_value());
 }

@@ -3,32 +3,46 @@
 #include <doctest/doctest.h>
 
 #include "decide/isolation.hpp"
+#include "decide/observed.hpp"
 
 using namespace pgmahout;
 using decide::GateAction;
 
 namespace {
 
-decide::PeerWord peer(std::uint32_t timeline) {
-  return {.name = "n" + std::to_string(timeline), .has_cluster = true, .timeline = {timeline}};
+model::NodeState peer(std::uint32_t timeline) {
+  return observed::standby(0, 0, observed::history(timeline));
 }
 
-GateAction asked(std::vector<decide::PeerWord> peers, int nodes = 3) {
-  return decide::decide_gate({.timeline = {2}, .nodes = nodes, .peers = std::move(peers)}).action;
+model::NodeState bare_peer() { return {.stopped = model::StoppedServer{}}; }
+
+// Node n0 wants to start on timeline 2. The peers become n1, n2 ...; the rest is silent.
+decide::GateQuestion gate_with(const std::vector<model::NodeState>& peers, int nodes = 3) {
+  decide::GateQuestion question{.replication = {.synchronous = model::Synchronous::off},
+                                .history = observed::history(2)};
+  for (int id = 0; id < nodes; ++id) {
+    auto& node = question.seen.nodes.emplace_back(observed::silent(id));
+    if (id == 0 || id > std::ssize(peers)) continue;
+    node.server = peers[static_cast<std::size_t>(id - 1)].server;
+    node.stopped = peers[static_cast<std::size_t>(id - 1)].stopped;
+  }
+  return question;
+}
+
+GateAction asked(const std::vector<model::NodeState>& peers, int nodes = 3) {
+  return decide::decide_gate(gate_with(peers, nodes)).action;
 }
 
 }  // namespace
 
-TEST_CASE("who is fenced stays down, also as a standby") {
-  const auto decision =
-      decide::decide_gate({.fence = "why", .as_standby = true, .timeline = {2}, .nodes = 1});
+TEST_CASE("a fenced node stays down, also as a standby") {
+  const auto decision = decide::decide_gate({.fence = "why", .as_standby = true});
   CHECK(decision.action == GateAction::stay);
   CHECK(decision.reason.find("why") != std::string::npos);
 }
 
-TEST_CASE("a standby asks nobody") {
-  CHECK(decide::decide_gate({.as_standby = true, .timeline = {2}, .nodes = 3}).action ==
-        GateAction::open);
+TEST_CASE("a standby starts without asking") {
+  CHECK(decide::decide_gate({.as_standby = true}).action == GateAction::open);
 }
 
 TEST_CASE("a primary needs a majority that knows of no newer one") {
@@ -39,68 +53,69 @@ TEST_CASE("a primary needs a majority that knows of no newer one") {
   CHECK(asked({peer(2), peer(2)}, 5) == GateAction::open);
   CHECK(asked({peer(2)}, 2) == GateAction::open);
   CHECK(asked({}, 1) == GateAction::open);
-  // One that holds no data yet can have promoted nobody.
-  CHECK(asked({{.name = "bare"}}) == GateAction::open);
 }
 
-TEST_CASE("who follows a silent node may have been told of a promotion") {
+TEST_CASE("the gate waits for a silent node that a standby follows") {
   auto follower = peer(2);
-  follower.follows = "n9";
+  follower.server->follows = "n2";
   CHECK(asked({follower}) == GateAction::wait);
-  // That one's own word decides.
-  CHECK(asked({follower, {.name = "n9", .has_cluster = true, .timeline = {2}}}) ==
-        GateAction::open);
-  CHECK(asked({follower, {.name = "n9", .has_cluster = true, .timeline = {3}}}) ==
-        GateAction::fence);
+  CHECK(asked({follower, peer(2)}) == GateAction::open);
+  CHECK(asked({follower, peer(3)}) == GateAction::fence);
 }
 
-TEST_CASE("one that was fenced and is released needs the word of every other node") {
-  const auto released = [](std::vector<decide::PeerWord> peers) {
-    return decide::decide_gate(
-               {.released = true, .timeline = {2}, .nodes = 3, .peers = std::move(peers)})
-        .action;
+TEST_CASE("a released node needs an answer from every other node") {
+  const auto released = [](const std::vector<model::NodeState>& peers) {
+    auto question = gate_with(peers);
+    question.released = true;
+    return decide::decide_gate(question).action;
   };
   CHECK(released({peer(2)}) == GateAction::wait);
   CHECK(released({peer(2), peer(1)}) == GateAction::open);
   CHECK(released({peer(2), peer(3)}) == GateAction::fence);
 }
 
-TEST_CASE("and as many as confirm a commit") {
+TEST_CASE("a primary needs as many answers as standbys confirm a commit") {
   const auto with = [](int confirmations) {
-    return decide::decide_gate({.timeline = {2},
-                                .nodes = 5,
-                                .confirmations = confirmations,
-                                .peers = {peer(2), peer(2)}})
-        .action;
+    auto question = gate_with({peer(2), peer(2)}, 5);
+    question.replication = {.confirmations = confirmations};
+    return decide::decide_gate(question).action;
   };
   CHECK(with(2) == GateAction::open);
   CHECK(with(3) == GateAction::wait);
 }
 
-TEST_CASE("another was promoted meanwhile") {
+TEST_CASE("one node that knows of a promotion is enough for a fence") {
   CHECK(asked({peer(2), peer(3)}) == GateAction::fence);
-  // One word is enough: it needs no majority.
   CHECK(asked({peer(3)}, 5) == GateAction::fence);
-  auto primary = peer(2);
-  primary.is_primary = true;
-  CHECK(asked({primary}) == GateAction::fence);
+  CHECK(asked({observed::primary(1, observed::history(2))}) == GateAction::fence);
 }
 
-TEST_CASE("a failover is at work") {
+TEST_CASE("the gate waits for a failover that holds its lock") {
   auto frozen = peer(2);
-  frozen.frozen = true;
-  frozen.in_turn = true;
+  frozen.server->frozen = true;
+  frozen.server->in_turn = true;
   CHECK(asked({frozen, peer(2)}) == GateAction::wait);
 }
 
-TEST_CASE("a failover left a standby frozen") {
+TEST_CASE("beside a standby that was left frozen the gate needs every answer") {
   auto frozen = peer(2);
-  frozen.frozen = true;
+  frozen.server->frozen = true;
   CHECK(asked({frozen, peer(2)}) == GateAction::open);
   CHECK(asked({frozen}) == GateAction::wait);
 }
 
-TEST_CASE("when the others may promote somebody without a primary's knowing") {
+TEST_CASE("a node without this cluster's data counts only in a new cluster") {
+  auto foreign = observed::primary(1, observed::history(9));
+  foreign.server->system_identifier = {1};
+  for (const auto& other : {bare_peer(), foreign}) {
+    auto question = gate_with({other});
+    CHECK(decide::decide_gate(question).action == GateAction::open);
+    question.has_led = true;
+    CHECK(decide::decide_gate(question).action == GateAction::wait);
+  }
+}
+
+TEST_CASE("a primary may be replaced only without a quorum and without enough standbys") {
   constexpr model::Replication kRequired{};
   constexpr model::Replication kProvesNothing{.durability = model::Durability::preferred};
   const auto replaced = [](bool quorum, int heard, const model::Replication& replication) {
@@ -112,12 +127,4 @@ TEST_CASE("when the others may promote somebody without a primary's knowing") {
   CHECK(replaced(false, 1, kProvesNothing));
   CHECK_FALSE(replaced(false, 2, kProvesNothing));
   CHECK(replaced(false, 1, {.confirmations = 2}));
-}
-
-TEST_CASE("a node whose data is gone counts only where there have never been standbys") {
-  decide::PeerWord bare{.name = "n1"};
-  decide::GateQuestion question{.timeline = {1}, .nodes = 3, .confirmations = 1, .peers = {bare}};
-  CHECK(decide::decide_gate(question).action == GateAction::open);
-  question.has_led = true;
-  CHECK(decide::decide_gate(question).action == GateAction::wait);
 }

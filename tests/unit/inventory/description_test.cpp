@@ -1,4 +1,4 @@
-#include "inventory/description.hpp"
+#include "observe/description.hpp"
 
 #include <doctest/doctest.h>
 
@@ -6,11 +6,11 @@
 #include "model/description.hpp"
 
 using namespace pgmahout;
-using inventory::load_description;
 using inventory::test::load_sample;
 using inventory::test::TemporaryDirectory;
 using model::from_json;
 using model::to_json;
+using observe::load_description;
 
 namespace {
 

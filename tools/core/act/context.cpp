@@ -1,5 +1,7 @@
 #include "act/context.hpp"
 
+#include "ports/agent/client.hpp"
+
 namespace pgmahout::act {
 
 Context within(const Context& context, ports::Duration cap) {
@@ -44,17 +46,7 @@ ports::SqlTarget local_superuser(const Context& context) {
 }
 
 ports::Target agent_of(const Context& context, const model::Node& node) {
-  return agent_of(context.layout, node);
-}
-
-ports::Target agent_of(const model::Layout& layout, const model::Node& node) {
-  const std::string ssh = layout.postgres_home + "/.ssh";
-  return {.node = node.name,
-          .ssh = ports::SshEndpoint{.host = node.address,
-                                    .port = node.ssh_port,
-                                    .user = "postgres",
-                                    .private_key_file = ssh + "/id_ed25519_pgmahout",
-                                    .known_hosts_file = ssh + "/known_hosts"}};
+  return agent::peer_target(context.layout, node);
 }
 
 std::vector<const model::Node*> peers(const Context& context) {

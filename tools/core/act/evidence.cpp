@@ -123,7 +123,7 @@ void scrub(model::NodeEvidence& evidence, std::span<const model::Secret> secrets
 model::NodeEvidence of_machine(const Context& context) {
   auto& clock = context.deadline.clock();
   const auto text_of = [](const char* path) { return ports::read_file(path).value_or(""); };
-  return {.at = timestamp(clock),
+  return {.at = ports::timestamp(clock),
           .uptime_seconds = std::chrono::floor<std::chrono::seconds>(clock.uptime()).count(),
           .load_percent = observe::load_percent_in(text_of("/proc/loadavg")),
           .oom_kills = observe::oom_kills_in(text_of("/proc/vmstat")),

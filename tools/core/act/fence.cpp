@@ -27,7 +27,7 @@ model::Result<bool> write_record(const Context& context, Fence fence) {
   const auto standing = context.store.read(model::kFenceRecord);
   if (fence.isolated && standing && is_kept_down(*standing)) return true;
   fence.held = fence.held || (standing && is_held(*standing));
-  fence.since = timestamp(context.deadline.clock());
+  fence.since = ports::timestamp(context.deadline.clock());
   const auto before = context.store.exchange(model::kFenceRecord, to_text(fence));
   if (!before) return std::unexpected(before.error());
   if (fence.isolated && is_kept_down(*before))

@@ -2,8 +2,8 @@
 
 #include <optional>
 
-#include "inventory/description.hpp"
 #include "model/stack.hpp"
+#include "observe/description.hpp"
 
 namespace pgmahout::act {
 
@@ -59,7 +59,7 @@ Here::Here(model::Cluster cluster, std::size_t self, spdlog::logger& log)
             layout_.tls + model::kMemberCertificateFile) {}
 
 model::Result<std::unique_ptr<Here>> Here::open(const HereOptions& options, spdlog::logger& log) {
-  auto cluster = inventory::load_description(options.description);
+  auto cluster = observe::load_description(options.description);
   if (!cluster) return std::unexpected(cluster.error());
   const auto self = find_self(*cluster, options.node);
   if (!self)

@@ -28,10 +28,4 @@ class Journal {
 
 constexpr const char* kJournalRecord = "journal.jsonl";
 
-/// Formats a time as "2026-03-01T12:00:00.123Z", which sorts chronologically.
-[[nodiscard]] std::string timestamp(std::chrono::system_clock::time_point time);
-
-/// The current wall-clock time in the same format.
-[[nodiscard]] std::string timestamp(const ports::Clock& clock);
-
 }  // namespace pgmahout::act

@@ -2,22 +2,19 @@
 
 #include "act/lost_hosts.hpp"
 #include "observe/everyone.hpp"
+#include "observe/server.hpp"
 
 namespace pgmahout::act {
 
 model::Observation look_around(const Context& context, ports::Duration patience,
                                const std::set<int>& silent) {
   const auto deadline = context.deadline.within(patience);
-  const observe::Everyone everyone{
-      .sql = context.sql,
-      .crew = context.crew,
-      .cluster = context.cluster,
-      .target_of = [&](const model::Node& node) { return superuser_at(context, node); },
-      .deadline_of =
-          [&](const model::Node& node) {
-            return silent.contains(node.id) ? deadline.within(kForTheSilent) : deadline;
-          }};
-  return observe::ask_everyone(everyone);
+  return {ports::at_once(context.crew, context.cluster.nodes, [&](const model::Node& node) {
+    const auto limit = silent.contains(node.id) ? deadline.within(kForTheSilent) : deadline;
+    return observe::node_state(
+        context.cluster, node,
+        observe::ask_server(context.sql, superuser_at(context, node), limit));
+  })};
 }
 
 }  // namespace pgmahout::act

@@ -20,7 +20,7 @@ model::Result<bool> pause(const Context& context, const std::string& reason) {
   const auto before = read_pause(context);
   if (!before) return std::unexpected(before.error());
   if (*before) return false;
-  const model::Pause record{.reason = reason, .since = timestamp(context.deadline.clock())};
+  const model::Pause record{.reason = reason, .since = ports::timestamp(context.deadline.clock())};
   if (auto done = context.store.write(model::kPauseRecord, to_text(record)); !done)
     return std::unexpected(done.error());
   Journal(context, "pause").note({{"paused", reason}});

@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
-#include "act/journal.hpp"
 #include "model/fence.hpp"
+#include "ports/clock.hpp"
 #include "render/sudoers.hpp"
 
 namespace pgmahout::act {
@@ -23,7 +23,7 @@ model::Result<void> keep_a_record(const Context& context) {
   const std::string name = "rehearsal." + std::to_string(getpid());
   const model::Fence fence{.reason = "none: this only tests that a fence record can be written",
                            .operation = name,
-                           .since = timestamp(context.deadline.clock())};
+                           .since = ports::timestamp(context.deadline.clock())};
   const auto written = context.store.write(name, to_text(fence));
   const auto removed = context.store.remove(name);
   const auto& kept = written ? removed : written;

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "act/journal.hpp"
 #include "observe/server.hpp"
 #include "observe/ways_json.hpp"
 #include "ports/agent/client.hpp"
+#include "ports/clock.hpp"
 
 namespace pgmahout::act {
 
@@ -45,7 +45,7 @@ model::Way order_once(const Context& context, ports::Shell& shell, const model::
       client.call(target, {{"operation", "rehearse"}}, context.deadline.within(kToTry));
   model::Way way{.to = node.name, .by = "ssh", .tried = uptime(context)};
   // An older agent cannot rehearse, but it accepted the login and answered.
-  if (answer || is_unknown_operation(answer.error())) return way;
+  if (answer || agent::is_unknown_operation(answer.error())) return way;
   const auto& error = answer.error();
   way.obstacle = error.what;
   way.next = way_out(error);
@@ -73,10 +73,6 @@ void tell_change(const Context& context, const model::Way& way) {
 }
 
 }  // namespace
-
-bool is_unknown_operation(const model::Error& error) {
-  return error.kind == model::ErrorKind::invalid && error.what.contains("knows no operation");
-}
 
 model::Way try_order(const Context& context, ports::Shell& shell, const model::Node& node) {
   return twice([&] { return order_once(context, shell, node); });
@@ -121,8 +117,8 @@ void note_ways(const Context& context, std::vector<model::Way> ways) {
         before, [&](const model::Way& each) { return each.to == way.to && each.by == way.by; });
     const bool changed = noted == before.end() ? !way.is_open() : noted->is_open() != way.is_open();
     if (changed) tell_change(context, way);
-    way.since =
-        changed || noted == before.end() ? timestamp(context.deadline.clock()) : noted->since;
+    way.since = changed || noted == before.end() ? ports::timestamp(context.deadline.clock())
+                                                 : noted->since;
   }
   const auto left =
       context.server.leave_note(model::kWaysRecord, observe::ways_to_text(ways, uptime(context)));

@@ -7,9 +7,6 @@
 
 namespace pgmahout::act {
 
-/// Whether the agent answered that it does not know the operation, because its version is older.
-[[nodiscard]] bool is_unknown_operation(const model::Error& error);
-
 /// Tests whether this node can send orders to `node`, which may be itself: logs in over `shell` as
 /// a failover does, and has the agent run rehearse(). Tries a second time if there is no answer.
 [[nodiscard]] model::Way try_order(const Context& context, ports::Shell& shell,

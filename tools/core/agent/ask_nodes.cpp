@@ -1,9 +1,8 @@
 #include "agent/ask_nodes.hpp"
 
 #include <functional>
-#include <future>
 
-#include "agent/ask_ways.hpp"
+#include "agent/ask_agents.hpp"
 #include "agent/controller.hpp"
 #include "agent/today.hpp"
 #include "decide/verify/heartbeat.hpp"
@@ -23,16 +22,10 @@ using model::Node;
 // Time reserved for the write through the virtual IP, after the inspection.
 constexpr std::chrono::seconds kWriteTime{8};
 
-// Asks all nodes in parallel and returns the answers by node name.
-template <typename Answer>
-std::map<std::string, Answer> from_all(const model::Cluster& cluster,
-                                       const std::function<Answer(const Node&)>& ask) {
-  std::map<std::string, std::future<Answer>> asked;
-  for (const Node& node : cluster.nodes)
-    asked.emplace(node.name, std::async(std::launch::async, ask, std::cref(node)));
-  std::map<std::string, Answer> answers;
-  for (auto& [name, answer] : asked) answers.emplace(name, answer.get());
-  return answers;
+template <typename Ask>
+auto from_all(const model::Cluster& cluster, const Ask& ask) {
+  ports::Threads threads;
+  return ports::at_once_by_name(threads, cluster.nodes, ask);
 }
 
 model::Result<nlohmann::json> call(const Questions& questions, const Node& node,
@@ -111,7 +104,7 @@ model::Result<model::WriteProbe> write_through_vip(const Questions& questions,
                                                    const model::Inspection& inspection) {
   const auto transaction = write_from_one(questions, inspection);
   if (!transaction) return std::unexpected(transaction.error());
-  const std::function<model::Result<bool>(const Node&)> ask = [&](const Node& node) {
+  const auto ask = [&](const Node& node) {
     const auto& state = inspection.nodes.at(node.name);
     if (!state) return model::Result<bool>(std::unexpected(state.error()));
     if (!state->postgresql) return model::Result<bool>(std::unexpected(state->postgresql.error()));
@@ -170,8 +163,7 @@ nlohmann::json inspect_question(const model::Cluster& cluster, const Node& node,
 }
 
 std::map<std::string, model::Result<model::Facts>> ask_facts(const Questions& questions) {
-  const std::function<model::Result<model::Facts>(const Node&)> ask =
-      [&](const Node& node) -> model::Result<model::Facts> {
+  const auto ask = [&](const Node& node) -> model::Result<model::Facts> {
     const nlohmann::json request{{"operation", "facts"}, {"address", node.address}};
     const auto answer = call(questions, node, request, questions.deadline);
     if (!answer) return std::unexpected(answer.error());
@@ -183,10 +175,9 @@ std::map<std::string, model::Result<model::Facts>> ask_facts(const Questions& qu
 model::Inspection ask_nodes(const Questions& questions, const model::Expectation& expectation) {
   const auto deadline = questions.deadline.within(
       std::max(ports::Duration(3000), questions.deadline.remaining() - kWriteTime));
-  const std::function<model::Result<model::NodeInspection>(const Node&)> ask =
-      [&](const Node& node) {
-        return inspect_one(questions, node, expectation.nodes.at(node.name), deadline);
-      };
+  const auto ask = [&](const Node& node) {
+    return inspect_one(questions, node, expectation.nodes.at(node.name), deadline);
+  };
   model::Inspection inspection{.day = today(), .nodes = from_all(questions.cluster, ask)};
   inspection.write = write_through_vip(questions, inspection);
   if (questions.cluster.backup.wanted()) inspection.holes = ask_holes(questions, inspection);

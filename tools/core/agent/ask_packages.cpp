@@ -26,19 +26,10 @@ model::Result<model::PackageLook> ask_one_machine(ports::Shell& shell, const por
 
 model::PackageLooks ask_packages(ports::Shell& shell, ports::Crew& crew,
                                  const model::Cluster& cluster, const ports::Deadline& deadline) {
-  std::vector<std::optional<model::Result<model::PackageLook>>> answers(cluster.nodes.size());
-  std::vector<std::function<void()>> pieces;
-  for (std::size_t index = 0; index < answers.size(); ++index)
-    pieces.emplace_back([&, index] {
-      const auto& node = cluster.nodes[index];
-      answers[index].emplace(ask_one_machine(shell, controller_target(cluster, node),
-                                             observe::package_question(cluster, node), deadline));
-    });
-  crew.run(pieces);
-  model::PackageLooks looks;
-  for (std::size_t index = 0; index < answers.size(); ++index)
-    looks.emplace(cluster.nodes[index].name, std::move(*answers[index]));
-  return looks;
+  return ports::at_once_by_name(crew, cluster.nodes, [&](const model::Node& node) {
+    return ask_one_machine(shell, controller_target(cluster, node),
+                           observe::package_question(cluster, node), deadline);
+  });
 }
 
 }  // namespace pgmahout::agent

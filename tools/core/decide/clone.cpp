@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 #include "decide/refuse.hpp"
 
@@ -74,6 +75,15 @@ model::Result<CloneDecision> decide_clone(const CloneFacts& facts, const CloneWi
                   "use a directory below the mount point as data directory, as PostgreSQL's own "
                   "documentation advises (initdb, creating a database cluster)");
   return decision;
+}
+
+bool is_valid_rate(const std::string& rate) {
+  std::uint64_t kilobytes = 0;
+  const auto [end, failure] = std::from_chars(rate.data(), rate.data() + rate.size(), kilobytes);
+  if (rate.size() > 10 || failure != std::errc{}) return false;
+  const std::string_view unit(end, rate.data() + rate.size());
+  if (unit == "M") kilobytes *= 1024;
+  return (unit.empty() || unit == "k" || unit == "M") && kilobytes >= 32 && kilobytes <= 1048576;
 }
 
 }  // namespace pgmahout::decide

@@ -10,10 +10,10 @@
 
 namespace pgmahout::decide {
 
-/// What is in the way of a clone, as far as the decision needs to know.
+/// The content of the data directory that a clone would replace.
 enum class InTheWay : std::uint8_t { nothing, other_files, cluster };
 
-/// What was seen on the standby and on the primary.
+/// The observed state of the standby and of the primary.
 struct CloneFacts {
   InTheWay in_the_way = InTheWay::nothing;
   bool is_mount_point = false;
@@ -27,13 +27,11 @@ struct CloneFacts {
   int primary_port = 0;
 };
 
-/// What was asked for.
 struct CloneWish {
   bool replace = false;  ///< a data directory of the same cluster may be thrown away
   bool start = false;    ///< PostgreSQL is to run and stream afterwards
 };
 
-/// What is to be done.
 enum class CloneAction : std::uint8_t { nothing, start, copy, stop_and_copy };
 
 struct CloneDecision {
@@ -51,9 +49,12 @@ struct CloneDecision {
 /// True when that server is a standby that streams from the primary of these facts.
 [[nodiscard]] bool streams_from_primary(const CloneFacts& facts);
 
-/// What to do, or an error of kind refused with the way out. Never lets another cluster's data, or
-/// a server that accepts writes, be replaced.
+/// The next step, or an error of kind refused with a way out. It never replaces another cluster's
+/// data or a server that accepts writes.
 [[nodiscard]] model::Result<CloneDecision> decide_clone(const CloneFacts& facts,
                                                         const CloneWish& wish);
+
+/// Accepts "100", "100k" or "10M" within pg_basebackup's range (32 kB/s to 1 GB/s).
+[[nodiscard]] bool is_valid_rate(const std::string& rate);
 
 }  // namespace pgmahout::decide

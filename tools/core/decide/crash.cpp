@@ -4,7 +4,7 @@ namespace pgmahout::decide {
 
 namespace {
 
-// Why another node shall take the primary's place; empty: it is restarted.
+// Why a standby should take over; empty: the primary is restarted.
 std::string reason_to_replace(const CrashQuestion& question) {
   if (!question.has_room) return "the primary has crashed, and its disk is full: it is replaced";
   if (question.restart == model::Restart::never)
@@ -25,7 +25,7 @@ CrashDecision decide_crash(const CrashQuestion& question) {
   if (question.fenced) return {CrashAction::leave, "it is fenced"};
   if (question.isolated) return {CrashAction::start, "it was cut off and may be primary still"};
   if (question.service != model::ServiceState::failed)
-    return {CrashAction::leave, "nobody calls it failed"};
+    return {CrashAction::leave, "systemd does not report it as failed"};
   if (!question.was_primary) return {CrashAction::start, "a standby has crashed"};
   auto reason = reason_to_replace(question);
   if (reason.empty()) return {CrashAction::start, "the primary has crashed"};

@@ -12,20 +12,19 @@ namespace pgmahout::decide {
 struct CrashQuestion {
   model::ServiceState service = model::ServiceState::stopped;
   bool fenced = false;
-  bool isolated = false;  ///< it fenced itself, being cut off
+  bool isolated = false;  ///< it fenced itself because it was cut off
   bool was_primary = false;
   model::Restart restart = model::Restart::first;
   bool has_room = true;         ///< its disks have room for the next WAL segment
-  std::int64_t restart_ms = 0;  ///< how long until it is up again, as far as can be told
+  std::int64_t restart_ms = 0;  ///< the estimated time until it is up again
   bool replaceable = false;     ///< enough standbys answer to prove that a takeover loses nothing
-  bool handed_over = false;     ///< Pgpool-II was told to replace it, and has had its time
+  bool handed_over = false;     ///< Pgpool-II was asked to replace it, and its time is up
 };
 
-/// What the guard does about it.
 enum class CrashAction : std::uint8_t {
-  leave,      ///< somebody stopped it on purpose, or is at work on it
-  start,      ///< by the service manager, which asks the gate first
-  hand_over,  ///< Pgpool-II is told that the node is lost, without waiting for its health checks
+  leave,      ///< it was stopped on purpose, or an operation is at work on it
+  start,      ///< through systemd, which runs the gate first
+  hand_over,  ///< report the node as lost, ahead of Pgpool-II's health checks
 };
 
 struct CrashDecision {
@@ -35,18 +34,17 @@ struct CrashDecision {
   bool operator==(const CrashDecision&) const = default;
 };
 
-/// What a takeover costs clients on a machine that is not slow: a restart that is quicker is a
-/// restart of little.
+/// The downtime of a takeover on an ordinary machine. Only a restart with little WAL to replay is
+/// quicker.
 inline constexpr std::int64_t kTakeoverMs = 1000;
 
-/// Whether another node may be writable sooner: then it is worth to ask whether one can take over.
+/// Whether a takeover may be quicker than a restart, so that it is worth asking the standbys.
 [[nodiscard]] bool takeover_may_be_quicker(const CrashQuestion& question);
 
-/// A standby is always started again. So is a primary, if that is the policy, or quicker, and its
-/// disks have room: without it a server mostly ends again at once (XLogFileInit in xlog.c,
-/// CreateLockFile in miscinit.c), or comes up and refuses to write, which keeps others from taking
-/// its place. A primary that is to be replaced first is started all the same when nobody has
-/// replaced it: a cluster without a primary is worse than a slow one.
+/// A standby is always restarted. A primary is restarted if the policy says so or that is quicker,
+/// and its disks have room. With a full disk it would exit again (XLogFileInit in xlog.c,
+/// CreateLockFile in miscinit.c), or come up, refuse writes and block a failover. A primary that
+/// was handed over but not replaced is restarted too: a slow primary is better than none.
 [[nodiscard]] CrashDecision decide_crash(const CrashQuestion& question);
 
 }  // namespace pgmahout::decide

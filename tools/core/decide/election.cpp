@@ -32,8 +32,8 @@ const NodeState* on_newest_timeline(const Standbys& standbys) {
                                    [](const NodeState* node) { return node->server->timeline; });
 }
 
-// Two promotions that knew nothing of each other: whichever is taken, the other's commits go. One
-// of them may accept writes; an old primary does so too, on a timeline that the newest one left.
+// Finds a second promotion that knew nothing of the newest timeline. Choosing either would lose the
+// other's commits. An old primary is no rival: the newest timeline descends from its own.
 const NodeState* rival_of(const NodeState& newest, const ElectionQuestion& question) {
   const auto& nodes = question.frozen.nodes;
   const auto found = std::ranges::find_if(nodes, [&](const NodeState& node) {
@@ -71,7 +71,7 @@ Standbys take_out_diverged(Standbys standbys, const NodeState& newest,
   return standbys;
 }
 
-// One that could not be frozen may still confirm commits: where its WAL ends is not known.
+// A standby that could not be frozen may still confirm commits, so the end of its WAL is unknown.
 Standbys take_out_fed(Standbys standbys, std::vector<Excluded>& excluded) {
   std::erase_if(standbys, [&](const NodeState* node) {
     if (!node->server->receiving) return false;
@@ -84,8 +84,8 @@ Standbys take_out_fed(Standbys standbys, std::vector<Excluded>& excluded) {
 std::vector<int> best_first(Standbys standbys, int proposed_id) {
   std::ranges::sort(standbys, std::greater{}, [&](const NodeState* node) {
     const auto position = node->server->position();
-    // They all lie on one way, so bytes alone tell who is further on it; who knows of a timeline
-    // need not have its WAL. Of equals the newer timeline, the proposed one, then the lowest id.
+    // All share one history, so the LSN comes first: a standby may know a timeline without having
+    // its WAL. Ties go to the newer timeline, the proposed node, then the lowest id.
     return std::tuple(position.lsn, position.timeline, node->id == proposed_id, -node->id);
   });
   std::vector<int> ids;
@@ -102,8 +102,7 @@ bool reaches(const model::WalPosition& best, const model::WalPosition& end) {
   return best.timeline == end.timeline && best.lsn >= end.lsn;
 }
 
-// What the standbys' confirmations prove: with R that answered, W that confirm each commit, and N
-// standbys in all, one of the R has every commit when R + W > N.
+// The proof by R + W > N: see judge_loss().
 model::LossVerdict judge_by_confirmations(const ElectionQuestion& question, int answered) {
   const auto& replication = question.replication;
   if (replication.synchronous == model::Synchronous::off)
@@ -118,13 +117,42 @@ model::LossVerdict judge_by_confirmations(const ElectionQuestion& question, int 
                             std::to_string(replication.confirmations);
   if (answered + replication.confirmations > others)
     return {model::Loss::none, count + ": one that answered has every commit"};
-  return {model::Loss::unknown, count + ": those that are silent may have more"};
+  return {model::Loss::unknown, count + ": the silent standbys may have more"};
+}
+
+// A stopped server on a newer timeline may start again. The winner would take the same number.
+std::string promoted_before(const VetoQuestion& question) {
+  if (!question.just_started.empty())
+    return question.just_started + " has just been started, and may have been promoted before";
+  const auto known = question.before.at(question.election.candidates.front()).server->timeline;
+  for (const auto& node : question.before.nodes) {
+    if (node.id == question.lost_id || !node.stopped) continue;
+    if (node.stopped->has_data && !node.stopped->fenced && node.stopped->timeline > known)
+      return node.name + " does not run, and is on timeline " +
+             std::to_string(node.stopped->timeline.number) + ": it was promoted before";
+  }
+  return "";
+}
+
+// These nodes know nothing of the failover, and would tell the old primary's gate that there was
+// none. A standby that answered at first and is silent now is among them.
+std::set<int> uninformed_nodes(const VetoQuestion& question) {
+  std::set<int> uninformed = question.unfrozen;
+  uninformed.insert(question.silent_hosts.begin(), question.silent_hosts.end());
+  const bool proven = question.election.verdict.loss == model::Loss::none;
+  for (const auto& node : question.before.nodes) {
+    const bool has_left = node.is_standby() && question.frozen.at(node.id).silence;
+    const bool is_unknown = !proven && node.id != question.lost_id && node.silence && !node.stopped;
+    if (has_left || is_unknown) uninformed.insert(node.id);
+  }
+  if (question.lost_is_fenced) uninformed.erase(question.lost_id);
+  return uninformed;
 }
 
 }  // namespace
 
-// An old primary that was stopped in order may have more than any standby and yet nothing that a
-// client was told of: whoever waited for a confirmation then was sent away.
+// After a clean shutdown the old primary may have more WAL than any standby, all of it
+// unacknowledged: the shutdown disconnected the clients that waited for a confirmation.
 model::LossVerdict judge_loss(const ElectionQuestion& question, const model::WalPosition& best,
                               int answered) {
   const auto& end = question.old_primary_end;
@@ -166,7 +194,7 @@ Election elect(const ElectionQuestion& question) {
   const auto answered = static_cast<int>(standbys.size());
   standbys = take_out_diverged(std::move(standbys), newest, election.excluded);
   if (standbys.empty())
-    return without_promotion(election, "those on the newest timeline still receive WAL");
+    return without_promotion(election, "the standbys on the newest timeline still receive WAL");
   election.candidates = best_first(standbys, question.proposed_id);
   const auto best = position_of(question, election.candidates.front());
   election.verdict = judge_loss(question, best, answered);
@@ -175,8 +203,24 @@ Election elect(const ElectionQuestion& question) {
     return without_promotion(election, "it cannot be proven that nothing acknowledged is lost: " +
                                            election.verdict.reason);
   election.promote = true;
-  election.reason = "it has come furthest of those that answered";
+  election.reason = "it has the most WAL of the standbys that answered";
   return election;
+}
+
+std::string veto(const VetoQuestion& question) {
+  if (question.election.verdict.loss != model::Loss::none)
+    if (auto reason = promoted_before(question); !reason.empty()) return reason;
+  auto reason = too_few_hosts(question.replication, uninformed_nodes(question).size(),
+                              question.before.nodes.size());
+  if (!reason.empty()) return reason;
+  // With proof this does no harm: a successor acknowledges nothing without the standbys seen here.
+  const bool another_is_silent =
+      question.silent_hosts.size() > question.silent_hosts.count(question.lost_id);
+  if (question.election.verdict.loss != model::Loss::none && question.lost_was_fenced_before &&
+      another_is_silent)
+    return "the old primary had been fenced before, and may have been replaced by a node that does "
+           "not answer here";
+  return "";
 }
 
 }  // namespace pgmahout::decide

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -10,14 +11,14 @@
 
 namespace pgmahout::decide {
 
-/// What an election is about. The observation was made after the standbys had stopped receiving:
-/// otherwise a primary that is half dead feeds one of them while we compare.
+/// The facts of an election. The standbys are observed after their freeze: otherwise a half-dead
+/// primary could feed one of them during the comparison.
 struct ElectionQuestion {
   const model::Observation& frozen;
   int lost_id = -1;      ///< the old primary
-  int proposed_id = -1;  ///< of equals this one: how an administrator names a node
+  int proposed_id = -1;  ///< wins among equals; an administrator names a node this way
   model::Replication replication;
-  /// Where the old primary's WAL ends, when it was stopped in order and says so itself.
+  /// The end of the old primary's WAL, if it reported a clean shutdown.
   std::optional<model::WalPosition> old_primary_end;
 };
 
@@ -29,9 +30,8 @@ struct Excluded {
   bool operator==(const Excluded&) const = default;
 };
 
-/// Who may become primary.
 struct Election {
-  bool promote = false;  ///< false: nobody is promoted, and reason says why
+  bool promote = false;  ///< false: `reason` says why no standby is promoted
   std::string reason;
   std::vector<int> candidates;  ///< ids, the best first
   std::vector<Excluded> excluded;
@@ -40,15 +40,34 @@ struct Election {
   bool operator==(const Election&) const = default;
 };
 
-/// Elects by lineage first and by WAL second. A standby whose WAL went past the fork of the newest
-/// timeline is out, however much it has; of two newest timelines that know nothing of each other
-/// neither is taken. A standby that still receives WAL has not answered yet: it is not compared.
+/// Elects by lineage first and by WAL second.
+/// - A standby whose WAL went past the fork of the newest timeline is out, however much it has.
+/// - A standby that still receives WAL counts as silent.
+/// - Two newest timelines without a common history end the election.
 [[nodiscard]] Election elect(const ElectionQuestion& question);
 
-/// Whether anything acknowledged can be missing on the best of those that answered. With R standbys
-/// that answered, N that could have confirmed a commit and W that had to, R + W > N says that every
-/// set of W confirmers has one among the R, so the best of the R has the commit.
+/// Whether the best standby may lack an acknowledged commit. R of N standbys answered, and W
+/// confirmed each commit. If R + W > N, one of the R confirmed each, so the best of them has all.
 [[nodiscard]] model::LossVerdict judge_loss(const ElectionQuestion& question,
                                             const model::WalPosition& best, int answered);
+
+/// An election with a winner, and what the failover knows about the nodes that took no part.
+struct VetoQuestion {
+  const Election& election;
+  /// Before the freeze. Without proof, it includes the agents' reports on stopped servers.
+  model::Observation before;
+  const model::Observation& frozen;
+  int lost_id = -1;
+  model::Replication replication;
+  std::set<int> silent_hosts;
+  std::set<int> unfrozen;    ///< standbys that could not be frozen
+  std::string just_started;  ///< a node that was down at first and is coming up
+  bool lost_is_fenced = false;
+  bool lost_was_fenced_before = false;  ///< by an earlier failover or by its guard
+};
+
+/// Why the winner must not be promoted, or empty. These rules keep a second primary out where the
+/// confirmations cannot.
+[[nodiscard]] std::string veto(const VetoQuestion& question);
 
 }  // namespace pgmahout::decide

@@ -12,7 +12,7 @@ FailoverDecision nothing(std::string reason) {
   return {.action = FailoverAction::nothing, .reason = std::move(reason)};
 }
 
-// A WAL receiver that runs is not enough: it waits wal_receiver_timeout before it gives up.
+// A running WAL receiver proves nothing: it gives up only after wal_receiver_timeout.
 bool hears(const model::NodeState& standby, const model::NodeState& primary,
            std::int64_t fresh_ms) {
   return standby.is_standby() && standby.server->receiving &&
@@ -20,8 +20,8 @@ bool hears(const model::NodeState& standby, const model::NodeState& primary,
          standby.server->heard_ms_ago.value_or(fresh_ms) < fresh_ms;
 }
 
-// %P is -1 also when Pgpool-II never knew the primary, so only another node's id is telling; and
-// that one not when it says itself that it is a standby: then a change of primary was missed.
+// %P is also -1 when Pgpool-II never knew the primary, so only another node's id means something.
+// If that node is a standby, Pgpool-II has missed a change of primary.
 bool knows_another_primary(const PgpoolCall& call, const model::Observation& observation) {
   if (call.old_primary_id < 0 || call.old_primary_id == call.node_id) return false;
   const auto known =
@@ -31,8 +31,7 @@ bool knows_another_primary(const PgpoolCall& call, const model::Observation& obs
 
 }  // namespace
 
-// Whichever that is, it may be the primary: Pgpool-II may report a standby without knowing the
-// primary, or one that was replaced since.
+// Any silent node may be the primary. Pgpool-II may report a standby without knowing the primary.
 std::optional<HeardElsewhere> heard_elsewhere(const model::Observation& observation,
                                               std::int64_t fresh_ms) {
   for (const auto& silent : observation.nodes) {
@@ -99,17 +98,18 @@ bool too_few_standbys(int answered, int others, const model::Replication& replic
 }
 
 bool is_powerless(int frozen, int others, const model::Replication& replication) {
-  return replication.synchronous != model::Synchronous::off &&
-         replication.durability == model::Durability::required &&
-         replication.standbys_lost == model::StandbysLost::block &&
+  return replication.is_strict() && replication.standbys_lost == model::StandbysLost::block &&
          others - frozen < replication.confirmations;
 }
 
-std::string may_be_replaced_already(const model::LossVerdict& verdict, bool was_fenced_before,
-                                    std::size_t silent_others) {
-  if (verdict.loss == model::Loss::none || !was_fenced_before || silent_others == 0) return "";
-  return "the old primary had been fenced before, and may have been replaced by a node that does "
-         "not answer here";
+bool is_followed_alone(const model::Observation& observation, int id) {
+  const auto follow = [&](bool that_node) {
+    return std::ranges::any_of(observation.nodes, [&](const model::NodeState& each) {
+      return each.server && !each.server->follows.empty() &&
+             (each.server->follows == observation.at(id).name) == that_node;
+    });
+  };
+  return follow(true) && !follow(false);
 }
 
 FailoverDecision decide_failover(const PgpoolCall& call, const model::Observation& observation,

@@ -4,13 +4,13 @@
 #include <optional>
 #include <string>
 
-#include "model/loss.hpp"
 #include "model/node_state.hpp"
 #include "model/replication.hpp"
 
 namespace pgmahout::decide {
 
-/// What Pgpool-II believes when it runs one of its commands; beliefs, no facts.
+/// The arguments of Pgpool-II's failover and follow commands. They are its view, which may be
+/// wrong.
 struct PgpoolCall {
   int node_id = -1;         ///< %d: the node that is lost, or is to follow
   std::string host;         ///< %h
@@ -18,77 +18,68 @@ struct PgpoolCall {
   int old_primary_id = -1;  ///< %P
 };
 
-/// Why nobody may be promoted from here, or empty. Where confirmations prove nothing, whoever is in
-/// the smaller part of a cut network could promote beside the primary of the larger one.
-[[nodiscard]] std::string too_few_hosts(const model::Replication& replication,
-                                        std::size_t silent_hosts, std::size_t nodes);
-
-/// Why nobody may be promoted, or empty. A lost node that somebody had fenced before may have been
-/// replaced by one that is silent here. Where it is proven that nothing is lost this does no harm:
-/// that one acknowledges nothing without those that answer here.
-[[nodiscard]] std::string may_be_replaced_already(const model::LossVerdict& verdict,
-                                                  bool was_fenced_before,
-                                                  std::size_t silent_others);
-
-/// Whether those that answer are too few to promote one of them: there is none, or where durability
-/// is required too few to prove that none of the silent ones has more (election.hpp).
-[[nodiscard]] bool too_few_standbys(const model::Observation& seen, int lost_id,
-                                    const model::Replication& replication);
-[[nodiscard]] bool too_few_standbys(int answered, int others,
-                                    const model::Replication& replication);
-
-/// Whether the standbys confirm no commit of a primary any more that may live on: so many of them
-/// follow nobody that too few are left. A primary that may go on without standbys is never
-/// powerless.
-[[nodiscard]] bool is_powerless(int frozen, int others, const model::Replication& replication);
-
-/// What failover has to do first.
 enum class FailoverAction : std::uint8_t {
-  nothing,  ///< there is a primary, or the lost node was none
-  wait,     ///< a primary may be alive that only we do not hear, or is about to be one: not now
-  replace,  ///< make sure that the lost node is no primary any more, then elect another
+  nothing,  ///< there is a primary, or the lost node was a standby
+  wait,     ///< a primary may be alive out of sight, or a promotion is under way
+  replace,  ///< make sure that the lost node writes no more, then elect
 };
 
 struct FailoverDecision {
   FailoverAction action = FailoverAction::nothing;
   std::string reason;
-  int present_primary = -1;          ///< with nothing: the node that is primary, or -1
-  bool old_primary_answers = false;  ///< it still accepts writes: a planned change, in good order
+  int present_primary = -1;          ///< with `nothing`: the primary, or -1
+  bool old_primary_answers = false;  ///< it still accepts writes: a planned change
 
   bool operator==(const FailoverDecision&) const = default;
 };
 
-/// Whether the lost node is to be replaced as primary, by what the nodes themselves say. A standby
-/// that heard a node less than `fresh_ms` ago is a witness that it lives: that node, the lost one
-/// or another that does not answer us, may be the primary.
+/// Whether the lost node is to be replaced as primary, by the nodes' own answers. A standby that
+/// heard a silent node less than `fresh_ms` ago is a witness that this node lives.
 [[nodiscard]] FailoverDecision decide_failover(const PgpoolCall& call,
                                                const model::Observation& observation,
                                                const model::Replication& replication,
                                                std::int64_t fresh_ms);
 
-/// A node that does not answer us and that a standby heard less than `fresh_ms` ago.
+/// Why this node must not promote, or empty. Without required durability, the smaller part of a
+/// partitioned network could promote beside the primary of the larger part.
+[[nodiscard]] std::string too_few_hosts(const model::Replication& replication,
+                                        std::size_t silent_hosts, std::size_t nodes);
+
+/// Whether no standby answers, or too few for the proof that required durability needs.
+[[nodiscard]] bool too_few_standbys(const model::Observation& seen, int lost_id,
+                                    const model::Replication& replication);
+[[nodiscard]] bool too_few_standbys(int answered, int others,
+                                    const model::Replication& replication);
+
+/// Whether so many standbys are frozen that a living old primary can acknowledge no commit. Never
+/// true of a primary that may go on without standbys.
+[[nodiscard]] bool is_powerless(int frozen, int others, const model::Replication& replication);
+
+/// Whether standbys follow this node and no other. Then it was the last to be promoted.
+[[nodiscard]] bool is_followed_alone(const model::Observation& observation, int id);
+
+/// A silent node, and a standby that heard it less than `fresh_ms` ago.
 struct HeardElsewhere {
   const model::NodeState* silent = nullptr;
   const model::NodeState* witness = nullptr;
 };
 
-/// The first such node; nothing when there is none.
+/// The first such pair.
 [[nodiscard]] std::optional<HeardElsewhere> heard_elsewhere(const model::Observation& observation,
                                                             std::int64_t fresh_ms);
 
-/// The silent node that the standby on the newest timeline follows, of those that follow one: it
-/// was promoted last, whatever Pgpool-II believes. Null when they follow nobody, or one that
-/// answers.
+/// The silent node that is followed on the newest timeline, or null. It was the last to be
+/// promoted, whatever Pgpool-II's view is.
 [[nodiscard]] const model::NodeState* silent_and_followed(const model::Observation& observation);
 
-/// A standby that was told to leave recovery and has not done it yet, or null. Nothing takes that
-/// back: whoever promotes another meanwhile makes two primaries.
+/// A standby whose promotion is under way, or null. A promotion cannot be taken back, so a second
+/// one would make two primaries.
 [[nodiscard]] const model::NodeState* told_to_promote(const model::Observation& observation,
                                                       int lost_id);
 
-/// Another than the lost node that accepts writes on a timeline that no standby has left behind, or
-/// null. Where it is not the present primary it was promoted by hand, and whoever is promoted
-/// beside it is on a timeline of the same number.
+/// A writer, other than the lost node, that is on no older timeline than any standby; or null.
+/// Unless it is the rightful primary it was promoted by hand, and the next promotion would take its
+/// timeline number again.
 [[nodiscard]] const model::NodeState* writer_beside(const model::Observation& observation,
                                                     int lost_id);
 

@@ -2,130 +2,141 @@
 
 #include <algorithm>
 
+#include "decide/present_primary.hpp"
+
 namespace pgmahout::decide {
 
 namespace {
 
-std::string on_timeline(const PeerWord& peer) {
-  return peer.name + " is on timeline " + std::to_string(peer.timeline.number);
-}
+using model::NodeState;
 
-int words_that_count(const GateQuestion& question) {
-  return static_cast<int>(std::ranges::count_if(
-      question.peers, [&](const PeerWord& peer) { return peer.has_cluster || !question.has_led; }));
-}
+bool has_answered(const NodeState& node) { return node.server || node.stopped; }
 
-bool confirmations_prove_something(const GateQuestion& question) {
-  return question.loses_nothing && question.confirmations > 0;
-}
-
-// A failover freezes standbys, so that they know of it; of one that did not run it only knows that
-// its host is there. Where confirmations prove nothing that word does not either.
-int words_that_know(const GateQuestion& question) {
-  const int answers = words_that_count(question);
-  if (answers == question.nodes - 1 || confirmations_prove_something(question)) return answers;
-  const auto stopped = std::ranges::count_if(
-      question.peers, [](const PeerWord& peer) { return peer.has_cluster && peer.stopped; });
-  return answers - static_cast<int>(stopped);
-}
-
-bool are_enough(const GateQuestion& question) {
-  const int answers = words_that_know(question);
-  if (question.released) return answers == question.nodes - 1;
-  return 2 * (answers + 1) > question.nodes && answers >= question.confirmations;
-}
-
-bool lacks_what_peers_have(const GateQuestion& question) {
-  const auto ahead = std::ranges::count_if(question.peers, [&](const PeerWord& peer) {
-    return (!peer.follows.empty() || !peer.followed.empty()) &&
-           lineage_of(peer.position, peer.history, question.history) == model::Lineage::diverged;
-  });
-  return confirmations_prove_something(question) && ahead >= question.confirmations;
-}
-
-bool is_still_followed(const GateQuestion& question) {
-  if (!confirmations_prove_something(question)) return false;
-  const auto followers = std::ranges::count_if(question.peers, [&](const PeerWord& peer) {
-    return peer.follows_asker && peer.timeline <= question.timeline;
-  });
-  return followers >= question.confirmations;
-}
-
-// Unlike followers, frozen standbys do not prove that nobody was promoted.
-bool was_confirmed_last(const GateQuestion& question) {
-  if (!confirmations_prove_something(question)) return false;
-  const auto confirmers = std::ranges::count_if(question.peers, [&](const PeerWord& peer) {
-    return (peer.follows_asker || peer.followed_asker) && peer.timeline <= question.timeline;
-  });
-  return confirmers >= question.confirmations;
-}
-
-// Who is fenced acknowledges no more. The asker is on an older timeline than that node, too.
-bool may_have_acknowledged(const GateQuestion& question, const PeerWord& leader) {
-  if (question.acknowledges_alone || !leader.fenced) return true;
-  const auto elsewhere = std::ranges::count_if(question.peers, [&](const PeerWord& peer) {
-    return peer.has_cluster && peer.timeline < leader.timeline;
-  });
-  const auto left = question.nodes - 1 - (elsewhere + 1);
-  return left >= question.confirmations;
-}
-
-// Whom another node has replaced: why it stays down, or empty.
-std::string replaced_by(const GateQuestion& question) {
-  if (is_still_followed(question) && !question.released) return "";
-  const bool followed = was_confirmed_last(question);
-  for (const auto& peer : question.peers) {
-    if (peer.is_primary) return peer.name + " is primary";
-    const bool harmless = followed && !may_have_acknowledged(question, peer);
-    if (peer.timeline > question.timeline && !harmless) return on_timeline(peer);
+// The server that a node would be once it runs. Another cluster's data count as no data.
+NodeState as_if_running(NodeState node, const model::SystemIdentifier& ours) {
+  if (node.server && node.server->system_identifier != ours) {
+    node.server.reset();
+    node.stopped = model::StoppedServer{};
+  } else if (node.stopped && node.stopped->has_data && node.stopped->system_identifier == ours) {
+    // A stopped server must pass its own gate before it writes, so it counts as a standby.
+    node.server = model::ServerState{
+        .in_recovery = true, .timeline = node.stopped->timeline, .follows = node.stopped->follows};
   }
-  return "";
+  return node;
 }
 
-// The standby of a node that does not answer, and that may have been promoted.
-const PeerWord* follower_of_a_silent_node(const GateQuestion& question) {
-  const auto found = std::ranges::find_if(question.peers, [&](const PeerWord& peer) {
-    return !peer.follows.empty() &&
-           std::ranges::find(question.peers, peer.follows, &PeerWord::name) == question.peers.end();
-  });
-  return found == question.peers.end() ? nullptr : &*found;
-}
+/// The cluster as it would be with this server up as primary. A peer has a `server` if it holds
+/// this cluster's data.
+class Gate {
+ public:
+  explicit Gate(const GateQuestion& question)
+      : question_(question),
+        replication_(question.replication),
+        self_{.name = question.seen.at(question.self).name,
+              .id = question.self,
+              .server = model::ServerState{.timeline = question.history.timeline,
+                                           .history = question.history}} {
+    for (const auto& node : question.seen.nodes)
+      if (node.id != question.self)
+        peers_.nodes.push_back(as_if_running(node, question.system_identifier));
+  }
 
-// Frozen by a failover that is at work, or that may have promoted somebody who does not answer.
-const PeerWord* frozen_for_somebody(const GateQuestion& question) {
-  const bool all_answer = words_that_count(question) == question.nodes - 1;
-  const auto found = std::ranges::find_if(question.peers, [&](const PeerWord& peer) {
-    return peer.frozen && (peer.in_turn || !all_answer);
-  });
-  return found == question.peers.end() ? nullptr : &*found;
-}
+  [[nodiscard]] GateDecision decide() const {
+    if (auto reason = replaced_by(); !reason.empty()) return {GateAction::fence, std::move(reason)};
+    if (auto reason = may_be_replaced(); !reason.empty())
+      return {GateAction::wait, std::move(reason)};
+    if (lacks_what_was_confirmed(self_, peers_, replication_))
+      return {GateAction::fence,
+              "it was promoted by hand, and lacks commits that another node's standbys confirmed"};
+    if (enough_answer()) return {GateAction::open, "no other node knows of a newer primary"};
+    return {GateAction::wait,
+            std::to_string(answers()) + " of " + std::to_string(peers_.nodes.size()) +
+                " other nodes answer and have data: too few to know that none was promoted"};
+  }
+
+ private:
+  template <typename Test>
+  [[nodiscard]] int count(const Test& test) const {
+    return static_cast<int>(std::ranges::count_if(peers_.nodes, test));
+  }
+  [[nodiscard]] int others() const { return static_cast<int>(peers_.nodes.size()); }
+
+  // A node without data knows of no promotion, not even its own. It counts only in a new cluster.
+  [[nodiscard]] int answers() const {
+    return count([&](const NodeState& peer) {
+      return peer.server || (has_answered(peer) && !question_.has_led);
+    });
+  }
+
+  // A stopped standby has missed any freeze. Without strict replication a failover may have gone on
+  // without it, so its answer counts only if all nodes answer.
+  [[nodiscard]] bool enough_answer() const {
+    int informed = answers();
+    if (informed < others() && !replication_.is_strict())
+      informed -= count([](const NodeState& peer) { return peer.server && peer.stopped; });
+    if (question_.released) return informed == others();
+    const bool is_synchronous = replication_.synchronous != model::Synchronous::off;
+    return 2 * (informed + 1) > others() + 1 &&
+           (!is_synchronous || informed >= replication_.confirmations);
+  }
+
+  // A fenced node acknowledges nothing more. It has acknowledged nothing on its timeline if too few
+  // nodes can have followed it there. This node is one of those that did not.
+  [[nodiscard]] bool may_have_acknowledged(const NodeState& newer) const {
+    if (replication_.standbys_lost == model::StandbysLost::degrade) return true;
+    if (!newer.stopped || !newer.stopped->fenced) return true;
+    const int elsewhere = 1 + count([&](const NodeState& peer) {
+                            return peer.server && peer.server->timeline < newer.server->timeline;
+                          });
+    return others() - elsewhere >= replication_.confirmations;
+  }
+
+  // The evidence that another node has replaced this one, or empty.
+  [[nodiscard]] std::string replaced_by() const {
+    if (keeps_its_standbys(self_, peers_, replication_) && !question_.released) return "";
+    const bool confirmed = was_confirmed_last(self_, peers_, replication_);
+    for (const auto& peer : peers_.nodes) {
+      if (peer.accepts_writes()) return peer.name + " is primary";
+      if (!peer.server || peer.server->timeline <= self_.server->timeline) continue;
+      if (confirmed && !may_have_acknowledged(peer)) continue;
+      return peer.name + " is on timeline " + std::to_string(peer.server->timeline.number);
+    }
+    return "";
+  }
+
+  // The sign that a promotion may be under way, or may have happened out of sight; or empty.
+  [[nodiscard]] std::string may_be_replaced() const {
+    for (const auto& peer : peers_.nodes) {
+      if (!peer.server) continue;
+      if (peer.server->promoting || (peer.server->frozen && peer.server->in_turn))
+        return peer.name + " is frozen: a failover is at work";
+      if (peer.server->frozen && answers() < others())
+        return peer.name +
+               " is frozen, and not every node answers: a failover may have promoted another";
+    }
+    for (const auto& peer : peers_.nodes)
+      for (const auto& silent : peers_.nodes)
+        if (peer.server && peer.server->follows == silent.name && !has_answered(silent))
+          return peer.name + " follows " + silent.name +
+                 ", which does not answer: it may be primary";
+    return "";
+  }
+
+  const GateQuestion& question_;
+  const model::Replication& replication_;
+  NodeState self_;
+  model::Observation peers_;
+};
 
 }  // namespace
 
 GateDecision decide_gate(const GateQuestion& question) {
   if (question.fence) return {GateAction::stay, "it is fenced: " + *question.fence};
   if (question.as_standby) return {GateAction::open, "it starts in recovery"};
-  // What it has may show that a newer timeline is somebody's promotion by hand.
+  // The WAL of a starting server may show that a newer timeline is a promotion by hand.
   if (!question.starting.empty())
-    return {GateAction::wait, question.starting + " is just starting, and will say what it has"};
-  if (auto reason = replaced_by(question); !reason.empty())
-    return {GateAction::fence, std::move(reason)};
-  if (const auto* peer = frozen_for_somebody(question))
-    return {GateAction::wait,
-            peer->name + (peer->in_turn ? " receives from nobody: a failover is at work"
-                                        : " receives from nobody, and not every node answers: a "
-                                          "failover may have promoted another")};
-  if (const auto* peer = follower_of_a_silent_node(question))
-    return {GateAction::wait, peer->name + " follows " + peer->follows +
-                                  ", which does not answer: it may be primary"};
-  if (lacks_what_peers_have(question))
-    return {
-        GateAction::fence,
-        "standbys of another node have confirmed what it does not have: it was promoted by hand"};
-  if (are_enough(question)) return {GateAction::open, "no other node knows of a newer primary"};
-  return {GateAction::wait,
-          std::to_string(words_that_count(question)) + " of " + std::to_string(question.nodes - 1) +
-              " other nodes answer and have data: too few to know that none was promoted"};
+    return {GateAction::wait, question.starting + " is just starting, and has not answered yet"};
+  return Gate(question).decide();
 }
 
 }  // namespace pgmahout::decide

@@ -79,16 +79,6 @@ std::vector<std::string> steps_of(const Evidence& evidence, const model::Node& n
 
 }  // namespace
 
-const model::Node* who_goes_back(const model::Cluster& cluster, const model::Reports& reports) {
-  for (const model::Node& node : cluster.nodes) {
-    const auto& report = reports.nodes.at(static_cast<std::size_t>(node.id));
-    // A server that streams is part of the cluster again, and its record is stale.
-    if (report && report->going_back && !(report->server && report->server->state.receiving))
-      return &node;
-  }
-  return nullptr;
-}
-
 GoingBackStage left_to_do(const model::Cluster& cluster, const model::Reports& reports,
                           const std::string& moment) {
   const auto* node = who_goes_back(cluster, reports);

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string>
 
+#include "decide/status/evidence.hpp"
 #include "model/change.hpp"
 #include "model/cluster.hpp"
 #include "model/node_report.hpp"
@@ -32,9 +33,5 @@ enum class GoingBackStage : std::uint8_t {
 /// Proposes to cancel a restore: its node becomes a standby of the primary again.
 [[nodiscard]] model::Proposal propose_to_stay(const model::Cluster& cluster,
                                               const model::Reports& reports);
-
-/// The node on which a restore was started, or null.
-[[nodiscard]] const model::Node* who_goes_back(const model::Cluster& cluster,
-                                               const model::Reports& reports);
 
 }  // namespace pgmahout::decide

@@ -8,13 +8,13 @@ namespace pgmahout::decide {
 
 namespace {
 
-// A WAL receiver that lost its primary tries again every wal_retrieve_retry_interval, a second.
+// A WAL receiver reconnects every wal_retrieve_retry_interval, which is one second.
 constexpr std::int64_t kToFindItAgainMs = 5000;
 
-// Longer than a failover keeps standbys from receiving.
+// Longer than a failover keeps standbys frozen.
 constexpr std::int64_t kToBeReplacedMs = 10000;
 
-// Longer than somebody who restarts it by hand needs to look at it.
+// Leaves time to an administrator who has just started the server by hand.
 constexpr std::int64_t kToComeHomeMs = 10000;
 
 bool several_lead(const MendQuestion& question) {
@@ -30,21 +30,19 @@ MendDecision because_of(const model::NodeState& primary, const MendQuestion& que
 }
 
 bool is_rejoined_at_once(const model::NodeState& primary, const MendQuestion& question) {
-  return question.replication.synchronous == model::Synchronous::off ||
-         question.replication.durability == model::Durability::preferred ||
-         primary.server->elected ||
+  return !question.replication.is_strict() || primary.server->elected ||
          keeps_its_standbys(primary, question.seen, question.replication);
 }
 
-// What was confirmed elsewhere is not undone here before everybody has said what it has: a failover
-// promotes with proof that nothing is missing, a hand without.
+// A promotion by hand has no proof that nothing is missing. So this node is not rewound to such a
+// primary before every node has answered.
 MendDecision rejoin(const model::NodeState& primary, const MendQuestion& question,
                     const std::string& why) {
   if (question.unheard.empty() || is_rejoined_at_once(primary, question))
     return because_of(primary, question, MendAction::rejoin, why);
   return {MendAction::nothing,
-          why + "; " + primary.name + " was promoted by hand: it is waited for " +
-              question.unheard + ", which may have confirmed what that one lacks",
+          why + "; " + primary.name + " was promoted by hand: waiting for " + question.unheard +
+              ", which may have confirmed commits that the primary lacks",
           primary.id};
 }
 
@@ -59,26 +57,26 @@ MendDecision decide_running(const model::ServerState& self, const model::NodeSta
   if (self.receiving && self.sender == primary.name)
     return {MendAction::follow, "it streams from " + primary.name, primary.id};
   if (self.in_turn && self.frozen)
-    return {MendAction::nothing, "it receives from nobody: a failover is at work", primary.id};
+    return {MendAction::nothing, "it is frozen: a failover is at work", primary.id};
   if (question.astray_ms < kToFindItAgainMs)
     return {MendAction::nothing, "it may find " + primary.name + " by itself", primary.id};
   return rejoin(primary, question, "it does not stream");
 }
 
-// A primary that was started without its service manager comes up in recovery, by the signal that
-// lies there for this, and nobody else knows that anything is wrong.
+// A primary that is started outside systemd comes up in recovery, because the guard keeps a
+// standby.signal in its directory. Only its own guard can notice that.
 MendDecision decide_leaderless(const model::NodeState& self, const MendQuestion& question) {
   const bool waits_for_nobody = self.server && self.server->frozen && !self.server->promoting;
   if (waits_for_nobody && question.led && question.leaderless_ms >= kToBeReplacedMs)
     return {MendAction::restart,
             "it was primary, runs in recovery and follows nobody, and no node is primary", -1};
-  // As long as it accepts writes their primary's gate stays shut, once that one has been fenced.
+  // While this node accepts writes, the rightful primary's gate stays shut.
   if (self.accepts_writes() && lacks_what_was_confirmed(self, question.seen, question.replication))
     return {MendAction::fence,
             "it was promoted by hand, and lacks what standbys have confirmed: their primary is "
             "waited for",
             -1};
-  // Each commit is acknowledged at once, and its successor is only out of sight.
+  // This node acknowledges commits alone, and its successor is only out of sight.
   if (self.accepts_writes() && is_left_behind(self, question.seen, question.replication))
     return {MendAction::fence, "it was left behind: another node is on a newer timeline", -1};
   return {MendAction::nothing, "no node is primary", -1};
@@ -107,13 +105,13 @@ MendDecision decide_place(const MendQuestion& question) {
 
 }  // namespace
 
-// Nobody would stop in order, with the machine, what runs outside of its service, and a start by
-// the service manager fails.
+// A server outside its systemd unit gets no clean shutdown with the machine, and makes a start of
+// the unit fail.
 MendDecision decide_mend(const MendQuestion& question) {
   auto decision = decide_place(question);
   const bool at_home = decision.action == MendAction::lead || decision.action == MendAction::follow;
   if (!at_home || question.outside_ms < kToComeHomeMs) return decision;
-  return {MendAction::restart, "it was started past its service", decision.primary};
+  return {MendAction::restart, "it was started outside its systemd unit", decision.primary};
 }
 
 }  // namespace pgmahout::decide

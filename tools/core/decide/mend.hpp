@@ -8,28 +8,28 @@
 
 namespace pgmahout::decide {
 
-/// A node that looks whether it is where it belongs.
+/// The facts by which a node checks its own place in the cluster.
 struct MendQuestion {
   model::Observation seen;  ///< all nodes, this one included
   model::Replication replication;
   int self = -1;
   bool fenced = false;  ///< its server stays down until it has rejoined
-  bool held = false;    ///< it is fenced by a person's wish
-  /// How long it has been seen neither as the present primary nor streaming from it.
+  bool held = false;    ///< an administrator has fenced it
+  /// For how long it has been neither the primary nor streaming from it.
   std::int64_t astray_ms = 0;
-  std::int64_t leaderless_ms = 0;  ///< since when no node has been primary
-  bool led = false;             ///< it was noted as primary on the timeline that its server is on
-  std::string unheard;          ///< a node that may know more than those that answer; empty: none
-  std::int64_t outside_ms = 0;  ///< since when its server has run without its service manager
+  std::int64_t leaderless_ms = 0;  ///< for how long no node has been primary
+  bool led = false;                ///< it has a primary record for its server's timeline
+  std::string unheard;             ///< a silent node that may know more; empty: none
+  std::int64_t outside_ms = 0;     ///< for how long its server has run outside systemd
 };
 
 enum class MendAction : std::uint8_t {
-  nothing,  ///< it is where it belongs, or nobody can tell yet where that is
-  lead,     ///< it is the present primary: it sees to the others
+  nothing,  ///< all is well, or the right step is not known yet
+  lead,     ///< it is the primary, and looks after the other nodes
   follow,   ///< it streams from the present primary
-  fence,    ///< it accepts writes beside the present primary: it is stopped, whatever the policy
-  rejoin,   ///< it is to be made a standby of the present primary
-  restart,  ///< it is stopped and started by the service manager, which asks the gate
+  fence,    ///< it writes beside the primary: stop it, whatever the policy
+  rejoin,   ///< make it a standby of the primary
+  restart,  ///< restart it through systemd, which runs the gate
 };
 
 struct MendDecision {
@@ -41,9 +41,10 @@ struct MendDecision {
   bool operator==(const MendDecision&) const = default;
 };
 
-/// What this node does next. A server that somebody stopped on purpose is left alone, one that is
-/// fenced is not; a standby that lost its primary gets the time to find it again by itself; one
-/// that is promoting itself is never disturbed.
+/// This node's next step.
+/// - A server that was stopped on purpose is left alone, a fenced one is rejoined.
+/// - A standby that lost its primary gets time to reconnect.
+/// - A promotion is never disturbed.
 [[nodiscard]] MendDecision decide_mend(const MendQuestion& question);
 
 }  // namespace pgmahout::decide

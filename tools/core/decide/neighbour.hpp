@@ -6,19 +6,19 @@ namespace pgmahout::decide {
 
 /// Another host of the cluster, as the guard hears it.
 struct Neighbour {
-  bool heard = false;          ///< ever, by this guard
+  bool heard = false;          ///< this guard has heard it at least once
   std::int64_t silent_ms = 0;  ///< since it was heard last
-  bool told_lost = false;      ///< what the watchdog of this node was told last
+  bool told_lost = false;      ///< the guard's last report to the watchdog
 };
 
 enum class WordOnNeighbour : std::uint8_t {
   none,
-  make_sure,  ///< it is called once more, in another way, before anything is said
-  found,      ///< the watchdog is told that it is back
+  make_sure,  ///< probe it by another method before reporting it as lost
+  found,      ///< report to the watchdog that it is back
 };
 
-/// What is to be said of it after so long a silence. A host that never answered is not judged: a
-/// firewall that drops our calls must not make a cluster of well nodes fall apart.
+/// The guard's next step about that host. A host that never answered is not judged: a firewall that
+/// drops pings must not break a healthy cluster apart.
 [[nodiscard]] WordOnNeighbour word_on(const Neighbour& neighbour, std::int64_t patience_ms);
 
 }  // namespace pgmahout::decide

@@ -6,11 +6,11 @@ namespace pgmahout::decide {
 
 namespace {
 
-// While there is no primary nothing is written that a standby could miss, and readers go on; but
-// one that alone has lost it falls behind.
+// Without a primary a standby misses nothing, so readers go on. The limit is for a standby that
+// alone has lost the primary and falls behind.
 constexpr std::int64_t kServesAlone = 60000;
 
-// Somebody may have promoted a second one by hand: nobody confirms its commits.
+// A second primary that was promoted by hand gets no clients: no standby confirms its commits.
 bool writes(const OwnServer& server, std::int64_t /*most_behind*/) {
   return server.is_primary && server.is_accepted;
 }

@@ -6,7 +6,7 @@ namespace pgmahout::decide {
 
 namespace {
 
-// Cuts off what a forsaken primary has written, or one that somebody promoted by hand.
+// Cuts off the WAL that a replaced primary, or one promoted by hand, has written.
 model::ServerState on_line(const std::optional<Line>& line, model::ServerState server) {
   if (!line) return server;
   auto& own = server.history.ancestors;

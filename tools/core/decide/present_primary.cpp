@@ -1,6 +1,11 @@
 #include "decide/present_primary.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
+
+#include "decide/refuse.hpp"
 
 namespace pgmahout::decide {
 
@@ -14,45 +19,61 @@ bool left_behind_by(const NodeState& node, const NodeState& other) {
              model::Lineage::unknown;
 }
 
-// Two promotions that took one number, of which one may have been by hand.
+// Two promotions took the same timeline number. One of them may have been made by hand.
 bool rivals(const NodeState& one, const NodeState& other) {
   return one.id != other.id && other.accepts_writes() &&
          one.server->timeline == other.server->timeline;
 }
 
-bool confirmations_prove_something(const model::Replication& replication) {
-  return replication.synchronous != model::Synchronous::off &&
-         replication.durability == model::Durability::required;
+// Whether the test holds for as many standbys as confirm a commit.
+template <typename Test>
+bool enough_standbys(const model::Observation& observation, const model::Replication& replication,
+                     const Test& test) {
+  const auto count = std::ranges::count_if(observation.nodes, [&](const NodeState& node) {
+    return node.is_standby() && test(*node.server);
+  });
+  return replication.is_strict() && count >= replication.confirmations;
+}
+
+std::string silent_nodes_with_reasons(const model::Observation& observation) {
+  std::vector<std::string> silent;
+  for (const auto& node : observation.nodes)
+    if (node.silence) silent.push_back(node.name + " (" + node.silence->what + ")");
+  return fmt::format("{}", fmt::join(silent, ", "));
 }
 
 }  // namespace
 
 bool keeps_its_standbys(const NodeState& primary, const model::Observation& observation,
                         const model::Replication& replication) {
-  if (!primary.accepts_writes() || !confirmations_prove_something(replication)) return false;
-  const auto followers = std::ranges::count_if(observation.nodes, [&](const NodeState& node) {
-    return node.is_standby() && !node.server->promoting &&
-           node.server->timeline <= primary.server->timeline &&
-           node.server->follows == primary.name;
-  });
-  return followers >= replication.confirmations;
+  return primary.accepts_writes() &&
+         enough_standbys(observation, replication, [&](const model::ServerState& standby) {
+           return !standby.promoting && standby.timeline <= primary.server->timeline &&
+                  standby.follows == primary.name;
+         });
+}
+
+bool was_confirmed_last(const NodeState& node, const model::Observation& observation,
+                        const model::Replication& replication) {
+  return node.server &&
+         enough_standbys(observation, replication, [&](const model::ServerState& standby) {
+           return standby.timeline <= node.server->timeline && standby.confirmed_to() == node.name;
+         });
 }
 
 bool lacks_what_was_confirmed(const NodeState& node, const model::Observation& observation,
                               const model::Replication& replication) {
-  if (!node.server || !confirmations_prove_something(replication)) return false;
-  const auto ahead = std::ranges::count_if(observation.nodes, [&](const NodeState& other) {
-    return other.is_standby() && !other.server->confirmed_to().empty() &&
-           other.server->confirmed_to() != node.name &&
-           lineage_of(other.server->position(), other.server->history, node.server->history) ==
-               model::Lineage::diverged;
-  });
-  return ahead >= replication.confirmations;
+  return node.server &&
+         enough_standbys(observation, replication, [&](const model::ServerState& standby) {
+           return !standby.confirmed_to().empty() && standby.confirmed_to() != node.name &&
+                  lineage_of(standby.position(), standby.history, node.server->history) ==
+                      model::Lineage::diverged;
+         });
 }
 
 bool is_left_behind(const NodeState& node, const model::Observation& observation,
                     const model::Replication& replication) {
-  if (!node.server || confirmations_prove_something(replication)) return false;
+  if (!node.server || replication.is_strict()) return false;
   return std::ranges::any_of(observation.nodes, [&](const NodeState& other) {
     return other.id != node.id && left_behind_by(node, other);
   });
@@ -77,6 +98,38 @@ const NodeState* present_primary(const model::Observation& observation,
   for (const auto& node : observation.nodes)
     if (node.id != lost_id && is_present_primary(node, observation, replication)) return &node;
   return nullptr;
+}
+
+std::vector<std::string> writer_names(const model::Observation& observation) {
+  std::vector<std::string> names;
+  for (const auto& node : observation.nodes)
+    if (node.accepts_writes()) names.push_back(node.name);
+  return names;
+}
+
+model::Result<std::string> sole_primary(const model::Observation& observation,
+                                        const model::Replication& replication,
+                                        const std::string& wanted) {
+  const auto writers = writer_names(observation);
+  const auto silent = silent_nodes_with_reasons(observation);
+  if (writers.size() > 1)
+    return refuse(fmt::format("several nodes accept writes: {}", fmt::join(writers, ", ")),
+                  "each has data of its own; see pgmahout status, and fence the wrong one first");
+  if (writers.empty())
+    return refuse(
+        "no node is primary" + (silent.empty() ? "" : "; these did not answer: " + silent),
+        "start the primary, or bring the silent nodes back");
+  const auto& name = writers.front();
+  if (present_primary(observation, replication) == nullptr)
+    return refuse(name + " accepts writes, but other nodes have WAL that it lacks",
+                  "it is not the rightful primary; see pgmahout diagnose --all");
+  if (!wanted.empty() && name != wanted)
+    return refuse(wanted + " is not the primary: " + name + " is",
+                  "leave --from out, or name " + name);
+  if (wanted.empty() && !silent.empty())
+    return refuse("a node that does not answer may be primary too: " + silent,
+                  "bring it back, or name the node to copy from: --from " + name);
+  return name;
 }
 
 }  // namespace pgmahout::decide

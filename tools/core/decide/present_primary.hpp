@@ -1,45 +1,66 @@
 #pragma once
 
+#include <string>
+#include <vector>
+
 #include "model/node_state.hpp"
 #include "model/replication.hpp"
 
+// Which node is the primary. The gate, failover, rejoin, clone, backups and status all ask here.
+//
+// The proofs use N for the number of standbys, W for the number that confirm each commit, and R for
+// the number that a failover has frozen. Under strict replication a failover promotes only if
+// R + W > N. So fewer than W standbys still follow a primary that a failover has replaced.
+
 namespace pgmahout::decide {
 
-/// Whether enough standbys for a confirmed commit are still told to follow this primary. No
-/// failover that could prove that nothing is lost has replaced it then: such a one has told so many
-/// standbys to follow nobody before it promoted that too few are left (R + W > N). Whoever is on a
-/// newer timeline was promoted by hand, and never had what clients were told of since. False where
-/// confirmations prove nothing.
+/// Whether W standbys still follow this primary. Then no failover has replaced it, and a node on a
+/// newer timeline was promoted by hand. False unless replication is strict.
 [[nodiscard]] bool keeps_its_standbys(const model::NodeState& primary,
                                       const model::Observation& observation,
                                       const model::Replication& replication);
 
-/// Whether so many standbys as confirm a commit are told to follow somebody else and went on past
-/// the place where this node's timeline begins: clients may have been told of what it does not
-/// have. It was promoted by hand, for a failover that could prove that nothing is lost leaves too
-/// few of them. False where confirmations prove nothing.
+/// Whether W standbys confirmed this node's commits last. Frozen standbys count too, so this does
+/// not prove that no other node was promoted. False unless replication is strict.
+[[nodiscard]] bool was_confirmed_last(const model::NodeState& node,
+                                      const model::Observation& observation,
+                                      const model::Replication& replication);
+
+/// Whether W standbys of another primary have WAL beyond the start of this node's timeline. Then
+/// this node was promoted by hand, and may lack acknowledged commits. False unless replication is
+/// strict.
 [[nodiscard]] bool lacks_what_was_confirmed(const model::NodeState& node,
                                             const model::Observation& observation,
                                             const model::Replication& replication);
 
-/// Whether another node that answers is on a newer timeline that this node's does not lead to, and
-/// confirmations prove nothing that would speak against it: whoever is on that one is the cluster.
+/// Whether another node is on a newer timeline than this one. False under strict replication, where
+/// the standbys decide instead of the timeline.
 [[nodiscard]] bool is_left_behind(const model::NodeState& node,
                                   const model::Observation& observation,
                                   const model::Replication& replication);
 
-/// Whether this node accepts writes and is nobody's old primary: no other node that answers is on
-/// a newer timeline that its own does not lead to, or that one has lost against the standbys that
-/// this node keeps; nobody on an older one, or on another of the same number, keeps its standbys
-/// while this node does not; and it lacks nothing that was confirmed, or has as many confirmers
-/// itself.
+/// Whether this node accepts writes and is the rightful primary. It is not if:
+/// - it lacks confirmed commits, and does not keep its standbys;
+/// - another node is on a newer timeline, unless this node keeps its standbys and the other does
+///   not;
+/// - another writer, on an older timeline or on one of the same number, keeps its standbys and this
+///   node does not.
 [[nodiscard]] bool is_present_primary(const model::NodeState& node,
                                       const model::Observation& observation,
                                       const model::Replication& replication);
 
-/// The present primary when it is another than the lost node, or null.
+/// The first rightful primary other than the lost node, or null.
 [[nodiscard]] const model::NodeState* present_primary(const model::Observation& observation,
                                                       const model::Replication& replication,
                                                       int lost_id = -1);
+
+/// The names of all nodes that accept writes, rightfully or not.
+[[nodiscard]] std::vector<std::string> writer_names(const model::Observation& observation);
+
+/// The node to copy data from: the rightful primary, if it is the only writer. A silent node may be
+/// a writer too, so it causes a refusal unless `wanted` names the primary.
+[[nodiscard]] model::Result<std::string> sole_primary(const model::Observation& observation,
+                                                      const model::Replication& replication,
+                                                      const std::string& wanted);
 
 }  // namespace pgmahout::decide

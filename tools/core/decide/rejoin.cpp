@@ -42,8 +42,7 @@ bool is_rival(const RejoinFacts& facts) {
   return on_its_timeline(facts) && lineage(facts) == model::Lineage::unknown;
 }
 
-// Of a stopped one that is not known: what pg_rewind has just copied may not have been written by
-// the primary yet.
+// Unknown for a stopped server: pg_rewind may have copied WAL that the primary has not flushed yet.
 bool is_ahead(const RejoinFacts& facts) {
   return facts.server && on_its_timeline(facts) && position_of(facts).lsn > facts.primary.write;
 }
@@ -68,7 +67,7 @@ Decision copy(const RejoinFacts& facts, const std::string& why) {
                 "look at it; to throw its data away: pgmahout clone, with --replace");
 }
 
-// Where nothing diverged: as it is, or afresh.
+// For a node that has not diverged.
 Decision follow(const RejoinFacts& facts, RejoinAction action, std::string reason) {
   if (!facts.wal_is_gone) return decision(action, std::move(reason));
   return copy(facts, facts.primary_name + " does not have the WAL any more that it needs next");
@@ -76,23 +75,22 @@ Decision follow(const RejoinFacts& facts, RejoinAction action, std::string reaso
 
 // Why pg_rewind cannot help, or empty.
 std::string no_way_to_rewind(const RejoinFacts& facts) {
-  if (facts.rewind_cut_off) return "an earlier rewind did not come to its end";
+  if (facts.rewind_cut_off) return "an earlier rewind was interrupted";
   if (facts.rewind_failed) return "it could not be rewound";
   if (facts.unused_copy) return "it is a copy of WAL that the primary does not have";
   if (is_rival(facts)) return "another promotion took the primary's timeline for itself here";
   if (on_its_timeline(facts)) return "it is ahead of the primary on the primary's own timeline";
   if (!facts.control->checksums && !facts.control->hint_bits_logged)
-    return "it has neither data checksums nor wal_log_hints, without which nothing is rewound";
+    return "it has neither data checksums nor wal_log_hints, and pg_rewind needs one of them";
   return "";
 }
 
-// A former primary that crashed may have ended just where the new one began; only pg_rewind can
-// tell.
+// A crashed primary may have ended exactly at the fork. Only pg_rewind can tell.
 Decision about_diverged(const RejoinFacts& facts) {
   const std::string what = "it came to " + where(position_of(facts)) +
                            (lineage(facts) == model::Lineage::ancestor
                                 ? " as a primary"
-                                : ", which is not on " + facts.primary_name + "'s way");
+                                : ", which is not in " + facts.primary_name + "'s history");
   if (facts.policy == model::Rejoin::manual)
     return refuse(what + ", and pgmahout_rejoin is manual",
                   "look at what it has; then let it be rewound or copied afresh");
@@ -118,7 +116,8 @@ Decision about_writable(const RejoinFacts& facts) {
 
 Decision about_running(const RejoinFacts& facts) {
   if (facts.server->promoting)
-    return refuse("it has been told to promote itself", "see who told it, and wait for the end");
+    return refuse("it has been told to promote itself",
+                  "find out who ordered that, and wait until it is done");
   if (streams_from_it(facts))
     return decision(RejoinAction::nothing, "it streams from " + facts.primary_name);
   if (can_follow(facts))
@@ -127,9 +126,8 @@ Decision about_running(const RejoinFacts& facts) {
   return about_diverged(facts);
 }
 
-// A copy's control file tells the state of the server that it was made of. A primary that was shut
-// down in order ends with its checkpoint, and wrote no page of which the WAL lies behind it: after
-// a planned change there is nothing to undo.
+// A copy's control file shows the state of its source. A clean shutdown ends with a checkpoint and
+// leaves no page newer than that, so after a planned change there is nothing to undo.
 Decision about_stopped(const RejoinFacts& facts) {
   if (facts.control->was_standby || facts.unused_copy) {
     if (can_follow(facts))
@@ -161,7 +159,7 @@ Decision about_cluster(const RejoinFacts& facts) {
     return refuse("it is on timeline " + std::to_string(position_of(facts).timeline.number) +
                       ", and " + facts.primary_name + " only on " +
                       std::to_string(facts.primary.timeline.number),
-                  "somebody was promoted since: name the newest primary");
+                  "another node was promoted since: name the newest primary");
   if (facts.server && !facts.server->in_recovery) return about_writable(facts);
   if (facts.rewind_cut_off) return about_diverged(facts);
   return facts.server ? about_running(facts) : about_stopped(facts);
@@ -172,7 +170,7 @@ Decision about_cluster(const RejoinFacts& facts) {
 model::Result<RejoinDecision> decide_rejoin(const RejoinFacts& facts) {
   if (facts.primary.in_recovery)
     return refuse(facts.primary_name + " is in recovery: it is no primary",
-                  "name the primary, or promote somebody first");
+                  "name the primary, or promote a standby first");
   if (facts.other_files)
     return refuse("the data directory holds files, but no database cluster",
                   "look at them, and move them away by hand");

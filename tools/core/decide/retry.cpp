@@ -17,7 +17,7 @@ Nodes silent_nodes(const model::Observation& seen) {
   return silent;
 }
 
-// A failover has left its standbys frozen, and they know whose they were.
+// Standbys that a failover left frozen remember their primary.
 std::optional<int> silent_and_left(const model::Observation& seen) {
   for (const auto& silent : silent_nodes(seen))
     for (const auto& node : seen.nodes)

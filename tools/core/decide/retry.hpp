@@ -12,9 +12,12 @@ struct RetryQuestion {
   int self = -1;
 };
 
-/// The failover to try again: of the silent node that the standbys follow, for that one was
-/// promoted last, of the only silent node, or of this one. Or nothing: somebody is primary, or no
-/// standby answers, or several nodes are silent and nobody can say which of them was primary.
+/// The failover to try again. The lost node is the first of these that exists:
+/// - the silent node that the standbys follow;
+/// - the only silent node;
+/// - the silent node that frozen standbys followed;
+/// - this node, if its server is silent.
+/// Nothing if a node accepts writes or no standby answers.
 [[nodiscard]] std::optional<PgpoolCall> failover_to_retry(const RetryQuestion& question);
 
 }  // namespace pgmahout::decide

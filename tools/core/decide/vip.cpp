@@ -7,7 +7,7 @@ namespace pgmahout::decide {
 namespace {
 
 constexpr std::int64_t kToTidyUp = 2000;
-// Three times of what an election takes.
+// Three times the length of an election.
 constexpr std::int64_t kToElect = 20000;
 
 }  // namespace
@@ -21,7 +21,7 @@ bool vip_is_taken_away(const VipQuestion& question) {
   return vip_was_left_behind(question) && question.ms > (may_be_elected ? kToElect : kToTidyUp);
 }
 
-// Of two with one priority the one that started first is elected, which nobody knows here.
+// Among equal priorities the oldest watchdog wins. The guard does not know their ages.
 bool will_lead(int node, std::span<const Candidate> candidates) {
   const auto self = std::ranges::find(candidates, node, &Candidate::node);
   if (self == candidates.end() || self->gone) return false;

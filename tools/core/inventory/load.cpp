@@ -6,7 +6,6 @@
 #include <tuple>
 
 #include "inventory/bind.hpp"
-#include "inventory/description.hpp"
 #include "inventory/facts.hpp"
 #include "inventory/file.hpp"
 #include "inventory/home.hpp"
@@ -131,14 +130,6 @@ std::expected<model::Cluster, model::Errors> load_cluster(const LoadOptions& opt
   auto loaded = load(options);
   if (!loaded) return std::unexpected(std::move(loaded.error()));
   return std::move(loaded->cluster);
-}
-
-model::Result<model::Cluster> load_description(const std::filesystem::path& path) {
-  const auto text = read_file(path);
-  if (!text) return std::unexpected(text.error());
-  auto cluster = model::from_json(model::parse_json(*text));
-  if (!cluster) cluster.error().where = model::SourcePosition{path.string()};
-  return cluster;
 }
 
 }  // namespace pgmahout::inventory

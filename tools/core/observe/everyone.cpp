@@ -8,14 +8,10 @@
 
 namespace pgmahout::observe {
 
-namespace {
-
 std::string name_at(const model::Cluster& cluster, const std::string& address) {
   const auto found = std::ranges::find(cluster.nodes, address, &model::Node::address);
   return found == cluster.nodes.end() ? "" : found->name;
 }
-
-}  // namespace
 
 model::NodeState node_state(const model::Cluster& cluster, const model::Node& node,
                             const model::Result<model::ServerState>& answer) {
@@ -29,14 +25,6 @@ model::NodeState node_state(const model::Cluster& cluster, const model::Node& no
   seen.server->follows = name_at(cluster, answer->follows_host);
   seen.server->followed = name_at(cluster, answer->followed_host);
   return seen;
-}
-
-model::Observation ask_everyone(const Everyone& everyone) {
-  return {ports::at_once(everyone.crew, everyone.cluster.nodes, [&](const model::Node& node) {
-    return node_state(
-        everyone.cluster, node,
-        ask_server(everyone.sql, everyone.target_of(node), everyone.deadline_of(node)));
-  })};
 }
 
 std::string out_of_reach(const model::Observation& seen) {

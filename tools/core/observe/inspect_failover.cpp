@@ -1,5 +1,5 @@
-#include "inventory/description.hpp"
 #include "model/pause.hpp"
+#include "observe/description.hpp"
 #include "observe/inspect_parts.hpp"
 #include "ports/files.hpp"
 #include "settings/timers.hpp"
@@ -15,7 +15,7 @@ std::string inspect_pause(const model::Layout& layout) {
 }
 
 model::Result<model::GuardTimers> inspect_guard_timers(const model::Layout& layout) {
-  const auto cluster = inventory::load_description(layout.etc + "/cluster.json");
+  const auto cluster = load_description(layout.etc + "/cluster.json");
   if (!cluster) return std::unexpected(cluster.error());
   const auto timers = settings::effective_timers(*cluster);
   if (!timers) return std::unexpected(timers.error());

@@ -1,7 +1,7 @@
 #include "observe/report_json.hpp"
 
+#include "model/json.hpp"
 #include "observe/json_codec.hpp"
-#include "observe/ways_json.hpp"
 
 namespace pgmahout::model {
 
@@ -33,75 +33,131 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(NodeReport, agent_version, postmaster, server
 
 namespace pgmahout::observe {
 
-nlohmann::json report_to_json(const model::NodeReport& report) {
-  nlohmann::json document = report;
-  document["ways"] = report.ways;
-  document["keeps_out"] = report.keeps_out;
-  if (!report.settings.empty()) document["settings"] = report.settings;
-  if (report.certificate_days) document["certificate_days"] = *report.certificate_days;
-  if (report.backup) document["backup"] = *report.backup;
-  if (report.trial) document["trial"] = *report.trial;
-  if (report.going_back) document["going_back"] = *report.going_back;
-  if (report.server) document["in_clear"] = report.server->in_clear;
-  if (report.pool_free) document["pool_free"] = *report.pool_free;
-  if (report.last_change && report.last_change->gap_ms)
-    document["last_gap_ms"] = *report.last_change->gap_ms;
-  return document;
-}
-
 namespace {
 
-// Older agents omit some parts.
-template <typename Part>
-model::Result<void> take_if_there(const nlohmann::json& document, const char* name,
-                                  std::optional<Part>& part) {
-  if (!document.contains(name)) return {};
-  auto read = read_part<Part>(document[name]);
-  if (!read) return std::unexpected(read.error());
-  part = *std::move(read);
-  return {};
+// The parts of a report that came after version 1 of the protocol. An older agent omits them. Both
+// directions use this list, so a new part is one line here.
+template <typename Report, typename Visit>
+void each_later_part(Report& report, const Visit& visit) {
+  visit("ways", report.ways);
+  visit("keeps_out", report.keeps_out);
+  visit("settings", report.settings);
+  visit("certificate_days", report.certificate_days);
+  visit("backup", report.backup);
+  visit("trial", report.trial);
+  visit("going_back", report.going_back);
+  visit("pool_free", report.pool_free);
+  if (report.server) visit("in_clear", report.server->in_clear);
+  if (report.last_change) visit("last_gap_ms", report.last_change->gap_ms);
+}
+
+template <typename Value>
+Value exact_field(const nlohmann::json& answer, const char* name) {
+  auto value = model::exactly<Value>(answer.at(name));
+  if (!value) throw std::out_of_range(std::string(name) + " has the wrong type or range");
+  return *std::move(value);
+}
+
+template <typename Value>
+Value exact_field_if_any(const nlohmann::json& answer, const char* name) {
+  return answer.contains(name) ? exact_field<Value>(answer, name) : Value{};
+}
+
+// Version 1 of the protocol has only these fields of a running server. They lack its lineage.
+model::ServerState first_fields_of(const nlohmann::json& answer) {
+  return {.in_recovery = answer.at("in_recovery"),
+          .system_identifier = answer.at("system_identifier"),
+          .timeline = {exact_field<std::uint32_t>(answer, "timeline")},
+          .write = answer.at("write_lsn"),
+          .receive = answer.at("receive_lsn"),
+          .replay = answer.at("replay_lsn"),
+          .receiving = answer.at("receiving"),
+          .sender_host = answer.at("sender_host"),
+          .sender_port = exact_field<int>(answer, "sender_port")};
+}
+
+model::StoppedServer stopped_server_of(const nlohmann::json& answer) {
+  model::StoppedServer server{
+      .has_data = exact_field_if_any<bool>(answer, "has_data"),
+      .standby_signal = exact_field_if_any<bool>(answer, "standby_signal"),
+      .fenced = exact_field_if_any<bool>(answer, "fenced"),
+      .timeline = {exact_field_if_any<std::uint32_t>(answer, "timeline")},
+      .follows_host = exact_field_if_any<std::string>(answer, "follows_host")};
+  if (answer.contains("system_identifier"))
+    server.system_identifier = answer["system_identifier"].get<model::SystemIdentifier>();
+  return server;
+}
+
+// Gives read_part() a type for the answer of "observe".
+struct ServerAnswer {
+  model::NodeState node;
+};
+
+void from_json(const nlohmann::json& answer, ServerAnswer& to) {
+  if (!exact_field<bool>(answer, "running"))
+    to.node.stopped = stopped_server_of(answer);
+  else if (answer.contains("state"))
+    to.node.server = answer["state"].get<model::ServerState>();
+  else
+    to.node.server = first_fields_of(answer);
+}
+
+struct ReportAnswer {
+  model::NodeReport report;
+};
+
+void from_json(const nlohmann::json& answer, ReportAnswer& to) {
+  answer.get_to(to.report);
+  each_later_part(to.report, [&](const char* name, auto& part) {
+    if (answer.contains(name)) answer[name].get_to(part);
+  });
 }
 
 }  // namespace
 
-// The oldest agents report no connectivity checks ("ways"), and somewhat newer ones nothing about
-// encryption.
+nlohmann::json server_to_json(const model::ServerState& state) {
+  return {{"running", true},
+          {"in_recovery", state.in_recovery},
+          {"system_identifier", state.system_identifier},
+          {"timeline", state.timeline.number},
+          {"write_lsn", state.write},
+          {"receive_lsn", state.receive},
+          {"replay_lsn", state.replay},
+          {"receiving", state.receiving},
+          {"sender_host", state.sender_host},
+          {"sender_port", state.sender_port},
+          {"state", state}};
+}
+
+nlohmann::json server_to_json(const model::StoppedServer& server) {
+  nlohmann::json answer{{"running", false},
+                        {"has_data", server.has_data},
+                        {"standby_signal", server.standby_signal},
+                        {"fenced", server.fenced}};
+  if (server.system_identifier) answer["system_identifier"] = *server.system_identifier;
+  if (server.timeline.number != 0) answer["timeline"] = server.timeline.number;
+  if (server.standby_signal) answer["follows_host"] = server.follows_host;
+  return answer;
+}
+
+model::Result<model::NodeState> server_from_json(const nlohmann::json& document) {
+  auto answer = read_part<ServerAnswer>(document);
+  if (!answer) return std::unexpected(answer.error());
+  return std::move(answer->node);
+}
+
+nlohmann::json report_to_json(const model::NodeReport& report) {
+  nlohmann::json document = report;
+  each_later_part(report, [&](const char* name, const auto& part) {
+    if (nlohmann::json value = part; !value.is_null()) document[name] = std::move(value);
+  });
+  return document;
+}
+
 model::Result<model::NodeReport> report_from_json(const nlohmann::json& document) {
-  auto report = read_part<model::NodeReport>(document);
-  if (!report) return report;
-  auto settings =
-      read_part<decltype(report->settings)>(document.value("settings", nlohmann::json::object()));
-  if (!settings) return std::unexpected(settings.error());
-  report->settings = *std::move(settings);
-  if (!document.contains("ways")) return report;
-  auto ways = ways_from_json(document["ways"]);
-  if (!ways) return std::unexpected(ways.error());
-  auto keeps_out =
-      read_part<std::vector<std::string>>(document.value("keeps_out", nlohmann::json::array()));
-  if (!keeps_out) return std::unexpected(keeps_out.error());
-  if (document.contains("certificate_days")) {
-    const auto days = read_part<std::int64_t>(document["certificate_days"]);
-    if (!days) return std::unexpected(days.error());
-    report->certificate_days = *days;
-  }
-  if (auto done = take_if_there(document, "backup", report->backup); !done)
-    return std::unexpected(done.error());
-  if (auto done = take_if_there(document, "trial", report->trial); !done)
-    return std::unexpected(done.error());
-  if (auto done = take_if_there(document, "going_back", report->going_back); !done)
-    return std::unexpected(done.error());
-  if (auto done = take_if_there(document, "pool_free", report->pool_free); !done)
-    return std::unexpected(done.error());
-  if (report->last_change)
-    if (auto done = take_if_there(document, "last_gap_ms", report->last_change->gap_ms); !done)
-      return std::unexpected(done.error());
-  auto in_clear =
-      read_part<std::vector<std::string>>(document.value("in_clear", nlohmann::json::array()));
-  if (!in_clear) return std::unexpected(in_clear.error());
-  if (report->server) report->server->in_clear = std::move(*in_clear);
-  report->ways = std::move(*ways);
-  report->keeps_out = std::move(*keeps_out);
-  return report;
+  auto answer = read_part<ReportAnswer>(document);
+  if (!answer) return std::unexpected(answer.error());
+  return std::move(answer->report);
 }
 
 nlohmann::json beliefs_to_json(const model::Beliefs& beliefs) { return {{"beliefs", beliefs}}; }

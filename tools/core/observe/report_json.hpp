@@ -6,6 +6,13 @@
 
 namespace pgmahout::observe {
 
+/// The agent's answer to "observe", for a running and for a stopped server.
+[[nodiscard]] nlohmann::json server_to_json(const model::ServerState& state);
+[[nodiscard]] nlohmann::json server_to_json(const model::StoppedServer& server);
+
+/// Reads either into `server` or `stopped` of a node without a name.
+[[nodiscard]] model::Result<model::NodeState> server_from_json(const nlohmann::json& document);
+
 /// A node's status report, as its agent sends it. It holds no secret.
 [[nodiscard]] nlohmann::json report_to_json(const model::NodeReport& report);
 

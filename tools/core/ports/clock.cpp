@@ -1,5 +1,7 @@
 #include "ports/clock.hpp"
 
+#include <fmt/chrono.h>
+
 #include <algorithm>
 #include <condition_variable>
 #include <ctime>
@@ -58,5 +60,14 @@ int Deadline::poll_timeout() const {
   constexpr Duration kNoticeStop{100};
   return static_cast<int>(std::min(remaining(), kNoticeStop).count());
 }
+
+std::string timestamp(std::chrono::system_clock::time_point time) {
+  const auto whole = std::chrono::floor<std::chrono::seconds>(time);
+  const auto rest = std::chrono::duration_cast<std::chrono::milliseconds>(time - whole);
+  return fmt::format("{:%FT%T}.{:03}Z", fmt::gmtime(std::chrono::system_clock::to_time_t(whole)),
+                     rest.count());
+}
+
+std::string timestamp(const Clock& clock) { return timestamp(clock.wall_time()); }
 
 }  // namespace pgmahout::ports

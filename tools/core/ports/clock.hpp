@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <stop_token>
+#include <string>
 
 namespace pgmahout::ports {
 
@@ -68,5 +69,11 @@ template <typename Done>
   }
   return true;
 }
+
+/// Formats a time as "2026-03-01T12:00:00.123Z", which sorts chronologically.
+[[nodiscard]] std::string timestamp(std::chrono::system_clock::time_point time);
+
+/// The current wall-clock time in the same format.
+[[nodiscard]] std::string timestamp(const Clock& clock);
 
 }  // namespace pgmahout::ports

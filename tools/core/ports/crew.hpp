@@ -2,7 +2,9 @@
 
 #include <functional>
 #include <iterator>
+#include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace pgmahout::ports {
@@ -38,6 +40,16 @@ template <typename Items, typename Function>
   std::vector<Answer> answers;
   for (auto& each : slots) answers.push_back(std::move(*each));
   return answers;
+}
+
+/// The same, with the results by the items' names.
+template <typename Items, typename Function>
+[[nodiscard]] auto at_once_by_name(Crew& crew, const Items& items, const Function& function) {
+  auto answers = at_once(crew, items, function);
+  std::map<std::string, typename decltype(answers)::value_type> by_name;
+  auto answer = answers.begin();
+  for (const auto& item : items) by_name.emplace(item.name, std::move(*answer++));
+  return by_name;
 }
 
 }  // namespace pgmahout::ports

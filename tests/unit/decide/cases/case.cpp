@@ -37,6 +37,7 @@ void hold_questions_to_facts(const fs::path& folder, const Case& read) {
   const bool asks_pgpool = !expected.failover.empty() || expected.asks_elect;
   agree(folder, asks_pgpool, seen.pgpool.has_value(), "pgpool");
   if (seen.stopped_at) agree(folder, expected.asks_elect, true, "stopped_at");
+  agree(folder, expected.veto.has_value(), seen.run.has_value(), "run");
   agree(folder, !expected.gate.empty(), seen.gate.has_value(), "gate");
   agree(folder, expected.may_be_replaced.has_value(), seen.contact.has_value(), "contact");
   agree(folder, !expected.rejoin.empty(), seen.rejoin.has_value(), "rejoin");
@@ -66,12 +67,14 @@ void read_elect(Fields& fields, const Scene& scene, Expected& expected) {
   expected.loss = word_of(fields, "loss", {"none", "unknown", "certain"});
   if (!expected.elect.empty() && expected.loss.empty())
     throw fields.at("elect", "a promotion states its loss");
+  if (!expected.elect.empty() && fields.has("veto")) expected.veto = fields.flag("veto");
 }
 
 void read_says(Fields& fields, Expected& expected) {
   if (!fields.has("says")) return;
   auto says = fields.below("says");
-  for (const auto* question : {"failover", "elect", "excluded", "loss", "gate", "rejoin"})
+  for (const auto* question :
+       {"failover", "elect", "excluded", "loss", "veto", "copy_from", "gate", "rejoin"})
     if (says.has(question)) expected.says[question] = says.list(question);
   says.done();
 }
@@ -104,6 +107,9 @@ Expected read_expected(Fields fields, const Scene& scene) {
   expected.present = word_of(fields, "present", scene.nodes);
   expected.orderly = fields.flag("orderly");
   read_elect(fields, scene, expected);
+  auto sources = scene.nodes;
+  sources.emplace_back("refused");
+  expected.copy_from = word_of(fields, "copy_from", sources);
   expected.gate = word_of(fields, "gate", {"open", "wait", "fence", "stay"});
   if (fields.has("may_be_replaced")) expected.may_be_replaced = fields.flag("may_be_replaced");
   expected.rejoin = word_of(fields, "rejoin",

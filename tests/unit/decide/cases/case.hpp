@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,12 +25,22 @@ struct Scene {
   [[nodiscard]] int id_of(const std::string& name) const;  ///< -1: none of them
 };
 
+/// What a failover has learned between its first observation and its election.
+struct Run {
+  std::set<int> silent_hosts;
+  std::set<int> unfrozen;
+  std::set<int> fell_silent;
+  std::string just_started;
+  bool lost_is_fenced = false;
+  bool lost_was_fenced_before = false;
+};
+
 /// observation.yml: what the nodes and Pgpool-II say, and what the questions are about.
 struct Seen {
   model::Observation nodes;
-  std::vector<decide::PeerWord> words;  ///< what each node would say to one that wants to start
   std::optional<decide::PgpoolCall> pgpool;
   std::optional<model::WalPosition> stopped_at;  ///< the old primary, in order
+  std::optional<Run> run;
   std::optional<decide::GateQuestion> gate;
   std::optional<decide::Contact> contact;
   std::optional<decide::RejoinFacts> rejoin;
@@ -45,6 +56,8 @@ struct Expected {
   std::vector<std::string> elect;  ///< empty: nobody is promoted
   std::vector<std::string> excluded;
   std::string loss;
+  std::optional<bool> veto;
+  std::string copy_from;
   std::string gate;
   std::optional<bool> may_be_replaced;
   std::string rejoin;

@@ -64,21 +64,16 @@ model::ServerState read_server(Fields& fields, const Scene& scene) {
   return state;
 }
 
-decide::PeerWord word_of(const Scene& scene, const std::string& name,
-                         const model::ServerState& state) {
-  std::string follows;
-  for (const auto& node : scene.nodes)
-    if (address_of(scene, node) == state.follows_host) follows = node;
-  return {.name = name,
-          .has_cluster = true,
-          .is_primary = !state.in_recovery,
-          .frozen = state.frozen || state.promoting,
-          .in_turn = state.in_turn || state.promoting,
-          .timeline = state.timeline,
-          .follows = follows,
-          .followed = state.followed,
-          .position = state.in_recovery ? state.position() : model::WalPosition{},
-          .history = state.history};
+model::StoppedServer read_stopped(Fields& fields, const Scene& scene) {
+  if (!fields.has("stopped")) {
+    if (!fields.flag("empty")) throw fields.at("empty", "only true says something");
+    return {};
+  }
+  return {.system_identifier = identifier_in(fields),
+          .has_data = true,
+          .fenced = fields.flag("fenced"),
+          .timeline = timeline_in(fields, "stopped"),
+          .follows = fields.has("follows") ? node_name(fields, "follows", scene) : ""};
 }
 
 // One of: silent (why), stopped (its timeline), empty, primary (LSN), standby (LSN received).
@@ -92,16 +87,9 @@ void read_node(Fields fields, const std::string& name, const Scene& scene, Seen&
     node.silence = model::Error{.kind = model::ErrorKind::no_answer, .what = fields.text("silent")};
   } else if (fields.has("stopped") || fields.has("empty")) {
     node.silence = model::Error{.what = "Connection refused"};
-    const bool has_data = fields.has("stopped");
-    seen.words.push_back(
-        {.name = name,
-         .has_cluster = has_data,
-         .fenced = fields.flag("fenced"),
-         .timeline = has_data ? timeline_in(fields, "stopped") : model::Timeline{}});
-    if (!has_data && !fields.flag("empty")) throw fields.at("empty", "only true says something");
+    node.stopped = read_stopped(fields, scene);
   } else {
     node.server = read_server(fields, scene);
-    seen.words.push_back(word_of(scene, name, *node.server));
   }
   fields.done();
   seen.nodes.nodes.push_back(std::move(node));
@@ -125,28 +113,40 @@ decide::PgpoolCall read_call(Fields fields, const Scene& scene) {
 }
 
 decide::GateQuestion read_gate(Fields fields, const Scene& scene, const Seen& seen) {
-  const auto self = node_name(fields, "node", scene);
-  decide::GateQuestion question{.as_standby = fields.flag("as_standby"),
-                                .timeline = timeline_in(fields, "timeline"),
-                                .nodes = static_cast<int>(scene.nodes.size())};
-  if (scene.replication.synchronous != model::Synchronous::off)
-    question.confirmations = scene.replication.confirmations;
-  question.history = fields.has("history") ? fields.history("history", question.timeline)
-                                           : model::TimelineHistory{.timeline = question.timeline};
-  question.loses_nothing = scene.replication.durability == model::Durability::required;
-  question.acknowledges_alone = scene.replication.standbys_lost == model::StandbysLost::degrade;
-  question.released = fields.flag("released");
+  decide::GateQuestion question{.seen = seen.nodes,
+                                .self = scene.id_of(node_name(fields, "node", scene)),
+                                .replication = scene.replication,
+                                .system_identifier = identifier_in(fields),
+                                .released = fields.flag("released"),
+                                .as_standby = fields.flag("as_standby"),
+                                .has_led = fields.flag("has_led")};
+  const auto timeline = timeline_in(fields, "timeline");
+  question.history = fields.has("history") ? fields.history("history", timeline)
+                                           : model::TimelineHistory{.timeline = timeline};
   if (fields.has("starting")) question.starting = fields.text("starting");
   if (fields.has("fenced")) question.fence = fields.text("fenced");
   fields.done();
-  for (auto word : seen.words) {
-    word.follows_asker = word.follows == self;
-    if (word.follows_asker) word.follows.clear();
-    word.followed_asker = word.followed == self;
-    if (word.followed_asker) word.followed.clear();
-    if (word.name != self) question.peers.push_back(word);
-  }
   return question;
+}
+
+std::set<int> ids_in(Fields& fields, const std::string& key, const Scene& scene) {
+  std::set<int> ids;
+  for (const auto& name : fields.list(key)) {
+    if (scene.id_of(name) < 0) throw fields.at(key, name + " is no node");
+    ids.insert(scene.id_of(name));
+  }
+  return ids;
+}
+
+Run read_run(Fields fields, const Scene& scene) {
+  Run run{.silent_hosts = ids_in(fields, "silent_hosts", scene),
+          .unfrozen = ids_in(fields, "unfrozen", scene),
+          .fell_silent = ids_in(fields, "fell_silent", scene),
+          .lost_is_fenced = fields.flag("fenced"),
+          .lost_was_fenced_before = fields.flag("fenced_before")};
+  if (fields.has("just_started")) run.just_started = node_name(fields, "just_started", scene);
+  fields.done();
+  return run;
 }
 
 decide::Contact read_contact(Fields fields, const Scene& scene) {
@@ -155,10 +155,6 @@ decide::Contact read_contact(Fields fields, const Scene& scene) {
                           .other_nodes = static_cast<int>(scene.nodes.size()) - 1};
   fields.done();
   return contact;
-}
-
-const model::NodeState& node_at(const Seen& seen, int id) {
-  return seen.nodes.nodes.at(static_cast<std::size_t>(id));
 }
 
 // What lies in a data directory: what its last server was, where its WAL ends, and its marks.
@@ -188,9 +184,9 @@ void read_data(Fields& fields, decide::RejoinFacts& facts) {
 decide::RejoinFacts read_rejoin(Fields fields, const Scene& scene, const Seen& seen) {
   const auto self = node_name(fields, "node", scene);
   const auto primary = node_name(fields, "primary", scene);
-  const auto& its_state = node_at(seen, scene.id_of(primary));
+  const auto& its_state = seen.nodes.at(scene.id_of(primary));
   if (!its_state.server) throw fields.at("primary", primary + " does not answer");
-  decide::RejoinFacts facts{.server = node_at(seen, scene.id_of(self)).server,
+  decide::RejoinFacts facts{.server = seen.nodes.at(scene.id_of(self)).server,
                             .primary_name = primary,
                             .primary_host = address_of(scene, primary),
                             .primary_port = kPort,
@@ -210,6 +206,7 @@ Seen read_seen(Fields fields, const Scene& scene) {
   read_nodes(fields.below("nodes"), scene, seen);
   if (fields.has("pgpool")) seen.pgpool = read_call(fields.below("pgpool"), scene);
   if (fields.has("stopped_at")) seen.stopped_at = fields.position("stopped_at");
+  if (fields.has("run")) seen.run = read_run(fields.below("run"), scene);
   if (fields.has("gate")) seen.gate = read_gate(fields.below("gate"), scene, seen);
   if (fields.has("contact")) seen.contact = read_contact(fields.below("contact"), scene);
   if (fields.has("rejoin")) seen.rejoin = read_rejoin(fields.below("rejoin"), scene, seen);

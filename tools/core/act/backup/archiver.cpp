@@ -6,12 +6,12 @@
 #include "act/backup/note.hpp"
 #include "act/backup/queue.hpp"
 #include "act/backup/source.hpp"
-#include "act/journal.hpp"
 #include "act/look_around.hpp"
 #include "decide/backup/fate.hpp"
 #include "model/control_data.hpp"
 #include "model/wal_file.hpp"
 #include "observe/server.hpp"
+#include "ports/clock.hpp"
 #include "ports/files.hpp"
 #include "render/subject.hpp"
 
@@ -147,7 +147,7 @@ bool Archiver::bring(const std::string& file, const Server& server) {
 void Archiver::failed(const model::Error& error) {
   const auto& clock = context_.deadline.clock();
   again_ = clock.now() + kAfterFailure;
-  if (failing_since_.empty()) failing_since_ = timestamp(clock);
+  if (failing_since_.empty()) failing_since_ = ports::timestamp(clock);
   note_waiting_wal(context_, failing_since_, error.what, measure_queue(context_));
   if (error.what == failure_) return;
   failure_ = error.what;

@@ -71,7 +71,7 @@ model::Result<void> make_due_backup(const Context& context, ports::Backups& back
 
 model::Result<void> make_due_backup(const Context& context, ports::Backups& backups) {
   const auto seen = look_around(context);
-  const auto pair = decide::choose_for_backup(seen);
+  const auto pair = decide::choose_for_backup(seen, context.cluster.replication);
   if (!pair) return std::unexpected(pair.error());
   if (pair->maker != context.self.name) {
     note_no_backup_here(context);

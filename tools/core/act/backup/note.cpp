@@ -1,8 +1,8 @@
 #include "act/backup/note.hpp"
 
-#include "act/journal.hpp"
 #include "model/json.hpp"
 #include "model/moment.hpp"
+#include "ports/clock.hpp"
 
 namespace pgmahout::act {
 
@@ -47,7 +47,7 @@ model::BackupNote noted_backups(const Context& context) {
           .since = text_in(window, "since"),
           .hole_from = text_in(window, "hole_from"),
           .hole_to = text_in(window, "hole_to"),
-          .now = timestamp(context.deadline.clock())};
+          .now = ports::timestamp(context.deadline.clock())};
 }
 
 void note_last_backup(const Context& context, const model::KeptBackups& there) {
@@ -55,7 +55,7 @@ void note_last_backup(const Context& context, const model::KeptBackups& there) {
   if (!there.empty()) {
     const auto& last = there.back();
     record["kind"] = model::kBackupKinds.at(static_cast<std::size_t>(last.kind));
-    record["ended"] = timestamp(std::chrono::system_clock::from_time_t(last.ended));
+    record["ended"] = ports::timestamp(std::chrono::system_clock::from_time_t(last.ended));
   }
   write_record(context, model::kBackupRecord, record);
 }
@@ -63,7 +63,7 @@ void note_last_backup(const Context& context, const model::KeptBackups& there) {
 void note_missing_backup(const Context& context, const std::string& why) {
   auto record = read_record(context, model::kBackupRecord);
   if (text_in(record, "failing_since").empty())
-    record["failing_since"] = timestamp(context.deadline.clock());
+    record["failing_since"] = ports::timestamp(context.deadline.clock());
   record["why"] = why;
   write_record(context, model::kBackupRecord, record);
 }
@@ -93,7 +93,7 @@ void note_trial(const Context& context, const model::TrialNote& trial) {
 }
 
 void note_window(const Context& context, const model::BackupSurvey& survey) {
-  nlohmann::json record{{"at", timestamp(context.deadline.clock())}};
+  nlohmann::json record{{"at", ports::timestamp(context.deadline.clock())}};
   if (!survey.backups.empty())
     record["since"] = model::moment_in_words(survey.backups.front().ended);
   if (!survey.holes.empty()) {

@@ -9,13 +9,13 @@
 #include "act/backup/private_server.hpp"
 #include "act/backup/scratch.hpp"
 #include "act/backup/source.hpp"
-#include "act/journal.hpp"
 #include "act/look_around.hpp"
 #include "decide/backup/due.hpp"
 #include "decide/backup/place.hpp"
 #include "model/json.hpp"
 #include "model/moment.hpp"
 #include "ports/agent/client.hpp"
+#include "ports/clock.hpp"
 
 namespace pgmahout::act {
 
@@ -127,13 +127,13 @@ model::Result<model::TrialNote> try_restore(
   trial.seconds = static_cast<int>(
       std::chrono::duration_cast<std::chrono::seconds>(context.deadline.clock().now() - begun)
           .count());
-  trial.at = timestamp(context.deadline.clock());
+  trial.at = ports::timestamp(context.deadline.clock());
   note_trial(context, trial);
   return trial;
 }
 
 void make_due_trial(const Context& context, ports::Backups& backups) {
-  const auto pair = decide::choose_for_backup(look_around(context));
+  const auto pair = decide::choose_for_backup(look_around(context), context.cluster.replication);
   if (!pair || pair->maker != context.self.name || !trial_is_due(context)) return;
   const auto trial = try_restore(context, backups, *context.cluster.find(pair->primary),
                                  [&](const std::string& step) { context.log.info("{}", step); });

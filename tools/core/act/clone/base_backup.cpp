@@ -56,14 +56,6 @@ std::optional<Progress> parse_progress(std::string_view line) {
   return Progress{progress.bytes * kKilobyte, progress.total * kKilobyte};
 }
 
-bool is_valid_rate(const std::string& rate) {
-  std::string_view rest = rate;
-  std::uint64_t kilobytes = 0;
-  if (rest.size() > 10 || !read_number(rest, kilobytes)) return false;
-  if (rest == "M") kilobytes *= 1024;
-  return (rest.empty() || rest == "k" || rest == "M") && kilobytes >= 32 && kilobytes <= 1048576;
-}
-
 model::Result<std::uint64_t> run_base_backup(const Context& context, const BaseBackup& backup,
                                              const OnProgress& on_progress) {
   std::uint64_t copied = 0;

@@ -35,9 +35,6 @@ struct BaseBackup {
 /// for any other line.
 [[nodiscard]] std::optional<Progress> parse_progress(std::string_view line);
 
-/// Accepts "100", "100k" or "10M" within pg_basebackup's range (32 kB/s to 1 GB/s).
-[[nodiscard]] bool is_valid_rate(const std::string& rate);
-
 /// Runs pg_basebackup and returns the bytes copied.
 [[nodiscard]] model::Result<std::uint64_t> run_base_backup(const Context& context,
                                                            const BaseBackup& backup,

@@ -23,9 +23,9 @@ model::Result<void> unless_paused(const Context& context, const decide::PgpoolCa
                                               "promotes a standby by hand"});
 }
 
-// Pgpool-II has detached it and looks for another primary among the rest. It takes the request once
-// it has given up, and clients are served again without waiting for anybody's guard.
-// Not while another failover is at work, which may be about to replace it.
+// Pgpool-II has detached the primary and searches the other nodes for one. It takes this request as
+// soon as it gives up, so clients need not wait for a guard. Another failover may be about to
+// replace the node; then it stays detached.
 void attach_if_primary(const Context& context, const model::Node& lost) {
   const auto seen = look_around(context, kToAskOldPrimary);
   const auto* primary = decide::present_primary(seen, context.cluster.replication);
@@ -43,7 +43,7 @@ model::Result<void> automatic_failover(const Context& context, const decide::Pgp
   auto done = unless_paused(context, call);
   const bool is_known =
       call.node_id >= 0 && std::cmp_less(call.node_id, context.cluster.nodes.size());
-  // After any other end somebody may be promoted still.
+  // After any other error a promotion may still be under way.
   if (!done && done.error().kind == model::ErrorKind::refused && is_known)
     attach_if_primary(context, context.cluster.nodes[static_cast<std::size_t>(call.node_id)]);
   return done;

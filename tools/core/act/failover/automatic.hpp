@@ -5,7 +5,7 @@
 
 namespace pgmahout::act {
 
-/// The failover that nobody asked for by hand: refused while it is paused on this node.
+/// A failover that Pgpool-II or a guard starts. It is refused while this node is paused.
 [[nodiscard]] model::Result<void> automatic_failover(const Context& context,
                                                      const decide::PgpoolCall& call);
 

@@ -45,7 +45,7 @@ model::Result<ByHandOutcome> failover_by_hand(const Context& context, const ByHa
     return std::unexpected(model::Error{
         .kind = model::ErrorKind::failed,
         .what = "nobody was promoted: there is nothing to fail over",
-        .hint = "see pgmahout status: somebody may be primary already, or on the way"});
+        .hint = "see pgmahout status: another node may be primary already, or about to be"});
   (void)detach_replaced(context, wish.lost);
   auto after = last_change(context);
   if (before && after && before->at == after->at) after.reset();

@@ -7,19 +7,18 @@ namespace pgmahout::act {
 
 /// A failover that a person asks for.
 struct ByHand {
-  const model::Node& lost;          ///< whose place is to be filled
-  const model::Node* to = nullptr;  ///< who is preferred among those who have come equally far
+  const model::Node& lost;          ///< the primary to replace
+  const model::Node* to = nullptr;  ///< preferred among standbys with equal WAL
   bool allow_data_loss = false;     ///< also when it cannot be proven that nothing is lost
 };
 
-/// How it ended.
 struct ByHandOutcome {
   const model::Node* primary = nullptr;
-  std::optional<model::ChangeNote> certificate;  ///< nothing: somebody was primary before us
+  std::optional<model::ChangeNote> certificate;  ///< nothing: another node was primary already
 };
 
-/// The same failover as Pgpool-II asks for, also while it is paused. Tells the Pgpool-II of this
-/// node, if it believes in the lost one. Kinds as of failover().
+/// Runs failover(), also during a pause. Then detaches the lost node if this node's Pgpool-II still
+/// uses it.
 [[nodiscard]] model::Result<ByHandOutcome> failover_by_hand(const Context& context,
                                                             const ByHand& wish);
 

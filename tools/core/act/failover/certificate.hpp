@@ -10,21 +10,21 @@
 
 namespace pgmahout::act {
 
-/// What a failover certifies when it is done.
+/// The journal's record of a finished failover.
 struct Certificate {
   std::string from;
   std::string to;
   std::string why;  ///< why the old primary was replaced
   model::LossVerdict verdict;
-  std::optional<model::TimelineHistory> way;  ///< of the new primary; nothing: it did not say
+  std::optional<model::TimelineHistory> way;  ///< of the new primary, if it answered
   std::optional<ports::TimePoint> heard;      ///< when a standby heard the old primary last
-  ports::TimePoint began;                     ///< the failover
+  ports::TimePoint began;
   ports::TimePoint ended;
 };
 
-/// As it stands in the journal; what is not known is left out. The gap, "gap_ms", lasts from when
-/// the old primary was heard last to the end of the failover. A primary with nothing to send is
-/// heard every few seconds only, so it is the longest that it can have been.
+/// The journal entry, without unknown fields. "gap_ms" runs from the last message of the old
+/// primary to the end of the failover. An idle primary sends only every few seconds, so this is an
+/// upper bound.
 [[nodiscard]] nlohmann::json to_json(const Certificate& certificate);
 
 }  // namespace pgmahout::act

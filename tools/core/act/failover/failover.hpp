@@ -5,11 +5,12 @@
 
 namespace pgmahout::act {
 
-/// What Pgpool-II's failover_command does: finds out whether the lost node has to be replaced as
-/// primary, makes sure that it is none any more, elects the best standby and makes it primary.
-/// Run again, by anybody, after being cut off anywhere, it takes up what the nodes say. Kinds:
-/// refused (nobody was promoted, and why), incomplete (one was told to promote itself and is not
-/// done), failed.
+/// Pgpool-II's failover_command. It checks whether the lost node is the primary, makes sure that it
+/// writes no more, and promotes the best standby. After an interruption any node can run it again.
+/// Error kinds:
+/// - refused: no standby was promoted;
+/// - incomplete: a promotion was ordered and has not finished;
+/// - failed.
 [[nodiscard]] model::Result<void> failover(const Context& context, const decide::PgpoolCall& call);
 
 }  // namespace pgmahout::act

@@ -14,8 +14,8 @@ constexpr ports::Duration kBetweenLooks{50};
 
 }  // namespace
 
-// The agent must outlive the session that starts it, which the stop ends: hence setsid. COPY
-// doubles backslashes on their way, and the request has none.
+// The stop ends the session that starts the agent, hence setsid. COPY doubles backslashes, but the
+// request has none.
 model::Result<void> fence_by_sql(const Context& context, const model::Node& node,
                                  nlohmann::json request) {
   request["version"] = agent::kProtocolVersion;
@@ -33,9 +33,10 @@ model::Result<void> fence_by_sql(const Context& context, const model::Node& node
     return !state && observe::is_refused(state.error());
   };
   if (ports::wait_until(is_down, context.deadline, kBetweenLooks)) return {};
-  return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
-                                      .what = "its agent was started by SQL, and it runs on",
-                                      .node = node.name});
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::no_answer,
+                   .what = "its agent was started by SQL, but the server still runs",
+                   .node = node.name});
 }
 
 }  // namespace pgmahout::act

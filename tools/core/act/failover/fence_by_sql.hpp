@@ -6,9 +6,9 @@
 
 namespace pgmahout::act {
 
-/// The second way to fence a node: its PostgreSQL, which answers still, runs the node's agent with
-/// that request. For where sshd does not let us in. Returns when the server accepts no connections
-/// any more; where its WAL ended nobody hears. Kind no_answer: it may run on.
+/// Fences a node whose sshd refuses the login: its PostgreSQL runs the agent with that request.
+/// Returns once the server refuses connections. The end of its WAL stays unknown. After an error of
+/// kind no_answer the server may still run.
 [[nodiscard]] model::Result<void> fence_by_sql(const Context& context, const model::Node& node,
                                                nlohmann::json request);
 

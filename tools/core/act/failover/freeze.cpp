@@ -7,8 +7,8 @@ namespace pgmahout::act {
 
 namespace {
 
-// A receiver that streams has told how far it came, so only a standby that restarted without a
-// primary has WAL that nobody has looked at: then replay has to reach its end first.
+// A receiver reports the end of its WAL. A standby that restarted without a primary has no such
+// report, so its replay must reach the end first.
 constexpr const char* kAsk =
     "SELECT (SELECT count(*) FROM pg_stat_wal_receiver) = 0,"
     "       coalesce(pg_last_wal_receive_lsn() >= pg_last_wal_replay_lsn(), false),"
@@ -39,8 +39,8 @@ bool stands_still(ports::SqlSession& standby, const ports::Deadline& deadline) {
   return after.cut_off && after.replayed == before.replayed;
 }
 
-// ALTER SYSTEM takes a setting that no module defines only from a session that has it (before
-// PostgreSQL 17).
+// Before PostgreSQL 17, ALTER SYSTEM accepts a custom parameter only from a session that has set
+// it.
 std::vector<ports::Query> queries_of(const std::string& followed) {
   std::vector<ports::Query> queries;
   if (!followed.empty())
@@ -56,7 +56,7 @@ std::vector<ports::Query> queries_of(const std::string& followed) {
 
 model::Result<void> freeze(ports::SqlSession& standby, const std::string& followed,
                            const ports::Deadline& deadline) {
-  // pg_wal_replay_resume() says no once promotion is under way (xlogfuncs.c).
+  // pg_wal_replay_resume() fails once a promotion is under way (xlogfuncs.c).
   for (const auto& query : queries_of(followed))
     if (const auto done = standby.run(query, deadline); !done) {
       auto error = done.error();

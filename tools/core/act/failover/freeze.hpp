@@ -4,12 +4,10 @@
 
 namespace pgmahout::act {
 
-/// Stops a standby receiving WAL, and waits until what it has does not grow any more: the receiver
-/// is gone and what lies in pg_wal is replayed. Without that a primary that is half dead feeds one
-/// standby while the others are compared. Replay that was paused goes on. Kind refused: it is
-/// promoting itself.
-/// Whom it followed it keeps as pgmahout.followed, for its confirmations are that node's; an empty
-/// address leaves what is there.
+/// Stops a standby's WAL receiver, resumes a paused replay, and waits until the end of its WAL is
+/// known. Otherwise a half-dead primary could feed one standby during the election. The standby
+/// keeps `followed` as pgmahout.followed, because it confirmed that node's commits. An empty
+/// address keeps the old value. Error kind refused: a promotion is under way there.
 [[nodiscard]] model::Result<void> freeze(ports::SqlSession& standby, const std::string& followed,
                                          const ports::Deadline& deadline);
 

@@ -14,13 +14,13 @@ namespace {
 constexpr ports::Duration kToAnswer{2000};
 constexpr ports::Duration kToBegin{5000};
 constexpr ports::Duration kBetweenQuestions{10};
-// Longer than its guard needs to start what has crashed.
+// Longer than a guard needs to restart a crashed server.
 constexpr ports::Duration kToComeBack{5000};
 
 enum class Promotion : std::uint8_t {
-  under_way,  ///< or nobody knows
+  under_way,  ///< or unknown
   done,
-  forgotten,  ///< the server was started anew, and did not take the request along
+  forgotten,  ///< the server restarted and dropped the request
   ended,      ///< the server does not run
 };
 
@@ -30,8 +30,8 @@ constexpr const char* kPromoted = "SELECT pg_is_in_recovery(), pg_postmaster_sta
 
 bool is_true(const ports::Row& row) { return row.at(0) == "t"; }
 
-// A connection of its own: the session's may have broken, which says nothing of the server. A
-// starting postmaster takes the request away (RemovePromoteSignalFiles in PostmasterMain).
+// Uses a new connection, because a broken session says nothing about the server. A starting
+// postmaster drops the request (RemovePromoteSignalFiles in PostmasterMain).
 Promotion look_at_it(const Context& context, const ports::SqlTarget& target,
                      const std::optional<std::string>& started) {
   const auto rows =
@@ -45,7 +45,7 @@ Promotion look_at_it(const Context& context, const ports::SqlTarget& target,
 
 model::Error forgotten(const model::Node& node) {
   return {.kind = model::ErrorKind::failed,
-          .what = "it was started anew while it promoted itself, and is a standby still",
+          .what = "it restarted during its promotion, and is still a standby",
           .node = node.name};
 }
 
@@ -57,8 +57,8 @@ model::Result<void> promote(const Context& context, ports::SqlSession& standby,
   const auto asked = standby.run({kPromote, {}}, context.deadline.within(kToBegin));
   const auto started = asked && !asked->rows.empty() ? asked->rows.front().at(1) : std::nullopt;
   auto promotion = Promotion::under_way;
-  // One that led for a moment, and stopped itself because it was cut off, waits at its gate for our
-  // turn to end.
+  // A new primary that was cut off and stopped itself waits at its gate until the failover lock is
+  // free.
   Stopwatch ended;
   const auto over = [&] {
     promotion = look_at_it(context, target, started);
@@ -76,13 +76,12 @@ model::Result<void> promote(const Context& context, ports::SqlSession& standby,
                    .what = "it was asked to promote itself and is not out of recovery yet",
                    .node = node.name,
                    .hint = "promotion may still finish: look at pg_is_in_recovery() there before "
-                           "anybody else is promoted"});
+                           "another node is promoted"});
 }
 
-// The next clone would copy what is left of its time as a standby. That this timeline is a
-// failover's the server keeps: nobody needs to wait for a proof that nothing confirmed is missing.
-// Its number is PostgreSQL's to choose. The checkpoint that pg_rewind needs is made by the node
-// that rejoins: clients would wait for it here.
+// The standby settings go, or the next clone would copy them. pgmahout.promoted marks the timeline
+// as made by a failover, so other nodes rejoin without waiting for proof. The checkpoint that
+// pg_rewind needs is left to the rejoining node, because clients would wait for it here.
 model::Result<model::TimelineHistory> settle_as_primary(const Context& context,
                                                         const model::Node& node) {
   const auto target = superuser_at(context, node);

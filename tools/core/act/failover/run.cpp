@@ -17,10 +17,10 @@ namespace {
 constexpr ports::Duration kLookAgain{100};
 constexpr ports::Duration kQuickest{500};
 constexpr ports::Duration kSlowest{2000};
-// Longer than a server starts that has little to recover; a standby may be at it for hours.
+// Enough for a server with little to recover. A standby may recover for hours.
 constexpr ports::Duration kToStartUp{3000};
 constexpr ports::Duration kToSayWhatIsLeft{3000};
-// Nobody else promotes sooner after this one has looked around.
+// No other failover can promote sooner than this after an observation.
 constexpr ports::Duration kStillTrue{2000};
 
 }  // namespace
@@ -39,23 +39,11 @@ const model::Node& FailoverRun::node(int id) const {
   return context_.cluster.nodes.at(static_cast<std::size_t>(id));
 }
 
-// Before it was frozen, by us or by a failover before. One of which nobody knows follows the lost
-// node again.
+// The node that a standby followed before any failover froze it; if unknown, the lost node.
 const model::Node& FailoverRun::followed_by(int standby) const {
-  const auto& server = seen_.nodes.at(static_cast<std::size_t>(standby)).server;
+  const auto& server = seen_.at(standby).server;
   const auto* followed = server ? context_.cluster.find(server->confirmed_to()) : nullptr;
   return followed == nullptr ? node(call_.node_id) : *followed;
-}
-
-// Whom a standby follows was promoted last, or is about to be.
-bool FailoverRun::led_the_standbys() const {
-  const auto& lost = node(call_.node_id).name;
-  const auto follows = [&](bool it) {
-    return std::ranges::any_of(seen_.nodes, [&](const model::NodeState& each) {
-      return each.server && !each.server->follows.empty() && (each.server->follows == lost) == it;
-    });
-  };
-  return follows(true) && !follows(false);
 }
 
 model::Observation FailoverRun::look() const {
@@ -64,27 +52,27 @@ model::Observation FailoverRun::look() const {
   return seen;
 }
 
-// Whom we froze counts as a follower of the one that it followed before: it confirmed what that one
-// acknowledged.
+// A frozen standby still counts as a follower of its old primary: it has confirmed that primary's
+// commits.
 model::NodeState FailoverRun::as_it_followed(model::NodeState state) const {
-  const auto& before = seen_.nodes.at(static_cast<std::size_t>(state.id)).server;
+  const auto& before = seen_.at(state.id).server;
   if (before && state.server && state.server->frozen)
     state.server->follows = before->confirmed_to();
   return state;
 }
 
-// A standby that is not in our turn may be promoted by somebody else: it counts as silent. Who
-// accepted writes is asked anew: nobody may be promoted beside it. The others are asked over the
-// connections that hold the turn: nobody waits for a dark host again. When the last look is old,
-// because the old primary was waited for, or this host stood still, the others are asked whether
-// they accept writes.
+// Observes the nodes for the election.
+// - A locked standby is asked over the session that holds its lock.
+// - Any other standby counts as silent: another failover may promote it.
+// - A writer is asked again: no standby may be promoted beside it.
+// - After a long wait, all other nodes are asked whether they accept writes by now.
 model::Observation FailoverRun::look_at_those_in_turn() const {
   const bool is_old = context_.deadline.clock().now() - looked_ > kStillTrue;
   const auto ask = [&](const model::Node& node) {
     model::Result<model::ServerState> answer = std::unexpected(
-        model::Error{.what = "it is not in this failover's turn", .node = node.name});
+        model::Error{.what = "this failover holds no lock on it", .node = node.name});
     ports::SqlSession* session = turn_.at(node.id);
-    const bool wrote = seen_.nodes.at(static_cast<std::size_t>(node.id)).accepts_writes();
+    const bool wrote = seen_.at(node.id).accepts_writes();
     if (wrote || (is_old && session == nullptr && node.id != call_.node_id)) {
       auto news = observe::ask_server(context_.sql, superuser_at(context_, node),
                                       context_.deadline.within(to_be_seen_));
@@ -102,7 +90,7 @@ model::Observation FailoverRun::look_at_those_in_turn() const {
 model::Result<void> FailoverRun::go() {
   look_and_decide();
   if (decision_.action == decide::FailoverAction::replace) wait_for_those_that_start();
-  // A witness counts as long as it hears more: what it heard before the fault grows old.
+  // A witness counts only while it hears new messages. Those from before the fault expire.
   const auto patience = context_.deadline.within(settings::witness_age(timers_) + to_be_seen_);
   const auto decided = [&] {
     if (decision_.action == decide::FailoverAction::wait) look_and_decide();
@@ -115,8 +103,8 @@ model::Result<void> FailoverRun::go() {
   return replace();
 }
 
-// One that starts may have been promoted before, and be primary in a moment. One that crashed is
-// started in place, and without it nobody may be promoted: a refusal costs more than to wait.
+// A starting server may have been promoted earlier, and be primary in a moment. A crashed standby
+// is restarted in place, and the proof may need it. Waiting costs less than a refusal.
 bool FailoverRun::is_waited_for(const model::NodeState& each) const {
   if (each.id == call_.node_id || !each.silence) return false;
   if (observe::turns_away(*each.silence)) return true;
@@ -148,7 +136,7 @@ decide::FailoverDecision FailoverRun::decide(const model::Observation& seen) con
                                  settings::witness_age(timers_).count());
 }
 
-// Whoever had the turn before us may have done it all.
+// The previous holder of the failover lock may have finished the job.
 model::Result<bool> FailoverRun::is_done_already() {
   const auto now = look_at_those_in_turn();
   const auto again = decide(now);
@@ -156,15 +144,15 @@ model::Result<bool> FailoverRun::is_done_already() {
   context_.log.info("decision: {}", again.reason);
   if (again.action == decide::FailoverAction::wait) return std::unexpected(refusal(again.reason));
   winner_ = again.present_primary;
-  // What was a primary a moment ago, and is stopped by us, needs one in its place.
+  // A primary that this failover has stopped needs a successor.
   if (winner_ < 0) return !is_fenced_;
   if (auto done = carry_out(plan::follow_other(winner_, call_.node_id, now)); !done)
     return std::unexpected(done.error());
   return true;
 }
 
-// Those that the watch knows to be silent, and those that did not answer just now: a network may
-// have been cut a moment ago.
+// The hosts that the guard reports as silent, and those that did not answer just now. The guard
+// notices a partition only after a while.
 std::set<int> FailoverRun::silent_hosts() const {
   auto silent = lost_hosts(context_);
   for (const auto& each : seen_.nodes)
@@ -198,60 +186,38 @@ decide::Election FailoverRun::elect(const model::Observation& frozen) const {
                         .old_primary_end = old_primary_end_});
 }
 
-// Whom we could not freeze tells the old primary's gate that nobody was promoted. So does who has
-// answered at first, and left our turn since: the network may have been cut just then.
+// The agents of stopped nodes are asked only where the election has no proof.
 std::string FailoverRun::why_not(const decide::Election& election,
                                  const model::Observation& frozen) const {
   if (!election.promote) return election.reason;
-  std::set<int> ignorant = unfrozen_;
-  for (const auto& each : frozen.nodes)
-    if (each.silence && seen_.nodes.at(static_cast<std::size_t>(each.id)).is_standby())
-      ignorant.insert(each.id);
-  if (election.verdict.loss != model::Loss::none) {
-    const auto unknown = ask_stopped_ones(election.candidates.front());
-    if (!unknown) return unknown.error();
-    ignorant.insert(unknown->begin(), unknown->end());
+  decide::VetoQuestion question{.election = election,
+                                .before = seen_,
+                                .frozen = frozen,
+                                .lost_id = call_.node_id,
+                                .replication = context_.cluster.replication,
+                                .unfrozen = unfrozen_,
+                                .lost_is_fenced = is_fenced_,
+                                .lost_was_fenced_before = is_fenced_ && !may_be_let_back_};
+  for (auto& each : question.before.nodes) {
+    if (election.verdict.loss == model::Loss::none) break;
+    if (each.id == call_.node_id || !each.silence || observe::is_out_of_reach(*each.silence))
+      continue;
+    each.stopped = ask_stopped_server(context_, node(each.id), kToSayWhatIsLeft);
+    if (!each.stopped && came_up(node(each.id))) question.just_started = each.name;
   }
-  ignorant.merge(silent_hosts());
-  if (is_fenced_) ignorant.erase(call_.node_id);
-  auto lonely = decide::too_few_hosts(context_.cluster.replication, ignorant.size(),
-                                      context_.cluster.nodes.size());
-  if (!lonely.empty()) return lonely;
-  auto others = silent_hosts();
-  others.erase(call_.node_id);
-  const bool was_fenced_before = is_fenced_ && !may_be_let_back_;
-  return decide::may_be_replaced_already(election.verdict, was_fenced_before, others.size());
+  question.silent_hosts = silent_hosts();
+  return decide::veto(question);
 }
 
-// One that has left our turn may be promoted by somebody else, and what it has counts for nothing;
-// that the winner could not be promoted because of it says nothing of the winner.
+// A standby that lost its lock may be promoted by another failover, so it no longer counts. Its
+// failure says nothing against the winner.
 void FailoverRun::drop(const model::Error& error) {
   const auto* left = context_.cluster.find(error.node);
   dropped_.insert(left == nullptr ? winner_ : left->id);
 }
 
-// What is known of those that do not run, where confirmations prove nothing: whoever is promoted
-// beside a server on a newer timeline, which is started again in a moment, takes its number.
-std::expected<std::set<int>, std::string> FailoverRun::ask_stopped_ones(int winner) const {
-  const auto& known = seen_.nodes.at(static_cast<std::size_t>(winner)).server->timeline;
-  std::set<int> silent;
-  for (const auto& each : seen_.nodes) {
-    if (each.id == call_.node_id || !each.silence || observe::is_out_of_reach(*each.silence))
-      continue;
-    const auto left = ask_stopped_server(context_, node(each.id), kToSayWhatIsLeft);
-    if (!left && came_up(node(each.id)))
-      return std::unexpected(each.name +
-                             " has just been started, and may have been promoted before");
-    if (!left) silent.insert(each.id);
-    if (left && left->has_data && !left->fenced && left->timeline > known.number)
-      return std::unexpected(each.name + " does not run, and is on timeline " +
-                             std::to_string(left->timeline) + ": it was promoted before");
-  }
-  return silent;
-}
-
-// A candidate that fails before it begins is out, and the rest is compared anew: whether nothing is
-// lost was proven for that one only.
+// A candidate that fails before its promotion begins is dropped. The election is then repeated,
+// because the proof held for that candidate only.
 model::Result<void> FailoverRun::elect_and_promote() {
   while (!context_.deadline.over()) {
     const auto settled = is_done_already();
@@ -273,7 +239,7 @@ model::Result<void> FailoverRun::elect_and_promote() {
   return refuse("the time is up");
 }
 
-// A standby that cannot be told finds its primary, or a next failover does.
+// A standby that stays frozen here is repointed by its guard or by the next failover.
 void FailoverRun::give_up() {
   if (const auto done = carry_out(plan::give_up(call_.node_id, is_fenced_, seen_)); !done)
     context_.log.warn("a node stays cut off: {}", to_string(done.error()));

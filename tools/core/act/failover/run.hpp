@@ -1,6 +1,5 @@
 #pragma once
 
-#include <expected>
 #include <optional>
 #include <set>
 
@@ -16,7 +15,7 @@
 
 namespace pgmahout::act {
 
-/// One run of a failover: what it has seen, what it holds, and how each step of its plans is done.
+/// One run of a failover. run.cpp has its sequence, steps.cpp the steps of its plans.
 class FailoverRun {
  public:
   FailoverRun(const Context& context, const decide::PgpoolCall& call,
@@ -40,8 +39,6 @@ class FailoverRun {
   [[nodiscard]] decide::Election elect(const model::Observation& frozen) const;
   [[nodiscard]] std::string why_not(const decide::Election& election,
                                     const model::Observation& frozen) const;
-  /// Those of them that nobody can say anything of, or why nobody is to be promoted.
-  [[nodiscard]] std::expected<std::set<int>, std::string> ask_stopped_ones(int winner) const;
   void give_up();
   [[nodiscard]] model::Result<void> refuse(const std::string& reason);
 
@@ -67,14 +64,13 @@ class FailoverRun {
 
   [[nodiscard]] const model::Node& node(int id) const;
   [[nodiscard]] const model::Node& followed_by(int standby) const;
-  [[nodiscard]] bool led_the_standbys() const;
   void certify(const decide::Election& election, int winner) const;
   [[nodiscard]] Certificate certificate(const decide::Election& election, int winner) const;
 
   const Context& context_;
   const decide::PgpoolCall& call_;
   const settings::Timers& timers_;
-  ports::Duration to_be_seen_;  ///< how long a node has to answer: Pgpool-II gives it no longer
+  ports::Duration to_be_seen_;  ///< a node's time to answer, as short as Pgpool-II's
   Journal journal_;
   Silence silence_;
   ports::TimePoint began_;
@@ -82,16 +78,16 @@ class FailoverRun {
   ports::TimePoint looked_;
   decide::FailoverDecision decision_;
   Turn turn_;
-  std::set<int> dropped_;    ///< standbys that could not be promoted
-  std::set<int> frozen_;     ///< standbys that were told to follow nobody, and do
+  std::set<int> dropped_;  ///< standbys that could not be promoted
+  std::set<int> frozen_;
   std::set<int> unfrozen_;   ///< standbys that could not be frozen
   std::set<int> following_;  ///< standbys that follow the winner already
   std::optional<model::WalPosition> old_primary_end_;
-  /// The new primary's, once it was asked.
+  /// The new primary's history, once it has answered.
   std::optional<model::TimelineHistory> new_way_;
-  bool secured_ = false;          ///< the others have been frozen, or some of them
-  bool may_be_let_back_ = false;  ///< nobody had fenced the lost node before us
-  bool is_fenced_ = false;        ///< the lost node has been stopped, by us
+  bool secured_ = false;          ///< at least some standbys may be frozen
+  bool may_be_let_back_ = false;  ///< this failover was the first to fence the lost node
+  bool is_fenced_ = false;        ///< this failover has stopped the lost node
   int winner_ = -1;
 };
 

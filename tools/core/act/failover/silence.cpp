@@ -6,7 +6,7 @@ namespace pgmahout::act {
 
 namespace {
 
-// Where no receiver runs any more the guard knows.
+// Once the receiver is gone, the guard knows the time.
 std::optional<ports::Duration> silence_at(const model::ServerState& standby,
                                           ports::Duration longest) {
   if (standby.silent_ms) return ports::Duration{*standby.silent_ms};

@@ -8,25 +8,23 @@
 
 namespace pgmahout::act {
 
-/// When the standbys heard the old primary last. What none of them can tell counts as just now.
+/// When the standbys last heard the old primary. An unknown time counts as just now.
 class Silence {
  public:
-  /// A receiver ends after wal_receiver_timeout: one that claims to have waited longer has had its
-  /// clock set.
+  /// A receiver exits after wal_receiver_timeout. A longer silence means that its clock was set.
   explicit Silence(ports::Duration wal_receiver_timeout) : longest_(wal_receiver_timeout) {}
 
-  /// What the standbys say that were asked at that moment; what was known before is forgotten.
+  /// Replaces all times with those of this observation, which was made at `at`.
   void take_in(const model::Observation& seen, ports::TimePoint at);
-  /// What those say later that could not tell. Not those that could: by now a receiver may have
-  /// been ended by us, of which the guard has heard less than the receiver did.
+  /// Adds the times that were unknown. Known times stay: the freeze may have ended a receiver
+  /// since, and the guard's time is less exact than the receiver's was.
   void fill_in(const model::Observation& seen, ports::TimePoint at);
 
-  /// A standby could not tell: its receiver had ended a moment before, when its guard had not
-  /// looked again.
+  /// Whether a time is unknown, because a receiver exited just before the guard's next check.
   [[nodiscard]] bool is_doubtful() const;
-  /// The last moment at which any of them may have heard it.
+  /// The last moment at which any standby may have heard the primary.
   [[nodiscard]] ports::TimePoint since() const;
-  /// The same by those that could tell; nothing when none could.
+  /// The same by the known times only.
   [[nodiscard]] std::optional<ports::TimePoint> told() const;
 
  private:

@@ -31,8 +31,8 @@ bool refuses_connections(const model::NodeState& node) {
   return node.silence && observe::is_refused(*node.silence);
 }
 
-// A standby that cannot be told to follow nobody, as one whose disk is full, confirms commits of
-// the old primary again as soon as that is back: it counts as silent.
+// A standby that cannot be frozen, as with a full disk, would confirm the old primary's commits
+// again. It counts as silent.
 bool is_beyond_us(const plan::Step& step, const model::Result<void>& result) {
   return step.kind == plan::StepKind::freeze && !result &&
          result.error().kind == model::ErrorKind::failed;
@@ -103,7 +103,7 @@ model::Result<void> FailoverRun::perform(const plan::Step& step) {
 
 model::Result<void> FailoverRun::freeze_one(int id) {
   ports::SqlSession* session = turn_.at(id);
-  const auto& seen = seen_.nodes.at(static_cast<std::size_t>(id)).server;
+  const auto& seen = seen_.at(id).server;
   if (session != nullptr)
     return freeze(*session, seen ? seen->follows_host : "", context_.deadline.within(kToFreeze));
   return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
@@ -111,8 +111,8 @@ model::Result<void> FailoverRun::freeze_one(int id) {
                                       .node = node(id).name});
 }
 
-// What cannot be reached is certainly stopped only when its port refuses; what answers and cannot
-// be stopped is certainly running.
+// Without the agent, a primary that answers is known to run. A silent one is known to be stopped
+// only if its port refuses connections.
 model::Result<void> FailoverRun::fence_lost() {
   const auto& lost = node(call_.node_id);
   const bool answers = decision_.old_primary_answers;
@@ -126,8 +126,8 @@ model::Result<void> FailoverRun::fence_lost() {
   if (answer) {
     const auto outcome = outcome_from_json(*answer);
     is_fenced_ = true;
-    // One that was fenced before may have been replaced, and the others not have heard of it: then
-    // where it ended proves nothing, and it is not let back.
+    // A node that was fenced earlier may have a successor that is out of sight. So the end of its
+    // WAL proves nothing, and this failover must not unfence it.
     may_be_let_back_ = !outcome.was_fenced;
     if (may_be_let_back_) old_primary_end_ = outcome.end;
     return {};
@@ -145,8 +145,8 @@ model::Result<void> FailoverRun::fence_lost() {
   return std::unexpected(still_writes(answer.error()));
 }
 
-// Where it cannot be proven that nothing is lost nobody is promoted, and whoever is out of reach by
-// SSH could not be let back.
+// A fence by SQL cannot be undone without SSH. So it is used only if enough standbys answer for a
+// promotion.
 bool FailoverRun::fence_otherwise(const model::Node& lost, const nlohmann::json& request) const {
   if (decide::too_few_standbys(seen_, lost.id, context_.cluster.replication)) return false;
   const auto done = fence_by_sql(within(context_, kToStop), lost, request);
@@ -155,8 +155,7 @@ bool FailoverRun::fence_otherwise(const model::Node& lost, const nlohmann::json&
   return done.has_value();
 }
 
-// It may have come up after it was looked at, or be about to, where nothing cuts it off and nobody
-// stops it.
+// The server may have started since it was observed, or be starting now.
 bool FailoverRun::came_up(const model::Node& silent) const {
   model::NodeState state;
   const auto look = [&] {
@@ -173,7 +172,8 @@ bool FailoverRun::came_up(const model::Node& silent) const {
 model::Result<void> FailoverRun::release_lost() {
   agent::Client client(context_.shell, {context_.layout.libexec + "/node"});
   const auto lost = agent_of(context_, node(call_.node_id));
-  const char* lift = may_be_let_back_ && led_the_standbys() ? "unfence" : "release";
+  const char* lift =
+      may_be_let_back_ && decide::is_followed_alone(seen_, call_.node_id) ? "unfence" : "release";
   const auto lifted =
       client.call(lost, {{"operation", lift}, {"for", journal_.id()}}, context_.deadline);
   if (!lifted) return std::unexpected(lifted.error());
@@ -182,8 +182,8 @@ model::Result<void> FailoverRun::release_lost() {
   return {};
 }
 
-// A server that its gate let pass just before the standbys were frozen is about to come up: it has
-// to refuse for a while, not only once.
+// A server may have passed its gate just before the freeze. So its port must refuse for a while,
+// not only once.
 bool FailoverRun::stays_down(const model::Node& lost) const {
   const auto refuses = [&] {
     return refuses_connections(
@@ -191,7 +191,7 @@ bool FailoverRun::stays_down(const model::Node& lost) const {
                             observe::ask_server(context_.sql, superuser_at(context_, lost),
                                                 context_.deadline.within(kToComeUpAgain))));
   };
-  bool refused = refuses_connections(seen_.nodes.at(static_cast<std::size_t>(lost.id)));
+  bool refused = refuses_connections(seen_.at(lost.id));
   const auto answered = [&] {
     refused = refused && refuses();
     return !refused;
@@ -200,14 +200,14 @@ bool FailoverRun::stays_down(const model::Node& lost) const {
   return refused;
 }
 
-// What is left until its own guard has stopped it, if it lives: see the arithmetic in
-// settings/timers.hpp.
+// The time until a living old primary has been stopped by its own guard. See settings/timers.hpp.
 ports::Duration FailoverRun::until_silent() const {
   const auto left = silence_.since() + timers_.promotion_wait - context_.deadline.clock().now();
   return std::max(std::chrono::duration_cast<ports::Duration>(left), ports::Duration::zero());
 }
 
-// Longer than until then nobody tries to reach a host that is dark: its word changes nothing more.
+// The time to spend on reaching the lost host. Once its guard must have stopped it, an answer
+// changes nothing.
 ports::Duration FailoverRun::to_reach() const {
   const bool silent = lost_hosts(context_).contains(call_.node_id);
   const auto quickest = silent ? kForTheSilent : kQuickestReach;
@@ -241,8 +241,8 @@ model::Result<void> FailoverRun::promote_winner(int id) {
   return promote(context_, *turn_.at(id), node(id), [&] { let_others_follow(); });
 }
 
-// No commit is confirmed before a standby follows, and that takes one longer than a promotion. One
-// that falls silent now is told again when clients do not wait any more.
+// Commits wait until a standby follows, which takes longer than the promotion. So both run at once.
+// A standby that is silent now is repointed later.
 void FailoverRun::let_others_follow() {
   const Context bounded = within(context_, kToFreeze);
   std::vector<int> others;
@@ -262,8 +262,8 @@ model::Result<void> FailoverRun::follow_winner(int id) const {
   return repoint(context_, node(id), node(winner_));
 }
 
-// The winner has forgotten that it was asked to promote itself: whom it keeps up to date may win
-// next, and is compared when it stands still.
+// The winner restarted and forgot its promotion. Its followers are frozen again for the next
+// election.
 void FailoverRun::freeze_again() {
   const auto others = std::exchange(following_, {});
   const auto frozen = ports::at_once(

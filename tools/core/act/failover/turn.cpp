@@ -6,7 +6,7 @@ namespace pgmahout::act {
 
 namespace {
 
-// "pgmahout" as eight letters: a key that nobody else has, the same in every version of ours.
+// The key is "pgmahout" in ASCII. It must be the same in every version.
 constexpr const char* kTryLock = "SELECT pg_try_advisory_lock(x'70676d61686f7574'::bigint)";
 constexpr ports::Duration kPatience{3000};
 constexpr ports::Duration kPause{100};

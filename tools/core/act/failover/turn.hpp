@@ -9,22 +9,20 @@
 
 namespace pgmahout::act {
 
-/// The right to promote: an advisory lock on every standby that answers, held by one open session
-/// each. Two failovers that count on a common standby exclude one another, wherever they run, and
-/// the right ends with the process, for the servers drop the locks of a broken connection.
+/// The failover lock: an advisory lock on every standby that answers, each held by an open session.
+/// Two failovers that share a standby exclude each other, wherever they run. The lock ends with the
+/// process, because a server drops the locks of a broken connection.
 class Turn {
  public:
-  /// Locks in the order of the nodes' ids, so that two who want the same do not wait for each
-  /// other. A node that does not let itself be locked because somebody else holds it: refused.
+  /// Locks in the order of node ids, to avoid a deadlock. Refused if another failover holds a lock.
   [[nodiscard]] static model::Result<Turn> take(const Context& context,
                                                 const model::Observation& observation, int lost_id);
 
   /// The session on that standby, or null.
   [[nodiscard]] ports::SqlSession* at(int id) const;
 
-  /// Whether every session still answers, but those of nodes that do not count any more; the given
-  /// one is asked first, so that its lock is the first to end if none is used again. The error
-  /// names the node that does not.
+  /// Checks that every session still answers, except those of dropped nodes. `first` is asked
+  /// first, so that its lock is the first to time out. The error names the node.
   [[nodiscard]] model::Result<void> renew(int first, const std::set<int>& dropped,
                                           const ports::Deadline& deadline);
 

@@ -4,10 +4,11 @@
 
 namespace pgmahout::act {
 
-/// What systemd runs before it starts PostgreSQL: returns when the server may start, and makes it
-/// start as what it may be. A server that was primary waits until so many other nodes have answered
-/// that none can have been promoted unknown to them. Kinds: refused (it is fenced, or another was
-/// promoted; then it is fenced now), no_answer (too few answered until the deadline).
+/// systemd runs this before it starts PostgreSQL. It returns when the server may start, with
+/// standby.signal set to match. A former primary waits until enough nodes have answered to rule out
+/// a promotion. Error kinds:
+/// - refused: the node is fenced, perhaps just now because another was promoted;
+/// - no_answer: too few nodes answered before the deadline.
 [[nodiscard]] model::Result<void> pass_gate(const Context& context);
 
 }  // namespace pgmahout::act

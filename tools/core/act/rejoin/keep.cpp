@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "act/journal.hpp"
 #include "model/wal_file.hpp"
+#include "ports/clock.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act::rejoin {
@@ -118,7 +118,7 @@ model::Result<std::string> keep(const Context& context, const Diverged& diverged
   }
   if (const auto kept = kept_before(place, *files)) return *kept;
   if (auto done = check_room(place, *files); !done) return std::unexpected(done.error());
-  const std::string name = fmt::format("{}-timeline{}", timestamp(context.deadline.clock()),
+  const std::string name = fmt::format("{}-timeline{}", ports::timestamp(context.deadline.clock()),
                                        diverged.end.timeline.number);
   auto done = copy_all(*files, place / (name + kUnfinished), place / name);
   if (done) return (place / name).string();

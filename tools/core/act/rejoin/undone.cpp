@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <vector>
 
-#include "act/journal.hpp"
 #include "model/wal_file.hpp"
+#include "ports/clock.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act::rejoin {
@@ -79,7 +79,7 @@ model::Result<void> undo_archived(const Context& context, const model::TimelineH
       list(archive, [&](const std::string& name) { return begins_with_one(name, undone); });
   if (!files) return std::unexpected(cannot(context, "list " + archive.string(), files.error()));
   if (files->empty()) return {};
-  const std::string suffix = "." + timestamp(context.deadline.clock()) + kUndone;
+  const std::string suffix = "." + ports::timestamp(context.deadline.clock()) + kUndone;
   for (const auto& file : *files) {
     std::error_code failure;
     fs::rename(file, file.string() + suffix, failure);

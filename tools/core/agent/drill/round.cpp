@@ -1,11 +1,11 @@
 #include "agent/drill/round.hpp"
 
-#include "act/journal.hpp"
 #include "agent/drill/audit.hpp"
 #include "agent/drill/ledger_writer.hpp"
 #include "agent/drill/observer.hpp"
 #include "decide/drill/ledger.hpp"
 #include "decide/drill/proposal.hpp"
+#include "ports/clock.hpp"
 
 namespace pgmahout::agent {
 
@@ -94,7 +94,7 @@ class Round {
       world_.tell("breaking " + plan_.node->name + ": " +
                   std::string(break_row(plan_.scenario).what));
       record_.broke_ms = clock_.now_ms();
-      broke_at_ = act::timestamp(world_.clock);
+      broke_at_ = ports::timestamp(world_.clock);
     });
     // The command may have run although its answer was lost. The samples will show.
     if (!broken && broken.error().kind == model::ErrorKind::no_answer && record_.broke_ms > 0) {

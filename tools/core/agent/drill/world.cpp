@@ -1,6 +1,6 @@
 #include "agent/drill/world.hpp"
 
-#include "agent/ask_status.hpp"
+#include "agent/ask_agents.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::agent {

@@ -6,11 +6,11 @@
 #include "act/backup/make.hpp"
 #include "act/backup/place.hpp"
 #include "act/backup/source.hpp"
-#include "act/journal.hpp"
 #include "agent/operations/nodes.hpp"
 #include "agent/operations/operations.hpp"
 #include "model/json.hpp"
 #include "observe/backup_json.hpp"
+#include "ports/clock.hpp"
 
 namespace pgmahout::agent {
 
@@ -95,7 +95,7 @@ model::Result<nlohmann::json> mark(const Request& request, const Session& sessio
   if (!rows) return std::unexpected(rows.error());
   const std::string lsn = rows->rows.front().front().value_or("");
   return keep_mark(
-      context, {{"name", *name}, {"lsn", lsn}, {"at", act::timestamp(context.deadline.clock())}});
+      context, {{"name", *name}, {"lsn", lsn}, {"at", ports::timestamp(context.deadline.clock())}});
 }
 
 model::Result<nlohmann::json> note_mark(const Request& request, const Session& session) {

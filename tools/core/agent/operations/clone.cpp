@@ -1,6 +1,7 @@
 #include "act/clone/clone.hpp"
 
 #include "agent/operations/operations.hpp"
+#include "decide/clone.hpp"
 
 namespace pgmahout::agent {
 
@@ -25,7 +26,7 @@ model::Result<act::clone::Request> read(const Request& request, const act::Conte
   if (primary == nullptr) return invalid_wish("the cluster has no node \"" + *name + "\"");
   if (primary->name == context.self.name)
     return invalid_wish("a node cannot be copied from itself");
-  if (!rate->empty() && !act::clone::is_valid_rate(*rate))
+  if (!rate->empty() && !decide::is_valid_rate(*rate))
     return invalid_wish(
         "max_rate must be a number of kB/s, or one with k or M, from 32 kB/s to 1 GB/s");
   return act::clone::Request{.primary = *primary,

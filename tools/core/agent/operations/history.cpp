@@ -27,7 +27,7 @@ nlohmann::json files_of(const model::Postgresql& postgresql) {
                                postgresql.archive_directory}))
     files.push_back({{"timeline", file.timeline.number},
                      {"content", file.content},
-                     {"written", act::timestamp(file.written)},
+                     {"written", ports::timestamp(file.written)},
                      {"undone", file.undone}});
   return files;
 }

@@ -83,8 +83,7 @@ namespace pgmahout::agent {
 /// {} -> {"marks":[{"name","lsn","at"} ...]}: the marks stored on this node
 [[nodiscard]] model::Result<nlohmann::json> marks(const Request& request, const Session& session);
 
-/// {} -> {"running", and when it runs: "in_recovery","timeline","write_lsn","receive_lsn",
-/// "replay_lsn","receiving","sender_host","sender_port"; "system_identifier" when it has one}
+/// {} -> this node's server, running or stopped (observe/report_json.hpp)
 [[nodiscard]] model::Result<nlohmann::json> observe_node(const Request& request,
                                                          const Session& session);
 

@@ -2,16 +2,18 @@
 
 #include <algorithm>
 
-#include "decide/live_primary.hpp"
+#include "decide/present_primary.hpp"
 
 namespace pgmahout::decide {
 
-model::Result<BackupPair> choose_for_backup(const model::Observation& seen) {
+model::Result<BackupPair> choose_for_backup(const model::Observation& seen,
+                                            const model::Replication& replication) {
   const auto primary = std::ranges::find_if(
       seen.nodes, [](const model::NodeState& node) { return node.accepts_writes(); });
   // Naming the primary makes live_primary() accept it while another node is silent, so that backups
   // continue.
-  const auto agreed = live_primary(seen, primary == seen.nodes.end() ? "" : primary->name);
+  const auto agreed =
+      sole_primary(seen, replication, primary == seen.nodes.end() ? "" : primary->name);
   if (!agreed) return std::unexpected(agreed.error());
   const model::NodeState* maker = &*primary;
   for (const model::NodeState& node : seen.nodes)

@@ -4,6 +4,7 @@
 
 #include "model/error.hpp"
 #include "model/node_state.hpp"
+#include "model/replication.hpp"
 
 namespace pgmahout::decide {
 
@@ -18,6 +19,7 @@ struct BackupPair {
 /// Chooses a standby, to spare the primary: the streaming standby with the highest id, which is the
 /// last in line to lead Pgpool-II. Without one, chooses the primary. Nodes with the same
 /// observation make the same choice. Refused unless there is exactly one primary.
-[[nodiscard]] model::Result<BackupPair> choose_for_backup(const model::Observation& seen);
+[[nodiscard]] model::Result<BackupPair> choose_for_backup(const model::Observation& seen,
+                                                          const model::Replication& replication);
 
 }  // namespace pgmahout::decide

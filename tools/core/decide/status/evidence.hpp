@@ -66,4 +66,8 @@ struct Evidence {
 [[nodiscard]] std::string listed(const std::vector<std::string>& names, const std::string& singular,
                                  const std::string& plural);
 
+/// The node on which a restore was started, or null.
+[[nodiscard]] const model::Node* who_goes_back(const model::Cluster& cluster,
+                                               const model::Reports& reports);
+
 }  // namespace pgmahout::decide

@@ -7,7 +7,6 @@
 
 #include "decide/backup/due.hpp"
 #include "decide/backup/holes.hpp"
-#include "decide/go_back_change.hpp"
 #include "decide/rule_book.hpp"
 #include "model/layout.hpp"
 #include "model/moment.hpp"

@@ -72,4 +72,18 @@ model::Result<nlohmann::json> Client::call(const ports::Target& target, nlohmann
   return std::unexpected(no_agent(*result, target, command));
 }
 
+bool is_unknown_operation(const model::Error& error) {
+  return error.kind == model::ErrorKind::invalid && error.what.contains("knows no operation");
+}
+
+ports::Target peer_target(const model::Layout& layout, const model::Node& node) {
+  const std::string ssh = layout.postgres_home + "/.ssh";
+  return {.node = node.name,
+          .ssh = ports::SshEndpoint{.host = node.address,
+                                    .port = node.ssh_port,
+                                    .user = "postgres",
+                                    .private_key_file = ssh + "/id_ed25519_pgmahout",
+                                    .known_hosts_file = ssh + "/known_hosts"}};
+}
+
 }  // namespace pgmahout::agent

@@ -3,6 +3,7 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
+#include "model/layout.hpp"
 #include "ports/shell.hpp"
 
 namespace pgmahout::agent {
@@ -25,5 +26,11 @@ class Client {
   ports::Shell& shell_;
   std::vector<std::string> argv_;
 };
+
+/// Whether the agent answered that it does not know the operation, because its version is older.
+[[nodiscard]] bool is_unknown_operation(const model::Error& error);
+
+/// A node as the other nodes reach it: with the key of the OS user postgres.
+[[nodiscard]] ports::Target peer_target(const model::Layout& layout, const model::Node& node);
 
 }  // namespace pgmahout::agent

@@ -1,0 +1,3 @@
+---
+why: A failover may have promoted the silent node while the standby was down.
+gate: wait

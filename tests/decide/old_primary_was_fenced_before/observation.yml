@@ -1,0 +1,9 @@
+---
+nodes:
+  postgres1: { stopped: 1 }
+  postgres2: { standby: 0/6000, frozen: true }
+  postgres3: { standby: 0/5000, frozen: true }
+  postgres4: { standby: 0/4000, frozen: true }
+  postgres5: { silent: no answer within 2000 ms }
+pgpool: { lost: postgres1, proposes: postgres2, primary: postgres1 }
+run: { fenced: true, fenced_before: true, silent_hosts: [postgres5] }

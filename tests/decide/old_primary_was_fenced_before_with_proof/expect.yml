@@ -1,0 +1,5 @@
+---
+why: A hidden successor acknowledges nothing without the frozen standbys.
+elect: [postgres2, postgres3]
+loss: none
+veto: false

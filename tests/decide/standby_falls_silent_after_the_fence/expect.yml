@@ -1,0 +1,5 @@
+---
+why: The fenced old primary knows of the failover, so it counts for the winner.
+elect: [postgres2]
+loss: unknown
+veto: false

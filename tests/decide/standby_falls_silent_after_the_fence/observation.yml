@@ -1,0 +1,7 @@
+---
+nodes:
+  postgres1: { stopped: 1 }
+  postgres2: { standby: 0/6000, frozen: true }
+  postgres3: { standby: 0/6000 }
+pgpool: { lost: postgres1, proposes: postgres2, primary: postgres1 }
+run: { fenced: true, silent_hosts: [postgres1], fell_silent: [postgres3] }
