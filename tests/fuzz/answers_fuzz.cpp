@@ -106,7 +106,7 @@ void read_server(const std::string& text) {
 void read_words(const std::string& text) {
   only_read(model::parse_wal_name(text, 16U << 20U));
   only_read(act::rejoin::is_commit(text, {0x3000000}));
-  only_read(act::rejoin::end_in_words(text));
+  only_read(act::rejoin::wal_end_from_error(text));
   only_read(act::clone::parse_progress(text));
   only_read(act::parse_node_info(1, text));
   only_read(act::parse_health_check_stats(1, text));

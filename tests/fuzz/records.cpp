@@ -77,7 +77,7 @@ void read_journal(const std::string& text) {
       [&](const std::string& part) -> model::Result<std::optional<std::string>> {
         return part.ends_with(".24") ? std::nullopt : std::optional(text);
       });
-  for (const auto& line : read.lines) require(observe::tells_of_a_change(line));
+  for (const auto& line : read.lines) require(observe::is_primary_change(line));
 }
 
 void read_clone_journal(const std::string& text) {

@@ -109,7 +109,7 @@ void Pgpool::detach(int node) {
   if (up_.at(static_cast<std::size_t>(node))) tasks_.push({node, true});
 }
 
-ports::NotedNodes Pgpool::noted_nodes() const {
+ports::PgpoolStatusFile Pgpool::noted_nodes() const {
   return {.all_up = std::ranges::find(status_file_, false) == status_file_.end(),
           .when = std::filesystem::file_time_type(status_written_),
           .age = std::chrono::duration_cast<ports::Duration>(world_.now() - status_written_)};

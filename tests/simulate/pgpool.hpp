@@ -35,7 +35,7 @@ class Pgpool {
   void tick();
 
   /// The file that it writes when a node comes or goes.
-  [[nodiscard]] ports::NotedNodes noted_nodes() const;
+  [[nodiscard]] ports::PgpoolStatusFile noted_nodes() const;
   [[nodiscard]] int primary() const { return primary_; }  ///< as it believes; -1: none
   [[nodiscard]] bool leads() const { return runs() && leader_ == host_; }
   [[nodiscard]] bool has_quorum() const;

@@ -76,7 +76,7 @@ act::Context Ports::context(ports::Duration deadline) {
           .watchdog = watchdog,
           .addresses = addresses,
           .store = store,
-          .crew = crew,
+          .runner = runner,
           .deadline = {clock, deadline},
           .log = *log};
 }
@@ -117,7 +117,7 @@ std::chrono::system_clock::time_point Ports::Clock::wall_time() const {
   return std::chrono::system_clock::time_point(owner_.own_host().clock.at(owner_.world.now()));
 }
 
-void Ports::Crew::run(const std::vector<std::function<void()>>& pieces) {
+void Ports::TaskRunner::run(const std::vector<std::function<void()>>& pieces) {
   owner_.world.scheduler.together(pieces);
 }
 
@@ -195,7 +195,7 @@ model::Result<void> Ports::LocalPgpool::end() {
   owner_.world.end_pgpool(owner_.host);
   return {};
 }
-std::optional<ports::NotedNodes> Ports::LocalPgpool::noted_nodes() {
+std::optional<ports::PgpoolStatusFile> Ports::LocalPgpool::noted_nodes() {
   return owner_.own_pgpool().noted_nodes();
 }
 // Nobody talks PCP here and then says nothing.

@@ -84,7 +84,7 @@ struct Ports {
   struct LocalPgpool : ports::LocalPgpool {
     explicit LocalPgpool(Ports& owner) : owner_(owner) {}
     bool runs() override;
-    std::optional<ports::NotedNodes> noted_nodes() override;
+    std::optional<ports::PgpoolStatusFile> noted_nodes() override;
     model::Result<void> end() override;
     int end_conversations() override;
     int wake_idle_half() override;
@@ -123,8 +123,8 @@ struct Ports {
     Ports& owner_;
   };
 
-  struct Crew : ports::Crew {
-    explicit Crew(Ports& owner) : owner_(owner) {}
+  struct TaskRunner : ports::TaskRunner {
+    explicit TaskRunner(Ports& owner) : owner_(owner) {}
     void run(const std::vector<std::function<void()>>& pieces) override;
 
    private:
@@ -176,7 +176,7 @@ struct Ports {
   LocalPgpool pgpool{*this};
   Addresses addresses{*this};
   Store store{*this};
-  Crew crew{*this};
+  TaskRunner runner{*this};
   Echo echo{*this};
   Watchdog watchdog{*this};
   std::shared_ptr<spdlog::logger> log;

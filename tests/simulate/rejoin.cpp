@@ -13,23 +13,23 @@ namespace pgmahout::simulate {
 
 void Rejoiner::look() {
   const auto fence = act::read_fence(context_);
-  decide::MendQuestion question{.seen = act::look_around(context_),
-                                .replication = context_.cluster.replication,
-                                .self = ports_.host,
-                                .fenced = !fence || fence->has_value()};
+  decide::RepairQuestion question{.seen = act::poll_servers(context_),
+                                  .replication = context_.cluster.replication,
+                                  .self = ports_.host,
+                                  .fenced = !fence || fence->has_value()};
   question.unheard = unheard_.look(question.seen, ports_.host, context_.deadline.clock().now());
-  const auto decision = decide::decide_mend(question);
-  const bool at_home =
-      decision.action == decide::MendAction::lead || decision.action == decide::MendAction::follow;
-  question.astray_ms =
+  const auto decision = decide::decide_repair(question);
+  const bool at_home = decision.action == decide::RepairAction::lead ||
+                       decision.action == decide::RepairAction::follow;
+  question.not_streaming_ms =
       astray_.look(!at_home && decision.primary >= 0, context_.deadline.clock().now()).count();
-  const auto again = decide::decide_mend(question);
-  if (again.action != decide::MendAction::rejoin) return;
+  const auto again = decide::decide_repair(question);
+  if (again.action != decide::RepairAction::rejoin) return;
   const auto& primary = question.seen.nodes.at(static_cast<std::size_t>(again.primary));
   if (primary.server) rejoin(again, *primary.server);
 }
 
-void Rejoiner::rejoin(const decide::MendDecision& mend, const model::ServerState& state) {
+void Rejoiner::rejoin(const decide::RepairDecision& mend, const model::ServerState& state) {
   auto& server = ports_.own_server();
   const auto& node = context_.cluster.nodes.at(static_cast<std::size_t>(mend.primary));
   decide::RejoinFacts facts{.postmaster_runs = server.runs(),

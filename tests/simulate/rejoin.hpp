@@ -8,7 +8,7 @@
 
 namespace pgmahout::simulate {
 
-/// Makes a node a standby again that is none: what decide::decide_mend and decide::decide_rejoin
+/// Makes a node a standby again that is none: what decide::decide_repair and decide::decide_rejoin
 /// say, done to the simulated server. It stands for act/rejoin, whose work is on files.
 class Rejoiner {
  public:
@@ -17,7 +17,7 @@ class Rejoiner {
   void look();
 
  private:
-  void rejoin(const decide::MendDecision& mend, const model::ServerState& state);
+  void rejoin(const decide::RepairDecision& mend, const model::ServerState& state);
   void rewind(const model::Node& primary);
   void become_standby(int primary, bool with_its_data);
   void take_over(const Postgres& source);
@@ -25,7 +25,7 @@ class Rejoiner {
   Ports& ports_;
   const act::Context& context_;
   act::Stopwatch astray_;
-  act::Unheard unheard_;
+  act::UnheardNodeTracker unheard_;
 };
 
 }  // namespace pgmahout::simulate

@@ -157,7 +157,7 @@ void World::start_programs(int host) {
   if (!runs(host, "watch"))
     run(host, "watch", [this](Ports& ports) {
       const auto context = ports.context(kAlways);
-      act::LastLook last_look;
+      act::LastObservation last_look;
       const auto ended = act::watch(context, ports.echo, last_look);
       if (!ended) throw std::logic_error(to_string(ended.error()));
     });
@@ -165,13 +165,13 @@ void World::start_programs(int host) {
     run(host, "heal", [](Ports& ports) {
       const auto context = ports.context(kAlways);
       Rejoiner rejoiner(ports, context);
-      context.crew.run(
+      context.runner.run(
           {[&] {
              const auto ended =
                  act::heal(context, [&] { return std::make_unique<Ports::Shell>(ports); });
              if (!ended) throw std::logic_error(to_string(ended.error()));
            },
-           [&] { act::look_all_the_time(rejoiner, context.deadline, ports::Duration{1000}); }});
+           [&] { act::poll_until_stopped(rejoiner, context.deadline, ports::Duration{1000}); }});
     });
 }
 

@@ -36,9 +36,9 @@ model::Result<void> archive(const act::Context& context) {
   auto backups = act::backups_of(context);
   act::Archiver archiver(context, backups);
   LedgerKeeper keeper{context};
-  context.crew.run(
-      {[&] { act::look_all_the_time(archiver, context.deadline, kBetweenLooksForWal); },
-       [&] { act::look_all_the_time(keeper, context.deadline, kBetweenLedgerRows); }});
+  context.runner.run(
+      {[&] { act::poll_until_stopped(archiver, context.deadline, kBetweenLooksForWal); },
+       [&] { act::poll_until_stopped(keeper, context.deadline, kBetweenLedgerRows); }});
   return {};
 }
 

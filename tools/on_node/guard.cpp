@@ -20,19 +20,19 @@ constexpr ports::Duration kBetweenTries{1000};
 
 model::Result<void> watch(const act::Context& context) {
   ports::local::IcmpEcho echo;
-  act::LastLook last_look;
+  act::LastObservation last_look;
   HealthPort health(context, last_look);
   model::Result<void> ended;
   std::atomic<bool> over = !context.cluster.proxy.wanted;
-  context.crew.run({[&] {
-                      ended = act::manager_of(context).watch(context, echo, last_look);
-                      over = true;
-                    },
-                    [&] {
-                      for (; !over && !context.deadline.over();
-                           context.deadline.sleep(kBetweenTries))
-                        health.look();
-                    }});
+  context.runner.run({[&] {
+                        ended = act::manager_of(context).watch(context, echo, last_look);
+                        over = true;
+                      },
+                      [&] {
+                        for (; !over && !context.deadline.over();
+                             context.deadline.sleep(kBetweenTries))
+                          health.look();
+                      }});
   return ended;
 }
 

@@ -79,7 +79,7 @@ MHD_Result HealthPort::answer(void* self, MHD_Connection* connection, const char
 }
 
 unsigned HealthPort::status_of(MHD_Connection* connection, const char* path) const {
-  const auto offer = act::own_offer(context_, last_look_, path, most_behind(connection));
+  const auto offer = act::answer_health_check(context_, last_look_, path, most_behind(connection));
   return offer ? pgmahout::status_of(*offer) : MHD_HTTP_BAD_REQUEST;
 }
 

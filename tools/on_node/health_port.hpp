@@ -13,7 +13,7 @@ namespace pgmahout {
 /// unknown. HAProxy on every node polls it.
 class HealthPort {
  public:
-  HealthPort(const act::Context& context, const act::LastLook& last_look)
+  HealthPort(const act::Context& context, const act::LastObservation& last_look)
       : context_(context), last_look_(last_look) {}
 
   /// Opens the port if it is not open yet. Call it repeatedly: another program may hold the port.
@@ -29,7 +29,7 @@ class HealthPort {
   [[nodiscard]] unsigned status_of(MHD_Connection* connection, const char* path) const;
 
   const act::Context& context_;
-  const act::LastLook& last_look_;
+  const act::LastObservation& last_look_;
   bool was_told_ = false;
   std::unique_ptr<MHD_Daemon, Close> daemon_;
 };

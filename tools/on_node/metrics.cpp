@@ -57,8 +57,8 @@ model::Result<void> write_metrics(const act::Context& context,
   act::MetricsSource source(context);
   Writer writer{source, context};
   LookAtAll all{source};
-  context.crew.run({[&] { act::look_all_the_time(writer, context.deadline, kBetweenWrites); },
-                    [&] { act::look_all_the_time(all, context.deadline, kBetweenLooksAtAll); }});
+  context.runner.run({[&] { act::poll_until_stopped(writer, context.deadline, kBetweenWrites); },
+                      [&] { act::poll_until_stopped(all, context.deadline, kBetweenLooksAtAll); }});
   return {};
 }
 

@@ -12,7 +12,7 @@ namespace pgmahout {
 
 namespace {
 
-std::optional<ports::local::BackupQuestion> question_of_login() {
+std::optional<ports::local::RemoteBackupRequest> question_of_login() {
   const char* wanted = std::getenv("SSH_ORIGINAL_COMMAND");
   return ports::local::question_in(wanted == nullptr ? "" : wanted);
 }
@@ -21,13 +21,13 @@ std::optional<ports::local::BackupQuestion> question_of_login() {
 
 bool pgbackrest_asks() { return question_of_login().has_value(); }
 
-model::Result<void> answer_pgbackrest(const act::HereOptions& options, spdlog::logger& log) {
+model::Result<void> answer_pgbackrest(const act::LocalNodeOptions& options, spdlog::logger& log) {
   const auto question = question_of_login();
   if (!question)
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "this key may only be used for backups"});
   constexpr ports::Duration kToFindOut{10000};
-  const auto here = act::Here::open(options, log);
+  const auto here = act::LocalNode::open(options, log);
   if (!here) return std::unexpected(here.error());
   const auto context = (*here)->context(ports::Deadline((*here)->clock(), kToFindOut));
   if (!context.cluster.backup.wanted())

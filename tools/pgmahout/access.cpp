@@ -62,7 +62,7 @@ model::Result<void> Access::open_here() {
 }
 
 model::Reports Access::look(std::stop_token stop, ports::Duration patience) {
-  auto reports = agent::ask_status(reach(), crew_, cluster_,
+  auto reports = agent::ask_status(reach(), runner_, cluster_,
                                    ports::Deadline(clock_, patience, std::move(stop)));
   std::call_once(settled_, [&] {
     for (const auto& sentence : model::take_deployed_settings(cluster_, reports))

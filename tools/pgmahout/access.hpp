@@ -39,7 +39,7 @@ class Access {
   [[nodiscard]] model::Reports look(std::stop_token stop,
                                     ports::Duration patience = ports::Duration{5000});
   [[nodiscard]] ports::Clock& clock() { return clock_; }
-  [[nodiscard]] ports::Crew& crew() { return crew_; }
+  [[nodiscard]] ports::TaskRunner& runner() { return runner_; }
 
  private:
   Access() = default;
@@ -51,7 +51,7 @@ class Access {
   std::once_flag settled_;
   ports::SystemClock clock_;
   ports::MachineShell shell_;
-  ports::Threads crew_;
+  ports::ThreadRunner runner_;
 };
 
 }  // namespace pgmahout::cli

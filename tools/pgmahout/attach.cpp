@@ -42,7 +42,7 @@ model::ExitCode attach(const AttachOptions& options) {
                                 ports::Deadline((*access)->clock(), kToAttach, stop.token()));
                           },
                       .stop = stop.token()};
-  return carry_through(options.change, change);
+  return confirm_and_apply(options.change, change);
 }
 
 }  // namespace

@@ -32,7 +32,7 @@ struct BackupOptions {
 };
 
 /// Sends requests to the cluster's nodes, each with a time limit; a signal cancels them.
-struct Asked {
+struct BackupClient {
   Access& access;
   ports::SignalStop stop;
 
@@ -41,7 +41,7 @@ struct Asked {
   }
   [[nodiscard]] model::Result<decide::BackupPair> pair() const {
     return decide::choose_for_backup(
-        agent::ask_servers(access.reach(), access.crew(), access.cluster(), within(kToFindOut)),
+        agent::ask_servers(access.reach(), access.runner(), access.cluster(), within(kToFindOut)),
         access.cluster().replication);
   }
   [[nodiscard]] model::Result<nlohmann::json> order(
@@ -52,11 +52,11 @@ struct Asked {
   }
 };
 
-model::Result<model::KeptBackups> make(const BackupOptions& options, const Asked& asked) {
+model::Result<model::StoredBackups> make(const BackupOptions& options, const BackupClient& asked) {
   const auto pair = asked.pair();
   if (!pair) return std::unexpected(pair.error());
   const std::string work = pair->maker + " is backing up the data of " + pair->primary;
-  std::optional<PassingLine> line(work);
+  std::optional<StatusLine> line(work);
   const auto answer = asked.order(
       pair->maker,
       {{"operation", "backup"},
@@ -68,11 +68,11 @@ model::Result<model::KeptBackups> make(const BackupOptions& options, const Asked
   if (!answer) return std::unexpected(answer.error());
   const auto made = observe::backup_from_json(*answer);
   if (!made) return std::unexpected(made.error());
-  return model::KeptBackups{*made};
+  return model::StoredBackups{*made};
 }
 
 // Every node can list the backups, so the first answer is used.
-model::ExitCode list(const BackupOptions& options, const Asked& asked) {
+model::ExitCode list(const BackupOptions& options, const BackupClient& asked) {
   model::Result<nlohmann::json> answer;
   for (const auto& node : asked.access.cluster().nodes) {
     answer = asked.order(node.name, {{"operation", "backups"}}, kToTellBackups);
@@ -90,7 +90,7 @@ model::ExitCode list(const BackupOptions& options, const Asked& asked) {
   return model::ExitCode::ok;
 }
 
-void share_mark(const Asked& asked, nlohmann::json request, const std::string& primary) {
+void share_mark(const BackupClient& asked, nlohmann::json request, const std::string& primary) {
   request["operation"] = "note-mark";
   for (const auto& node : asked.access.cluster().nodes) {
     if (node.name == primary) continue;
@@ -100,7 +100,7 @@ void share_mark(const Asked& asked, nlohmann::json request, const std::string& p
   }
 }
 
-model::ExitCode mark(const BackupOptions& options, const Asked& asked) {
+model::ExitCode mark(const BackupOptions& options, const BackupClient& asked) {
   const auto pair = asked.pair();
   if (!pair) return refuse({pair.error()});
   const auto answer =
@@ -113,7 +113,7 @@ model::ExitCode mark(const BackupOptions& options, const Asked& asked) {
 }
 
 // Runs a test restore. A failed test is a result too, and is reported with its reason.
-model::ExitCode prove(const Asked& asked) {
+model::ExitCode prove(const BackupClient& asked) {
   const auto pair = asked.pair();
   if (!pair) return refuse({pair.error()});
   RestoreSteps steps(pair->maker, false);
@@ -151,7 +151,7 @@ model::ExitCode backup(const BackupOptions& options) {
   if (const auto checked = check(options); !checked) return refuse({checked.error()});
   const auto access = Access::open(options.access);
   if (!access) return refuse(access.error());
-  const Asked asked{.access = **access, .stop = {}};
+  const BackupClient asked{.access = **access, .stop = {}};
   if (options.what == "mark") return mark(options, asked);
   if (options.what == "prove") return prove(asked);
   if (options.what == "list") return list(options, asked);

@@ -45,8 +45,8 @@ void print_table(const BootstrapWork& work, const model::Verification& verificat
 // Step 3.
 bool look_at_machines(BootstrapWork& work) {
   work.tell("running the preflight checks (about half a minute)");
-  work.result.preflight =
-      look_before(work.cluster, {work.shell, work.crew, work.clock, work.stop}, kPreflightSeconds);
+  work.result.preflight = run_preflight(
+      work.cluster, {work.shell, work.runner, work.clock, work.stop}, kPreflightSeconds);
   if (was_stopped(work)) return false;
   const auto code = exit_code(*work.result.preflight);
   const bool plain =
@@ -88,7 +88,7 @@ bool play(BootstrapWork& work, const std::filesystem::path& playbook) {
       .known_hosts_file = work.cluster.known_hosts_file,
       .check = work.options.check,
       .may_restart_adopted = !work.cluster.adopt.empty(),
-      .words = words_for_ansible(work.options.load)};
+      .words = ansible_arguments(work.options.load)};
   const auto run = act::run_playbook(
       work.shell, task, ports::Deadline(work.clock, kForThePlaybook, work.stop),
       [&](const auto& progress, auto took, auto left) { display.show(progress, took, left); });
@@ -104,8 +104,8 @@ bool play(BootstrapWork& work, const std::filesystem::path& playbook) {
 // Step 5.
 bool prove(BootstrapWork& work) {
   const auto verification =
-      look_at_cluster(work.cluster, false, {.settle_seconds = kToSettleSeconds},
-                      {work.shell, work.clock, work.stop});
+      verify_cluster(work.cluster, false, {.settle_seconds = kToSettleSeconds},
+                     {work.shell, work.clock, work.stop});
   if (!verification) return work.give_up({verification.error()});
   if (was_stopped(work)) return false;
   work.result.verification = *verification;
@@ -120,7 +120,7 @@ bool prove(BootstrapWork& work) {
 
 // A cluster in use keeps its data. A cluster less than a day old is replaced, because an
 // interrupted earlier run may have created it.
-ExitCode bring_lost_data(const BootstrapWork& work) {
+ExitCode restore_lost_cluster(const BootstrapWork& work) {
   constexpr std::chrono::hours kNew{24};
   const auto now = work.clock.wall_time();
   RestoreOptions options{.latest = true,
@@ -134,14 +134,15 @@ ExitCode bring_lost_data(const BootstrapWork& work) {
 }
 
 void carry_out(BootstrapWork& work, const std::filesystem::path& playbook) {
-  if (!trust_hosts(work) || !let_ansible_in(work) || !look_at_machines(work)) return;
+  if (!trust_hosts(work) || !ensure_ansible_login(work) || !look_at_machines(work)) return;
   if (!ask_to_begin(work) || !play(work, playbook) || work.options.check) return;
   if (!prove(work) || !work.options.from_backups) return;
-  work.result.exit_code = bring_lost_data(work);
+  work.result.exit_code = restore_lost_cluster(work);
 }
 
 // Checked before any machine is touched.
-model::Result<void> expect_somebody(const BootstrapOptions& options, ports::Terminal& terminal) {
+model::Result<void> require_terminal_or_yes(const BootstrapOptions& options,
+                                            ports::Terminal& terminal) {
   if (options.yes || options.check || terminal.is_terminal()) return {};
   return std::unexpected(
       model::Error{.kind = ErrorKind::usage,
@@ -161,7 +162,8 @@ ExitCode bootstrap(const BootstrapOptions& options) {
   const ports::SignalStop stop;
   ports::SystemClock clock;
   ports::StandardTerminal terminal(stop.token());
-  if (const auto there = expect_somebody(options, terminal); !there) return refuse({there.error()});
+  if (const auto there = require_terminal_or_yes(options, terminal); !there)
+    return refuse({there.error()});
   const auto playbook = act::find_playbook(options.playbook, options.load.inventory);
   if (!playbook) return refuse({playbook.error()});
   BootstrapWork work{options, loaded->cluster, terminal, clock, stop.token()};

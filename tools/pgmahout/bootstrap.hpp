@@ -39,8 +39,8 @@ struct BootstrapWork {
   std::stop_token stop;
   std::vector<ports::Target> targets;  ///< Ansible's logins, in the order of the nodes
   ports::MachineShell shell;
-  ports::ssh::SshDoor door;
-  ports::Threads crew;
+  ports::ssh::SshHostProbe door;
+  ports::ThreadRunner runner;
   model::Bootstrap result;
 
   /// Records the errors and the exit code of the first one. Returns false, for the step to return.
@@ -55,6 +55,6 @@ struct BootstrapWork {
 /// Step 1: pins every host key. The user has to confirm unknown keys.
 [[nodiscard]] bool trust_hosts(BootstrapWork& work);
 /// Step 2: ensures that Ansible's user can log in everywhere by key and become root.
-[[nodiscard]] bool let_ansible_in(BootstrapWork& work);
+[[nodiscard]] bool ensure_ansible_login(BootstrapWork& work);
 
 }  // namespace pgmahout::cli

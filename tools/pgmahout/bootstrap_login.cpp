@@ -169,10 +169,10 @@ std::string what_was_set_up(const model::LoginOutcome& login) {
 }
 
 bool set_up(BootstrapWork& work, const model::Secret& password, const PublicKeys& keys) {
-  const act::LoginMeans means{work.door, work.shell, {work.clock, kToLogIn, work.stop}};
+  const act::LoginContext means{work.door, work.shell, {work.clock, kToLogIn, work.stop}};
   std::vector<std::size_t> places(work.targets.size());
   for (std::size_t index = 0; index < places.size(); ++index) places[index] = index;
-  auto answers = ports::at_once(work.crew, places, [&](std::size_t index) {
+  auto answers = ports::at_once(work.runner, places, [&](std::size_t index) {
     const auto& found = work.result.logins[index];
     if (is_ready(found)) return model::Result<model::LoginOutcome>(found);
     const auto& target = work.targets[index];
@@ -213,7 +213,7 @@ bool trust_hosts(BootstrapWork& work) {
   const ports::Deadline deadline(work.clock, kToLook, work.stop);
   model::Errors errors;
   work.result.host_keys =
-      parted(act::look_at_host_keys(work.door, work.crew, work.targets, deadline), errors);
+      parted(act::look_at_host_keys(work.door, work.runner, work.targets, deadline), errors);
   if (!errors.empty()) return work.give_up(std::move(errors));
   auto choice =
       decide::choose_host_keys(work.result.host_keys, *trust, work.cluster.known_hosts_file);
@@ -223,10 +223,10 @@ bool trust_hosts(BootstrapWork& work) {
   return choice.to_ask.empty() || show_unknown(work, choice.to_ask);
 }
 
-bool let_ansible_in(BootstrapWork& work) {
-  const act::LoginMeans means{work.door, work.shell, {work.clock, kToLook, work.stop}};
+bool ensure_ansible_login(BootstrapWork& work) {
+  const act::LoginContext means{work.door, work.shell, {work.clock, kToLook, work.stop}};
   model::Errors errors;
-  work.result.logins = parted(ports::at_once(work.crew, work.targets,
+  work.result.logins = parted(ports::at_once(work.runner, work.targets,
                                              [&](const ports::Target& target) {
                                                return act::look_at_login(means, target);
                                              }),

@@ -87,7 +87,7 @@ void rehearse_at(Access& access, const model::Node& node, const std::stop_token&
       decide::stops_and_starts(node, agent::ask_to_rehearse(access.reach(), node, deadline)));
 }
 
-void tell_step(const ChangeOptions& options, const std::string& step) {
+void print_step(const ChangeOptions& options, const std::string& step) {
   if (!options.json) std::cerr << step << "\n" << std::flush;
 }
 
@@ -98,7 +98,7 @@ model::Result<void> show_proposal(const ChangeOptions& options, const model::Pro
   return std::unexpected(not_allowed(proposal));
 }
 
-ExitCode carry_through(const ChangeOptions& options, const Change& change) {
+ExitCode confirm_and_apply(const ChangeOptions& options, const Change& change) {
   const auto allowed = show_proposal(options, change.proposal);
   if (!change.proposal.nothing_to_do.empty()) return end_well(options, change, std::nullopt);
   if (!allowed) return end_with(options, change, allowed.error());

@@ -34,7 +34,7 @@ struct Change {
 /// Shows the proposal and refuses if a precondition fails. Otherwise asks for confirmation, makes
 /// the change and reports the result. --yes skips the question; with neither --yes nor a terminal
 /// it is a usage error. --dry-run only shows the proposal.
-[[nodiscard]] model::ExitCode carry_through(const ChangeOptions& options, const Change& change);
+[[nodiscard]] model::ExitCode confirm_and_apply(const ChangeOptions& options, const Change& change);
 
 /// Tests whether `node` can send commands to all other nodes now, and adds the result as a
 /// precondition. Skipped if the proposal is already refused or has nothing to do.
@@ -54,6 +54,6 @@ void rehearse_at(Access& access, const model::Node& node, const std::stop_token&
                                       const std::string& word = "");
 
 /// Prints a progress message, except with --json.
-void tell_step(const ChangeOptions& options, const std::string& step);
+void print_step(const ChangeOptions& options, const std::string& step);
 
 }  // namespace pgmahout::cli

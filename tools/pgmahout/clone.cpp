@@ -87,8 +87,8 @@ class Clone {
 
   [[nodiscard]] model::ExitCode run() {
     const auto primary =
-        decide::sole_primary(agent::ask_servers(access_.reach(), access_.crew(), access_.cluster(),
-                                                deadline_.within(kToAsk)),
+        decide::sole_primary(agent::ask_servers(access_.reach(), access_.runner(),
+                                                access_.cluster(), deadline_.within(kToAsk)),
                              access_.cluster().replication, options_.from);
     const auto forecasts = primary ? foresee(*primary) : std::vector<decide::CloneForecast>{};
     if (deadline_.stopped()) return model::ExitCode::interrupted;
@@ -97,14 +97,14 @@ class Clone {
                         .question = "Make these nodes standbys of " + primary.value_or("") + "?",
                         .make = [&] { return make(*primary); },
                         .stop = stop_.token()};
-    return carry_through(options_.change, change);
+    return confirm_and_apply(options_.change, change);
   }
 
  private:
   [[nodiscard]] std::vector<decide::CloneForecast> foresee(const std::string& primary) {
     auto request = request_of(options_, primary);
     request["dry_run"] = true;
-    return ports::at_once(access_.crew(), options_.nodes, [&](const std::string& name) {
+    return ports::at_once(access_.runner(), options_.nodes, [&](const std::string& name) {
       const auto answer = agent::call(access_.reach(), *access_.cluster().find(name), request,
                                       deadline_.within(kToAsk));
       return decide::CloneForecast{name, decision_in(answer)};
@@ -116,7 +116,7 @@ class Clone {
     const auto begun = access_.clock().now();
     CloneDisplay display(options_.nodes, options_.change.json);
     const auto answers =
-        ports::at_once(access_.crew(), options_.nodes,
+        ports::at_once(access_.runner(), options_.nodes,
                        [&](const std::string& name) { return clone_one(name, primary, display); });
     for (const auto& answer : answers)
       if (!answer) return std::unexpected(failure(answer.error()));

@@ -71,7 +71,7 @@ Seen look_at(const DiagnoseOptions& options, Access& access, const std::stop_tok
   const ports::Deadline deadline(access.clock(), std::chrono::seconds(options.deadline_seconds),
                                  stop);
   Seen seen{.reports = access.look(stop)};
-  seen.evidences = agent::ask_evidence(access.reach(), access.crew(), access.cluster(),
+  seen.evidences = agent::ask_evidence(access.reach(), access.runner(), access.cluster(),
                                        !options.bundle.empty(), deadline.within(kToShowEvidence));
   if (!options.access.load.inventory.empty() && anybody_answers(seen.reports))
     seen.verification = verification_of(access.cluster(), deadline);

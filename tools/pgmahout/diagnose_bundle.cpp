@@ -52,7 +52,7 @@ void add_node(const model::Node& node, const model::Result<model::NodeEvidence>&
 std::string history_of(Access& access, const std::stop_token& stop) {
   const ports::Deadline deadline(access.clock(), kToTellHistory, stop);
   const auto histories =
-      agent::ask_history(access.reach(), access.crew(), access.cluster(), deadline);
+      agent::ask_history(access.reach(), access.runner(), access.cluster(), deadline);
   return report::history_json(decide::merge_history(access.cluster().name, histories));
 }
 

@@ -178,15 +178,15 @@ class DrillCommand {
   [[nodiscard]] ExitCode break_and_tell(const agent::DrillOrder& order,
                                         const model::Proposal& proposal) {
     ports::postgres::LibpqSql sql;
-    const agent::DrillWorld world{.cluster = access_.cluster(),
-                                  .reach = access_.reach(),
-                                  .sql = sql,
-                                  .clock = access_.clock(),
-                                  .crew = access_.crew(),
-                                  .stop = stop_.token(),
-                                  .tell = [](const std::string& line) {
-                                    std::cerr << line << "\n" << std::flush;
-                                  }};
+    const agent::DrillContext world{.cluster = access_.cluster(),
+                                    .reach = access_.reach(),
+                                    .sql = sql,
+                                    .clock = access_.clock(),
+                                    .runner = access_.runner(),
+                                    .stop = stop_.token(),
+                                    .tell = [](const std::string& line) {
+                                      std::cerr << line << "\n" << std::flush;
+                                    }};
     const auto at = ports::timestamp(access_.clock());
     auto drilled = agent::drill(world, order);
     drilled.at = at;

@@ -8,7 +8,7 @@
 namespace pgmahout::cli {
 
 bool complete_facts(model::Cluster& cluster, const agent::Questions& questions) {
-  const PassingLine asking("gathering facts from every node");
+  const StatusLine asking("gathering facts from every node");
   bool complete = true;
   for (const auto& [name, facts] : agent::ask_facts(questions)) {
     const auto node = std::ranges::find(cluster.nodes, name, &model::Node::name);

@@ -59,7 +59,7 @@ model::Result<model::ChangeResult> fail_over(const FailoverOptions& options, Acc
                                {"lost", proposal.from},
                                {"to", options.to},
                                {"allow_data_loss", options.allow_data_loss}};
-  tell_step(options.change, "running the failover on " + where.name);
+  print_step(options.change, "running the failover on " + where.name);
   const auto answer = agent::call(access.reach(), where, request,
                                   ports::Deadline(access.clock(), kToFailOver, change.stop));
   if (!answer) return std::unexpected(answer.error());
@@ -84,7 +84,7 @@ model::ExitCode failover(const FailoverOptions& options) {
   const auto* where = executor(evidence);
   change.make = [&] { return fail_over(options, **access, *where, change); };
   change.stop = stop.token();
-  return carry_through(options.change, change);
+  return confirm_and_apply(options.change, change);
 }
 
 }  // namespace

@@ -59,7 +59,7 @@ model::ExitCode fence(const FenceOptions& options) {
                                 options.node + " is down until pgmahout unfence " + options.node);
                           },
                       .stop = stop.token()};
-  return carry_through(options.change, change);
+  return confirm_and_apply(options.change, change);
 }
 
 model::ExitCode unfence(const FenceOptions& options) {
@@ -77,7 +77,7 @@ model::ExitCode unfence(const FenceOptions& options) {
                              options.node + " may rejoin now: see pgmahout status --watch");
           },
       .stop = stop.token()};
-  return carry_through(options.change, change);
+  return confirm_and_apply(options.change, change);
 }
 
 }  // namespace

@@ -28,7 +28,7 @@ model::ExitCode history(const HistoryOptions& options) {
                                  stop.token());
   const auto& cluster = (*access)->cluster();
   const auto histories =
-      agent::ask_history((*access)->reach(), (*access)->crew(), cluster, deadline);
+      agent::ask_history((*access)->reach(), (*access)->runner(), cluster, deadline);
   if (stop.token().stop_requested()) return model::ExitCode::interrupted;
   const auto merged = decide::merge_history(cluster.name, histories);
   std::cout << (options.json ? report::history_json(merged)

@@ -17,7 +17,7 @@ namespace {
 
 struct InitOptions {
   std::string directory;
-  inventory::Said said;
+  inventory::InitInput said;
   std::optional<std::filesystem::path> vault_password_file;
   act::AdoptServer adopt;
   bool json = false;
@@ -58,12 +58,12 @@ model::ExitCode print_made(const model::MadeInventory& made, bool json) {
 // The directory and the vault key are checked before the user is asked anything.
 model::ExitCode init(const InitOptions& options) {
   const ports::SignalStop stop;
-  const auto target = act::free_place(options.directory);
+  const auto target = act::free_directory(options.directory);
   if (!target) return refuse({target.error()});
   auto key = act::vault_key(options.vault_password_file);
   if (!key) return refuse({key.error()});
   ports::StandardTerminal terminal(stop.token());
-  inventory::Said begun = options.said;
+  inventory::InitInput begun = options.said;
   if (!options.adopt.host.empty() && begun.postgresql_version.empty())
     begun.postgresql_version = kAnyVersion;
   const auto said = act::complete(begun, terminal);

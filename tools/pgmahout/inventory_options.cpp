@@ -18,7 +18,7 @@ void use_ansible(inventory::LoadOptions& load) {
   if (const auto playbook = act::find_playbook({}, load.inventory); playbook)
     load.playbook_directory = playbook->parent_path();
   load.ask = [](const inventory::AnsibleQuestion& question) {
-    const PassingLine asking("running Ansible to resolve this inventory");
+    const StatusLine asking("running Ansible to resolve this inventory");
     ports::SystemClock clock;
     ports::local::LocalShell shell;
     return ask_ansible(shell, question, ports::Deadline(clock, kToResolve));
@@ -34,7 +34,7 @@ void name_inventory(inventory::LoadOptions& load, const std::string& name) {
 
 }  // namespace
 
-std::vector<std::string> words_for_ansible(const inventory::LoadOptions& load) {
+std::vector<std::string> ansible_arguments(const inventory::LoadOptions& load) {
   std::vector<std::string> words;
   for (const auto& inventory : load.more_inventories)
     words.insert(words.end(), {"-i", inventory.string()});

@@ -15,6 +15,6 @@ CLI::Option* add_inventory_options(
     const std::string& help = "Inventory file or directory; repeatable");
 
 /// These options as ansible-playbook arguments, except the first inventory and the password file.
-[[nodiscard]] std::vector<std::string> words_for_ansible(const inventory::LoadOptions& load);
+[[nodiscard]] std::vector<std::string> ansible_arguments(const inventory::LoadOptions& load);
 
 }  // namespace pgmahout::cli

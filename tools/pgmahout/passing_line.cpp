@@ -17,11 +17,11 @@ bool can_rewrite_lines() {
 }
 
 // The text is cut to the terminal's width, because a wrapped line could not be erased completely.
-PassingLine::PassingLine(const std::string& text) : shown_(can_rewrite_lines()) {
+StatusLine::StatusLine(const std::string& text) : shown_(can_rewrite_lines()) {
   if (shown_) std::cerr << text.substr(0, stderr_width() - 1) << std::flush;
 }
 
-PassingLine::~PassingLine() {
+StatusLine::~StatusLine() {
   if (shown_) std::cerr << report::kClearLine << std::flush;
 }
 

@@ -9,12 +9,12 @@ namespace pgmahout::cli {
 
 /// A status line that is shown for the object's lifetime, on a terminal only. Nothing else may
 /// write to standard error meanwhile.
-class PassingLine {
+class StatusLine {
  public:
-  explicit PassingLine(const std::string& text);
-  ~PassingLine();
-  PassingLine(const PassingLine&) = delete;
-  PassingLine& operator=(const PassingLine&) = delete;
+  explicit StatusLine(const std::string& text);
+  ~StatusLine();
+  StatusLine(const StatusLine&) = delete;
+  StatusLine& operator=(const StatusLine&) = delete;
 
  private:
   bool shown_;

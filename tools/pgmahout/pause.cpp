@@ -33,14 +33,14 @@ model::Result<model::ChangeResult> tell_all(const PauseOptions& options, Access&
   nlohmann::json request{{"operation", options.pause ? "pause" : "resume"}};
   if (options.pause) request["reason"] = options.reason;
   const auto& nodes = access.cluster().nodes;
-  const auto answers = ports::at_once(access.crew(), nodes, [&](const model::Node& node) {
+  const auto answers = ports::at_once(access.runner(), nodes, [&](const model::Node& node) {
     return agent::call(access.reach(), node, request, deadline);
   });
   std::vector<std::string> missed;
   for (std::size_t index = 0; index < nodes.size(); ++index) {
     if (answers[index]) continue;
     missed.push_back(nodes[index].name);
-    tell_step(options.change, to_string(answers[index].error()));
+    print_step(options.change, to_string(answers[index].error()));
   }
   if (!missed.empty()) return std::unexpected(not_everywhere(missed, nodes.size()));
   return model::ChangeResult{.what = options.pause ? "automatic failover is paused"
@@ -63,7 +63,7 @@ model::ExitCode pause(const PauseOptions& options) {
                             ports::Deadline((*access)->clock(), kToAsk, stop.token()));
           },
       .stop = stop.token()};
-  return carry_through(options.change, change);
+  return confirm_and_apply(options.change, change);
 }
 
 }  // namespace

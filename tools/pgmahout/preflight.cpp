@@ -26,9 +26,9 @@ struct PreflightOptions {
 
 model::Verification look_and_say_so(const model::Cluster& cluster, const Tools& tools,
                                     int deadline_seconds) {
-  const PassingLine looking("checking every machine and its package sources, up to " +
-                            std::to_string(deadline_seconds) + " s");
-  return look_before(cluster, tools, deadline_seconds);
+  const StatusLine looking("checking every machine and its package sources, up to " +
+                           std::to_string(deadline_seconds) + " s");
+  return run_preflight(cluster, tools, deadline_seconds);
 }
 
 model::ExitCode preflight(const PreflightOptions& options) {
@@ -38,8 +38,8 @@ model::ExitCode preflight(const PreflightOptions& options) {
   const ports::SignalStop stop;
   ports::SystemClock clock;
   ports::MachineShell shell;
-  ports::Threads crew;
-  const auto verification = look_and_say_so(loaded->cluster, {shell, crew, clock, stop.token()},
+  ports::ThreadRunner runner;
+  const auto verification = look_and_say_so(loaded->cluster, {shell, runner, clock, stop.token()},
                                             options.deadline_seconds);
   if (stop.token().stop_requested()) return model::ExitCode::interrupted;
   std::cout << (options.json ? report::verification_json(verification)
@@ -50,10 +50,10 @@ model::ExitCode preflight(const PreflightOptions& options) {
 
 }  // namespace
 
-model::Verification look_before(const model::Cluster& cluster, const Tools& tools,
-                                int deadline_seconds) {
+model::Verification run_preflight(const model::Cluster& cluster, const Tools& tools,
+                                  int deadline_seconds) {
   const ports::Deadline deadline(tools.clock, std::chrono::seconds(deadline_seconds), tools.stop);
-  const auto seen = agent::ask_machines(tools.shell, tools.crew, cluster, deadline);
+  const auto seen = agent::ask_machines(tools.shell, tools.runner, cluster, deadline);
   return decide::judge_preflight({cluster, seen, {}});
 }
 

@@ -15,13 +15,13 @@ inline constexpr int kPreflightSeconds = 60;
 /// The ports used to probe the machines.
 struct Tools {
   ports::Shell& shell;
-  ports::Crew& crew;
+  ports::TaskRunner& runner;
   ports::Clock& clock;
   std::stop_token stop;
 };
 
 /// Probes all machines and evaluates the preflight checks.
-[[nodiscard]] model::Verification look_before(const model::Cluster& cluster, const Tools& tools,
-                                              int deadline_seconds);
+[[nodiscard]] model::Verification run_preflight(const model::Cluster& cluster, const Tools& tools,
+                                                int deadline_seconds);
 
 }  // namespace pgmahout::cli

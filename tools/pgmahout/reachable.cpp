@@ -18,9 +18,9 @@ std::expected<inventory::Loaded, model::Errors> load_reachable(
   if (!loaded) return loaded;
   ports::SystemClock clock;
   ports::local::LocalShell shell;
-  ports::Threads crew;
+  ports::ThreadRunner runner;
   const auto asked =
-      agent::ask_ssh_ways(shell, crew, loaded->cluster, ports::Deadline(clock, kToAskSsh));
+      agent::ask_ssh_ways(shell, runner, loaded->cluster, ports::Deadline(clock, kToAskSsh));
   if (!asked) return std::unexpected(model::Errors{asked.error()});
   return loaded;
 }

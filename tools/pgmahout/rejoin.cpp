@@ -76,7 +76,7 @@ model::ExitCode rejoin(const RejoinOptions& options) {
                     "? Any data that the primary lacks is set aside.";
   change.make = [&] { return rejoin_it(options, **access, primary, change); };
   change.stop = stop.token();
-  return carry_through(options.change, change);
+  return confirm_and_apply(options.change, change);
 }
 
 }  // namespace

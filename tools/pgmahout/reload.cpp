@@ -49,7 +49,7 @@ model::Result<model::ChangeResult> reload_all(const ReloadOptions& options, Acce
   std::vector<const model::Node*> nodes;
   for (const auto& node : access.cluster().nodes)
     if (options.wants(node)) nodes.push_back(&node);
-  const auto answers = ports::at_once(access.crew(), nodes, [&](const model::Node* node) {
+  const auto answers = ports::at_once(access.runner(), nodes, [&](const model::Node* node) {
     return agent::call(access.reach(), *node, {{"operation", "reload"}}, deadline);
   });
   std::vector<std::string> names;
@@ -82,7 +82,7 @@ model::ExitCode reload(const ReloadOptions& options) {
                               ports::Deadline((*access)->clock(), kToReload, stop.token()));
           },
       .stop = stop.token()};
-  return carry_through(options.change, change);
+  return confirm_and_apply(options.change, change);
 }
 
 }  // namespace

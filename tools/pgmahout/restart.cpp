@@ -44,7 +44,7 @@ class Restart {
                         .question = "Restart PostgreSQL on these nodes, one at a time?",
                         .make = [&] { return make(decide::restart_order(wish), reports); },
                         .stop = stop_.token()};
-    return carry_through(options_.change, change);
+    return confirm_and_apply(options_.change, change);
   }
 
  private:
@@ -73,12 +73,12 @@ class Restart {
     if (order.primary == nullptr)
       return model::ChangeResult{.what = "restarted; all of them are streaming",
                                  .primary = primary->name};
-    return change_places(order, begun);
+    return restart_primary_by_switchover(order, begun);
   }
 
   [[nodiscard]] model::Result<void> restart_standby(const model::Node& node,
                                                     const model::Node& primary) {
-    tell_step(options_.change, "restarting " + node.name);
+    print_step(options_.change, "restarting " + node.name);
     const auto answer =
         agent::call(access_.reach(), node, {{"operation", "restart"}, {"primary", primary.name}},
                     ports::Deadline(access_.clock(), kToRestart, stop_.token()));
@@ -91,7 +91,7 @@ class Restart {
     const ports::Deadline deadline(access_.clock(), kToBeUsed, stop_.token());
     const auto used = [&] { return stop_.token().stop_requested() || is_used(node); };
     if (ports::wait_until(used, deadline, kBetweenLooks) && !deadline.stopped()) {
-      tell_step(options_.change, node.name + " streams, and " + manager() + " uses it");
+      print_step(options_.change, node.name + " streams, and " + manager() + " uses it");
       return {};
     }
     if (deadline.stopped())
@@ -113,15 +113,15 @@ class Restart {
 
   // Restarts the primary by a switchover. The leader is looked up again, because the standbys have
   // restarted since the proposal.
-  [[nodiscard]] model::Result<model::ChangeResult> change_places(const decide::RestartOrder& order,
-                                                                 bool begun) {
+  [[nodiscard]] model::Result<model::ChangeResult> restart_primary_by_switchover(
+      const decide::RestartOrder& order, bool begun) {
     if (order.successor == nullptr)
       return std::unexpected(with_rest({.kind = model::ErrorKind::refused,
                                         .what = "no standby can take over as primary",
                                         .hint = "see pgmahout status"},
                                        order.primary->name, begun));
-    tell_step(options_.change, "restarting " + order.primary->name + ": " + order.successor->name +
-                                   " takes over as primary");
+    print_step(options_.change, "restarting " + order.primary->name + ": " + order.successor->name +
+                                    " takes over as primary");
     const auto reports = access_.look(stop_.token());
     const auto* leader = decide::gather(access_.cluster(), reports).leader;
     if (leader == nullptr)
@@ -132,7 +132,7 @@ class Restart {
     const auto primary = agent::order_switchover(
         access_.reach(), {*leader, order.primary->name, order.successor->name},
         ports::Deadline(access_.clock(), agent::kToSwitchOver, stop_.token()),
-        [&](const std::string& step) { tell_step(options_.change, step); });
+        [&](const std::string& step) { print_step(options_.change, step); });
     if (!primary) return std::unexpected(with_rest(primary.error(), order.primary->name, begun));
     return model::ChangeResult{.what = "restarted; " + *primary + " is primary now",
                                .primary = *primary};

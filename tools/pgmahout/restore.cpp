@@ -83,7 +83,7 @@ nlohmann::json mark_named(const std::string& name, Access& access) {
   auto found = nlohmann::json::object();
   const ports::Deadline deadline(access.clock(), kToAskForMarks);
   const auto answers =
-      ports::at_once(access.crew(), access.cluster().nodes, [&](const model::Node& node) {
+      ports::at_once(access.runner(), access.cluster().nodes, [&](const model::Node& node) {
         return agent::call(access.reach(), node, {{"operation", "marks"}}, deadline);
       });
   for (const auto& answer : answers)
@@ -98,8 +98,9 @@ nlohmann::json mark_named(const std::string& name, Access& access) {
 
 }  // namespace
 
-model::Result<Restores> ask_given_up(Access& access, const model::Node& node,
-                                     const std::string& cluster, const std::stop_token& stop) {
+model::Result<Restores> ask_abandoned_timelines(Access& access, const model::Node& node,
+                                                const std::string& cluster,
+                                                const std::stop_token& stop) {
   constexpr ports::Duration kToAskBackups{400000};
   constexpr ports::Duration kToAskHistory{15000};
   const auto kept =
@@ -110,7 +111,7 @@ model::Result<Restores> ask_given_up(Access& access, const model::Node& node,
   // The backups show a restore only once its first WAL file is archived, so the journals are read
   // too.
   for (const auto& [name, history] :
-       agent::ask_history(access.reach(), access.crew(), access.cluster(),
+       agent::ask_history(access.reach(), access.runner(), access.cluster(),
                           ports::Deadline(access.clock(), kToAskHistory, stop))) {
     if (!history) continue;
     for (const auto& failover : history->failovers)
@@ -140,7 +141,7 @@ model::Result<nlohmann::json> target_of(const RestoreOptions& options, Access& a
   target["marked"] = model::field<std::string>(mark, "lsn", "");
   const auto moment = model::parse_moment(model::field(mark, "at", options.time));
   if (!moment) return target;
-  const auto restores = ask_given_up(access, node, cluster, stop);
+  const auto restores = ask_abandoned_timelines(access, node, cluster, stop);
   if (!restores) return std::unexpected(restores.error());
   if (const auto timeline = decide::timeline_of(restores->ways, restores->cluster, *moment))
     target["timeline"] = std::to_string(timeline->number);

@@ -66,7 +66,7 @@ class RestoreSteps {
   std::string node_;
   bool silent_;
   std::string step_;
-  std::optional<PassingLine> line_;
+  std::optional<StatusLine> line_;
 };
 
 /// Restores into a directory on one node and starts a separate server there.
@@ -81,12 +81,13 @@ class RestoreSteps {
 /// The timelines that a cluster has abandoned through restores.
 struct Restores {
   std::string cluster;  ///< its system identifier
-  std::vector<decide::GivenUp> ways;
+  std::vector<decide::AbandonedTimeline> ways;
 };
 
 /// Collects them from the backups, which `node` reads, and from the journals of all nodes.
-[[nodiscard]] model::Result<Restores> ask_given_up(Access& access, const model::Node& node,
-                                                   const std::string& cluster,
-                                                   const std::stop_token& stop);
+[[nodiscard]] model::Result<Restores> ask_abandoned_timelines(Access& access,
+                                                              const model::Node& node,
+                                                              const std::string& cluster,
+                                                              const std::stop_token& stop);
 
 }  // namespace pgmahout::cli

@@ -36,13 +36,13 @@ model::Error cannot_write(const std::string& name) {
 
 /// Restores on one node without changing the cluster. If there is no primary, it uses only the WAL
 /// that the backups already have.
-class BesideCluster {
+class AsideRestore {
  public:
-  BesideCluster(const RestoreOptions& options, Access& access)
-      : options_(options), access_(access) {
-    const auto pair = decide::choose_for_backup(
-        agent::ask_servers(access.reach(), access.crew(), access.cluster(), within(kToLookAround)),
-        access.cluster().replication);
+  AsideRestore(const RestoreOptions& options, Access& access) : options_(options), access_(access) {
+    const auto pair =
+        decide::choose_for_backup(agent::ask_servers(access.reach(), access.runner(),
+                                                     access.cluster(), within(kToLookAround)),
+                                  access.cluster().replication);
     if (pair) primary_ = pair->primary;
     node_ = options.node;
     if (node_.empty()) node_ = pair ? pair->maker : access.cluster().nodes.back().name;
@@ -124,7 +124,7 @@ class DumpOutput {
 }  // namespace
 
 model::ExitCode restore_aside(const RestoreOptions& options, Access& access) {
-  BesideCluster beside(options, access);
+  AsideRestore beside(options, access);
   const auto answer =
       beside.order({{"operation", "restore-aside"}, {"directory", options.directory}});
   if (!answer) return refuse({answer.error()});
@@ -135,7 +135,7 @@ model::ExitCode restore_aside(const RestoreOptions& options, Access& access) {
 model::ExitCode restore_dump(const RestoreOptions& options, Access& access) {
   DumpOutput out(options.out);
   if (!out.is_good()) return refuse({cannot_write(options.out)});
-  BesideCluster beside(options, access);
+  AsideRestore beside(options, access);
   std::string tables;
   for (const auto& table : options.tables) tables += table + "\n";
   const auto answer = beside.order(

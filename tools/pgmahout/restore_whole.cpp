@@ -54,7 +54,7 @@ std::jthread take_turn(const RestoreOptions& options, Access& access, const mode
   if (options.change.dry_run || !proposal.allowed()) return {};
   for (const auto& node : access.cluster().nodes) {
     if (!reports.nodes.at(static_cast<std::size_t>(node.id))) continue;
-    auto turn = agent::take_restore_turn(access.reach(), node,
+    auto turn = agent::take_restore_lock(access.reach(), node,
                                          ports::Deadline(access.clock(), kToTakeTurn, stop));
     proposal.preconditions.push_back(model::holds_if(turn, "no other restore is running"));
     return turn ? *std::move(turn) : std::jthread();
@@ -73,7 +73,7 @@ model::Result<nlohmann::json> ask_for_restore(const RestoreOptions& options, Acc
 
 model::Result<void> give_up(const RestoreOptions& options, Access& access, const model::Node& node,
                             const std::string& primary, const std::stop_token& stop) {
-  tell_step(options.change, "copying the data of " + primary + " to " + node.name);
+  print_step(options.change, "copying the data of " + primary + " to " + node.name);
   const auto done = ask_for_restore(options, access, node,
                                     {{"operation", "restore-give-up"}, {"primary", primary}},
                                     ports::Deadline(access.clock(), kToBringBack, stop));
@@ -104,7 +104,7 @@ class WholeRestore {
     if (change.proposal.allowed() && stage_ == Stage::prepare) add_plan(reports, change.proposal);
     if (change.proposal.allowed() && stage_ == Stage::tidy_up)
       moment_ = reports.nodes.at(static_cast<std::size_t>(to_->id))->going_back->moment;
-    return carry_through(options_.change, change);
+    return confirm_and_apply(options_.change, change);
   }
 
  private:
@@ -165,10 +165,10 @@ class WholeRestore {
   }
 
   [[nodiscard]] model::Result<void> find_what_was_left() {
-    const auto restores = ask_given_up(access_, *to_, cluster_, stop_.token());
+    const auto restores = ask_abandoned_timelines(access_, *to_, cluster_, stop_.token());
     if (!restores) return std::unexpected(restores.error());
     if (const auto& ways = restores->ways; !ways.empty()) {
-      const auto last = std::ranges::max(ways, {}, &decide::GivenUp::at);
+      const auto last = std::ranges::max(ways, {}, &decide::AbandonedTimeline::at);
       timeline_ = std::to_string(last.timeline.number);
       cluster_ = last.cluster;
       return {};
@@ -196,7 +196,7 @@ class WholeRestore {
 
   [[nodiscard]] model::Result<void> ask_once_more(const std::string& last_commit) {
     if (!last_commit.empty())
-      tell_step(options_.change, "the last restored commit is from " + last_commit);
+      print_step(options_.change, "the last restored commit is from " + last_commit);
     if (options_.change.yes) return {};
     const auto wanted =
         ask("The restored data is ready" +
@@ -242,7 +242,7 @@ class WholeRestore {
     const auto& replication = access_.cluster().replication;
     const int needed =
         replication.synchronous == model::Synchronous::off ? 0 : replication.confirmations;
-    tell_step(options_.change, "waiting for the other nodes to follow the new primary");
+    print_step(options_.change, "waiting for the other nodes to follow the new primary");
     const auto enough = [&] {
       const auto reports = access_.look(stop_.token());
       const auto evidence = decide::gather(access_.cluster(), reports);
@@ -274,7 +274,7 @@ class WholeRestore {
 model::ExitCode cancel(const RestoreOptions& options, Access& access) {
   const ports::SignalStop stop;
   const auto reports = access.look(stop.token());
-  const auto* node = decide::who_goes_back(access.cluster(), reports);
+  const auto* node = decide::node_with_pending_restore(access.cluster(), reports);
   const auto* primary = decide::gather(access.cluster(), reports).primary;
   const std::string follows = primary == nullptr ? "" : primary->name;
   Change change{.proposal = decide::propose_to_stay(access.cluster(), reports),
@@ -288,7 +288,7 @@ model::ExitCode cancel(const RestoreOptions& options, Access& access) {
                 },
                 .stop = stop.token()};
   const auto turn = take_turn(options, access, reports, stop.token(), change.proposal);
-  return carry_through(options.change, change);
+  return confirm_and_apply(options.change, change);
 }
 
 }  // namespace

@@ -56,7 +56,7 @@ class Switchover {
                        "? Clients wait for about a second.";
     change_.make = [&] { return make(); };
     change_.stop = stop_.token();
-    return carry_through(options_.change, change_);
+    return confirm_and_apply(options_.change, change_);
   }
 
  private:
@@ -76,7 +76,7 @@ class Switchover {
 
   // The user confirmed earlier; since then the primary may have changed or a node may have failed.
   [[nodiscard]] model::Result<void> wait_and_look_again() {
-    tell_step(options_.change, "waiting until " + ports::in_words(*moment_));
+    print_step(options_.change, "waiting until " + ports::in_words(*moment_));
     if (auto waited = ports::wait_for(*moment_, access_.clock(), stop_.token()); !waited)
       return waited;
     const auto agreed = change_.proposal;
@@ -95,9 +95,9 @@ class Switchover {
     const auto begun = access_.clock().now();
     const ports::Deadline deadline(access_.clock(), agent::kToSwitchOver, stop_.token());
     const auto& proposal = change_.proposal;
-    const auto primary =
-        agent::order_switchover(access_.reach(), {*leader_, proposal.from, proposal.to}, deadline,
-                                [&](const std::string& step) { tell_step(options_.change, step); });
+    const auto primary = agent::order_switchover(
+        access_.reach(), {*leader_, proposal.from, proposal.to}, deadline,
+        [&](const std::string& step) { print_step(options_.change, step); });
     if (!primary) return std::unexpected(primary.error());
     const auto took =
         std::chrono::duration_cast<ports::Duration>(access_.clock().now() - begun).count();

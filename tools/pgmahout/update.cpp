@@ -31,7 +31,7 @@ struct UpdateOptions {
 
 // The command-line options to pass on to ansible-playbook.
 std::vector<std::string> words_of(const UpdateOptions& options) {
-  auto words = words_for_ansible(options.change.access.load);
+  auto words = ansible_arguments(options.change.access.load);
   if (!options.package.empty())
     words.insert(words.end(),
                  {"-e", "pgmahout_package=" + std::filesystem::absolute(options.package).string()});
@@ -39,9 +39,9 @@ std::vector<std::string> words_of(const UpdateOptions& options) {
 }
 
 /// Shows the available updates, then runs Ansible to install them.
-class Updating {
+class UpdateCommand {
  public:
-  Updating(const UpdateOptions& options, Access& access, std::filesystem::path site)
+  UpdateCommand(const UpdateOptions& options, Access& access, std::filesystem::path site)
       : options_(options), access_(access), site_(std::move(site)) {}
 
   [[nodiscard]] model::ExitCode run(const model::NodePackage& own) {
@@ -53,13 +53,13 @@ class Updating {
         .question = "Update these nodes, one at a time?",
         .make = [&] { return make(); },
         .stop = stop_.token()};
-    return carry_through(options_.change, change);
+    return confirm_and_apply(options_.change, change);
   }
 
  private:
-  [[nodiscard]] model::PackageLooks look_at_packages() {
-    const PassingLine looking("checking every node and its package sources");
-    return agent::ask_packages(shell_, access_.crew(), access_.cluster(),
+  [[nodiscard]] model::PackageReports look_at_packages() {
+    const StatusLine looking("checking every node and its package sources");
+    return agent::ask_packages(shell_, access_.runner(), access_.cluster(),
                                ports::Deadline(access_.clock(), kToLookAtPackages, stop_.token()));
   }
 
@@ -106,7 +106,7 @@ model::ExitCode update(const UpdateOptions& options) {
   if (!own) return refuse({own.error()});
   const auto access = Access::open(options.change.access);
   if (!access) return refuse(access.error());
-  return Updating(options, **access, *site).run(*own);
+  return UpdateCommand(options, **access, *site).run(*own);
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ struct VerifyOptions {
   inventory::LoadOptions load;
   bool json = false;
   bool verbose = false;
-  VerifyPatience patience;
+  VerifySettings patience;
 };
 
 void print(const model::Verification& verification, const VerifyOptions& options) {
@@ -34,8 +34,8 @@ model::ExitCode verify(const VerifyOptions& options) {
   ports::SystemClock clock;
   ports::MachineShell shell;
   const auto verification =
-      look_at_cluster(std::move(loaded->cluster), options.load.facts.has_value(), options.patience,
-                      {shell, clock, stop.token()});
+      verify_cluster(std::move(loaded->cluster), options.load.facts.has_value(), options.patience,
+                     {shell, clock, stop.token()});
   if (!verification) return refuse({verification.error()});
   if (stop.token().stop_requested()) return model::ExitCode::interrupted;
   print(*verification, options);

@@ -13,14 +13,14 @@ namespace {
 
 // One verification pass; each call of now() gets a fresh deadline.
 struct Look {
-  const VerifyPatience& patience;
+  const VerifySettings& patience;
   const model::Cluster& cluster;
   const model::Expectation& expectation;
-  const VerifyMeans& means;
+  const VerifyPorts& means;
 
   [[nodiscard]] model::Verification now() const {
-    const PassingLine asking("checking every node against the inventory, up to " +
-                             std::to_string(patience.deadline_seconds) + " s");
+    const StatusLine asking("checking every node against the inventory, up to " +
+                            std::to_string(patience.deadline_seconds) + " s");
     const ports::Deadline deadline(means.clock, std::chrono::seconds(patience.deadline_seconds),
                                    means.stop);
     const model::Inspection inspection =
@@ -29,7 +29,7 @@ struct Look {
   }
 };
 
-void tell_what_is_not_well_yet(const model::Verification& verification) {
+void print_failing_checks(const model::Verification& verification) {
   for (const model::CheckResult& check : verification.checks)
     if (check.verdict == model::Verdict::fail || check.verdict == model::Verdict::no_answer)
       std::cerr << "retrying because of " << check.id << ": "
@@ -46,16 +46,16 @@ model::Verification look_until_well(const Look& look) {
     if (exit_code(verification) == model::ExitCode::ok || settled.remaining() <= kPause ||
         settled.stopped())
       return verification;
-    tell_what_is_not_well_yet(verification);
+    print_failing_checks(verification);
     look.means.clock.sleep_for(kPause);
   }
 }
 
 }  // namespace
 
-model::Result<model::Verification> look_at_cluster(model::Cluster cluster, bool has_facts,
-                                                   const VerifyPatience& patience,
-                                                   const VerifyMeans& means) {
+model::Result<model::Verification> verify_cluster(model::Cluster cluster, bool has_facts,
+                                                  const VerifySettings& patience,
+                                                  const VerifyPorts& means) {
   const ports::Deadline first(means.clock, std::chrono::seconds(patience.deadline_seconds) / 4,
                               means.stop);
   const bool complete = has_facts || complete_facts(cluster, {cluster, means.shell, first});

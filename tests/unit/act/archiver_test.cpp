@@ -40,9 +40,9 @@ struct FakeBackups : ports::Backups {
     if (refuses.empty()) came.push_back(fs::path(file).filename());
     return answer();
   }
-  model::Result<model::KeptBackups> list(const model::SystemIdentifier& /*cluster*/,
-                                         const ports::Deadline& /*deadline*/) override {
-    return model::KeptBackups{};
+  model::Result<model::StoredBackups> list(const model::SystemIdentifier& /*cluster*/,
+                                           const ports::Deadline& /*deadline*/) override {
+    return model::StoredBackups{};
   }
   model::Result<void> make(const model::SystemIdentifier& /*cluster*/,
                            const ports::BackupOrder& /*order*/,
@@ -53,9 +53,9 @@ struct FakeBackups : ports::Backups {
                                const ports::Deadline& /*deadline*/) override {
     return {};
   }
-  model::Result<std::vector<model::KeptWal>> wal(const model::SystemIdentifier& /*cluster*/,
-                                                 const ports::Deadline& /*deadline*/) override {
-    return std::vector<model::KeptWal>{};
+  model::Result<std::vector<model::ArchivedWal>> wal(const model::SystemIdentifier& /*cluster*/,
+                                                     const ports::Deadline& /*deadline*/) override {
+    return std::vector<model::ArchivedWal>{};
   }
   model::Result<std::vector<model::SystemIdentifier>> clusters(
       const ports::Deadline& /*deadline*/) override {

@@ -60,7 +60,7 @@ TEST_CASE("a primary that was heard while the failover ran was heard just now") 
 TEST_CASE("what a failover certifies is understood by who asks for the history") {
   auto line = act::to_json(whole_certificate());
   line.update({{"at", "2026-03-01T12:00:05.000Z"}, {"operation", "failover"}, {"id", "i"}});
-  CHECK(observe::tells_of_a_change(line));
+  CHECK(observe::is_primary_change(line));
   const auto history = observe::history_from_json({{"journal", {line}},
                                                    {"since", ""},
                                                    {"complete", true},

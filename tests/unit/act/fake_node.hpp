@@ -45,12 +45,13 @@ class FakeNode {
             .watchdog = watchdog,
             .addresses = addresses,
             .store = store,
-            .crew = crew,
+            .runner = runner,
             .deadline = {clock, std::chrono::hours(24)},
             .log = log};
   }
 
-  std::unique_ptr<pgmahout::act::LastLook> last_look = std::make_unique<pgmahout::act::LastLook>();
+  std::unique_ptr<pgmahout::act::LastObservation> last_look =
+      std::make_unique<pgmahout::act::LastObservation>();
 
   struct Server : pgmahout::ports::LocalServer {
     bool runs = true;
@@ -208,7 +209,7 @@ class FakeNode {
                                                       (is_down ? "down" : "up") + " standby\n"};
       }
       if (command.input.contains(R"("operation":"beliefs")") && target.ssh) {
-        pgmahout::model::Beliefs beliefs;
+        pgmahout::model::BackendViews beliefs;
         for (int id = 0; id < 3; ++id)
           beliefs.push_back({.id = id, .up = down_at[target.ssh->host] != std::to_string(id)});
         const nlohmann::json answer{{"result", pgmahout::observe::beliefs_to_json(beliefs)}};
@@ -304,7 +305,7 @@ class FakeNode {
     }
   };
 
-  struct OneByOne : pgmahout::ports::Crew {
+  struct OneByOne : pgmahout::ports::TaskRunner {
     void run(const std::vector<std::function<void()>>& pieces) override {
       for (const auto& piece : pieces) piece();
     }
@@ -321,6 +322,6 @@ class FakeNode {
   Shell shell;
   Watchdog watchdog;
   Sql sql;
-  OneByOne crew;
+  OneByOne runner;
   spdlog::logger log{"test"};
 };

@@ -70,7 +70,7 @@ struct Ready {
                                .watchdog = fake.watchdog,
                                .addresses = fake.addresses,
                                .store = fake.store,
-                               .crew = fake.crew,
+                               .runner = fake.runner,
                                .deadline = fake.deadline,
                                .log = fake.log};
     return act::go_back::lead(context, &node.cluster.nodes[1], moment, [](const std::string&) {});

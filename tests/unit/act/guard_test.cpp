@@ -55,25 +55,25 @@ settings::Timers fast() { return settings::timers_of(model::FailoverProfile::fas
 TEST_CASE("a crashed server is started at the first look, a stopped one never") {
   FakeNode node;
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
-  restarter.look();
+  act::CrashWatch crash_watch(context, *node.last_look);
+  crash_watch.look();
   CHECK(node.server.done.empty());
   crash(node);
-  restarter.look();
+  crash_watch.look();
   CHECK(node.server.done == Done{"start"});
   node.server.runs = false;
   node.server.service = ServiceState::stopped;
-  look_for(restarter, node, Duration{60000}, Duration{50});
+  look_for(crash_watch, node, Duration{60000}, Duration{50});
   CHECK(node.server.done == Done{"start"});
 }
 
 TEST_CASE("a server that does not come up is started again, ever more seldom") {
   FakeNode node;
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_look);
   crash(node);
   node.server.starts = false;
-  look_for(restarter, node, Duration{60000}, Duration{50});
+  look_for(crash_watch, node, Duration{60000}, Duration{50});
   const auto tries = node.server.done.size();
   CHECK(tries >= 5);
   CHECK(tries <= 8);
@@ -82,15 +82,15 @@ TEST_CASE("a server that does not come up is started again, ever more seldom") {
 TEST_CASE("a fenced server stays down, one that fenced itself asks the gate") {
   FakeNode node;
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_look);
   crash(node);
   node.store.records[model::kFenceRecord] = to_text(model::Fence{.reason = "replaced"});
-  look_for(restarter, node, Duration{10000}, Duration{50});
+  look_for(crash_watch, node, Duration{10000}, Duration{50});
   CHECK(node.server.done.empty());
   node.store.records[model::kFenceRecord] =
       to_text(model::Fence{.reason = "cut off", .isolated = true});
   node.server.service = ServiceState::stopped;
-  look_for(restarter, node, Duration{1000}, Duration{50});
+  look_for(crash_watch, node, Duration{1000}, Duration{50});
   CHECK(node.server.done == Done{"start"});
 }
 
@@ -99,12 +99,12 @@ TEST_CASE("a crashed primary that is to be replaced is handed over once, then st
   node.cluster.restart = model::Restart::never;
   make_primary(node);
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_look);
   crash(node);
-  look_for(restarter, node, Duration{15000}, Duration{50});
+  look_for(crash_watch, node, Duration{15000}, Duration{50});
   CHECK(node.shell.ran == Done{"pcp_detach_node 0"});
   CHECK(node.server.done.empty());
-  look_for(restarter, node, Duration{10000}, Duration{50});
+  look_for(crash_watch, node, Duration{10000}, Duration{50});
   CHECK(node.server.done == Done{"start"});
 }
 
@@ -129,8 +129,8 @@ TEST_CASE("a primary that would replay for long is handed over, one with little 
     FakeNode node;
     crash_with_backlog(node, much ? 64 : 1);
     const auto context = node.context();
-    act::Restarter restarter(context, *node.last_look);
-    look_for(restarter, node, Duration{1000}, Duration{50});
+    act::CrashWatch crash_watch(context, *node.last_look);
+    look_for(crash_watch, node, Duration{1000}, Duration{50});
     CHECK((node.shell.ran == Done{"pcp_detach_node 0"}) == much);
     CHECK((node.server.done == Done{"start"}) == !much);
   }
@@ -144,13 +144,13 @@ TEST_CASE("a primary that was well a moment ago is handed over by what was heard
     node.server.took_to_start = Duration{4000};
     node.server.runs = true;
     const auto context = node.context();
-    act::Restarter restarter(context, *node.last_look);
-    restarter.look();
+    act::CrashWatch crash_watch(context, *node.last_look);
+    crash_watch.look();
     node.last_look->set({.is_primary = true, .standbys_heard = standbys, .when = node.clock.now()});
     crash(node);
     // Nobody would answer now.
     node.sql.silent = true;
-    restarter.look();
+    crash_watch.look();
     CHECK((node.shell.ran == Done{"pcp_detach_node 0"}) == (standbys == 2));
     CHECK((node.server.done == Done{"start"}) == (standbys == 1));
   }
@@ -161,8 +161,8 @@ TEST_CASE("a primary is handed over on a machine that takes long to start a serv
   crash_with_backlog(node, 1);
   node.server.took_to_start = Duration{2500};
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
-  restarter.look();
+  act::CrashWatch crash_watch(context, *node.last_look);
+  crash_watch.look();
   CHECK(node.shell.ran == Done{"pcp_detach_node 0"});
 }
 
@@ -177,8 +177,8 @@ TEST_CASE("a primary is started, however much it replays, where a takeover could
     crash_with_backlog(node, 64);
     doubt(node);
     const auto context = node.context();
-    act::Restarter restarter(context, *node.last_look);
-    look_for(restarter, node, Duration{1000}, Duration{50});
+    act::CrashWatch crash_watch(context, *node.last_look);
+    look_for(crash_watch, node, Duration{1000}, Duration{50});
     CHECK(node.server.done == Done{"start"});
   }
 }
@@ -187,10 +187,10 @@ TEST_CASE("a primary that was handed over to save time is started soon when nobo
   FakeNode node;
   crash_with_backlog(node, 64);
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
-  look_for(restarter, node, Duration{4000}, Duration{50});
+  act::CrashWatch crash_watch(context, *node.last_look);
+  look_for(crash_watch, node, Duration{4000}, Duration{50});
   CHECK(node.server.done.empty());
-  look_for(restarter, node, Duration{2000}, Duration{50});
+  look_for(crash_watch, node, Duration{2000}, Duration{50});
   CHECK(node.server.done == Done{"start"});
 }
 
@@ -212,11 +212,11 @@ TEST_CASE("a crashed primary without room for a WAL segment is handed over") {
   FakeNode node;
   make_primary(node);
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_look);
   crash(node);
   node.server.control.wal_segment_bytes = 16U << 20U;
   node.server.free = (16U << 20U) - 1;
-  look_for(restarter, node, Duration{1000}, Duration{50});
+  look_for(crash_watch, node, Duration{1000}, Duration{50});
   CHECK(node.shell.ran == Done{"pcp_detach_node 0"});
   CHECK(node.server.done.empty());
 }
@@ -226,11 +226,11 @@ TEST_CASE("a crashed primary with room, or nobody knows how much, is started") {
     FakeNode node;
     make_primary(node);
     const auto context = node.context();
-    act::Restarter restarter(context, *node.last_look);
+    act::CrashWatch crash_watch(context, *node.last_look);
     crash(node);
     node.server.control.wal_segment_bytes = 16U << 20U;
     node.server.free = free;
-    look_for(restarter, node, Duration{1000}, Duration{50});
+    look_for(crash_watch, node, Duration{1000}, Duration{50});
     CHECK(node.server.done == Done{"start"});
   }
 }
@@ -238,7 +238,7 @@ TEST_CASE("a crashed primary with room, or nobody knows how much, is started") {
 TEST_CASE("a running primary notes that it is one, and is left alone while a standby replies") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   node.watchdog.quorum = "QUORUM ABSENT";
   for (int look = 0; look < 40; ++look) {
     reply(node);
@@ -255,10 +255,10 @@ TEST_CASE("a node says what its server is, from what its guard saw last") {
   FakeNode node;
   const auto context = node.context();
   const auto told = [&](const char* path) {
-    return act::own_offer(context, *node.last_look, path, 0).value();
+    return act::answer_health_check(context, *node.last_look, path, 0).value();
   };
   CHECK(told("/primary") == decide::Offer::unknown);
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   node.sql.names = "ANY 1 (n1, n2)";
   node.sql.elected = false;
   watch.look();
@@ -278,7 +278,7 @@ TEST_CASE("a node says what its server is, from what its guard saw last") {
 TEST_CASE("a primary without quorum and standbys fences itself, one with a quorum does not") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   reply(node);
   look_for(watch, node, Duration{10000}, Duration{250});
   CHECK(node.server.done.empty());
@@ -291,7 +291,7 @@ TEST_CASE("a primary without quorum and standbys fences itself, one with a quoru
 TEST_CASE("a primary that waits for standbys is given time until one has found it") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   node.sql.names = R"(ANY 1 ("postgres2", "postgres3"))";
   node.watchdog.quorum = "QUORUM ABSENT";
   node.server.runs = false;
@@ -309,7 +309,7 @@ TEST_CASE("a primary that waits for standbys is given time until one has found i
 TEST_CASE("a guard that was started anew knows of no reason for patience") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   node.sql.names = R"(ANY 1 ("postgres2", "postgres3"))";
   node.watchdog.quorum = "QUORUM ABSENT";
   look_for(watch, node, Duration{1000}, Duration{250});
@@ -319,7 +319,7 @@ TEST_CASE("a guard that was started anew knows of no reason for patience") {
 TEST_CASE("a primary that is cut off is stopped also when its disk is full") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   node.watchdog.quorum = "QUORUM ABSENT";
   watch.look();
   node.store.full = true;
@@ -404,7 +404,7 @@ TEST_CASE("a primary on a full disk is not stopped in order: nobody could tell t
 TEST_CASE("a primary that hangs is ended without a fence, a standby that hangs is not") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   reply(node);
   watch.look();
   // Its open session is served on, but the kernel shows that the postmaster is held.
@@ -417,7 +417,7 @@ TEST_CASE("a primary that hangs is ended without a fence, a standby that hangs i
 
   FakeNode standby;
   const auto there = standby.context();
-  act::VitalWatch other(there, fast(), *node.last_look);
+  act::ServerWatch other(there, fast(), *node.last_look);
   standby.sql.in_recovery = true;
   other.look();
   standby.sql.silent = true;
@@ -432,11 +432,11 @@ TEST_CASE("a primary that runs outside of its service is brought back into it") 
   node.sql.standbys = {"n1", "n2"};
   node.sql.resume_refused = "recovery is not in progress";
   const auto context = node.context();
-  act::SharedLook around(context);
-  act::Mender mender(context, around);
-  look_for(mender, node, Duration{5000}, Duration{1000});
+  act::ClusterPoller around(context);
+  act::NodeRoleRepair node_role_repair(context, around);
+  look_for(node_role_repair, node, Duration{5000}, Duration{1000});
   CHECK(node.server.done.empty());
-  look_for(mender, node, Duration{15000}, Duration{1000});
+  look_for(node_role_repair, node, Duration{15000}, Duration{1000});
   CHECK(node.server.done == Done{"stop", "start"});
 }
 
@@ -446,16 +446,16 @@ TEST_CASE("who led, comes up in recovery and follows nobody is started through t
   node.sql.in_recovery = true;
   node.sql.frozen = true;
   const auto context = node.context();
-  act::SharedLook around(context);
-  act::Mender mender(context, around);
+  act::ClusterPoller around(context);
+  act::NodeRoleRepair node_role_repair(context, around);
   // It is promoting itself, or has just done it: the promotion must end undisturbed.
   for (const auto* refused : {"standby promotion is ongoing", "recovery is not in progress"}) {
     node.sql.resume_refused = refused;
-    look_for(mender, node, Duration{30000}, Duration{1000});
+    look_for(node_role_repair, node, Duration{30000}, Duration{1000});
     CHECK(node.server.done.empty());
   }
   node.sql.resume_refused.clear();
-  look_for(mender, node, Duration{2000}, Duration{1000});
+  look_for(node_role_repair, node, Duration{2000}, Duration{1000});
   CHECK(node.server.done == Done{"stop", "start"});
 }
 
@@ -465,16 +465,16 @@ TEST_CASE(
   make_primary(node);
   node.sql.standbys = {"n1", "n2"};
   const auto context = node.context();
-  act::SharedLook around(context);
-  act::Mender mender(context, around);
+  act::ClusterPoller around(context);
+  act::NodeRoleRepair node_role_repair(context, around);
   const auto attached = [&] {
     return std::ranges::find(node.shell.ran, "pcp_attach_node 0") != node.shell.ran.end();
   };
-  look_for(mender, node, Duration{30000}, Duration{1000});
+  look_for(node_role_repair, node, Duration{30000}, Duration{1000});
   node.shell.down_at["127.0.0.1"] = "0";
-  look_for(mender, node, Duration{2000}, Duration{1000});
+  look_for(node_role_repair, node, Duration{2000}, Duration{1000});
   CHECK_FALSE(attached());
-  look_for(mender, node, Duration{4000}, Duration{1000});
+  look_for(node_role_repair, node, Duration{4000}, Duration{1000});
   CHECK(attached());
 }
 
@@ -485,7 +485,7 @@ TEST_CASE(
     other.silence = model::Error{.what = silence};
     return model::Observation{{{.name = "n0", .id = 0}, other}};
   };
-  act::Unheard unheard;
+  act::UnheardNodeTracker unheard;
   const ports::TimePoint begin{std::chrono::seconds{100}};
   CHECK(unheard.look(seen("No route to host"), 0, begin) == "n1");
   CHECK(unheard.look(seen("Connection refused"), 0, begin + Duration{1000}) == "n1");

@@ -31,12 +31,13 @@ struct Checked {
                         .watchdog = whole.watchdog,
                         .addresses = whole.addresses,
                         .store = whole.store,
-                        .crew = whole.crew,
+                        .runner = whole.runner,
                         .deadline = whole.deadline,
                         .log = whole.log};
   }();
-  act::SharedLook around{context};
-  act::HealthCall health{context, around, settings::timers_of(model::FailoverProfile::balanced)};
+  act::ClusterPoller around{context};
+  act::HealthCheckTrigger health{context, around,
+                                 settings::timers_of(model::FailoverProfile::balanced)};
 
   std::vector<int> called_within(Duration time) {
     pgpool.called.clear();

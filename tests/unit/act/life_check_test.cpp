@@ -52,7 +52,7 @@ struct World {
   FakeEcho echo;
   FakeNode::Watchdog& watchdog = node.watchdog;
   act::Context context = node.context();
-  act::LifeCheck check{context, settings::timers_of(model::FailoverProfile::fast), echo};
+  act::HostWatch check{context, settings::timers_of(model::FailoverProfile::fast), echo};
 
   void look_for(Duration time) {
     const auto until = node.clock.now() + time;
@@ -161,7 +161,7 @@ TEST_CASE("a watchdog that may not have heard is told again, one that does not r
 TEST_CASE("a guard that starts anew takes back what the one before it said") {
   World world;
   REQUIRE(act::note_lost_hosts(world.context, {2}).has_value());
-  act::LifeCheck later(world.context, settings::timers_of(model::FailoverProfile::fast),
+  act::HostWatch later(world.context, settings::timers_of(model::FailoverProfile::fast),
                        world.echo);
   later.look();
   CHECK(world.watchdog.told == Told{"2 alive"});
@@ -171,7 +171,7 @@ TEST_CASE("a guard that starts anew takes back what the one before it said") {
 TEST_CASE("the leader's guard tells Pgpool-II of silent nodes, once, and nobody else does") {
   FakeNode node = node_of(2);
   const auto context = node.context();
-  act::HandOver hand_over(context);
+  act::LostHostDetacher hand_over(context);
   using Ran = std::map<std::string, int>;
   const auto look_at = [&](const std::set<int>& silent) {
     node.shell.ran.clear();
@@ -201,7 +201,7 @@ TEST_CASE("the leader's guard tells Pgpool-II of silent nodes, once, and nobody 
 TEST_CASE("a Pgpool-II that does not answer is told again of a silent node") {
   FakeNode node = node_of(2);
   const auto context = node.context();
-  act::HandOver hand_over(context);
+  act::LostHostDetacher hand_over(context);
   node.watchdog.status = "LEADER";
   node.shell.hangs = true;
   hand_over.look({0});

@@ -53,7 +53,7 @@ TEST_CASE("Pgpool-II is told of no silent host while it is paused") {
     node.watchdog.status = "LEADER";
     const auto context = node.context();
     if (paused) REQUIRE(act::pause(context, ""));
-    act::HandOver(context).look({1});
+    act::LostHostDetacher(context).look({1});
     return std::ranges::any_of(
         node.shell.ran, [](const auto& line) { return line.starts_with("pcp_detach_node"); });
   };

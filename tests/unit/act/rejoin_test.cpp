@@ -20,23 +20,25 @@ TEST_CASE("commits behind a position, in pg_waldump's lines") {
 }
 
 TEST_CASE("where pg_waldump says that WAL ends") {
-  CHECK(rejoin::end_in_words("pg_waldump: error: error in WAL record at 0/3000148: invalid record "
-                             "length at 0/3000180: wanted 24, got 0\n") == model::Lsn{0x3000180});
-  CHECK(rejoin::end_in_words("pg_waldump: fatal: error in WAL record at 0/3000148: invalid magic "
-                             "number 0000 in log segment 000000010000000000000004, offset 0") ==
+  CHECK(rejoin::wal_end_from_error(
+            "pg_waldump: error: error in WAL record at 0/3000148: invalid record "
+            "length at 0/3000180: wanted 24, got 0\n") == model::Lsn{0x3000180});
+  CHECK(rejoin::wal_end_from_error(
+            "pg_waldump: fatal: error in WAL record at 0/3000148: invalid magic "
+            "number 0000 in log segment 000000010000000000000004, offset 0") ==
         model::Lsn{0x3000149});
   CHECK_FALSE(
-      rejoin::end_in_words("pg_waldump: error: could not find a valid record after 0/3000180")
+      rejoin::wal_end_from_error("pg_waldump: error: could not find a valid record after 0/3000180")
           .has_value());
 }
 
 TEST_CASE("the parts of a way behind a fork") {
   const auto way = observed::history(3, {{1, 400}, {2, 600}});
-  using Stretches = std::vector<rejoin::Stretch>;
-  CHECK(rejoin::stretches_behind({{3}, {700}}, way) == Stretches{{{3}, {700}, std::nullopt}});
-  CHECK(rejoin::stretches_behind({{2}, {500}}, way) ==
+  using Stretches = std::vector<rejoin::TimelineRange>;
+  CHECK(rejoin::ranges_after_fork({{3}, {700}}, way) == Stretches{{{3}, {700}, std::nullopt}});
+  CHECK(rejoin::ranges_after_fork({{2}, {500}}, way) ==
         Stretches{{{2}, {500}, model::Lsn{600}}, {{3}, {600}, std::nullopt}});
-  CHECK(rejoin::stretches_behind({{1}, {400}}, way) ==
+  CHECK(rejoin::ranges_after_fork({{1}, {400}}, way) ==
         Stretches{{{2}, {400}, model::Lsn{600}}, {{3}, {600}, std::nullopt}});
 }
 

@@ -14,7 +14,7 @@ namespace {
 // Whether Pgpool-II was to be killed within that time; the journal says so.
 bool killed_within(FakeNode& node, Duration time) {
   const auto context = node.context();
-  act::Resync resync(context);
+  act::PgpoolViewRepair resync(context);
   const auto until = node.clock.now() + time;
   while (node.clock.now() < until) {
     resync.look();

@@ -62,7 +62,7 @@ struct Orphans : FakeNode {
                             .watchdog = whole.watchdog,
                             .addresses = whole.addresses,
                             .store = whole.store,
-                            .crew = whole.crew,
+                            .runner = whole.runner,
                             .deadline = whole.deadline.within(time),
                             .log = whole.log};
     const auto done = act::failover(here, {.node_id = 0, .new_main_id = 1, .old_primary_id = 0});

@@ -71,7 +71,7 @@ act::Context with(FakeNode& node, ports::Store& store, ports::Shell& shell) {
           .watchdog = node.watchdog,
           .addresses = node.addresses,
           .store = store,
-          .crew = node.crew,
+          .runner = node.runner,
           .deadline = {node.clock, std::chrono::hours(24)},
           .log = node.log};
 }
@@ -161,14 +161,14 @@ TEST_CASE("a node can order whoever lets it in, also one of before that cannot r
   agents.refusals["192.0.2.3"] = {.kind = model::ErrorKind::invalid,
                                   .what = "this agent knows no operation \"rehearse\""};
   const auto context = with(node, node.store, agents);
-  const auto ways = act::try_ways(context);
+  const auto ways = act::test_reachability(context);
   REQUIRE(ways.size() == 6);
   CHECK(way_to(ways, "n0").is_open());
   CHECK(way_to(ways, "n1").obstacle == kTurnedAway.what);
   CHECK(way_to(ways, "n1").next.contains("AllowUsers"));
   CHECK_FALSE(way_to(ways, "n1").silent);
   CHECK(way_to(ways, "n2").is_open());
-  const auto ready = act::check_orders(context);
+  const auto ready = act::check_agents_reachable(context);
   REQUIRE_FALSE(ready);
   CHECK(ready.error().kind == model::ErrorKind::refused);
   CHECK(ready.error().what == "n0 cannot order n1: the key is not accepted");
@@ -179,18 +179,18 @@ TEST_CASE("a password that is not accepted any more is in the way, a server that
   node.sql.sessions_end = "FATAL:  password authentication failed for user \"postgres\"";
   node.cluster.postgresql.port = FakeNode::kPgpoolPort;
   const auto context = node.context();
-  const auto closed = act::try_question(context, node.cluster.nodes[1]);
+  const auto closed = act::test_sql_login(context, node.cluster.nodes[1]);
   CHECK(closed.obstacle == node.sql.sessions_end);
   CHECK_FALSE(closed.silent);
   node.sql.sessions_end = "connection to server failed: Connection refused";
-  CHECK(act::try_question(context, node.cluster.nodes[1]).is_open());
+  CHECK(act::test_sql_login(context, node.cluster.nodes[1]).is_open());
 }
 
 TEST_CASE("what is in the way is noted with its time, and gone when it is") {
   auto node = a_node();
   Agents agents;
   const auto context = with(node, node.store, agents);
-  const act::WayWatch watch(context);
+  const act::ReachabilityWatch watch(context);
   const auto noted = [&] { return act::report_self(node.context()).ways; };
   // Each of three is tried once in two minutes.
   const auto look_for = [&](int rounds) {
@@ -228,7 +228,7 @@ TEST_CASE("a moment in which a machine is busy is no fault") {
   auto node = a_node();
   Agents agents;
   const auto context = with(node, node.store, agents);
-  const act::WayWatch watch(context);
+  const act::ReachabilityWatch watch(context);
   agents.refusals["192.0.2.2"] = {.kind = model::ErrorKind::no_answer, .what = "not in time"};
   agents.only_so_often["192.0.2.2"] = 3;
   watch.look(agents);

@@ -46,13 +46,13 @@ struct DrillStage {
   model::Cluster cluster;
   FakeClock clock;
   RecordingShell shell;
-  ports::Threads crew;
+  ports::ThreadRunner runner;
   std::stop_source stop;
 
   DrillStage() { cluster.nodes = {{.name = "n0", .id = 0}, {.name = "n1", .id = 1}}; }
 
-  [[nodiscard]] agent::DrillWorld drill(ports::Sql& sql) { return drill(sql, clock); }
-  [[nodiscard]] agent::DrillWorld drill(ports::Sql& sql, ports::Clock& its_clock) {
+  [[nodiscard]] agent::DrillContext drill(ports::Sql& sql) { return drill(sql, clock); }
+  [[nodiscard]] agent::DrillContext drill(ports::Sql& sql, ports::Clock& its_clock) {
     return {.cluster = cluster,
             .reach = {.shell = shell,
                       .target_of =
@@ -62,7 +62,7 @@ struct DrillStage {
                       .argv = {"agent"}},
             .sql = sql,
             .clock = its_clock,
-            .crew = crew,
+            .runner = runner,
             .stop = stop.get_token(),
             .tell = [](const std::string& /*line*/) {}};
   }

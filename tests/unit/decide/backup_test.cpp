@@ -45,7 +45,7 @@ std::int64_t wall(std::int64_t seconds) { return seconds / 60; }
 
 std::int64_t at(const char* moment) { return model::parse_moment(moment).value(); }
 
-std::optional<model::BackupKind> due(const model::KeptBackups& there, const char* now,
+std::optional<model::BackupKind> due(const model::StoredBackups& there, const char* now,
                                      const char* full = "Sun 01:00") {
   return decide::due_backup({.target = "/mnt",
                              .full = model::parse_schedule(full).value(),
@@ -96,7 +96,7 @@ TEST_CASE("nobody makes a backup while it is not clear who is primary") {
 TEST_CASE("a restore begins with the last backup before it that lies on its way") {
   using By = model::RestoreTarget::By;
   const auto way = observed::history(3, {{1, 500}, {2, 800}});
-  const model::KeptBackups there{
+  const model::StoredBackups there{
       {.label = "first", .ended = at("2026-12-20 01:00Z"), .end = {{1}, {400}}},
       {.label = "second", .ended = at("2026-12-21 01:00Z"), .end = {{2}, {700}}},
       {.label = "left behind", .ended = at("2026-12-22 01:00Z"), .end = {{2}, {900}}}};
@@ -115,9 +115,9 @@ TEST_CASE("a restore begins with the last backup before it that lies on its way"
 }
 
 TEST_CASE("a backup is due when its last moment has brought none") {
-  const model::KeptBackup full{.kind = model::BackupKind::full, .began = at("2026-12-20 01:02Z")};
-  const model::KeptBackup diff{.kind = model::BackupKind::difference,
-                               .began = at("2026-12-21 01:02Z")};
+  const model::StoredBackup full{.kind = model::BackupKind::full, .began = at("2026-12-20 01:02Z")};
+  const model::StoredBackup diff{.kind = model::BackupKind::difference,
+                                 .began = at("2026-12-21 01:02Z")};
   CHECK(due({}, "2026-12-16 12:00Z") == model::BackupKind::full);
   CHECK(due({full}, "2026-12-20 23:00Z") == std::nullopt);
   CHECK(due({full}, "2026-12-21 01:00Z") == model::BackupKind::difference);
@@ -133,13 +133,13 @@ TEST_CASE("who wants no full backups gets none, and no differences to nothing") 
 TEST_CASE("missing WAL makes a hole, up to the next backup behind it") {
   const auto way = observed::history(2, {{1, 5 * kSegment + 9}});
   const auto backup = [](std::int64_t ended, std::uint64_t segment, std::uint32_t timeline) {
-    return model::KeptBackup{.began = ended - 1,
-                             .ended = ended,
-                             .begin = {segment * kSegment},
-                             .end = {{timeline}, {segment * kSegment + 1}}};
+    return model::StoredBackup{.began = ended - 1,
+                               .ended = ended,
+                               .begin = {segment * kSegment},
+                               .end = {{timeline}, {segment * kSegment + 1}}};
   };
-  const model::KeptBackups there{backup(20, 2, 1), backup(90, 9, 2)};
-  std::vector<model::KeptWal> wal{
+  const model::StoredBackups there{backup(20, 2, 1), backup(90, 9, 2)};
+  std::vector<model::ArchivedWal> wal{
       {"000000010000000000000002", 20}, {"000000010000000000000003", 30},
       {"000000010000000000000004", 40}, {"000000010000000000000005", 49},  // left there: not whole
       {"000000020000000000000005", 50}, {"000000020000000000000006", 60},
@@ -214,12 +214,13 @@ TEST_CASE("no restore and no trial goes into a hole") {
 TEST_CASE("a cluster that went back over a failover has left the backups between behind") {
   // PostgreSQL keeps timeline 2 in the history, though 3 begins before it.
   const auto way = observed::history(3, {{1, 800}, {2, 500}});
-  const model::KeptBackups there{{.end = {{1}, {400}}}, {.end = {{1}, {700}}}};
-  CHECK(decide::on_the_way(there, way) == model::KeptBackups{there.front()});
+  const model::StoredBackups there{{.end = {{1}, {400}}}, {.end = {{1}, {700}}}};
+  CHECK(decide::backups_on_history(there, way) == model::StoredBackups{there.front()});
 }
 
 TEST_CASE("a moment lies on the way that the cluster went then") {
-  const std::vector<decide::GivenUp> ways{{300, {5}, "7"}, {100, {1}, "8"}, {200, {2}, "7"}};
+  const std::vector<decide::AbandonedTimeline> ways{
+      {300, {5}, "7"}, {100, {1}, "8"}, {200, {2}, "7"}};
   CHECK(decide::timeline_of(ways, "7", 50) == model::Timeline{2});
   CHECK(decide::timeline_of(ways, "7", 250) == model::Timeline{5});
   CHECK(decide::timeline_of(ways, "7", 350) == std::nullopt);
@@ -227,8 +228,8 @@ TEST_CASE("a moment lies on the way that the cluster went then") {
 
 TEST_CASE("a history names each way that was given up once, and stays a history") {
   const std::string plain = "1\t0/3000000\tno recovery target specified\n";
-  const decide::GivenUp first{100, {1}, "7"};
-  const decide::GivenUp second{200, {12}, "8"};
+  const decide::AbandonedTimeline first{100, {1}, "7"};
+  const decide::AbandonedTimeline second{200, {12}, "8"};
   const auto text = decide::with_given_up(decide::with_given_up(plain, {first}), {first, second});
   CHECK(decide::given_up_in(text) == std::vector{second, first});
   CHECK(model::parse_history({2}, text).value().ancestors.size() == 1);

@@ -38,7 +38,7 @@ TEST_CASE("a standby prepares the data while the primary serves") {
 TEST_CASE("a restore continues only on the node that started it") {
   BackedUp told;
   told.stop(1);
-  told.node(1).going_back = model::GoingBack{.moment = "yesterday"};
+  told.node(1).going_back = model::PendingRestore{.moment = "yesterday"};
   CHECK(told.back().to == "n1");
   CHECK(told.back().allowed());
   CHECK(missing(told.back("n2")) == "no other node has started a restore");
@@ -81,7 +81,7 @@ TEST_CASE("without a backup repository there is nothing to go back to") {
 TEST_CASE("the node of a cancelled restore is copied again") {
   BackedUp told;
   CHECK(!decide::propose_to_stay(told.cluster, told.reports).nothing_to_do.empty());
-  told.node(2).going_back = model::GoingBack{.moment = "yesterday"};
+  told.node(2).going_back = model::PendingRestore{.moment = "yesterday"};
   CHECK(!decide::propose_to_stay(told.cluster, told.reports).nothing_to_do.empty());  // it serves
   told.stop(2);
   const auto proposal = decide::propose_to_stay(told.cluster, told.reports);
@@ -97,7 +97,7 @@ TEST_CASE("a restore that was cut off goes on at its step") {
   const auto stage = [&](const char* moment) {
     return decide::left_to_do(told.cluster, told.reports, moment);
   };
-  const model::GoingBack data{.moment = "yesterday", .ready = true};
+  const model::PendingRestore data{.moment = "yesterday", .ready = true};
   SUBCASE("behind the promotion, where its node must not be thrown away") {
     told.node(0).going_back = data;
     CHECK(stage("today") == Stage::tidy_up);

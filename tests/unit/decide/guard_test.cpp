@@ -13,8 +13,8 @@
 
 using namespace pgmahout;
 using decide::CrashAction;
-using decide::MendAction;
 using decide::NamesAction;
+using decide::RepairAction;
 using decide::VitalAction;
 using model::ServiceState;
 
@@ -24,10 +24,12 @@ decide::CrashQuestion crashed_primary() {
   return {.service = ServiceState::failed, .was_primary = true};
 }
 
-decide::MendAction mended(std::vector<model::NodeState> nodes, int self, std::int64_t astray_ms = 0,
-                          bool fenced = false) {
-  return decide::decide_mend(
-             {.seen = {std::move(nodes)}, .self = self, .fenced = fenced, .astray_ms = astray_ms})
+decide::RepairAction mended(std::vector<model::NodeState> nodes, int self,
+                            std::int64_t not_streaming_ms = 0, bool fenced = false) {
+  return decide::decide_repair({.seen = {std::move(nodes)},
+                                .self = self,
+                                .fenced = fenced,
+                                .not_streaming_ms = not_streaming_ms})
       .action;
 }
 
@@ -139,45 +141,45 @@ TEST_CASE("a primary that no standby has found yet is given time, unless it comm
 
 TEST_CASE("a node is where it belongs when it leads or streams from who leads") {
   using namespace observed;
-  CHECK(mended({primary(0), hearing(1, 900, 0, 10), silent(2)}, 0) == MendAction::lead);
-  CHECK(mended({primary(0), hearing(1, 900, 0, 10), silent(2)}, 1) == MendAction::follow);
+  CHECK(mended({primary(0), hearing(1, 900, 0, 10), silent(2)}, 0) == RepairAction::lead);
+  CHECK(mended({primary(0), hearing(1, 900, 0, 10), silent(2)}, 1) == RepairAction::follow);
 }
 
 TEST_CASE("a standby astray gets time, then it rejoins") {
   using namespace observed;
   const std::vector<model::NodeState> seen{primary(0), standby(1, 900), hearing(2, 900, 1, 5)};
-  CHECK(mended(seen, 1, 4999) == MendAction::nothing);
-  CHECK(mended(seen, 1, 5000) == MendAction::rejoin);
-  CHECK(mended(seen, 2, 5000) == MendAction::rejoin);
+  CHECK(mended(seen, 1, 4999) == RepairAction::nothing);
+  CHECK(mended(seen, 1, 5000) == RepairAction::rejoin);
+  CHECK(mended(seen, 2, 5000) == RepairAction::rejoin);
   auto promoting = seen;
   promoting[1].server->promoting = true;
-  CHECK(mended(promoting, 1, 60000) == MendAction::nothing);
+  CHECK(mended(promoting, 1, 60000) == RepairAction::nothing);
   auto held = seen;
   held[1].server->frozen = true;
-  CHECK(mended(held, 1, 60000) == MendAction::rejoin);
+  CHECK(mended(held, 1, 60000) == RepairAction::rejoin);
   held[1].server->in_turn = true;
-  CHECK(mended(held, 1, 60000) == MendAction::nothing);
+  CHECK(mended(held, 1, 60000) == RepairAction::nothing);
 }
 
 TEST_CASE("a replaced primary that still runs is fenced at once") {
   using namespace observed;
   std::vector<model::NodeState> seen{primary(0), primary(1, history(2, {{1, 900}})), silent(2)};
-  CHECK(mended(seen, 0) == MendAction::fence);
-  CHECK(mended(seen, 1) == MendAction::lead);
+  CHECK(mended(seen, 0) == RepairAction::fence);
+  CHECK(mended(seen, 1) == RepairAction::lead);
   seen[1].server->system_identifier = *model::parse_system_identifier("7");
-  CHECK(mended(seen, 0) == MendAction::nothing);
+  CHECK(mended(seen, 0) == RepairAction::nothing);
 }
 
 TEST_CASE("two primaries on one timeline are left to a person") {
   using namespace observed;
-  CHECK(mended({primary(0), primary(1), silent(2)}, 0) == MendAction::nothing);
+  CHECK(mended({primary(0), primary(1), silent(2)}, 0) == RepairAction::nothing);
 }
 
 TEST_CASE("a stopped server is brought back only when it is fenced and somebody leads") {
   using namespace observed;
-  CHECK(mended({silent(0), primary(1), silent(2)}, 0, 60000, true) == MendAction::rejoin);
-  CHECK(mended({silent(0), primary(1), silent(2)}, 0, 60000, false) == MendAction::nothing);
-  CHECK(mended({silent(0), standby(1, 900), silent(2)}, 0, 60000, true) == MendAction::nothing);
+  CHECK(mended({silent(0), primary(1), silent(2)}, 0, 60000, true) == RepairAction::rejoin);
+  CHECK(mended({silent(0), primary(1), silent(2)}, 0, 60000, false) == RepairAction::nothing);
+  CHECK(mended({silent(0), standby(1, 900), silent(2)}, 0, 60000, true) == RepairAction::nothing);
 }
 
 TEST_CASE("a standby has the names at once, that nobody who promotes it by hand makes a writer") {
@@ -284,88 +286,88 @@ TEST_CASE("the next to lead is the first of a majority") {
 }
 
 TEST_CASE("a silent host is made sure of, then given up; one that never answered is not judged") {
-  using decide::word_on;
-  using Word = decide::WordOnNeighbour;
-  CHECK(word_on({.heard = true, .silent_ms = 1999}, 2000) == Word::none);
-  CHECK(word_on({.heard = true, .silent_ms = 2000}, 2000) == Word::make_sure);
-  CHECK(word_on({.heard = false, .silent_ms = 9999}, 2000) == Word::none);
-  CHECK(word_on({.heard = true, .silent_ms = 9999, .told_lost = true}, 2000) == Word::none);
-  CHECK(word_on({.heard = true, .silent_ms = 0, .told_lost = true}, 2000) == Word::found);
-  CHECK(word_on({.heard = false, .silent_ms = 9999, .told_lost = true}, 2000) == Word::none);
+  using decide::neighbour_step;
+  using Word = decide::NeighbourStep;
+  CHECK(neighbour_step({.heard = true, .silent_ms = 1999}, 2000) == Word::none);
+  CHECK(neighbour_step({.heard = true, .silent_ms = 2000}, 2000) == Word::make_sure);
+  CHECK(neighbour_step({.heard = false, .silent_ms = 9999}, 2000) == Word::none);
+  CHECK(neighbour_step({.heard = true, .silent_ms = 9999, .told_lost = true}, 2000) == Word::none);
+  CHECK(neighbour_step({.heard = true, .silent_ms = 0, .told_lost = true}, 2000) == Word::found);
+  CHECK(neighbour_step({.heard = false, .silent_ms = 9999, .told_lost = true}, 2000) == Word::none);
 }
 
 TEST_CASE("what was confirmed is not undone for who was promoted by hand, before all have spoken") {
   const auto decided = [](bool elected, model::Durability durability, const std::string& dark) {
     auto leader = observed::primary(1, observed::history(2, {{1, 0x500}}));
     leader.server->elected = elected;
-    return decide::decide_mend({.seen = {{observed::silent(0), leader, observed::silent(2)}},
-                                .replication = {.durability = durability},
-                                .self = 0,
-                                .fenced = true,
-                                .unheard = dark})
+    return decide::decide_repair({.seen = {{observed::silent(0), leader, observed::silent(2)}},
+                                  .replication = {.durability = durability},
+                                  .self = 0,
+                                  .fenced = true,
+                                  .unheard = dark})
         .action;
   };
   const auto required = model::Durability::required;
-  CHECK(decided(false, required, "n2") == MendAction::nothing);
-  CHECK(decided(true, required, "n2") == MendAction::rejoin);
-  CHECK(decided(false, model::Durability::preferred, "n2") == MendAction::rejoin);
-  CHECK(decided(false, required, "") == MendAction::rejoin);
+  CHECK(decided(false, required, "n2") == RepairAction::nothing);
+  CHECK(decided(true, required, "n2") == RepairAction::rejoin);
+  CHECK(decided(false, model::Durability::preferred, "n2") == RepairAction::rejoin);
+  CHECK(decided(false, required, "") == RepairAction::rejoin);
 }
 
 TEST_CASE("who is held down by hand is not brought back") {
   const auto decided = [](bool held) {
-    return decide::decide_mend(
+    return decide::decide_repair(
                {.seen = {{observed::silent(0), observed::primary(1), observed::standby(2, 0x6000)}},
                 .self = 0,
                 .fenced = true,
                 .held = held})
         .action;
   };
-  CHECK(decided(false) == MendAction::rejoin);
-  CHECK(decided(true) == MendAction::nothing);
+  CHECK(decided(false) == RepairAction::rejoin);
+  CHECK(decided(true) == RepairAction::nothing);
 }
 
 TEST_CASE("a primary that was started past the gate is started anew, once nobody is at work") {
   const auto decided = [](bool led, bool frozen, std::int64_t leaderless_ms) {
     auto self = observed::standby(0, 0x6000);
     self.server->frozen = frozen;
-    return decide::decide_mend(
+    return decide::decide_repair(
                {.seen = {{self, observed::standby(1, 0x6000), observed::standby(2, 0x6000)}},
                 .self = 0,
                 .leaderless_ms = leaderless_ms,
                 .led = led})
         .action;
   };
-  CHECK(decided(true, true, 10000) == MendAction::restart);
-  CHECK(decided(true, true, 9000) == MendAction::nothing);
-  CHECK(decided(false, true, 10000) == MendAction::nothing);
-  CHECK(decided(true, false, 10000) == MendAction::nothing);
+  CHECK(decided(true, true, 10000) == RepairAction::restart);
+  CHECK(decided(true, true, 9000) == RepairAction::nothing);
+  CHECK(decided(false, true, 10000) == RepairAction::nothing);
+  CHECK(decided(true, false, 10000) == RepairAction::nothing);
 }
 
 TEST_CASE(
     "a primary that only others know to be replaced is fenced where nothing else holds it up") {
   const auto decided = [](model::Synchronous synchronous, const model::TimelineHistory& on) {
-    return decide::decide_mend({.seen = {{observed::primary(0), observed::standby(1, 0x6000, on),
-                                          observed::silent(2)}},
-                                .replication = {.synchronous = synchronous},
-                                .self = 0})
+    return decide::decide_repair({.seen = {{observed::primary(0), observed::standby(1, 0x6000, on),
+                                            observed::silent(2)}},
+                                  .replication = {.synchronous = synchronous},
+                                  .self = 0})
         .action;
   };
   const auto newer = observed::history(2, {{1, 0x500}});
-  CHECK(decided(model::Synchronous::off, newer) == MendAction::fence);
-  CHECK(decided(model::Synchronous::off, observed::history(1)) == MendAction::lead);
-  CHECK(decided(model::Synchronous::quorum, newer) == MendAction::nothing);
+  CHECK(decided(model::Synchronous::off, newer) == RepairAction::fence);
+  CHECK(decided(model::Synchronous::off, observed::history(1)) == RepairAction::lead);
+  CHECK(decided(model::Synchronous::quorum, newer) == RepairAction::nothing);
 }
 
 TEST_CASE(
     "a server that runs outside of its service is brought back, once it is where it belongs") {
   const auto decided = [](const model::NodeState& self, std::int64_t outside_ms) {
-    return decide::decide_mend({.seen = {{self, observed::standby(1, 0x6000)}},
-                                .self = 0,
-                                .outside_ms = outside_ms})
+    return decide::decide_repair({.seen = {{self, observed::standby(1, 0x6000)}},
+                                  .self = 0,
+                                  .outside_ms = outside_ms})
         .action;
   };
-  CHECK(decided(observed::primary(0), 10000) == MendAction::restart);
-  CHECK(decided(observed::primary(0), 9000) == MendAction::lead);
-  CHECK(decided(observed::standby(0, 0x6000), 10000) == MendAction::nothing);
+  CHECK(decided(observed::primary(0), 10000) == RepairAction::restart);
+  CHECK(decided(observed::primary(0), 9000) == RepairAction::lead);
+  CHECK(decided(observed::standby(0, 0x6000), 10000) == RepairAction::nothing);
 }

@@ -67,7 +67,7 @@ struct Reported {
     report.holds_vip = id == 0;
     report.watchdog = pgmahout::model::WatchdogView{
         .quorum = true, .leader = id == 0, .leader_host = "192.0.2.1"};
-    report.beliefs = pgmahout::model::Beliefs{
+    report.beliefs = pgmahout::model::BackendViews{
         {.id = 0, .up = true, .primary = true}, {.id = 1, .up = true}, {.id = 2, .up = true}};
     return report;
   }

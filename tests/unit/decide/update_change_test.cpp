@@ -16,13 +16,13 @@ constexpr const char* kNew = "15.20-0+deb12u1";
 /// A cluster that is well, whose nodes have what their sources have.
 struct Sources {
   Reported told;
-  model::PackageLooks looks;
+  model::PackageReports looks;
   model::NodePackage own{.version = "0.1.0-2", .sha256 = "ours"};
 
   Sources() {
     for (const auto& node : told.cluster.nodes) looks.emplace(node.name, look());
   }
-  model::PackageLook& at(const std::string& node) { return *looks.at(node); }
+  model::PackageReport& at(const std::string& node) { return *looks.at(node); }
   void offer(const std::string& node, const std::string& package, const std::string& version) {
     at(node).changes.push_back({package, at(node).installed[package], version, "Debian"});
   }
@@ -40,7 +40,7 @@ struct Sources {
   }
 
  private:
-  static model::PackageLook look() {
+  static model::PackageReport look() {
     return {.manager = "apt",
             .is_root = true,
             .installed = {{"postgresql-15", kOld},

@@ -336,7 +336,7 @@ std::vector<Violation> about_tls() {
   const auto authority = pgmahout::model::new_authority("mine", now).value();
   const auto other = pgmahout::model::new_authority("others", now).value();
   const std::string ca = lines("pgmahout_tls_ca", authority.certificate);
-  const auto given = [&](const pgmahout::model::Certified& signer, std::int64_t then) {
+  const auto given = [&](const pgmahout::model::CertificateAndKey& signer, std::int64_t then) {
     const auto server = pgmahout::model::new_certificate(
         &signer, {.names = {"10.0.0.180", "10.0.0.181", "10.0.0.182", "10.0.0.183"}}, then);
     return Sample{.hosts = "    postgres1: {ansible_host: 10.0.0.181, pgmahout_tls_certificate: " +

@@ -46,7 +46,7 @@ TEST_CASE("a key fits its own certificate, and signs only with it") {
   CHECK(model::fits(mine.certificate, mine.key));
   CHECK_FALSE(model::fits(mine.certificate, other.key));
   CHECK_FALSE(model::fits(mine.certificate, model::Secret("no key")));
-  const model::Certified mixed{mine.certificate, other.key};
+  const model::CertificateAndKey mixed{mine.certificate, other.key};
   CHECK_FALSE(model::new_certificate(&mixed, {.names = {"n1"}}, kToday).has_value());
 }
 

@@ -95,12 +95,12 @@ TEST_CASE("what is read has an end") {
 
 TEST_CASE("lines that tell of no change are left out") {
   using nlohmann::json;
-  CHECK(observe::tells_of_a_change({{"operation", "failover"}, {"certificate", "failover"}}));
-  CHECK(observe::tells_of_a_change(
+  CHECK(observe::is_primary_change({{"operation", "failover"}, {"certificate", "failover"}}));
+  CHECK(observe::is_primary_change(
       {{"operation", "failover"}, {"step", "promote"}, {"outcome", "done"}}));
-  CHECK(observe::tells_of_a_change({{"operation", "rejoin"}, {"lost", json::object()}}));
-  CHECK_FALSE(observe::tells_of_a_change(
+  CHECK(observe::is_primary_change({{"operation", "rejoin"}, {"lost", json::object()}}));
+  CHECK_FALSE(observe::is_primary_change(
       {{"operation", "failover"}, {"step", "promote"}, {"outcome", "no answer"}}));
-  CHECK_FALSE(observe::tells_of_a_change({{"operation", "guard"}, {"fenced", "why"}}));
-  CHECK_FALSE(observe::tells_of_a_change({{"operation", "rejoin"}, {"refused", "why"}}));
+  CHECK_FALSE(observe::is_primary_change({{"operation", "guard"}, {"fenced", "why"}}));
+  CHECK_FALSE(observe::is_primary_change({{"operation", "rejoin"}, {"refused", "why"}}));
 }

@@ -152,7 +152,7 @@ TEST_CASE("an inspection tells of the files that the playbooks bring, and of no 
 }
 
 TEST_CASE("the names of security holes are found in a changelog") {
-  CHECK(parse_hole_names("").empty());
-  CHECK(parse_hole_names("CVE-2026-2\n  (CVE-2026-1, CVE-2026-2) CVE-") ==
+  CHECK(parse_cve_ids("").empty());
+  CHECK(parse_cve_ids("CVE-2026-2\n  (CVE-2026-1, CVE-2026-2) CVE-") ==
         std::vector<std::string>{"CVE-", "CVE-2026-1", "CVE-2026-2"});
 }

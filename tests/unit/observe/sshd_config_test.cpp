@@ -21,7 +21,7 @@ struct Machine {
   }
   [[nodiscard]] std::vector<std::string> found(const std::string& text) const {
     const auto file = directory.write("sshd_config", text);
-    return observe::what_keeps_out(user, file);
+    return observe::sshd_login_obstacles(user, file);
   }
 };
 
@@ -72,7 +72,7 @@ TEST_CASE("included files of sshd are read, and what cannot be is told") {
   const auto found = machine.found("Include sshd_config.d/*.conf\nUsePAM yes\n");
   REQUIRE(found.size() == 1);
   CHECK(found.front().contains("sshd_config.d/90-hardening.conf:1: AllowUsers ann: add postgres"));
-  const auto unread = observe::what_keeps_out(machine.user, "/nonexistent/sshd_config");
+  const auto unread = observe::sshd_login_obstacles(machine.user, "/nonexistent/sshd_config");
   REQUIRE(unread.size() == 1);
   CHECK(unread.front().contains("cannot be read by postgres"));
 }

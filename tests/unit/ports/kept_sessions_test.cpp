@@ -47,7 +47,7 @@ struct Server : ports::Sql {
 struct Questions {
   FakeClock clock;
   Server server;
-  ports::KeptSessions kept{server};
+  ports::SessionPool kept{server};
 
   // By which login it was answered, or why it was not.
   std::string ask(const std::string& host = "a") {

@@ -78,22 +78,22 @@ struct Backed {
 TEST_CASE("the backups are read from what pgBackRest prints") {
   const auto backups = local::parse_backup_info(kInfo);
   REQUIRE(backups.has_value());
-  CHECK(*backups == model::KeptBackups{{.label = "20261221-124138F",
-                                        .kind = model::BackupKind::full,
-                                        .began = 1797856898,
-                                        .ended = 1797856906,
-                                        .begin = {0x4000060},
-                                        .end = {{1}, {0x4000138}},
-                                        .bytes = 22992573,
-                                        .stored_bytes = 3081984}});
+  CHECK(*backups == model::StoredBackups{{.label = "20261221-124138F",
+                                          .kind = model::BackupKind::full,
+                                          .began = 1797856898,
+                                          .ended = 1797856906,
+                                          .begin = {0x4000060},
+                                          .end = {{1}, {0x4000138}},
+                                          .bytes = 22992573,
+                                          .stored_bytes = 3081984}});
   CHECK(local::parse_backup_info(kNewerInfo).value() ==
-        model::KeptBackups{{.label = "20261225-040544F",
-                            .began = 1798171544,
-                            .ended = 1798171546,
-                            .begin = {0x2000028},
-                            .end = {{1}, {0x2000120}},
-                            .bytes = 23422016,
-                            .stored_bytes = 2806912}});
+        model::StoredBackups{{.label = "20261225-040544F",
+                              .began = 1798171544,
+                              .ended = 1798171546,
+                              .begin = {0x2000028},
+                              .end = {{1}, {0x2000120}},
+                              .bytes = 23422016,
+                              .stored_bytes = 2806912}});
   CHECK(local::newest_part_in(kNewerInfo) == "17-1");
   CHECK(local::parse_backup_info(info_with(2, "no valid backups")).value().empty());
 }
@@ -120,9 +120,9 @@ TEST_CASE("only pgBackRest's own questions are answered") {
   const std::string asked =
       "pgbackrest --config=/x --exec-id=1-a --pg1-path=/y --process=3 --remote-type=pg --stanza=7 "
       "backup:remote";
-  CHECK(local::question_in(asked) == local::BackupQuestion{.about = "backup", .process = 3});
+  CHECK(local::question_in(asked) == local::RemoteBackupRequest{.about = "backup", .process = 3});
   CHECK(local::question_in("pgbackrest --process=0 --stanza=7 check:remote") ==
-        local::BackupQuestion{.about = "check", .process = 0});
+        local::RemoteBackupRequest{.about = "check", .process = 0});
   CHECK(local::question_in(asked + "; id") == std::nullopt);
   CHECK(local::question_in("pgbackrest --process=x backup:remote") == std::nullopt);
   CHECK(local::question_in("pgbackrest restore") == std::nullopt);

@@ -32,7 +32,7 @@ struct Pipe {
 TEST_CASE("whoever waits for work goes on when it lets go, and the rest is still done") {
   Pipe pipe;
   Pipe gate;
-  const int status = ports::run_ahead([&](const std::function<void()>& let_go) -> int {
+  const int status = ports::run_detachable([&](const std::function<void()>& let_go) -> int {
     pipe.say('a');
     let_go();
     char word = 0;
@@ -45,8 +45,8 @@ TEST_CASE("whoever waits for work goes on when it lets go, and the rest is still
 }
 
 TEST_CASE("work that does not let go is waited for, with its exit status") {
-  CHECK(ports::run_ahead([](const std::function<void()>&) -> int { std::_Exit(5); }) == 5);
-  CHECK(ports::run_ahead([](const std::function<void()>&) -> int {
+  CHECK(ports::run_detachable([](const std::function<void()>&) -> int { std::_Exit(5); }) == 5);
+  CHECK(ports::run_detachable([](const std::function<void()>&) -> int {
           (void)std::raise(SIGKILL);
           return 0;
         }) == 137);
@@ -57,7 +57,7 @@ TEST_CASE("work is told to stop when nobody waits for it any more and it has not
   const pid_t caller = fork();
   REQUIRE(caller >= 0);
   if (caller == 0)
-    std::_Exit(ports::run_ahead([&](const std::function<void()>&) -> int {
+    std::_Exit(ports::run_detachable([&](const std::function<void()>&) -> int {
       static int told = pipe.ends[1];
       (void)std::signal(SIGTERM, [](int) {
         (void)!write(told, "t", 1);

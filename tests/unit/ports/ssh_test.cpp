@@ -130,7 +130,7 @@ TEST_CASE("a connection serves the next command, unless it has died") {
 TEST_CASE("a host key is shown whether or not it is pinned, and a changed one is told") {
   const Sshd sshd;
   ports::MachineShell shell;
-  ports::ssh::SshDoor door;
+  ports::ssh::SshHostProbe door;
   ports::SystemClock clock;
   const ports::Deadline deadline(clock, ports::Duration{20000});
   auto target = sshd.target();
@@ -157,7 +157,7 @@ TEST_CASE("a host key is shown whether or not it is pinned, and a changed one is
 TEST_CASE("who carries a connection ends with it, and says why there is none") {
   int carrier = 0;
   {
-    ports::ssh::Carrier running(
+    ports::ssh::ProxyProcess running(
         {.argv = {"sh", "-c", "echo $$; exec sleep 1000"}, .name = {}, .hint = {}});
     const auto socket = running.socket();
     REQUIRE(socket);
@@ -170,7 +170,7 @@ TEST_CASE("who carries a connection ends with it, and says why there is none") {
   }
   CHECK(::kill(carrier, 0) != 0);
   const std::string says = "for word in a b '' c ' d'; do echo \"$word\" >&2; done";
-  ports::ssh::Carrier ended({.argv = {"sh", "-c", says}, .name = {}, .hint = {}});
+  ports::ssh::ProxyProcess ended({.argv = {"sh", "-c", says}, .name = {}, .hint = {}});
   CHECK(ended.socket());
   CHECK(ended.last_words() == "b; c; d");
 }
@@ -178,7 +178,7 @@ TEST_CASE("who carries a connection ends with it, and says why there is none") {
 TEST_CASE("a key that the machine does not know is a plain no") {
   const Sshd sshd;
   ports::MachineShell shell;
-  ports::ssh::SshDoor door;
+  ports::ssh::SshHostProbe door;
   ports::SystemClock clock;
   auto target = sshd.target();
   REQUIRE(first_answer(shell, target, "echo in") == "in\n");

@@ -8,7 +8,7 @@ using namespace pgmahout;
 
 namespace {
 
-model::KeptBackups two_backups() {
+model::StoredBackups two_backups() {
   return {{.label = "20261220-010002F",
            .kind = model::BackupKind::full,
            .began = 1797728402,

@@ -7,7 +7,7 @@ namespace pgmahout::act {
 namespace {
 
 bool is_up(const Context& context, const model::Node& node) {
-  const auto belief = ask_belief(context, node);
+  const auto belief = ask_backend_view(context, node);
   return belief && belief->up;
 }
 
@@ -34,7 +34,7 @@ model::Result<void> attach(const Context& context, const model::Node& node,
 }
 
 bool detach_replaced(const Context& context, const model::Node& old_primary) {
-  const auto belief = ask_belief(context, old_primary);
+  const auto belief = ask_backend_view(context, old_primary);
   if (belief && !belief->up) return true;
   const auto told = pcp(context, "pcp_detach_node", {"-n", std::to_string(old_primary.id)});
   if (!told) context.log.warn("cannot detach the node from Pgpool-II: {}", to_string(told.error()));

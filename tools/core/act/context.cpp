@@ -10,7 +10,7 @@ Context within(const Context& context, ports::Duration cap) {
   return part;
 }
 
-Context by_way_of(const Context& context, ports::Sql& sql) {
+Context with_sql_port(const Context& context, ports::Sql& sql) {
   return {.cluster = context.cluster,
           .self = context.self,
           .layout = context.layout,
@@ -21,7 +21,7 @@ Context by_way_of(const Context& context, ports::Sql& sql) {
           .watchdog = context.watchdog,
           .addresses = context.addresses,
           .store = context.store,
-          .crew = context.crew,
+          .runner = context.runner,
           .deadline = context.deadline,
           .log = context.log,
           .on_primary = context.on_primary,

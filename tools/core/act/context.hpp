@@ -32,7 +32,7 @@ struct Context {
   ports::Watchdog& watchdog;
   ports::Addresses& addresses;
   ports::Store& store;
-  ports::Crew& crew;
+  ports::TaskRunner& runner;
   ports::Deadline deadline;
   spdlog::logger& log;
   /// Called as soon as the cluster has a primary again. The process waiting for this tool may then
@@ -45,7 +45,7 @@ struct Context {
 [[nodiscard]] Context within(const Context& context, ports::Duration cap);
 
 /// A copy of the context that uses another SQL port. `sql` must outlive it.
-[[nodiscard]] Context by_way_of(const Context& context, ports::Sql& sql);
+[[nodiscard]] Context with_sql_port(const Context& context, ports::Sql& sql);
 
 /// The node's PostgreSQL over the network, as the superuser, with the password from ~/.pgpass.
 [[nodiscard]] ports::SqlTarget superuser_at(const Context& context, const model::Node& node);

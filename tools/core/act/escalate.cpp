@@ -48,8 +48,8 @@ void look_for_holder(const Context& context) {
 void drop_vip_elsewhere(const Context& context) {
   const auto silent = lost_hosts(context);
   const auto others = peers(context);
-  const auto answers = ports::at_once(context.crew, others, [&](const model::Node* node) {
-    return order(within(context, silent.contains(node->id) ? kForTheSilent : kToGiveItUp), *node,
+  const auto answers = ports::at_once(context.runner, others, [&](const model::Node* node) {
+    return order(within(context, silent.contains(node->id) ? kLostHostTimeout : kToGiveItUp), *node,
                  {{"operation", "vip-drop"}});
   });
   bool all_known = true;
@@ -75,7 +75,7 @@ void hand_vip_on(const Context& context) {
   const auto silent = lost_hosts(context);
   auto others = peers(context);
   std::erase_if(others, [&](const model::Node* node) { return silent.contains(node->id); });
-  const auto answers = ports::at_once(context.crew, others, [&](const model::Node* node) {
+  const auto answers = ports::at_once(context.runner, others, [&](const model::Node* node) {
     return order(context, *node, {{"operation", "vip-take"}, {"from", context.self.name}});
   });
   for (std::size_t index = 0; index < others.size(); ++index)

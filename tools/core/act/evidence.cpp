@@ -176,7 +176,7 @@ model::NodeEvidence gather_evidence(const Context& context, bool files) {
         evidence.config_errors = config_errors(context);
         evidence.control = control_words(context);
       }};
-  context.crew.run(parts);
+  context.runner.run(parts);
   scrub(evidence, known_secrets(context));
   return evidence;
 }

@@ -15,7 +15,7 @@ namespace {
 
 constexpr ports::Duration kToBeReached{1000};
 constexpr ports::Duration kToRejoin{5000};
-constexpr ports::Duration kToBeSeen{3000};
+constexpr ports::Duration kPrimaryQueryTimeout{3000};
 
 const model::Node* find(const Context& context, int id) {
   const auto found = std::ranges::find(context.cluster.nodes, id, &model::Node::id);
@@ -30,7 +30,7 @@ model::Result<nlohmann::json> ask_agent(const Context& context, const model::Nod
 
 model::Result<void> check_primary(const Context& context, const model::Node& primary) {
   const auto state = observe::ask_server(context.sql, superuser_at(context, primary),
-                                         context.deadline.within(kToBeSeen));
+                                         context.deadline.within(kPrimaryQueryTimeout));
   if (!state) return std::unexpected(state.error());
   if (!state->in_recovery) return {};
   return std::unexpected(model::Error{.kind = model::ErrorKind::refused,

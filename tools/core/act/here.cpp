@@ -31,8 +31,8 @@ ports::local::ServerPlace place_of(const model::Cluster& cluster, const model::N
 
 }  // namespace
 
-model::Result<HereOptions> take_options(std::vector<std::string>& arguments) {
-  HereOptions options;
+model::Result<LocalNodeOptions> take_options(std::vector<std::string>& arguments) {
+  LocalNodeOptions options;
   while (!arguments.empty() && arguments.front().starts_with("--")) {
     const std::string option = arguments.front();
     if ((option != "--cluster" && option != "--node") || arguments.size() < 2)
@@ -46,7 +46,7 @@ model::Result<HereOptions> take_options(std::vector<std::string>& arguments) {
   return options;
 }
 
-Here::Here(model::Cluster cluster, std::size_t self, spdlog::logger& log)
+LocalNode::LocalNode(model::Cluster cluster, std::size_t self, spdlog::logger& log)
     : cluster_(std::move(cluster)),
       self_(self),
       layout_(model::layout_of(cluster_, cluster_.nodes.at(self))),
@@ -58,7 +58,8 @@ Here::Here(model::Cluster cluster, std::size_t self, spdlog::logger& log)
       http_(layout_.tls + model::kMembersAuthorityFile,
             layout_.tls + model::kMemberCertificateFile) {}
 
-model::Result<std::unique_ptr<Here>> Here::open(const HereOptions& options, spdlog::logger& log) {
+model::Result<std::unique_ptr<LocalNode>> LocalNode::open(const LocalNodeOptions& options,
+                                                          spdlog::logger& log) {
   auto cluster = observe::load_description(options.description);
   if (!cluster) return std::unexpected(cluster.error());
   const auto self = find_self(*cluster, options.node);
@@ -69,10 +70,10 @@ model::Result<std::unique_ptr<Here>> Here::open(const HereOptions& options, spdl
                     ? "no address of this machine belongs to a node in " + options.description
                     : "there is no node " + options.node + " in " + options.description,
         .hint = "is the network up, and was site.yml run after the last change of addresses?"});
-  return std::unique_ptr<Here>(new Here(std::move(*cluster), *self, log));
+  return std::unique_ptr<LocalNode>(new LocalNode(std::move(*cluster), *self, log));
 }
 
-Context Here::context(const ports::Deadline& deadline) {
+Context LocalNode::context(const ports::Deadline& deadline) {
   return {.cluster = cluster_,
           .self = cluster_.nodes.at(self_),
           .layout = layout_,
@@ -83,7 +84,7 @@ Context Here::context(const ports::Deadline& deadline) {
           .watchdog = watchdog_,
           .addresses = addresses_,
           .store = store_,
-          .crew = crew_,
+          .runner = runner_,
           .deadline = deadline,
           .log = log_,
           .http = &http_};

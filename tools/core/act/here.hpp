@@ -17,25 +17,25 @@
 namespace pgmahout::act {
 
 /// The options that every executable of a node takes before its own arguments.
-struct HereOptions {
+struct LocalNodeOptions {
   std::string description = "/etc/pgmahout/cluster.json";  ///< --cluster FILE
   std::string node;  ///< --node NAME; empty: the node whose address this machine has
 };
 
 /// Removes the leading options from `arguments` and returns them.
-[[nodiscard]] model::Result<HereOptions> take_options(std::vector<std::string>& arguments);
+[[nodiscard]] model::Result<LocalNodeOptions> take_options(std::vector<std::string>& arguments);
 
 /// The local node: owns the cluster description, this machine's identity in it, and the real ports.
-class Here {
+class LocalNode {
  public:
-  [[nodiscard]] static model::Result<std::unique_ptr<Here>> open(const HereOptions& options,
-                                                                 spdlog::logger& log);
+  [[nodiscard]] static model::Result<std::unique_ptr<LocalNode>> open(
+      const LocalNodeOptions& options, spdlog::logger& log);
 
   [[nodiscard]] Context context(const ports::Deadline& deadline);
   [[nodiscard]] ports::Clock& clock() { return clock_; }
 
  private:
-  Here(model::Cluster cluster, std::size_t self, spdlog::logger& log);
+  LocalNode(model::Cluster cluster, std::size_t self, spdlog::logger& log);
 
   model::Cluster cluster_;
   std::size_t self_;
@@ -50,7 +50,7 @@ class Here {
   ports::local::NetworkDevices addresses_;
   ports::FileStore store_;
   ports::local::CurlHttp http_;
-  ports::Threads crew_;
+  ports::ThreadRunner runner_;
 };
 
 }  // namespace pgmahout::act

@@ -6,7 +6,7 @@
 
 namespace pgmahout::act {
 
-bool is_heir(const Context& context, const std::set<int>& gone) {
+bool is_next_leader(const Context& context, const std::set<int>& gone) {
   std::vector<decide::Candidate> candidates;
   for (const auto& node : context.cluster.nodes)
     candidates.push_back(
@@ -15,7 +15,7 @@ bool is_heir(const Context& context, const std::set<int>& gone) {
 }
 
 Inheritance inherit_vip(const Context& context, const std::set<int>& gone) {
-  if (vip_is_here(context) || !is_heir(context, gone)) return Inheritance::another;
+  if (vip_is_here(context) || !is_next_leader(context, gone)) return Inheritance::another;
   const auto watchdog = ask_watchdog(context);
   if (!watchdog) return Inheritance::unknown;
   // This node may have just been elected, with its escalation still waiting for the other nodes.

@@ -13,7 +13,7 @@ enum class Inheritance : std::uint8_t {
 };
 
 /// Whether this node's watchdog will be elected leader once the nodes in `gone` are lost.
-[[nodiscard]] bool is_heir(const Context& context, const std::set<int>& gone);
+[[nodiscard]] bool is_next_leader(const Context& context, const std::set<int>& gone);
 
 /// Brings the virtual IP up on this node if its watchdog will be elected, so that clients need not
 /// wait six seconds for the election. `gone` are the nodes that cannot lead. If another node is

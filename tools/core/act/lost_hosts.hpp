@@ -8,7 +8,7 @@ namespace pgmahout::act {
 
 /// Timeout for a host that the guard considers unreachable: if it were back, it would answer
 /// immediately.
-inline constexpr ports::Duration kForTheSilent{300};
+inline constexpr ports::Duration kLostHostTimeout{300};
 
 /// The nodes whose hosts the local guard last recorded as unreachable. The guard may have exited
 /// since, so a wrong answer must cost the caller nothing but time.

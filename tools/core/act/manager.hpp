@@ -18,12 +18,12 @@ struct Manager {
   /// The gate: called by the server's unit before it starts.
   Done (*pass_gate)(const Context&);
   /// The services pgmahout-guard and pgmahout-heal.
-  Done (*watch)(const Context&, ports::Echo&, LastLook&);
+  Done (*watch)(const Context&, ports::Echo&, LastObservation&);
   Done (*heal)(const Context&, const NewShell&);
   /// Whether there is a quorum, and which node leads it.
   model::Result<model::WatchdogView> (*leadership)(const Context&);
   /// The manager's view of which nodes are up and which is primary.
-  model::Result<model::Beliefs> (*members)(const Context&);
+  model::Result<model::BackendViews> (*members)(const Context&);
   /// Replaces a healthy primary with `to` (null: the best standby). Runs on the leader.
   Done (*hand_over)(const Context&, const model::Node& from, const model::Node* to, const OnStep&);
   model::Result<ByHandOutcome> (*fail_over)(const Context&, const ByHand&);

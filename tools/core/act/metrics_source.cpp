@@ -75,7 +75,7 @@ void MetricsSource::look_at_all() {
   std::optional<model::ClusterStatus> status;
   if (watchdog && watchdog->leader) {
     const model::Reports reports{
-        ports::at_once(context.crew, context.cluster.nodes,
+        ports::at_once(context.runner, context.cluster.nodes,
                        [&](const model::Node& node) { return ask_report(context, node); })};
     status = decide::judge_status(context.cluster, reports);
   }

@@ -14,7 +14,7 @@ namespace pgmahout::act {
 class MetricsSource {
  public:
   explicit MetricsSource(const Context& context)
-      : sessions_(context.sql), asking_(by_way_of(context, sessions_)) {}
+      : sessions_(context.sql), asking_(with_sql_port(context, sessions_)) {}
 
   /// The current metrics of this node. Takes two seconds at most.
   [[nodiscard]] model::NodeMetrics gather();
@@ -25,7 +25,7 @@ class MetricsSource {
  private:
   void refresh(const Context& context);
 
-  ports::KeptSessions sessions_;
+  ports::SessionPool sessions_;
   const Context asking_;
   model::NodeReport report_;
   std::optional<ports::TimePoint> reported_;  ///< time of the last full report

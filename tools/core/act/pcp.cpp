@@ -47,19 +47,19 @@ model::Result<ports::ShellResult> pcp(const Context& context, const std::string&
                                here, command);
 }
 
-model::Result<model::BackendBelief> parse_node_info(int id, std::string_view output) {
+model::Result<model::BackendView> parse_node_info(int id, std::string_view output) {
   const auto words = words_of(output);
   const auto role = std::ranges::find_if(words, is_role);
   if (words.size() < 4 || role == words.end()) return not_understood("pcp_node_info", output);
-  return model::BackendBelief{
+  return model::BackendView{
       .id = id, .up = words[2] == "1" || words[2] == "2", .primary = *role == "primary"};
 }
 
-model::Result<model::BackendBelief> parse_health_check_stats(int id, std::string_view output) {
+model::Result<model::BackendView> parse_health_check_stats(int id, std::string_view output) {
   const auto words = words_of(output);
   if (words.size() < 5 || words[0] != std::to_string(id) || !is_role(words[4]))
     return not_understood("pcp_health_check_stats", output);
-  return model::BackendBelief{
+  return model::BackendView{
       .id = id, .up = words[3] == "up" || words[3] == "waiting", .primary = words[4] == "primary"};
 }
 
@@ -67,7 +67,8 @@ model::Result<model::BackendBelief> parse_health_check_stats(int id, std::string
 // pool_process_reporting.c). If that host is unreachable, the PCP session outlives its client. At
 // the end of a failover Pgpool-II's main process waits for that session, and meanwhile starts no
 // process to take the next one.
-model::Result<model::BackendBelief> ask_belief(const Context& context, const model::Node& node) {
+model::Result<model::BackendView> ask_backend_view(const Context& context,
+                                                   const model::Node& node) {
   const bool has_stats = context.cluster.pgpool.version >= model::Version{4, 2, 0};
   const auto* const program = has_stats ? "pcp_health_check_stats" : "pcp_node_info";
   const auto parse = has_stats ? parse_health_check_stats : parse_node_info;
@@ -76,17 +77,18 @@ model::Result<model::BackendBelief> ask_belief(const Context& context, const mod
   return parse(node.id, answer->output);
 }
 
-model::Result<model::Beliefs> ask_beliefs(const Context& context) {
-  model::Beliefs beliefs;
+model::Result<model::BackendViews> ask_pgpool_view(const Context& context) {
+  model::BackendViews beliefs;
   for (const auto& node : context.cluster.nodes) {
-    const auto belief = ask_belief(context, node);
+    const auto belief = ask_backend_view(context, node);
     if (!belief) return std::unexpected(belief.error());
     beliefs.push_back(*belief);
   }
   return beliefs;
 }
 
-model::Result<model::Beliefs> ask_beliefs_of(const Context& context, const model::Node& node) {
+model::Result<model::BackendViews> ask_pgpool_view_of(const Context& context,
+                                                      const model::Node& node) {
   agent::Client client(context.shell, {context.layout.libexec + "/node"});
   const auto answer =
       client.call(agent_of(context, node), {{"operation", "beliefs"}}, context.deadline);

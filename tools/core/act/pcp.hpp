@@ -19,25 +19,25 @@ inline constexpr const char* kHere = "127.0.0.1";
                                                     const std::vector<std::string>& arguments = {});
 
 /// The local Pgpool-II's view of one node. Errors: Pgpool-II does not answer.
-[[nodiscard]] model::Result<model::BackendBelief> ask_belief(const Context& context,
-                                                             const model::Node& node);
+[[nodiscard]] model::Result<model::BackendView> ask_backend_view(const Context& context,
+                                                                 const model::Node& node);
 
 /// The local Pgpool-II's view of all nodes.
-[[nodiscard]] model::Result<model::Beliefs> ask_beliefs(const Context& context);
+[[nodiscard]] model::Result<model::BackendViews> ask_pgpool_view(const Context& context);
 
 /// The view of that node's Pgpool-II, fetched through its agent because PCP is not reachable over
 /// the network. Errors: no answer, or the agent is too old for this operation.
-[[nodiscard]] model::Result<model::Beliefs> ask_beliefs_of(const Context& context,
-                                                           const model::Node& node);
+[[nodiscard]] model::Result<model::BackendViews> ask_pgpool_view_of(const Context& context,
+                                                                    const model::Node& node);
 
 /// The first line of pcp_node_info. Since 4.3: "host port status weight status-name
 /// status-by-postgresql role role-by-postgresql ...", before: "host port status weight status-name
 /// role ...". Status 1 and 2 are up.
-[[nodiscard]] model::Result<model::BackendBelief> parse_node_info(int id, std::string_view output);
+[[nodiscard]] model::Result<model::BackendView> parse_node_info(int id, std::string_view output);
 
 /// The first line of pcp_health_check_stats: "id host port status-name role ...". "waiting" also
 /// means up: no client has connected yet.
-[[nodiscard]] model::Result<model::BackendBelief> parse_health_check_stats(int id,
-                                                                           std::string_view output);
+[[nodiscard]] model::Result<model::BackendView> parse_health_check_stats(int id,
+                                                                         std::string_view output);
 
 }  // namespace pgmahout::act

@@ -13,11 +13,11 @@ namespace pgmahout::act {
 namespace {
 
 // One PCP session per node, all in parallel.
-model::Result<model::Beliefs> ask_all_beliefs(const Context& context) {
+model::Result<model::BackendViews> ask_all_beliefs(const Context& context) {
   const auto answers =
-      ports::at_once(context.crew, context.cluster.nodes,
-                     [&](const model::Node& node) { return ask_belief(context, node); });
-  model::Beliefs beliefs;
+      ports::at_once(context.runner, context.cluster.nodes,
+                     [&](const model::Node& node) { return ask_backend_view(context, node); });
+  model::BackendViews beliefs;
   for (const auto& answer : answers) {
     if (!answer) return std::unexpected(answer.error());
     beliefs.push_back(*answer);
@@ -57,7 +57,7 @@ model::Result<void> replace_and_tell(const Context& context, const model::Node& 
                                 .new_main_id = to == nullptr ? -1 : to->id,
                                 .old_primary_id = from.id};
   if (auto done = failover(telling, call); !done) return done;
-  if (!is_told && decide::present_primary(look_around(context), context.cluster.replication,
+  if (!is_told && decide::present_primary(poll_servers(context), context.cluster.replication,
                                           from.id) != nullptr)
     tell_pgpool();
   return {};

@@ -106,35 +106,36 @@ void renew_report(const Context& context, model::NodeReport& report) {
   report.pause = pause_if_known(context);
   report.holds_vip = vip_is_here(context);
   report.pool_free = sessions_left(context);
-  context.crew.run({[&] { report.server = report_server(bounded); },
-                    [&] { report.watchdog = manager_of(context).leadership(bounded); }});
+  context.runner.run({[&] { report.server = report_server(bounded); },
+                      [&] { report.watchdog = manager_of(context).leadership(bounded); }});
 }
 
 model::NodeReport report_own_side(const Context& context) {
   const Context bounded = within(context, kToSay);
-  model::NodeReport report{.agent_version = PGMAHOUT_VERSION,
-                           .last_change = last_change(context),
-                           .ways = noted_ways(context),
-                           .certificate_days = certificate_days(context),
-                           .backup = backup_if_wanted(context),
-                           .trial = noted_trial(context),
-                           .going_back = go_back::prepared(context),
-                           .keeps_out = observe::what_keeps_out(observe::this_user(), kSshdConfig),
-                           .settings = model::deployed_settings(context.cluster)};
-  context.crew.run({[&] { renew_report(context, report); },
-                    [&] {
-                      report.units =
-                          observe::inspect_units(context.layout, context.shell, bounded.deadline);
-                    }});
+  model::NodeReport report{
+      .agent_version = PGMAHOUT_VERSION,
+      .last_change = last_change(context),
+      .ways = noted_ways(context),
+      .certificate_days = certificate_days(context),
+      .backup = backup_if_wanted(context),
+      .trial = noted_trial(context),
+      .going_back = go_back::prepared(context),
+      .keeps_out = observe::sshd_login_obstacles(observe::this_user(), kSshdConfig),
+      .settings = model::deployed_settings(context.cluster)};
+  context.runner.run({[&] { renew_report(context, report); },
+                      [&] {
+                        report.units =
+                            observe::inspect_units(context.layout, context.shell, bounded.deadline);
+                      }});
   return report;
 }
 
 model::NodeReport report_self(const Context& context) {
   const Context bounded = within(context, kToSay);
   model::NodeReport report;
-  model::Result<model::Beliefs> beliefs = std::unexpected(model::not_asked());
-  context.crew.run({[&] { report = report_own_side(context); },
-                    [&] { beliefs = manager_of(context).members(bounded); }});
+  model::Result<model::BackendViews> beliefs = std::unexpected(model::not_asked());
+  context.runner.run({[&] { report = report_own_side(context); },
+                      [&] { beliefs = manager_of(context).members(bounded); }});
   report.beliefs = std::move(beliefs);
   return report;
 }

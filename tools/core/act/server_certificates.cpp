@@ -25,7 +25,7 @@ bool serves(const std::string& certificate, const model::Cluster& cluster, const
 model::Result<void> renew_certificates(const model::Cluster& cluster,
                                        std::vector<render::RenderedHost>& hosts, std::int64_t now) {
   const auto& tls = cluster.tls;
-  const model::Certified authority{tls.authorities, tls.authority_key};
+  const model::CertificateAndKey authority{tls.authorities, tls.authority_key};
   for (auto& [node, files] : hosts) {
     if (!node->given_certificate.empty()) continue;
     const bool for_postgresql = render::postgresql_has_our_certificate(cluster) &&

@@ -24,7 +24,7 @@ constexpr ports::Duration kSoon{1000};
 constexpr int kMostCheckpoints = 3;
 constexpr ports::Duration kToReplace{60000};
 // For the old primary to start as a standby and be attached.
-constexpr ports::Duration kToComeHome{90000};
+constexpr ports::Duration kOldPrimaryRejoinTimeout{90000};
 
 // Runs the steps and reports each of them.
 class Switchover {
@@ -38,7 +38,8 @@ class Switchover {
 
  private:
   [[nodiscard]] bool is_home(const model::Node& node, const model::Node& primary,
-                             const model::Observation& seen, const model::Beliefs& beliefs) const;
+                             const model::Observation& seen,
+                             const model::BackendViews& beliefs) const;
   [[nodiscard]] std::string who_is_missing(const model::Node& primary) const;
   void tell(const std::string& step) const {
     context_.log.info("{}", step);
@@ -76,7 +77,7 @@ model::Result<const model::Node*> Switchover::replace(const model::Node* to) con
   const auto done = manager_of(context_).hand_over(within(context_, kToReplace), from_, to,
                                                    [&](const std::string& step) { tell(step); });
   if (!done) return std::unexpected(done.error());
-  const auto seen = look_around(context_, kToLookAround);
+  const auto seen = poll_servers(context_, kToLookAround);
   const auto* found = decide::present_primary(seen, context_.cluster.replication, from_.id);
   if (found == nullptr || found->id == from_.id)
     return std::unexpected(model::Error{.kind = model::ErrorKind::failed,
@@ -87,16 +88,16 @@ model::Result<const model::Node*> Switchover::replace(const model::Node* to) con
 }
 
 bool Switchover::is_home(const model::Node& node, const model::Node& primary,
-                         const model::Observation& seen, const model::Beliefs& beliefs) const {
+                         const model::Observation& seen, const model::BackendViews& beliefs) const {
   const auto& server = seen.nodes.at(static_cast<std::size_t>(node.id)).server;
-  const auto belief = std::ranges::find(beliefs, node.id, &model::BackendBelief::id);
+  const auto belief = std::ranges::find(beliefs, node.id, &model::BackendView::id);
   if (belief == beliefs.end() || !belief->up) return false;
   if (node.id == primary.id) return belief->primary;
   return server && server->receiving && server->sender == primary.name;
 }
 
 std::string Switchover::who_is_missing(const model::Node& primary) const {
-  const auto seen = look_around(context_, kToLookAround);
+  const auto seen = poll_servers(context_, kToLookAround);
   const auto beliefs = manager_of(context_).members(context_);
   if (!beliefs) return manager_;
   for (const auto& node : context_.cluster.nodes)
@@ -107,7 +108,8 @@ std::string Switchover::who_is_missing(const model::Node& primary) const {
 model::Result<void> Switchover::wait_until_home(const model::Node& primary) const {
   std::string missing;
   const auto all_home = [&] { return (missing = who_is_missing(primary)).empty(); };
-  if (ports::wait_until(all_home, context_.deadline.within(kToComeHome), kBetweenLooks)) {
+  if (ports::wait_until(all_home, context_.deadline.within(kOldPrimaryRejoinTimeout),
+                        kBetweenLooks)) {
     tell("all nodes stream from " + primary.name + ", and " + manager_ + " knows it");
     return {};
   }
@@ -128,7 +130,7 @@ model::Result<void> may_begin(const Context& context, const model::Node& from) {
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "automatic failover is paused",
                                         .hint = "run pgmahout resume first"});
-  return decide::gives_up_its_place(from.name, look_around(context), context.cluster.replication);
+  return decide::gives_up_its_place(from.name, poll_servers(context), context.cluster.replication);
 }
 
 }  // namespace

@@ -37,7 +37,7 @@ model::Result<void> run(const Tool& tool, std::vector<std::string> arguments, sp
                      .what = fmt::format("{} arguments are needed, {} were given", tool.arguments,
                                          arguments.size())});
   const ports::SignalStop stop;
-  const auto here = Here::open(*options, log);
+  const auto here = LocalNode::open(*options, log);
   if (!here) return std::unexpected(here.error());
   auto context = (*here)->context(ports::Deadline((*here)->clock(), tool.deadline, stop.token()));
   context.on_primary = let_go;
@@ -69,7 +69,7 @@ int run_tool(const Tool& tool, int argc, char** argv) {
   const auto work = [&](const std::function<void()>& let_go) {
     return run_and_report(tool, arguments, let_go);
   };
-  return tool.runs_ahead ? ports::run_ahead(work) : work([] {});
+  return tool.runs_ahead ? ports::run_detachable(work) : work([] {});
 }
 
 }  // namespace pgmahout::act

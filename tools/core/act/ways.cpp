@@ -74,29 +74,30 @@ void tell_change(const Context& context, const model::Way& way) {
 
 }  // namespace
 
-model::Way try_order(const Context& context, ports::Shell& shell, const model::Node& node) {
+model::Way test_agent_login(const Context& context, ports::Shell& shell, const model::Node& node) {
   return twice([&] { return order_once(context, shell, node); });
 }
 
-model::Way try_question(const Context& context, const model::Node& node) {
+model::Way test_sql_login(const Context& context, const model::Node& node) {
   return twice([&] { return question_once(context, node); });
 }
 
-std::vector<model::Way> try_ways(const Context& context) {
+std::vector<model::Way> test_reachability(const Context& context) {
   std::vector<model::Way> ways(2 * context.cluster.nodes.size());
   std::vector<std::function<void()>> pieces;
   for (std::size_t index = 0; index < context.cluster.nodes.size(); ++index) {
     const auto& node = context.cluster.nodes[index];
-    pieces.emplace_back([&, index] { ways[2 * index] = try_order(context, context.shell, node); });
-    pieces.emplace_back([&, index] { ways[2 * index + 1] = try_question(context, node); });
+    pieces.emplace_back(
+        [&, index] { ways[2 * index] = test_agent_login(context, context.shell, node); });
+    pieces.emplace_back([&, index] { ways[2 * index + 1] = test_sql_login(context, node); });
   }
-  context.crew.run(pieces);
+  context.runner.run(pieces);
   return ways;
 }
 
-model::Result<void> check_orders(const Context& context) {
-  const auto tried = ports::at_once(context.crew, context.cluster.nodes, [&](const auto& node) {
-    return try_order(context, context.shell, node);
+model::Result<void> check_agents_reachable(const Context& context) {
+  const auto tried = ports::at_once(context.runner, context.cluster.nodes, [&](const auto& node) {
+    return test_agent_login(context, context.shell, node);
   });
   const auto closed = std::ranges::find_if_not(tried, &model::Way::is_open);
   if (closed == tried.end()) return {};

@@ -22,9 +22,9 @@ auto ask_and_decode(const Reach& reach, const model::Node& node, const nlohmann:
 
 }  // namespace
 
-model::Observation ask_servers(const Reach& reach, ports::Crew& crew, const model::Cluster& cluster,
-                               const ports::Deadline& deadline) {
-  return {ports::at_once(crew, cluster.nodes, [&](const model::Node& node) {
+model::Observation ask_servers(const Reach& reach, ports::TaskRunner& runner,
+                               const model::Cluster& cluster, const ports::Deadline& deadline) {
+  return {ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
     const auto answer = ask_and_decode(reach, node, {{"operation", "observe"}}, deadline,
                                        observe::server_from_json);
     auto state = answer ? *answer : model::NodeState{.silence = answer.error()};
@@ -34,25 +34,26 @@ model::Observation ask_servers(const Reach& reach, ports::Crew& crew, const mode
   })};
 }
 
-model::Reports ask_status(const Reach& reach, ports::Crew& crew, const model::Cluster& cluster,
-                          const ports::Deadline& deadline) {
-  return {ports::at_once(crew, cluster.nodes, [&](const model::Node& node) {
+model::Reports ask_status(const Reach& reach, ports::TaskRunner& runner,
+                          const model::Cluster& cluster, const ports::Deadline& deadline) {
+  return {ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
     return ask_and_decode(impatient(reach), node, {{"operation", "status"}}, deadline,
                           observe::report_from_json);
   })};
 }
 
-model::Evidences ask_evidence(const Reach& reach, ports::Crew& crew, const model::Cluster& cluster,
-                              bool files, const ports::Deadline& deadline) {
-  return {ports::at_once(crew, cluster.nodes, [&](const model::Node& node) {
+model::Evidences ask_evidence(const Reach& reach, ports::TaskRunner& runner,
+                              const model::Cluster& cluster, bool files,
+                              const ports::Deadline& deadline) {
+  return {ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
     return ask_and_decode(impatient(reach), node, {{"operation", "evidence"}, {"files", files}},
                           deadline, observe::evidence_from_json);
   })};
 }
 
-model::NodeHistories ask_history(const Reach& reach, ports::Crew& crew,
+model::NodeHistories ask_history(const Reach& reach, ports::TaskRunner& runner,
                                  const model::Cluster& cluster, const ports::Deadline& deadline) {
-  return ports::at_once_by_name(crew, cluster.nodes, [&](const model::Node& node) {
+  return ports::at_once_by_name(runner, cluster.nodes, [&](const model::Node& node) {
     return ask_and_decode(reach, node, {{"operation", "history"}}, deadline,
                           [&](const nlohmann::json& answer) {
                             return observe::history_from_json(answer, node.name);

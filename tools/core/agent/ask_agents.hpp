@@ -12,22 +12,22 @@
 namespace pgmahout::agent {
 
 /// The state of every server. A stopped one has `stopped` instead of `silence`.
-[[nodiscard]] model::Observation ask_servers(const Reach& reach, ports::Crew& crew,
+[[nodiscard]] model::Observation ask_servers(const Reach& reach, ports::TaskRunner& runner,
                                              const model::Cluster& cluster,
                                              const ports::Deadline& deadline);
 
 /// The status report of every node. An unreachable host costs one second.
-[[nodiscard]] model::Reports ask_status(const Reach& reach, ports::Crew& crew,
+[[nodiscard]] model::Reports ask_status(const Reach& reach, ports::TaskRunner& runner,
                                         const model::Cluster& cluster,
                                         const ports::Deadline& deadline);
 
 /// The diagnostic evidence of every node; with `files`, its configuration too.
-[[nodiscard]] model::Evidences ask_evidence(const Reach& reach, ports::Crew& crew,
+[[nodiscard]] model::Evidences ask_evidence(const Reach& reach, ports::TaskRunner& runner,
                                             const model::Cluster& cluster, bool files,
                                             const ports::Deadline& deadline);
 
 /// The timelines and failovers that every node knows of.
-[[nodiscard]] model::NodeHistories ask_history(const Reach& reach, ports::Crew& crew,
+[[nodiscard]] model::NodeHistories ask_history(const Reach& reach, ports::TaskRunner& runner,
                                                const model::Cluster& cluster,
                                                const ports::Deadline& deadline);
 

@@ -24,7 +24,7 @@ constexpr std::chrono::seconds kWriteTime{8};
 
 template <typename Ask>
 auto from_all(const model::Cluster& cluster, const Ask& ask) {
-  ports::Threads threads;
+  ports::ThreadRunner threads;
   return ports::at_once_by_name(threads, cluster.nodes, ask);
 }
 

@@ -11,9 +11,10 @@ namespace pgmahout::agent {
 
 namespace {
 
-model::Result<model::PackageLook> ask_one_machine(ports::Shell& shell, const ports::Target& target,
-                                                  const ports::Command& question,
-                                                  const ports::Deadline& deadline) {
+model::Result<model::PackageReport> ask_one_machine(ports::Shell& shell,
+                                                    const ports::Target& target,
+                                                    const ports::Command& question,
+                                                    const ports::Deadline& deadline) {
   const auto answer =
       ports::expect_success(shell.run(target, question, deadline), target, question);
   if (answer) return observe::read_package_look(answer->output);
@@ -24,9 +25,9 @@ model::Result<model::PackageLook> ask_one_machine(ports::Shell& shell, const por
 
 }  // namespace
 
-model::PackageLooks ask_packages(ports::Shell& shell, ports::Crew& crew,
-                                 const model::Cluster& cluster, const ports::Deadline& deadline) {
-  return ports::at_once_by_name(crew, cluster.nodes, [&](const model::Node& node) {
+model::PackageReports ask_packages(ports::Shell& shell, ports::TaskRunner& runner,
+                                   const model::Cluster& cluster, const ports::Deadline& deadline) {
+  return ports::at_once_by_name(runner, cluster.nodes, [&](const model::Node& node) {
     return ask_one_machine(shell, controller_target(cluster, node),
                            observe::package_question(cluster, node), deadline);
   });

@@ -9,8 +9,8 @@ namespace pgmahout::agent {
 
 /// Queries the packages of all machines in parallel over plain SSH. A machine that misses the
 /// deadline counts as not answering.
-[[nodiscard]] model::PackageLooks ask_packages(ports::Shell& shell, ports::Crew& crew,
-                                               const model::Cluster& cluster,
-                                               const ports::Deadline& deadline);
+[[nodiscard]] model::PackageReports ask_packages(ports::Shell& shell, ports::TaskRunner& runner,
+                                                 const model::Cluster& cluster,
+                                                 const ports::Deadline& deadline);
 
 }  // namespace pgmahout::agent

@@ -4,9 +4,9 @@
 
 namespace pgmahout::agent {
 
-model::Result<void> ask_ssh_ways(ports::Shell& shell, ports::Crew& crew, model::Cluster& cluster,
-                                 const ports::Deadline& deadline) {
-  auto answers = ports::at_once(crew, cluster.nodes, [&](const model::Node& node) {
+model::Result<void> ask_ssh_ways(ports::Shell& shell, ports::TaskRunner& runner,
+                                 model::Cluster& cluster, const ports::Deadline& deadline) {
+  auto answers = ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
     return observe::ask_ssh_way(shell,
                                 {.node = node.name,
                                  .host = node.ssh_host,

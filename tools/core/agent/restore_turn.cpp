@@ -5,7 +5,7 @@
 
 namespace pgmahout::agent {
 
-model::Result<std::jthread> take_restore_turn(const Reach& reach, const model::Node& node,
+model::Result<std::jthread> take_restore_lock(const Reach& reach, const model::Node& node,
                                               const ports::Deadline& deadline) {
   std::promise<model::Result<void>> promise;
   auto taken = promise.get_future();

@@ -8,7 +8,7 @@ namespace pgmahout::agent {
 
 /// Holds the restore lock on that node while the result lives, to prevent concurrent restores. The
 /// lock is released however this process exits. Kind refused: another restore holds it.
-[[nodiscard]] model::Result<std::jthread> take_restore_turn(const Reach& reach,
+[[nodiscard]] model::Result<std::jthread> take_restore_lock(const Reach& reach,
                                                             const model::Node& node,
                                                             const ports::Deadline& deadline);
 

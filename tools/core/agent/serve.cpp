@@ -74,7 +74,7 @@ std::jthread watch_reader(ports::SignalStop& stop) {
   });
 }
 
-model::Result<nlohmann::json> answer(const act::HereOptions& options, Asker asker,
+model::Result<nlohmann::json> answer(const act::LocalNodeOptions& options, Asker asker,
                                      spdlog::logger& log, ports::SignalStop& stop) {
   ports::SystemClock clock;
   const auto text = read_request(ports::Deadline(clock, kTimeToAsk, stop.token()));
@@ -83,7 +83,7 @@ model::Result<nlohmann::json> answer(const act::HereOptions& options, Asker aske
   if (!request) return std::unexpected(request.error());
   const auto operation = find_operation(*request, asker);
   if (!operation) return std::unexpected(operation.error());
-  const auto here = act::Here::open(options, log);
+  const auto here = act::LocalNode::open(options, log);
   if (!here) return std::unexpected(here.error());
   const ports::Deadline deadline(clock, request->deadline((*operation)->deadline), stop.token());
   const auto context = (*here)->context(deadline);
@@ -98,7 +98,7 @@ model::Result<nlohmann::json> answer(const act::HereOptions& options, Asker aske
 
 }  // namespace
 
-int serve(const act::HereOptions& options, Asker asker, spdlog::logger& log) {
+int serve(const act::LocalNodeOptions& options, Asker asker, spdlog::logger& log) {
   ports::SignalStop stop;
   const auto result = answer(options, asker, log, stop);
   ports::SystemClock clock;

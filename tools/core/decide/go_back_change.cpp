@@ -11,7 +11,8 @@ namespace {
 
 const model::Node* choose(const Evidence& evidence, const std::string& named) {
   if (!named.empty()) return evidence.cluster.find(named);
-  if (const auto* begun = who_goes_back(evidence.cluster, evidence.reports)) return begun;
+  if (const auto* begun = node_with_pending_restore(evidence.cluster, evidence.reports))
+    return begun;
   const auto pair = choose_for_backup(evidence.seen, evidence.cluster.replication);
   return pair ? evidence.cluster.find(pair->maker) : &evidence.cluster.nodes.back();
 }
@@ -25,7 +26,7 @@ model::Precondition has_backups(const Evidence& evidence) {
 }
 
 model::Precondition nobody_else_goes_back(const Evidence& evidence, const model::Node* node) {
-  const auto* other = who_goes_back(evidence.cluster, evidence.reports);
+  const auto* other = node_with_pending_restore(evidence.cluster, evidence.reports);
   const std::string what = "no other node has started a restore";
   if (other == nullptr || other == node) return {.what = what, .holds = true};
   return {.what = what,
@@ -81,7 +82,7 @@ std::vector<std::string> steps_of(const Evidence& evidence, const model::Node& n
 
 GoingBackStage left_to_do(const model::Cluster& cluster, const model::Reports& reports,
                           const std::string& moment) {
-  const auto* node = who_goes_back(cluster, reports);
+  const auto* node = node_with_pending_restore(cluster, reports);
   if (node == nullptr) return GoingBackStage::prepare;
   const Evidence evidence = gather(cluster, reports);
   const auto& data = *evidence.report(*node)->going_back;
@@ -104,9 +105,9 @@ model::Proposal propose_to_go_back(const model::Cluster& cluster, const model::R
   if (node != nullptr && leaves_primary_short(evidence, *node))
     proposal.preconditions.push_back(leader_has_quorum(evidence));
   if (left_to_do(cluster, reports, moment) == GoingBackStage::tidy_up)
-    proposal.steps = {"end the restore that was cut off: " + proposal.to +
-                      " leads with the data of " +
-                      evidence.report(*who_goes_back(cluster, reports))->going_back->moment};
+    proposal.steps = {
+        "end the restore that was cut off: " + proposal.to + " leads with the data of " +
+        evidence.report(*node_with_pending_restore(cluster, reports))->going_back->moment};
   else if (node != nullptr)
     proposal.steps = steps_of(evidence, *node, moment);
   return proposal;
@@ -114,7 +115,7 @@ model::Proposal propose_to_go_back(const model::Cluster& cluster, const model::R
 
 model::Proposal propose_to_stay(const model::Cluster& cluster, const model::Reports& reports) {
   const Evidence evidence = gather(cluster, reports);
-  const model::Node* node = who_goes_back(cluster, reports);
+  const model::Node* node = node_with_pending_restore(cluster, reports);
   model::Proposal proposal{.command = "restore", .cluster = cluster.name};
   if (node == nullptr) {
     proposal.nothing_to_do = "no node that answers has started a restore";

@@ -2,11 +2,11 @@
 
 namespace pgmahout::decide {
 
-WordOnNeighbour word_on(const Neighbour& neighbour, std::int64_t patience_ms) {
-  if (!neighbour.heard) return WordOnNeighbour::none;
+NeighbourStep neighbour_step(const Neighbour& neighbour, std::int64_t patience_ms) {
+  if (!neighbour.heard) return NeighbourStep::none;
   const bool silent = neighbour.silent_ms >= patience_ms;
-  if (neighbour.told_lost) return silent ? WordOnNeighbour::none : WordOnNeighbour::found;
-  return silent ? WordOnNeighbour::make_sure : WordOnNeighbour::none;
+  if (neighbour.told_lost) return silent ? NeighbourStep::none : NeighbourStep::found;
+  return silent ? NeighbourStep::make_sure : NeighbourStep::none;
 }
 
 }  // namespace pgmahout::decide

@@ -11,7 +11,7 @@ struct Neighbour {
   bool told_lost = false;      ///< the guard's last report to the watchdog
 };
 
-enum class WordOnNeighbour : std::uint8_t {
+enum class NeighbourStep : std::uint8_t {
   none,
   make_sure,  ///< probe it by another method before reporting it as lost
   found,      ///< report to the watchdog that it is back
@@ -19,6 +19,6 @@ enum class WordOnNeighbour : std::uint8_t {
 
 /// The guard's next step about that host. A host that never answered is not judged: a firewall that
 /// drops pings must not break a healthy cluster apart.
-[[nodiscard]] WordOnNeighbour word_on(const Neighbour& neighbour, std::int64_t patience_ms);
+[[nodiscard]] NeighbourStep neighbour_step(const Neighbour& neighbour, std::int64_t patience_ms);
 
 }  // namespace pgmahout::decide

@@ -22,9 +22,9 @@ Precondition holds_when_empty(std::string what, const Names& offenders, const st
 }
 
 // The nodes that the leading cluster manager has down, or in the wrong role.
-Names wrongly_viewed(const Evidence& evidence, const model::Beliefs& beliefs) {
+Names wrongly_viewed(const Evidence& evidence, const model::BackendViews& beliefs) {
   return evidence.nodes_where([&](const Evidence&, const model::Node& node) {
-    const auto found = std::ranges::find(beliefs, node.id, &model::BackendBelief::id);
+    const auto found = std::ranges::find(beliefs, node.id, &model::BackendView::id);
     return found == beliefs.end() || !found->up || found->primary != (evidence.primary == &node);
   });
 }

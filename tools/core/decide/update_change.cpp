@@ -17,7 +17,7 @@ namespace {
 using model::Node;
 using model::NodeUpdate;
 using model::PackageChange;
-using model::PackageLook;
+using model::PackageReport;
 using model::Precondition;
 using PackageNames = std::vector<std::string>;
 
@@ -47,12 +47,12 @@ std::vector<int> version_numbers(const std::string& version) {
   return numbers;
 }
 
-std::string package_version(const PackageLook& look, const std::string& package) {
+std::string package_version(const PackageReport& look, const std::string& package) {
   const auto found = look.installed.find(package);
   return found == look.installed.end() ? "" : found->second;
 }
 
-std::string own_package_version(const PackageLook& look) {
+std::string own_package_version(const PackageReport& look) {
   const auto version = package_version(look, kOwnPackage);
   return version.empty() ? package_version(look, "pgmahout") : version;
 }
@@ -63,7 +63,7 @@ struct UpdateSituation {
   Evidence evidence;
 
   /// The node's package report, or null.
-  [[nodiscard]] const PackageLook* look(const Node& node) const {
+  [[nodiscard]] const PackageReport* look(const Node& node) const {
     const auto found = wish.looks.find(node.name);
     return found == wish.looks.end() || !found->second ? nullptr : &*found->second;
   }
@@ -167,7 +167,7 @@ Precondition apt_works(const UpdateSituation& situation) {
   return on_each_machine(situation, "apt installs the packages on every node",
                          "by hand: on a standby \"dnf update\" of the packages, then pgmahout "
                          "restart NODE; the primary last, after a pgmahout switchover",
-                         [](const PackageLook& look) {
+                         [](const PackageReport& look) {
                            if (look.manager == "apt") return std::string();
                            return look.manager.empty()
                                       ? std::string("it has no apt")
@@ -180,21 +180,21 @@ Precondition sources_answer(const UpdateSituation& situation) {
   return on_each_machine(
       situation, "every package source can be read",
       "repair the node's access to it, or remove it from /etc/apt/sources.list.d",
-      [](const PackageLook& look) { return look.source_error; });
+      [](const PackageReport& look) { return look.source_error; });
 }
 
 // An interrupted installation is completed first, and checked again then.
 Precondition apt_agrees(const UpdateSituation& situation) {
   return on_each_machine(
       situation, "apt would install them", "\"apt-get --simulate upgrade\" there says more",
-      [](const PackageLook& look) { return look.interrupted ? std::string() : look.apt_error; });
+      [](const PackageReport& look) { return look.interrupted ? std::string() : look.apt_error; });
 }
 
 Precondition others_stay(const UpdateSituation& situation) {
   return on_each_machine(
       situation, "no other package is changed, and none is removed",
       "install these on every node first, by apt-get install, or correct the sources",
-      [](const PackageLook& look) {
+      [](const PackageReport& look) {
         PackageNames others;
         for (const auto& change : look.changes)
           if (change.candidate.empty())
@@ -209,7 +209,7 @@ Precondition nothing_is_held(const UpdateSituation& situation) {
   return on_each_machine(
       situation, "none of them is held",
       "apt-mark unhold releases it; apt-mark hold afterwards, if it is still wanted",
-      [](const PackageLook& look) {
+      [](const PackageReport& look) {
         PackageNames held;
         for (const auto& change : look.changes)
           if (std::ranges::find(look.held, change.name) != look.held.end())
@@ -225,7 +225,7 @@ Precondition branch_stays(const UpdateSituation& situation) {
       std::to_string(version.major_number) + "." + std::to_string(version.minor_number);
   return on_each_machine(
       situation, "Pgpool-II stays at " + branch,
-      "site.yml keeps apt on the inventory's branch; run it first", [&](const PackageLook& look) {
+      "site.yml keeps apt on the inventory's branch; run it first", [&](const PackageReport& look) {
         for (const auto& change : look.changes)
           if (change.name == "pgpool2" && !is_of_branch(change.candidate, branch))
             return "it would become " + change.candidate;
@@ -236,7 +236,7 @@ Precondition branch_stays(const UpdateSituation& situation) {
 Precondition there_is_space(const UpdateSituation& situation) {
   return on_each_machine(
       situation, "there is space for them", "\"apt-get clean\" there, or make space otherwise",
-      [](const PackageLook& look) {
+      [](const PackageReport& look) {
         for (const auto& [path, free_kb] : look.free_kb)
           if (!look.changes.empty() && free_kb < look.needs_kb + kSpareKb)
             return std::to_string(free_kb / 1024) + " MiB are free in " + path + ", " +
@@ -272,7 +272,7 @@ Precondition all_get_the_same(const UpdateSituation& situation) {
 Precondition ours_is_newer(const UpdateSituation& situation) {
   const auto& own = situation.wish.own;
   return on_each_machine(situation, "no node has a newer pgmahout than this machine",
-                         "install that here first", [&](const PackageLook& look) {
+                         "install that here first", [&](const PackageReport& look) {
                            const auto version = own_package_version(look);
                            const bool newer =
                                !own.version.empty() &&

@@ -11,7 +11,7 @@ namespace pgmahout::decide {
 struct UpdateWish {
   const model::Cluster& cluster;
   const model::Reports& reports;
-  const model::PackageLooks& looks;
+  const model::PackageReports& looks;
   model::NodePackage own;  ///< what pgmahout becomes on the nodes
 };
 

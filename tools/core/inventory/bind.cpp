@@ -29,7 +29,7 @@ class Binder {
     }
   }
 
-  Bound bind() {
+  BoundCluster bind() {
     add_nodes();
     for (const Setting& setting : settings::settings_table()) {
       if (setting.scope == Scope::cluster) bind_for_all(setting);
@@ -179,14 +179,14 @@ class Binder {
 
   const std::vector<HostSettings>* hosts_;
   Diagnostics* diagnostics_;
-  Bound bound_;
+  BoundCluster bound_;
   std::set<std::tuple<std::string, int, int, std::string>> reported_;
   std::set<std::string> warned_;
 };
 
 }  // namespace
 
-Bound bind(const std::vector<HostSettings>& hosts, Diagnostics& diagnostics) {
+BoundCluster bind(const std::vector<HostSettings>& hosts, Diagnostics& diagnostics) {
   return Binder(hosts, diagnostics).bind();
 }
 

@@ -14,7 +14,7 @@
 namespace pgmahout::inventory {
 
 /// The cluster built from the settings table, with the source position of each setting.
-struct Bound {
+struct BoundCluster {
   model::Cluster cluster;
   settings::Policy policy;
   /// By (key, node name); the name is empty for cluster-wide settings.
@@ -28,6 +28,6 @@ struct Bound {
 
 /// Applies the settings table to the hosts' values. Unknown keys, invalid or missing values, and
 /// cluster-wide settings that differ between nodes become errors.
-[[nodiscard]] Bound bind(const std::vector<HostSettings>& hosts, Diagnostics& diagnostics);
+[[nodiscard]] BoundCluster bind(const std::vector<HostSettings>& hosts, Diagnostics& diagnostics);
 
 }  // namespace pgmahout::inventory

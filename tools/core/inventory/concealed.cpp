@@ -63,18 +63,18 @@ bool is_known_name(std::string_view name) {
 
 }  // namespace
 
-void Concealed::see_key(const std::string& key, const settings::Place& place, bool bare) {
+void SecretFilter::see_key(const std::string& key, const settings::Place& place, bool bare) {
   const bool beside_secret = bare && secret_line_ != 0 && place.line == secret_line_;
   if (beside_secret && !is_known_name(key)) add(key);
   see_name(key);
   see_value(key, place);
 }
 
-void Concealed::see_value(std::string_view value, const settings::Place& place) {
+void SecretFilter::see_value(std::string_view value, const settings::Place& place) {
   if (end_of_secret_word(value) != std::string::npos) secret_line_ = place.line;
 }
 
-void Concealed::see_name(std::string_view name) {
+void SecretFilter::see_name(std::string_view name) {
   if (name.find('=') != std::string_view::npos) {
     // An INI line such as "n1 ansible_password=x". The slot name derived from it would leak it too.
     const auto end = name.find_first_of(" \t=");
@@ -93,13 +93,13 @@ void Concealed::see_name(std::string_view name) {
   add(name.substr(lacks_colon ? word : end));
 }
 
-void Concealed::add_secret(const std::string& secret) {
+void SecretFilter::add_secret(const std::string& secret) {
   const bool is_word = std::ranges::all_of(
       secret, [](char letter) { return (letter >= 'a' && letter <= 'z') || letter == '_'; });
   if (!is_word) add(secret);
 }
 
-void Concealed::add(std::string_view text) {
+void SecretFilter::add(std::string_view text) {
   if (settings::is_harmless(text) || texts_.size() >= kMostConcealed) return;
   // Longest first: a shorter text may be part of a longer one.
   const auto place =
@@ -107,7 +107,7 @@ void Concealed::add(std::string_view text) {
   texts_.emplace(place, text);
 }
 
-std::string Concealed::taken_out_of(std::string text) const {
+std::string SecretFilter::taken_out_of(std::string text) const {
   for (const auto& concealed : texts_)
     for (auto at = text.find(concealed); at != std::string::npos;
          at = text.find(concealed, at + model::kScrubbed.size()))

@@ -11,7 +11,7 @@ namespace pgmahout::inventory {
 /// Collects inventory text that messages must not show. A mistyped secret is parsed as something
 /// else: in "{password: aB,cDeFgH}", cDeFgH becomes a key, and messages name keys. The readers pass
 /// all text to this class, and it filters all messages.
-class Concealed {
+class SecretFilter {
  public:
   /// Inspects a key. `bare`: it was unquoted, so it may be a fragment of a value.
   void see_key(const std::string& key, const settings::Place& place, bool bare);

@@ -21,7 +21,7 @@ namespace pgmahout::inventory {
 struct Diagnostics {
   model::Errors errors;
   std::vector<std::string> warnings;
-  Concealed concealed;
+  SecretFilter concealed;
   /// Unrelated variables that skimmed() skipped, and whether a setting refers to one of them.
   std::set<std::string> passed_over;
   bool needs_whole = false;

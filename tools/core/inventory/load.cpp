@@ -42,7 +42,7 @@ void refuse_empty(const LoadOptions& options, Diagnostics& diagnostics) {
        .where = model::SourcePosition{options.inventory.string()}});
 }
 
-void choose_primary(Bound& bound) {
+void choose_primary(BoundCluster& bound) {
   auto& nodes = bound.cluster.nodes;
   if (std::ranges::any_of(nodes, &model::Node::initial_primary)) return;
   const auto first = std::ranges::find(nodes, 0, &model::Node::id);
@@ -69,7 +69,7 @@ void look_up_names(const LoadOptions& options, model::Cluster& cluster) {
   }
 }
 
-void complete(Bound& bound) {
+void complete(BoundCluster& bound) {
   model::Cluster& cluster = bound.cluster;
   cluster.known_hosts_file = expand_home(cluster.known_hosts_file).string();
   for (auto& node : cluster.nodes)
@@ -112,7 +112,7 @@ std::expected<Loaded, model::Errors> load(const LoadOptions& options) {
   const auto hosts = settings_of_nodes(options, facts, diagnostics);
   if (hosts.empty() && !diagnostics.errors.empty()) return sorted(std::move(diagnostics.errors));
   if (hosts.empty()) refuse_empty(options, diagnostics);
-  Bound bound = bind(hosts, diagnostics);
+  BoundCluster bound = bind(hosts, diagnostics);
   look_up_names(options, bound.cluster);
   if (facts) add_facts(*facts, bound.cluster, diagnostics);
   complete(bound);

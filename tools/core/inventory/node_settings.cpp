@@ -118,7 +118,7 @@ Variable placed(const settings::Entry& said, const std::string& host, const Host
   if (!place.file) place.file = std::make_shared<const std::string>(kAnsiblePlace);
   if (written != nullptr)
     if (const auto raw = written->variables.find(said.key);
-        raw != written->variables.end() && may_mean_something_else(*raw->second.value))
+        raw != written->variables.end() && has_template_or_vault(*raw->second.value))
       place = raw->second.value->place;
   return {place, at_place(*said.value, place)};
 }
@@ -135,7 +135,7 @@ HostSettings settings_in(const Answer& answer, const Files& files, const LoadOpt
     // Ansible reports the host name as ansible_host when the inventory sets none.
     if (said.key != "ansible_host" || !said.value->text() || *said.value->text() != answer.host)
       host.variables[said.key] = placed(said, answer.host, written, read, inventories_of(options));
-  name_connection(host.variables);
+  normalize_connection_variables(host.variables);
   return host;
 }
 

@@ -106,14 +106,14 @@ std::optional<std::string> text_within(const Value& value) {
 
 }  // namespace
 
-bool may_mean_something_else(const Value& value) {
+bool has_template_or_vault(const Value& value) {
   if (value.vault) return true;
   if (value.list())
     return std::ranges::any_of(*value.list(),
-                               [](const auto& item) { return may_mean_something_else(*item); });
+                               [](const auto& item) { return has_template_or_vault(*item); });
   if (value.map())
     return std::ranges::any_of(
-        *value.map(), [](const auto& entry) { return may_mean_something_else(*entry.value); });
+        *value.map(), [](const auto& entry) { return has_template_or_vault(*entry.value); });
   return value.text() && !value.unsafe && has_template(*value.text());
 }
 

@@ -11,7 +11,7 @@
 namespace pgmahout::inventory {
 
 /// Whether the value contains templates or vault values, which Ansible would replace.
-[[nodiscard]] bool may_mean_something_else(const settings::Value& value);
+[[nodiscard]] bool has_template_or_vault(const settings::Value& value);
 
 /// Replaces "{{ other_variable }}" in one host's variables and decrypts its vault values. Only
 /// plain references are supported. A value that is a single reference keeps the target's type; a

@@ -38,7 +38,7 @@ class Resolver {
 
   HostSettings settings_of(const HostVariables& host) {
     settings::Variables variables = host.variables;
-    name_connection(variables);
+    normalize_connection_variables(variables);
     add_magic(host, variables);
     References references(variables, *vault_);
     HostSettings found{.name = host.name, .place = host.place};
@@ -108,7 +108,7 @@ const std::array<Way, 8>& ways() {
   return kWays;
 }
 
-std::string told_to_ansible(const Way& way) {
+std::string ansible_setting_of(const Way& way) {
   if (way.variable == nullptr) return {};
   if (way.key == "private_key_file") return configured_path(way.variable, way.key).string();
   return configured(way.variable, way.key,
@@ -126,7 +126,7 @@ std::vector<HostSettings> resolve(const std::vector<HostVariables>& hosts, const
   return resolved;
 }
 
-void name_connection(settings::Variables& variables) {
+void normalize_connection_variables(settings::Variables& variables) {
   for (const Way& way : ways()) {
     auto found = variables.end();
     for (const auto name : way.names)
@@ -136,7 +136,7 @@ void name_connection(settings::Variables& variables) {
       variables.erase(found);  // Ansible takes null as "no options"
     } else if (found != variables.end()) {
       variables[way.name] = found->second;
-    } else if (const std::string told = told_to_ansible(way); !told.empty()) {
+    } else if (const std::string told = ansible_setting_of(way); !told.empty()) {
       const settings::Place place{std::make_shared<const std::string>("ansible.cfg")};
       variables[way.name] = {place, std::make_shared<const settings::Value>(settings::Value{
                                         .data = told, .place = place, .unsafe = true})};

@@ -23,6 +23,6 @@ struct HostSettings {
 /// Stores each connection variable under the name that the settings table uses. Like Ansible, it
 /// honours old and new names (ansible_ssh_port, ansible_port) and falls back to Ansible's own
 /// settings (remote_user in ansible.cfg).
-void name_connection(settings::Variables& variables);
+void normalize_connection_variables(settings::Variables& variables);
 
 }  // namespace pgmahout::inventory

@@ -9,7 +9,7 @@ namespace pgmahout::inventory {
 namespace {
 
 // The setting's position, or the host's if the default is used.
-settings::Place place_of(const Bound& bound, std::string_view key, const std::string& node) {
+settings::Place place_of(const BoundCluster& bound, std::string_view key, const std::string& node) {
   const auto found = bound.places.find({std::string(key), node});
   if (found != bound.places.end()) return found->second;
   const auto host = bound.hosts.find(node.empty() ? bound.cluster.nodes.front().name : node);
@@ -57,7 +57,7 @@ std::vector<Rule> all_rules() {
   return rules;
 }
 
-void check_rules(const Bound& bound, Diagnostics& diagnostics) {
+void check_rules(const BoundCluster& bound, Diagnostics& diagnostics) {
   for (const Rule& rule : all_rules()) {
     const bool readable = std::ranges::none_of(rule.reads, [&bound](std::string_view key) {
       return bound.broken.contains(std::string(key));

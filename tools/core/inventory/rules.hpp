@@ -11,7 +11,7 @@ namespace pgmahout::inventory {
 
 /// The input of a rule, and the functions with which it reports.
 struct RuleContext {
-  const Bound* bound;
+  const BoundCluster* bound;
   Diagnostics* diagnostics;
   std::string_view key;  ///< the setting that errors refer to
 
@@ -40,6 +40,6 @@ struct Rule {
 [[nodiscard]] std::vector<Rule> all_rules();
 
 /// Checks every rule against the cluster.
-void check_rules(const Bound& bound, Diagnostics& diagnostics);
+void check_rules(const BoundCluster& bound, Diagnostics& diagnostics);
 
 }  // namespace pgmahout::inventory

@@ -27,7 +27,7 @@ enum class BackupKind : std::uint8_t {
 inline constexpr std::array<std::string_view, 3> kBackupKinds{"full", "diff", "incr"};
 
 /// A completed backup.
-struct KeptBackup {
+struct StoredBackup {
   std::string label;
   BackupKind kind = BackupKind::full;
   std::int64_t began = 0;  ///< seconds since 1970
@@ -39,7 +39,7 @@ struct KeptBackup {
   bool damaged = false;            ///< some pages had wrong checksums
   std::uint64_t segment_bytes = kUsualSegmentBytes;  ///< size of a WAL file, derived from its first
 
-  bool operator==(const KeptBackup&) const = default;
+  bool operator==(const StoredBackup&) const = default;
 };
 
 /// The recovery target of a restore.
@@ -58,10 +58,10 @@ struct RestoreTarget {
 };
 
 /// All backups in the repository, oldest first.
-using KeptBackups = std::vector<KeptBackup>;
+using StoredBackups = std::vector<StoredBackup>;
 
 /// A WAL file in the repository.
-struct KeptWal {
+struct ArchivedWal {
   std::string name;       ///< as PostgreSQL calls it
   std::int64_t came = 0;  ///< when it was archived, in seconds since 1970
 };
@@ -81,7 +81,7 @@ using BackupHoles = std::vector<BackupHole>;
 
 /// The backups and WAL gaps of one cluster along one timeline history.
 struct BackupSurvey {
-  KeptBackups backups;  ///< including those on other branches
+  StoredBackups backups;  ///< including those on other branches
   TimelineHistory way;
   Timeline newest;  ///< the highest timeline in the archive
   BackupHoles holes;

@@ -76,7 +76,7 @@ struct BackupNote {
 };
 
 /// A node's last test restore.
-struct TrialNote {
+struct TestRestoreNote {
   std::string at;      ///< when it ended
   std::string moment;  ///< the restore target
   int seconds = 0;     ///< its duration
@@ -84,7 +84,7 @@ struct TrialNote {
 };
 
 /// A point-in-time restore on this node, from which the cluster will continue.
-struct GoingBack {
+struct PendingRestore {
   std::string moment;
   bool ready = false;      ///< the restore is complete
   std::uint32_t left = 0;  ///< the timeline that this node abandons as primary; 0: none
@@ -101,13 +101,13 @@ struct NodeReport {
   std::vector<UnitState> units;  ///< PostgreSQL's, Pgpool-II's and the guard's
   bool holds_vip = false;
   Result<WatchdogView> watchdog = std::unexpected(not_asked());
-  Result<Beliefs> beliefs = std::unexpected(not_asked());  ///< the local Pgpool-II's view
+  Result<BackendViews> beliefs = std::unexpected(not_asked());  ///< the local Pgpool-II's view
   std::optional<ChangeNote> last_change;
   std::vector<Way> ways;                         ///< to every node; empty: not checked recently
   std::optional<std::int64_t> certificate_days;  ///< until PostgreSQL's expires; none: it has none
   std::optional<BackupNote> backup;              ///< none: the cluster has no repository
-  std::optional<TrialNote> trial;                ///< none: no test restore yet
-  std::optional<GoingBack> going_back;           ///< none: no restore in progress
+  std::optional<TestRestoreNote> trial;          ///< none: no test restore yet
+  std::optional<PendingRestore> going_back;      ///< none: no restore in progress
   std::optional<int> pool_free;  ///< clients that Pgpool-II can still take; none: it does not run
   std::vector<std::string> keeps_out;           ///< why this sshd would reject the nodes' user
   std::map<std::string, std::string> settings;  ///< see deployed_settings; older nodes report none

@@ -6,15 +6,15 @@
 namespace pgmahout::model {
 
 /// Pgpool-II's view of one node.
-struct BackendBelief {
+struct BackendView {
   int id = -1;
   bool up = false;
   bool primary = false;
 
-  bool operator==(const BackendBelief&) const = default;
+  bool operator==(const BackendView&) const = default;
 };
 
-using Beliefs = std::vector<BackendBelief>;
+using BackendViews = std::vector<BackendView>;
 
 /// One watchdog's view of the watchdog cluster.
 struct WatchdogView {

@@ -43,7 +43,7 @@ struct FreeChain {
 };
 using Chain = std::unique_ptr<STACK_OF(X509), FreeChain>;
 
-Error no_help() { return {.what = "libcrypto cannot create the certificate"}; }
+Error libcrypto_failure() { return {.what = "libcrypto cannot create the certificate"}; }
 
 Bio reader(const std::string& text) {
   return Bio(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
@@ -149,21 +149,21 @@ bool add_extensions(X509* certificate, X509* issuer, const Draft& draft) {
   });
 }
 
-Result<Certified> as_text(X509* certificate, EVP_PKEY* key) {
+Result<CertificateAndKey> as_text(X509* certificate, EVP_PKEY* key) {
   const Bio shown(BIO_new(BIO_s_mem()));
   const Bio hidden(BIO_new(BIO_s_secmem()));
   if (PEM_write_bio_X509(shown.get(), certificate) != 1 ||
       PEM_write_bio_PrivateKey(hidden.get(), key, nullptr, nullptr, 0, nullptr, nullptr) != 1)
-    return std::unexpected(no_help());
-  return Certified{written(shown.get()), Secret(written(hidden.get()))};
+    return std::unexpected(libcrypto_failure());
+  return CertificateAndKey{written(shown.get()), Secret(written(hidden.get()))};
 }
 
 // Self-signed if `issuer` is null.
-Result<Certified> signed_draft(const Draft& draft, X509* issuer, EVP_PKEY* issuer_key,
-                               std::int64_t now) {
+Result<CertificateAndKey> signed_draft(const Draft& draft, X509* issuer, EVP_PKEY* issuer_key,
+                                       std::int64_t now) {
   const Key key = key_for(draft);
   const Certificate certificate(X509_new());
-  if (!key || !certificate) return std::unexpected(no_help());
+  if (!key || !certificate) return std::unexpected(libcrypto_failure());
   X509* const signer = issuer == nullptr ? certificate.get() : issuer;
   constexpr long kVersion3 = 2;
   const bool made =
@@ -174,7 +174,7 @@ Result<Certified> signed_draft(const Draft& draft, X509* issuer, EVP_PKEY* issue
       add_extensions(certificate.get(), signer, draft) &&
       X509_sign(certificate.get(), issuer_key == nullptr ? key.get() : issuer_key,
                 draft.seed.empty() ? EVP_sha256() : nullptr) > 0;
-  if (!made) return std::unexpected(no_help());
+  if (!made) return std::unexpected(libcrypto_failure());
   return as_text(certificate.get(), key.get());
 }
 
@@ -224,25 +224,25 @@ ServerNames server_names(const Cluster& cluster, const Node& node) {
   return server;
 }
 
-Result<Certified> new_authority(const std::string& cluster_name, std::int64_t now) {
+Result<CertificateAndKey> new_authority(const std::string& cluster_name, std::int64_t now) {
   return signed_draft(authority_draft("pgmahout cluster " + cluster_name, kAuthorityDays), nullptr,
                       nullptr, now);
 }
 
-Result<Certified> seeded_authority(const Secret& seed) {
+Result<CertificateAndKey> seeded_authority(const Secret& seed) {
   return signed_draft(authority_draft("pgmahout members", kSeededDays, seed), nullptr, nullptr,
                       kSeededSince);
 }
 
-Result<Certified> seeded_member(const Certified& authority, const Secret& seed,
-                                const ServerNames& names) {
+Result<CertificateAndKey> seeded_member(const CertificateAndKey& authority, const Secret& seed,
+                                        const ServerNames& names) {
   return signed_draft(leaf_draft(names, "serverAuth,clientAuth", kSeededDays, seed),
                       first_certificate(authority.certificate).get(), read_key(authority.key).get(),
                       kSeededSince);
 }
 
-Result<Certified> new_certificate(const Certified* authority, const ServerNames& server,
-                                  std::int64_t now) {
+Result<CertificateAndKey> new_certificate(const CertificateAndKey* authority,
+                                          const ServerNames& server, std::int64_t now) {
   const Draft draft = leaf_draft(server, "serverAuth", kServerDays);
   if (authority == nullptr) return signed_draft(draft, nullptr, nullptr, now);
   const Certificate issuer = first_certificate(authority->certificate);

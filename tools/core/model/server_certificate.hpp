@@ -11,7 +11,7 @@
 namespace pgmahout::model {
 
 /// A certificate and its key, both as PEM.
-struct Certified {
+struct CertificateAndKey {
   std::string certificate;
   Secret key;
 };
@@ -29,20 +29,22 @@ struct ServerNames {
 
 /// A new certificate authority (CA) for one cluster's servers. Times are seconds since 1970.
 /// Errors: failed.
-[[nodiscard]] Result<Certified> new_authority(const std::string& cluster_name, std::int64_t now);
+[[nodiscard]] Result<CertificateAndKey> new_authority(const std::string& cluster_name,
+                                                      std::int64_t now);
 
 /// A new server certificate, signed by that CA, or self-signed if `authority` is null.
 /// Errors: invalid (the CA's key does not match its certificate), failed.
-[[nodiscard]] Result<Certified> new_certificate(const Certified* authority,
-                                                const ServerNames& server, std::int64_t now);
+[[nodiscard]] Result<CertificateAndKey> new_certificate(const CertificateAndKey* authority,
+                                                        const ServerNames& server,
+                                                        std::int64_t now);
 
 /// A CA derived from a 32-byte seed. The same seed gives the same bytes, so the CA can be rendered
 /// and need not be stored. Errors: failed.
-[[nodiscard]] Result<Certified> seeded_authority(const Secret& seed);
+[[nodiscard]] Result<CertificateAndKey> seeded_authority(const Secret& seed);
 
 /// A certificate for both server and client use, derived from a seed in the same way.
-[[nodiscard]] Result<Certified> seeded_member(const Certified& authority, const Secret& seed,
-                                              const ServerNames& names);
+[[nodiscard]] Result<CertificateAndKey> seeded_member(const CertificateAndKey& authority,
+                                                      const Secret& seed, const ServerNames& names);
 
 /// Whether one of these CAs signed the certificate, directly or through its attached chain.
 [[nodiscard]] bool is_signed_by(const std::string& certificate, const std::string& authorities);

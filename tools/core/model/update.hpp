@@ -28,7 +28,7 @@ struct ServicePackages {
 };
 
 /// The state of the cluster's packages on a host, queried without changing it.
-struct PackageLook {
+struct PackageReport {
   std::string manager;                           ///< apt, dnf; empty: neither
   bool is_root = false;                          ///< the query ran as root
   bool interrupted = false;                      ///< a run of dpkg was interrupted
@@ -47,7 +47,7 @@ struct PackageLook {
 };
 
 /// By node name.
-using PackageLooks = std::map<std::string, Result<PackageLook>>;
+using PackageReports = std::map<std::string, Result<PackageReport>>;
 
 /// pgmahout's own package for the nodes, on the controller.
 struct NodePackage {

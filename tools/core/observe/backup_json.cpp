@@ -7,14 +7,14 @@
 
 namespace pgmahout::model {
 
-inline void to_json(nlohmann::json& to, const KeptBackup& from) {
+inline void to_json(nlohmann::json& to, const StoredBackup& from) {
   to = {{"label", from.label},    {"kind", kBackupKinds.at(static_cast<std::size_t>(from.kind))},
         {"began", from.began},    {"ended", from.ended},
         {"bytes", from.bytes},    {"stored_bytes", from.stored_bytes},
         {"damaged", from.damaged}};
 }
 
-inline void from_json(const nlohmann::json& from, KeptBackup& to) {
+inline void from_json(const nlohmann::json& from, StoredBackup& to) {
   const auto kind = std::ranges::find(kBackupKinds, from.at("kind").get<std::string>());
   if (kind == kBackupKinds.end()) throw std::out_of_range("a backup of an unknown kind");
   to = {.label = from.at("label"),
@@ -30,13 +30,14 @@ inline void from_json(const nlohmann::json& from, KeptBackup& to) {
 
 namespace pgmahout::observe {
 
-nlohmann::json backup_to_json(const model::KeptBackup& backup) { return backup; }
+nlohmann::json backup_to_json(const model::StoredBackup& backup) { return backup; }
 
-model::Result<model::KeptBackup> backup_from_json(const nlohmann::json& document) {
-  return read_part<model::KeptBackup>(document);
+model::Result<model::StoredBackup> backup_from_json(const nlohmann::json& document) {
+  return read_part<model::StoredBackup>(document);
 }
 
-nlohmann::json backups_to_json(const model::KeptBackups& backups, const model::BackupHoles& holes) {
+nlohmann::json backups_to_json(const model::StoredBackups& backups,
+                               const model::BackupHoles& holes) {
   nlohmann::json document{{"backups", backups}, {"holes", nlohmann::json::array()}};
   for (const auto& hole : holes)
     document["holes"].push_back(nlohmann::json::array({hole.from, hole.to}));
@@ -52,8 +53,8 @@ model::Result<model::BackupHoles> holes_from_json(const nlohmann::json& document
   return holes;
 }
 
-model::Result<model::KeptBackups> backups_from_json(const nlohmann::json& document) {
-  return read_part<model::KeptBackups>(document.value("backups", nlohmann::json()));
+model::Result<model::StoredBackups> backups_from_json(const nlohmann::json& document) {
+  return read_part<model::StoredBackups>(document.value("backups", nlohmann::json()));
 }
 
 }  // namespace pgmahout::observe

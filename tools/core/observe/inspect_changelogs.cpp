@@ -4,7 +4,7 @@
 
 namespace pgmahout::observe {
 
-std::vector<std::string> parse_hole_names(std::string_view changelog) {
+std::vector<std::string> parse_cve_ids(std::string_view changelog) {
   constexpr std::string_view kBegin = "CVE-";
   std::vector<std::string> names;
   while ((changelog.remove_prefix(std::min(changelog.find(kBegin), changelog.size())),
@@ -33,7 +33,7 @@ std::vector<std::string> inspect_changelogs(const InspectRequest& request, ports
               : std::vector<std::string>{"rpm", "-q", "--changelog",
                                          "postgresql" + major + "-server", "pgpool-II-pg" + major}};
   const auto shown = shell.run({}, command, deadline);
-  return shown ? parse_hole_names(shown->output) : std::vector<std::string>{};
+  return shown ? parse_cve_ids(shown->output) : std::vector<std::string>{};
 }
 
 }  // namespace pgmahout::observe

@@ -49,7 +49,7 @@ namespace pgmahout::observe {
 [[nodiscard]] std::vector<std::string> inspect_changelogs(const InspectRequest& request,
                                                           ports::Shell& shell,
                                                           const ports::Deadline& deadline);
-[[nodiscard]] std::vector<std::string> parse_hole_names(std::string_view changelog);
+[[nodiscard]] std::vector<std::string> parse_cve_ids(std::string_view changelog);
 
 [[nodiscard]] model::Result<model::PostgresqlState> inspect_postgresql(
     const InspectRequest& request, ports::Sql& sql, const ports::Deadline& deadline);

@@ -42,7 +42,7 @@ namespace {
 // The enumeration is sent as a number, and nlohmann would accept any value.
 model::Result<void> check_family(const model::Facts& facts) {
   if (facts.os_family <= model::OsFamily::el) return {};
-  return unlike_ours("os_family is out of range");
+  return unexpected_answer("os_family is out of range");
 }
 
 // Older agents do not report these parts.

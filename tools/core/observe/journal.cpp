@@ -44,7 +44,7 @@ class Reader {
       skip();
       return true;
     }
-    if (tells_of_a_change(line) && !take(line, text.size())) return false;
+    if (is_primary_change(line) && !take(line, text.size())) return false;
     read_.since = at;
     return true;
   }
@@ -77,7 +77,7 @@ bool is_time(std::string_view text) {
   return std::ranges::equal(kShape, text, is_like);
 }
 
-bool tells_of_a_change(const nlohmann::json& line) {
+bool is_primary_change(const nlohmann::json& line) {
   const auto operation = model::field<std::string>(line, "operation", "");
   if (operation == "failover")
     return line.contains("certificate") || line.contains("refused") || is_promotion(line);

@@ -31,7 +31,7 @@ using ReadPart = std::function<model::Result<std::optional<std::string>>(const s
 
 /// Whether a line concerns a change of the primary: a promotion, a failover's certificate or
 /// refusal, or WAL that a rejoin discarded.
-[[nodiscard]] bool tells_of_a_change(const nlohmann::json& line);
+[[nodiscard]] bool is_primary_change(const nlohmann::json& line);
 
 /// Whether the line records a completed promotion.
 [[nodiscard]] bool is_promotion(const nlohmann::json& line);

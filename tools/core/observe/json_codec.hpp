@@ -72,23 +72,23 @@ struct adl_serializer<std::expected<T, pgmahout::model::Error>> {
 namespace pgmahout::observe {
 
 /// The error for an answer that may come from another version of the agent.
-[[nodiscard]] std::unexpected<model::Error> unlike_ours(const std::string& why);
+[[nodiscard]] std::unexpected<model::Error> unexpected_answer(const std::string& why);
 
 /// Whether the value contains a floating-point number outside 0 to 1e9. nlohmann would cast it to
 /// the requested integer type, with an undefined result. Our only floats are short times in
 /// seconds.
-[[nodiscard]] bool has_wild_fraction(const nlohmann::json& value);
+[[nodiscard]] bool has_out_of_range_float(const nlohmann::json& value);
 
 /// Reads a part of an answer; an error of kind failed when it is not what this version expects.
 template <typename Part>
 [[nodiscard]] model::Result<Part> read_part(const nlohmann::json& document) {
-  if (has_wild_fraction(document)) return unlike_ours("a number is out of range");
+  if (has_out_of_range_float(document)) return unexpected_answer("a number is out of range");
   try {
     return document.get<Part>();
   } catch (const nlohmann::json::exception& error) {
-    return unlike_ours(error.what());
+    return unexpected_answer(error.what());
   } catch (const std::out_of_range& error) {
-    return unlike_ours(error.what());
+    return unexpected_answer(error.what());
   }
 }
 

@@ -12,7 +12,7 @@ namespace pgmahout::observe {
 
 namespace {
 
-using model::PackageLook;
+using model::PackageReport;
 using LookText = std::string_view;
 
 // Arguments: PostgreSQL's major version, then the units of PostgreSQL, Pgpool-II, the guard and the
@@ -133,7 +133,7 @@ std::int64_t kb_of(LookText text) {
 
 // apt-get(8) prints "Inst NAME [INSTALLED] (CANDIDATE ORIGIN, ORIGIN [ARCHITECTURE]) []" or "Remv
 // NAME [INSTALLED]". A new package has no [INSTALLED].
-void read_change(PackageLook& look, LookText line) {
+void read_change(PackageReport& look, LookText line) {
   const auto [action, rest] = halves(line, " ");
   const auto [name, versions] = halves(rest, " ");
   if (name.empty() || look.changes.size() >= kMostPackages) return;
@@ -149,61 +149,61 @@ void read_change(PackageLook& look, LookText line) {
   look.changes.push_back(std::move(change));
 }
 
-model::ServicePackages* service_of(PackageLook& look, LookText name) {
+model::ServicePackages* service_of(PackageReport& look, LookText name) {
   if (name == "postgresql") return &look.postgresql;
   if (name == "pgpool") return &look.pgpool;
   return name == "pgmahout" ? &look.pgmahout : nullptr;
 }
 
-void read_runs(PackageLook& look, LookText value) {
+void read_runs(PackageReport& look, LookText value) {
   if (auto* service = service_of(look, value)) service->runs = true;
 }
 
-void read_outdated(PackageLook& look, LookText value) {
+void read_outdated(PackageReport& look, LookText value) {
   if (auto* service = service_of(look, value)) service->outdated = true;
 }
 
-void read_uses(PackageLook& look, LookText value) {
+void read_uses(PackageReport& look, LookText value) {
   const auto [name, package] = halves(value, " ");
   auto* service = service_of(look, name);
   if (service != nullptr && service->packages.size() < kMostPackages)
     service->packages.emplace(package);
 }
 
-void read_package(PackageLook& look, LookText value) {
+void read_package(PackageReport& look, LookText value) {
   const auto [name, version] = halves(value, " ");
   if (look.installed.size() < kMostPackages) look.installed.emplace(name, version);
 }
 
-void read_free_kb(PackageLook& look, LookText value) {
+void read_free_kb(PackageReport& look, LookText value) {
   const auto [size, path] = halves(value, " ");
   if (!path.empty() && look.free_kb.size() < kMostPackages) look.free_kb.emplace(path, kb_of(size));
 }
 
 struct LookKey {
   LookText name;
-  void (*read)(PackageLook&, LookText);
+  void (*read)(PackageReport&, LookText);
 };
 
 constexpr std::array kLookKeys{
-    LookKey{"privilege", [](PackageLook& look, LookText v) { look.is_root = v != "refused"; }},
-    LookKey{"manager", [](PackageLook& look, LookText v) { look.manager = v; }},
-    LookKey{"interrupted", [](PackageLook& look, LookText v) { look.interrupted = v == "yes"; }},
+    LookKey{"privilege", [](PackageReport& look, LookText v) { look.is_root = v != "refused"; }},
+    LookKey{"manager", [](PackageReport& look, LookText v) { look.manager = v; }},
+    LookKey{"interrupted", [](PackageReport& look, LookText v) { look.interrupted = v == "yes"; }},
     LookKey{"installed", &read_package},
     LookKey{"held",
-            [](PackageLook& look, LookText v) {
+            [](PackageReport& look, LookText v) {
               if (look.held.size() < kMostPackages) look.held.emplace_back(v);
             }},
     LookKey{"change", &read_change},
-    LookKey{"source_error", [](PackageLook& look, LookText v) { look.source_error = v; }},
-    LookKey{"apt_error", [](PackageLook& look, LookText v) { look.apt_error = v; }},
-    LookKey{"needs_kb", [](PackageLook& look, LookText v) { look.needs_kb = kb_of(v); }},
+    LookKey{"source_error", [](PackageReport& look, LookText v) { look.source_error = v; }},
+    LookKey{"apt_error", [](PackageReport& look, LookText v) { look.apt_error = v; }},
+    LookKey{"needs_kb", [](PackageReport& look, LookText v) { look.needs_kb = kb_of(v); }},
     LookKey{"free_kb", &read_free_kb},
-    LookKey{"marker", [](PackageLook& look, LookText v) { look.marker = v; }},
+    LookKey{"marker", [](PackageReport& look, LookText v) { look.marker = v; }},
     LookKey{"runs", &read_runs},
     LookKey{"uses", &read_uses},
     LookKey{"outdated", &read_outdated},
-    LookKey{"end", [](PackageLook& look, LookText v) { look.whole = v == "yes"; }},
+    LookKey{"end", [](PackageReport& look, LookText v) { look.whole = v == "yes"; }},
 };
 
 }  // namespace
@@ -216,8 +216,8 @@ ports::Command package_question(const model::Cluster& cluster, const model::Node
        layout.pgpool_service, layout.guard_service, layout.heal_service});
 }
 
-PackageLook read_package_look(std::string_view output) {
-  PackageLook look;
+PackageReport read_package_look(std::string_view output) {
+  PackageReport look;
   while (!output.empty()) {
     const auto end = std::min(output.find('\n'), output.size());
     const auto [key, value] = halves(output.substr(0, end), "=");

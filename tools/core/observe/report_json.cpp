@@ -20,11 +20,11 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(BackupNote, kind, ended, failing
                                                 wal_waits_since, why_it_waits, waiting_bytes,
                                                 room_ends, dropped, surveyed, since, hole_from,
                                                 hole_to, now)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TrialNote, at, moment, seconds, wrong)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(GoingBack, moment, ready, left, of)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TestRestoreNote, at, moment, seconds, wrong)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PendingRestore, moment, ready, left, of)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fence, reason, operation, since, isolated, released, held)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Pause, reason, since)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BackendBelief, id, up, primary)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BackendView, id, up, primary)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WatchdogView, quorum, leader, leader_host)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(NodeReport, agent_version, postmaster, server, fence, pause,
                                    units, holds_vip, watchdog, beliefs, last_change)
@@ -160,10 +160,12 @@ model::Result<model::NodeReport> report_from_json(const nlohmann::json& document
   return std::move(answer->report);
 }
 
-nlohmann::json beliefs_to_json(const model::Beliefs& beliefs) { return {{"beliefs", beliefs}}; }
+nlohmann::json beliefs_to_json(const model::BackendViews& beliefs) {
+  return {{"beliefs", beliefs}};
+}
 
-model::Result<model::Beliefs> beliefs_from_json(const nlohmann::json& document) {
-  return read_part<model::Beliefs>(document.value("beliefs", nlohmann::json()));
+model::Result<model::BackendViews> beliefs_from_json(const nlohmann::json& document) {
+  return read_part<model::BackendViews>(document.value("beliefs", nlohmann::json()));
 }
 
 }  // namespace pgmahout::observe

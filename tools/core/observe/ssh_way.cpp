@@ -64,8 +64,8 @@ std::vector<std::string> key_files(const Options& options, const Tokens& tokens)
 // Follows jump hosts as ssh does: the last one opens the connection and is reached through the
 // others. The command must not prompt or leave a control master behind, and must notice a dead
 // link.
-model::SshCarrier through_jump_host(const std::string& jump, const model::SshWay& way,
-                                    const std::string& configuration) {
+model::SshProxyCommand through_jump_host(const std::string& jump, const model::SshRoute& way,
+                                         const std::string& configuration) {
   const auto comma = jump.rfind(',');
   const std::string last = comma == std::string::npos ? jump : jump.substr(comma + 1);
   const std::string place = last.starts_with("ssh://") ? last : "ssh://" + last;
@@ -85,7 +85,7 @@ model::SshCarrier through_jump_host(const std::string& jump, const model::SshWay
 }
 
 // The command may contain a password, so no message quotes it.
-model::SshCarrier by_proxy_command(const std::string& command) {
+model::SshProxyCommand by_proxy_command(const std::string& command) {
   return {.argv = {"sh", "-c", "exec \"${SHELL:-sh}\" -c \"$0\"", "exec " + command},
           .name = "ssh's ProxyCommand",
           .hint =
@@ -93,8 +93,8 @@ model::SshCarrier by_proxy_command(const std::string& command) {
               "ansible_ssh_common_args"};
 }
 
-model::SshCarrier carrier_of(const SshQuestion& question, const Options& options,
-                             const model::SshWay& way) {
+model::SshProxyCommand carrier_of(const SshQuestion& question, const Options& options,
+                                  const model::SshRoute& way) {
   const Tokens tokens{{'%', "%"},
                       {'h', way.host},
                       {'n', question.host},
@@ -106,7 +106,7 @@ model::SshCarrier carrier_of(const SshQuestion& question, const Options& options
                              command ? configuration_in(command->argv) : "");
   }
   const std::string command = value_of(options, "proxycommand");
-  return command.empty() ? model::SshCarrier() : by_proxy_command(expanded(command, tokens));
+  return command.empty() ? model::SshProxyCommand() : by_proxy_command(expanded(command, tokens));
 }
 
 model::Error wrong(const SshQuestion& question, const std::string& what) {
@@ -148,11 +148,11 @@ model::Result<ports::Command> ssh_way_command(const SshQuestion& question) {
   return command;
 }
 
-model::SshWay read_ssh_way(const SshQuestion& question, const std::string& output) {
+model::SshRoute read_ssh_way(const SshQuestion& question, const std::string& output) {
   const Options options = options_in(output);
-  model::SshWay way{.host = value_of(options, "hostname"),
-                    .user = value_of(options, "user"),
-                    .key_alias = value_of(options, "hostkeyalias")};
+  model::SshRoute way{.host = value_of(options, "hostname"),
+                      .user = value_of(options, "user"),
+                      .key_alias = value_of(options, "hostkeyalias")};
   if (way.host.empty()) way.host = question.host;
   const std::string port = value_of(options, "port");
   std::from_chars(port.data(), port.data() + port.size(), way.port);
@@ -168,9 +168,9 @@ model::SshWay read_ssh_way(const SshQuestion& question, const std::string& outpu
   return way;
 }
 
-model::Result<std::optional<model::SshWay>> ask_ssh_way(ports::Shell& shell,
-                                                        const SshQuestion& question,
-                                                        const ports::Deadline& deadline) {
+model::Result<std::optional<model::SshRoute>> ask_ssh_way(ports::Shell& shell,
+                                                          const SshQuestion& question,
+                                                          const ports::Deadline& deadline) {
   const auto command = ssh_way_command(question);
   if (!command) return std::unexpected(command.error());
   const auto said = shell.run({.node = question.node, .ssh = {}}, *command, deadline);
@@ -186,7 +186,7 @@ model::Result<std::optional<model::SshWay>> ask_ssh_way(ports::Shell& shell,
       question, "ssh rejects the options for " + question.host + ": " + last_line(said->errors)));
 }
 
-ports::SshEndpoint by_way(ports::SshEndpoint endpoint, const model::SshWay& way) {
+ports::SshEndpoint by_way(ports::SshEndpoint endpoint, const model::SshRoute& way) {
   endpoint.host = way.host;
   endpoint.port = way.port;
   endpoint.user = way.user;

@@ -15,23 +15,23 @@ struct SshQuestion {
   std::string host;        ///< an address, a name, or a Host of ~/.ssh/config
   std::uint16_t port = 0;  ///< 0: from ssh's configuration
   std::string user;        ///< empty: from ssh's configuration
-  model::SshWords words;
+  model::SshArguments words;
 };
 
 /// Runs the local `ssh -G` with Ansible's arguments to learn the route to a host, without
 /// connecting. Jump hosts and ~/.ssh/config thus apply as they do for ansible-playbook. Returns an
 /// empty optional if ssh is not installed and no setting needs it. Errors: invalid, if the
 /// arguments or ssh's configuration are wrong.
-[[nodiscard]] model::Result<std::optional<model::SshWay>> ask_ssh_way(
+[[nodiscard]] model::Result<std::optional<model::SshRoute>> ask_ssh_way(
     ports::Shell& shell, const SshQuestion& question, const ports::Deadline& deadline);
 
 /// The `ssh -G` command for a host; an error if a quote is not closed.
 [[nodiscard]] model::Result<ports::Command> ssh_way_command(const SshQuestion& question);
 
 /// Parses the output of `ssh -G`: one key and its value per line.
-[[nodiscard]] model::SshWay read_ssh_way(const SshQuestion& question, const std::string& output);
+[[nodiscard]] model::SshRoute read_ssh_way(const SshQuestion& question, const std::string& output);
 
 /// The endpoint with that route applied.
-[[nodiscard]] ports::SshEndpoint by_way(ports::SshEndpoint endpoint, const model::SshWay& way);
+[[nodiscard]] ports::SshEndpoint by_way(ports::SshEndpoint endpoint, const model::SshRoute& way);
 
 }  // namespace pgmahout::observe

@@ -205,7 +205,7 @@ SshdUser this_user() {
   return user;
 }
 
-std::vector<std::string> what_keeps_out(const SshdUser& user, const fs::path& config) {
+std::vector<std::string> sshd_login_obstacles(const SshdUser& user, const fs::path& config) {
   SshdReader reader(user);
   reader.read(config, false, 0);
   std::vector<std::string> found;

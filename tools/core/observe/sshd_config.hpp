@@ -19,7 +19,7 @@ struct SshdUser {
 /// The obstacles to this user's key login in sshd's configuration, its includes and the user's own
 /// files, each as "FILE:LINE: the line: what to do". Unreadable files are reported too. Match
 /// conditions other than User and Group are assumed to be met.
-[[nodiscard]] std::vector<std::string> what_keeps_out(const SshdUser& user,
-                                                      const std::filesystem::path& config);
+[[nodiscard]] std::vector<std::string> sshd_login_obstacles(const SshdUser& user,
+                                                            const std::filesystem::path& config);
 
 }  // namespace pgmahout::observe

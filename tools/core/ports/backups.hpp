@@ -57,7 +57,7 @@ class Backups {
                                                   const std::string& data, const std::string& name,
                                                   const std::string& path,
                                                   const Deadline& deadline) = 0;
-  [[nodiscard]] virtual model::Result<model::KeptBackups> list(
+  [[nodiscard]] virtual model::Result<model::StoredBackups> list(
       const model::SystemIdentifier& cluster, const Deadline& deadline) = 0;
   /// Returns when the backup is complete and the WAL that it needs is archived.
   [[nodiscard]] virtual model::Result<void> make(const model::SystemIdentifier& cluster,
@@ -67,7 +67,7 @@ class Backups {
   [[nodiscard]] virtual model::Result<void> catch_up(const model::SystemIdentifier& cluster,
                                                      const Deadline& deadline) = 0;
   /// All archived WAL files, unsorted.
-  [[nodiscard]] virtual model::Result<std::vector<model::KeptWal>> wal(
+  [[nodiscard]] virtual model::Result<std::vector<model::ArchivedWal>> wal(
       const model::SystemIdentifier& cluster, const Deadline& deadline) = 0;
   /// Every cluster that has a backup in the repository.
   [[nodiscard]] virtual model::Result<std::vector<model::SystemIdentifier>> clusters(

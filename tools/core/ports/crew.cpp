@@ -5,7 +5,7 @@
 
 namespace pgmahout::ports {
 
-void Threads::run(const std::vector<std::function<void()>>& pieces) {
+void ThreadRunner::run(const std::vector<std::function<void()>>& pieces) {
   if (pieces.empty()) return;
   std::vector<std::jthread> threads;
   for (const auto& piece : std::span(pieces).subspan(1)) threads.emplace_back(piece);

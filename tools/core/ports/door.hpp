@@ -6,9 +6,9 @@
 namespace pgmahout::ports {
 
 /// Read-only probes of a host's SSH access, before anything is set up there.
-class Door {
+class HostProbe {
  public:
-  virtual ~Door() = default;
+  virtual ~HostProbe() = default;
 
   /// The key that the host presents, pinned or not. Does not log in.
   [[nodiscard]] virtual model::Result<model::HostKey> host_key(const Target& target,

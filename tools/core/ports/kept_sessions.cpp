@@ -12,9 +12,9 @@ std::string key_of(const SqlTarget& target) {
 }  // namespace
 
 /// A session in use. It returns to the pool on destruction.
-class KeptSessions::Lent : public SqlSession {
+class SessionPool::Lent : public SqlSession {
  public:
-  Lent(KeptSessions& owner, SqlTarget target, Session session, bool is_old)
+  Lent(SessionPool& owner, SqlTarget target, Session session, bool is_old)
       : owner_(owner), target_(std::move(target)), session_(std::move(session)), is_old_(is_old) {}
   ~Lent() override {
     if (session_) owner_.keep(target_, std::move(session_));
@@ -46,33 +46,33 @@ class KeptSessions::Lent : public SqlSession {
     return rows;
   }
 
-  KeptSessions& owner_;
+  SessionPool& owner_;
   SqlTarget target_;
   Session session_;
   bool is_old_;
 };
 
-model::Result<std::unique_ptr<SqlSession>> KeptSessions::connect(const SqlTarget& target,
-                                                                 const Deadline& deadline) {
+model::Result<std::unique_ptr<SqlSession>> SessionPool::connect(const SqlTarget& target,
+                                                                const Deadline& deadline) {
   if (auto kept = take(target)) return std::make_unique<Lent>(*this, target, std::move(kept), true);
   auto opened = sql_.connect(target, deadline);
   if (!opened) return opened;
   return std::make_unique<Lent>(*this, target, std::move(*opened), false);
 }
 
-void KeptSessions::end() {
+void SessionPool::end() {
   const std::lock_guard lock(mutex_);
   idle_.clear();
 }
 
-KeptSessions::Session KeptSessions::take(const SqlTarget& target) {
+SessionPool::Session SessionPool::take(const SqlTarget& target) {
   const std::lock_guard lock(mutex_);
   const auto found = idle_.find(key_of(target));
   return found == idle_.end() ? nullptr : std::move(idle_.extract(found).mapped());
 }
 
 // A surplus session is closed after the lock is released, because closing may be slow.
-void KeptSessions::keep(const SqlTarget& target, Session session) {
+void SessionPool::keep(const SqlTarget& target, Session session) {
   const std::lock_guard lock(mutex_);
   idle_[key_of(target)].swap(session);
 }

@@ -14,9 +14,9 @@ namespace pgmahout::ports {
 /// repeated on a new one, since the server may have restarted or packets may have been lost. An
 /// open session still works while the postmaster hangs, so it does not prove that clients can
 /// connect.
-class KeptSessions : public Sql {
+class SessionPool : public Sql {
  public:
-  explicit KeptSessions(Sql& sql) : sql_(sql) {}
+  explicit SessionPool(Sql& sql) : sql_(sql) {}
 
   /// An idle session, or a new one. On destruction it returns to the pool, which keeps one per
   /// target, unless its last query failed.

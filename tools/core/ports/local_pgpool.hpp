@@ -9,7 +9,7 @@
 namespace pgmahout::ports {
 
 /// The pgpool_status file, which Pgpool-II writes when a node goes up or down.
-struct NotedNodes {
+struct PgpoolStatusFile {
   bool all_up = false;
   std::filesystem::file_time_type when;
   Duration age;
@@ -22,7 +22,7 @@ class LocalPgpool {
 
   [[nodiscard]] virtual bool runs() = 0;
   /// nullopt if pgpool_status cannot be read.
-  [[nodiscard]] virtual std::optional<NotedNodes> noted_nodes() = 0;
+  [[nodiscard]] virtual std::optional<PgpoolStatusFile> noted_nodes() = 0;
   /// Kills Pgpool-II, and systemd restarts it. The last resort when its main process hangs and
   /// ignores an orderly stop. Errors: it is not running.
   [[nodiscard]] virtual model::Result<void> end() = 0;

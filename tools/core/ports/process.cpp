@@ -58,7 +58,7 @@ void detach_from_parent() {
   open_standard_descriptors();
 }
 
-int run_ahead(const std::function<int(const std::function<void()>& let_go)>& work) {
+int run_detachable(const std::function<int(const std::function<void()>& let_go)>& work) {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) return work([] {});
   const pid_t parent = getpid();

@@ -17,7 +17,8 @@ void detach_from_parent();
 /// Runs `work` in a child process. Returns its exit status, or 0 as soon as it calls let_go(), so
 /// that our own caller need not wait for the rest. If this process exits before that, the child
 /// gets SIGTERM. `work` must run, and call let_go(), in the thread that it started in.
-[[nodiscard]] int run_ahead(const std::function<int(const std::function<void()>& let_go)>& work);
+[[nodiscard]] int run_detachable(
+    const std::function<int(const std::function<void()>& let_go)>& work);
 
 /// Locks that file, creating it if needed. Kind refused: another process holds the lock. The lock
 /// is released however the process exits; the file remains.

@@ -29,7 +29,7 @@ struct SshEndpoint {
   std::string key_alias;               ///< its name in known_hosts_file; empty: host and port
   std::vector<std::string> key_files;  ///< replace the default keys, if no private_key_file
   std::string agent;                   ///< socket of the SSH agent; empty: the default
-  model::SshCarrier carrier;           ///< a proxy command to use instead of TCP
+  model::SshProxyCommand carrier;      ///< a proxy command to use instead of TCP
 
   bool operator==(const SshEndpoint&) const = default;
 };

@@ -172,7 +172,7 @@ Section logging() {
 }
 
 // Wraps the user's restore_command: an exit status above 125 would shut the standby down.
-model::Parameters tamed(model::Parameters settings) {
+model::Parameters with_safe_restore_command(model::Parameters settings) {
   for (auto& [name, value] : settings)
     if (name == "restore_command" && !value.empty() && !value.ends_with("|| exit 1"))
       value = fmt::format("( {} ) || exit 1", value);
@@ -195,7 +195,7 @@ Files postgresql_conf(const Subject& subject) {
   auto sections =
       with_settings({files(subject), postgresql_tls(subject), dead_peers(subject), memory(subject),
                      replication(subject), archive(subject), logging()},
-                    tamed(postgresql.settings),
+                    with_safe_restore_command(postgresql.settings),
                     {.table = postgresql_parameters(),
                      .version = postgresql.version,
                      .owned = kPostgresqlOwned,

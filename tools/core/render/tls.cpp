@@ -10,7 +10,7 @@ namespace pgmahout::render {
 namespace {
 
 // All or nothing: with the user's certificate and our key the server would not start.
-bool says_itself(const model::Parameters& settings) {
+bool user_configures_tls(const model::Parameters& settings) {
   constexpr std::array<std::string_view, 5> kTheirs{"ssl", "ssl_cert_file", "ssl_key_file",
                                                     "ssl_cert", "ssl_key"};
   return std::ranges::any_of(settings, [&](const auto& setting) {
@@ -19,7 +19,7 @@ bool says_itself(const model::Parameters& settings) {
 }
 
 // One file, so that a server never reads a key and a certificate that do not match.
-std::string as_one_file(const model::Certified& server) {
+std::string as_one_file(const model::CertificateAndKey& server) {
   const std::string between = server.certificate.ends_with('\n') ? "" : "\n";
   return server.certificate + between + server.key.reveal();
 }
@@ -27,12 +27,13 @@ std::string as_one_file(const model::Certified& server) {
 }  // namespace
 
 bool postgresql_has_our_certificate(const model::Cluster& cluster) {
-  return cluster.tls.mode != model::TlsMode::off && !says_itself(cluster.postgresql.settings);
+  return cluster.tls.mode != model::TlsMode::off &&
+         !user_configures_tls(cluster.postgresql.settings);
 }
 
 bool pgpool_has_our_certificate(const model::Cluster& cluster) {
   return cluster.stack == model::Stack::pgpool && cluster.tls.mode != model::TlsMode::off &&
-         !says_itself(cluster.pgpool.settings);
+         !user_configures_tls(cluster.pgpool.settings);
 }
 
 Section postgresql_tls(const Subject& subject) {
@@ -55,7 +56,8 @@ Section pgpool_tls(const Subject& subject) {
   return section;
 }
 
-RenderedFile postgresql_certificate(const model::Layout& layout, const model::Certified& server) {
+RenderedFile postgresql_certificate(const model::Layout& layout,
+                                    const model::CertificateAndKey& server) {
   return {.stage = Stage::postgresql,
           .destination = layout.tls + model::kPostgresqlCertificateFile,
           .group = "postgres",
@@ -65,7 +67,8 @@ RenderedFile postgresql_certificate(const model::Layout& layout, const model::Ce
           .on_change = OnChange::reload_postgresql};
 }
 
-RenderedFile pgpool_certificate(const model::Layout& layout, const model::Certified& server) {
+RenderedFile pgpool_certificate(const model::Layout& layout,
+                                const model::CertificateAndKey& server) {
   return {.stage = Stage::pgpool,
           .destination = layout.tls + model::kPgpoolCertificateFile,
           .group = layout.pgpool_conf_group,
@@ -83,7 +86,7 @@ Files certificates(const Subject& subject) {
                      .destination = layout.tls + model::kAuthoritiesFile,
                      .content = cluster.tls.authorities});
   if (node.given_certificate.empty()) return files;
-  const model::Certified given{node.given_certificate, node.given_key};
+  const model::CertificateAndKey given{node.given_certificate, node.given_key};
   if (postgresql_has_our_certificate(cluster))
     files.push_back(postgresql_certificate(layout, given));
   if (pgpool_has_our_certificate(cluster)) files.push_back(pgpool_certificate(layout, given));

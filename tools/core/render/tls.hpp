@@ -13,10 +13,10 @@ namespace pgmahout::render {
 
 /// PostgreSQL's certificate and key file.
 [[nodiscard]] RenderedFile postgresql_certificate(const model::Layout& layout,
-                                                  const model::Certified& server);
+                                                  const model::CertificateAndKey& server);
 /// The same for Pgpool-II.
 [[nodiscard]] RenderedFile pgpool_certificate(const model::Layout& layout,
-                                              const model::Certified& server);
+                                              const model::CertificateAndKey& server);
 
 /// The TLS section of postgresql.conf; empty if TLS is off or the user configures it.
 [[nodiscard]] Section postgresql_tls(const Subject& subject);

@@ -15,13 +15,13 @@ std::string moment(std::int64_t time) {
   return fmt::format("{:%Y-%m-%dT%H:%M:%SZ}", fmt::gmtime(static_cast<std::time_t>(time)));
 }
 
-std::string_view kind_of(const model::KeptBackup& backup) {
+std::string_view kind_of(const model::StoredBackup& backup) {
   return model::kBackupKinds.at(static_cast<std::size_t>(backup.kind));
 }
 
 }  // namespace
 
-std::string backup_table(const model::KeptBackups& backups, const TextStyle& style) {
+std::string backup_table(const model::StoredBackups& backups, const TextStyle& style) {
   Table table{
       .columns = {{"backup"}, {"kind"}, {"ended"}, {"took", 3}, {"data", 2}, {"stored", 1}}};
   for (const auto& backup : backups)
@@ -32,7 +32,7 @@ std::string backup_table(const model::KeptBackups& backups, const TextStyle& sty
   return table_text(table, style.width);
 }
 
-std::string backups_text(const model::KeptBackups& backups, const model::BackupHoles& holes,
+std::string backups_text(const model::StoredBackups& backups, const model::BackupHoles& holes,
                          const TextStyle& style) {
   if (backups.empty()) return "there is no backup yet\n";
   std::string text = backup_table(backups, style) + "\nyou can restore to any moment since " +
@@ -43,7 +43,7 @@ std::string backups_text(const model::KeptBackups& backups, const model::BackupH
   return text;
 }
 
-std::string backups_json(const std::string& cluster, const model::KeptBackups& backups,
+std::string backups_json(const std::string& cluster, const model::StoredBackups& backups,
                          const model::BackupHoles& holes) {
   nlohmann::ordered_json missing = nlohmann::ordered_json::array();
   for (const auto& hole : holes) {

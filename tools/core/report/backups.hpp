@@ -8,15 +8,15 @@
 namespace pgmahout::report {
 
 /// The backups as a table.
-[[nodiscard]] std::string backup_table(const model::KeptBackups& backups, const TextStyle& style);
+[[nodiscard]] std::string backup_table(const model::StoredBackups& backups, const TextStyle& style);
 
 /// A table of all backups, followed by the period that a restore can reach.
-[[nodiscard]] std::string backups_text(const model::KeptBackups& backups,
+[[nodiscard]] std::string backups_text(const model::StoredBackups& backups,
                                        const model::BackupHoles& holes, const TextStyle& style);
 
 /// The same as JSON; docs/schemas/backups.json is its schema.
 [[nodiscard]] std::string backups_json(const std::string& cluster,
-                                       const model::KeptBackups& backups,
+                                       const model::StoredBackups& backups,
                                        const model::BackupHoles& holes = {});
 
 }  // namespace pgmahout::report

@@ -11,9 +11,10 @@ namespace {
 using model::NodeMetrics;
 
 // Writes metrics with the node's label, each family once.
-class Teller {
+class NodeMetricsWriter {
  public:
-  explicit Teller(const NodeMetrics& told) : metrics_(told.cluster), node_({{"node", told.node}}) {}
+  explicit NodeMetricsWriter(const NodeMetrics& told)
+      : metrics_(told.cluster), node_({{"node", told.node}}) {}
 
   void of_node(std::string_view name, double number) { metrics_.one(name, node_, number); }
   void of_node(std::string_view name, std::int64_t number) {
@@ -32,7 +33,7 @@ class Teller {
   Labels node_;
 };
 
-void add_state(const NodeMetrics& told, Teller& teller) {
+void add_state(const NodeMetrics& told, NodeMetricsWriter& teller) {
   const auto& report = told.report;
   const auto* server = report.server ? &report.server->state : nullptr;
   teller.of_node("node_primary", server != nullptr && !server->in_recovery);
@@ -56,7 +57,8 @@ void add_state(const NodeMetrics& told, Teller& teller) {
 
 using Lag = std::optional<std::int64_t> model::StandbyRow::*;
 
-void add_lag(const model::ServerReport& server, std::string_view name, Lag lag, Teller& teller) {
+void add_lag(const model::ServerReport& server, std::string_view name, Lag lag,
+             NodeMetricsWriter& teller) {
   if (std::ranges::none_of(server.standbys,
                            [&](const auto& row) { return (row.*lag).has_value(); }))
     return;
@@ -72,7 +74,7 @@ std::int64_t confirming(const model::ServerReport& server) {
   });
 }
 
-void add_slots(const model::ServerReport& server, Teller& teller) {
+void add_slots(const model::ServerReport& server, NodeMetricsWriter& teller) {
   if (server.slots.empty()) return;
   teller.metrics().family("slot_retained_bytes");
   for (const auto& slot : server.slots)
@@ -84,7 +86,8 @@ void add_slots(const model::ServerReport& server, Teller& teller) {
     teller.metrics().value(teller.with("slot", slot.name), slot.wal_status == "lost" ? 1 : 0);
 }
 
-void add_primary(const NodeMetrics& told, const model::ServerReport& server, Teller& teller) {
+void add_primary(const NodeMetrics& told, const model::ServerReport& server,
+                 NodeMetricsWriter& teller) {
   add_lag(server, "replication_lag_bytes", &model::StandbyRow::lag_bytes, teller);
   add_lag(server, "replication_sent_lag_bytes", &model::StandbyRow::sent_lag_bytes, teller);
   add_lag(server, "replication_write_lag_bytes", &model::StandbyRow::write_lag_bytes, teller);
@@ -99,7 +102,7 @@ void add_primary(const NodeMetrics& told, const model::ServerReport& server, Tel
   teller.of_node("failover_loss_bytes", told.failover->loss_bytes);
 }
 
-void add_vitals(const model::Vitals& vitals, Teller& teller) {
+void add_vitals(const model::Vitals& vitals, NodeMetricsWriter& teller) {
   teller.of_node("connections", vitals.connections);
   teller.of_node("connections_limit", vitals.connections_limit);
   teller.of_node("oldest_transaction_seconds", vitals.oldest_transaction);
@@ -115,7 +118,7 @@ double loss_as_number(const std::string& loss) {
   return loss == "certain" ? 2 : 1;
 }
 
-void add_last_change(const model::ChangeNote& change, Teller& teller) {
+void add_last_change(const model::ChangeNote& change, NodeMetricsWriter& teller) {
   const auto at = model::parse_moment(change.at);
   if (!at) return;
   auto labels = teller.with("from", change.from);
@@ -134,7 +137,7 @@ bool is_among(Disks begin, Disks end, const model::DiskSpace& disk) {
   });
 }
 
-void add_what_creeps(const NodeMetrics& told, Teller& teller) {
+void add_capacity_and_backups(const NodeMetrics& told, NodeMetricsWriter& teller) {
   const auto& report = told.report;
   if (!told.disks.empty()) teller.metrics().family("disk_free_ratio");
   for (auto disk = told.disks.begin(); disk != told.disks.end(); ++disk)
@@ -162,7 +165,7 @@ void add_what_creeps(const NodeMetrics& told, Teller& teller) {
 }  // namespace
 
 std::string node_metrics(const NodeMetrics& told) {
-  Teller teller(told);
+  NodeMetricsWriter teller(told);
   teller.of_node("written_timestamp_seconds", told.at);
   add_state(told, teller);
   if (told.report.server) {
@@ -174,7 +177,7 @@ std::string node_metrics(const NodeMetrics& told) {
   }
   if (told.vitals) add_vitals(*told.vitals, teller);
   if (told.report.last_change) add_last_change(*told.report.last_change, teller);
-  add_what_creeps(told, teller);
+  add_capacity_and_backups(told, teller);
   if (told.all) add_findings(teller.metrics(), told.all->findings);
   return teller.metrics().text();
 }

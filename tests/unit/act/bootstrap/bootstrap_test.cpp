@@ -22,7 +22,7 @@ namespace fs = std::filesystem;
 namespace {
 
 /// Lets in as told, one answer after the other.
-class FakeDoor : public ports::Door {
+class FakeDoor : public ports::HostProbe {
  public:
   explicit FakeDoor(std::deque<bool> answers) : answers_(std::move(answers)) {}
   model::Result<model::HostKey> host_key(const ports::Target& target,

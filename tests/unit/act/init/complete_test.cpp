@@ -6,7 +6,7 @@
 #include "text.hpp"
 
 using namespace pgmahout;
-using inventory::Said;
+using inventory::InitInput;
 using pgmahout::ports::test::FakeTerminal;
 
 namespace {

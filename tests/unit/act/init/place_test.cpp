@@ -24,7 +24,7 @@ unsigned int mode_bits(const fs::path& path) {
 }
 
 model::ErrorKind kind_of_no_place(const fs::path& directory) {
-  const auto place = act::free_place(directory);
+  const auto place = act::free_directory(directory);
   return place ? model::ErrorKind::internal : place.error().kind;
 }
 
@@ -37,12 +37,12 @@ std::size_t entries(const fs::path& directory) {
 
 TEST_CASE("a place is free when there is nothing, or an empty directory") {
   const TemporaryDirectory directory;
-  CHECK(act::free_place(directory / "mine").value() == directory / "mine");
-  CHECK(act::free_place(directory / "mine/").value() == directory / "mine");
+  CHECK(act::free_directory(directory / "mine").value() == directory / "mine");
+  CHECK(act::free_directory(directory / "mine/").value() == directory / "mine");
   fs::create_directory(directory / "empty");
-  CHECK(act::free_place(directory / "empty/").value() == directory / "empty");
+  CHECK(act::free_directory(directory / "empty/").value() == directory / "empty");
   fs::create_directory_symlink(directory / "empty", directory / "link");
-  CHECK(act::free_place(directory / "link").value() == directory / "empty");
+  CHECK(act::free_directory(directory / "link").value() == directory / "empty");
 }
 
 TEST_CASE("whatever is there is refused") {

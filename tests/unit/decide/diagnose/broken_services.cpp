@@ -52,10 +52,12 @@ std::vector<Broken> broken_services() {
       {"backup.not_proven", "",
        [](Diagnosed& told) {
          backup_note(told);
-         told.node(1).trial = model::TrialNote{.at = "2026-12-01T01:00:00Z"};
+         told.node(1).trial = model::TestRestoreNote{.at = "2026-12-01T01:00:00Z"};
        }},
       {"backup.going_back", "n0",
-       [](Diagnosed& told) { told.node(0).going_back = model::GoingBack{.moment = "yesterday"}; }},
+       [](Diagnosed& told) {
+         told.node(0).going_back = model::PendingRestore{.moment = "yesterday"};
+       }},
       {"pgpool.full", "n2", [](Diagnosed& told) { told.node(2).pool_free = 0; }},
       {"pgpool.calls_down", "n1", [](Diagnosed& told) { told.node(0).beliefs->at(1).up = false; }},
       {"pgpool.wrong_primary", "n1",

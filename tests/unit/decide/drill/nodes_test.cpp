@@ -8,35 +8,35 @@ using model::SeenRole;
 
 TEST_CASE("one writer after another is what a failover makes") {
   const std::vector<NodeCommit> commits{{0, 90, 100, 1}, {0, 190, 200, 1}, {1, 900, 910, 2}};
-  CHECK(decide::commits_beside(commits) == 0);
+  CHECK(decide::two_writer_commits(commits) == 0);
 }
 
 TEST_CASE("an old primary that commits after the new one is a second writer") {
   const std::vector<NodeCommit> commits{
       {0, 90, 100, 1}, {1, 900, 910, 2}, {0, 1000, 1010, 1}, {0, 1050, 1060, 1}};
-  CHECK(decide::commits_beside(commits) == 2);
+  CHECK(decide::two_writer_commits(commits) == 2);
 }
 
 TEST_CASE("a commit that was begun before and is answered late proves nothing") {
   const std::vector<NodeCommit> commits{{0, 90, 2000, 1}, {1, 900, 910, 2}};
-  CHECK(decide::commits_beside(commits) == 0);
+  CHECK(decide::two_writer_commits(commits) == 0);
 }
 
 TEST_CASE("what two arrivals may be apart proves nothing either") {
   const std::vector<NodeCommit> commits{{1, 900, 910, 2}, {0, 930, 940, 1}};
-  CHECK(decide::commits_beside(commits) == 0);
-  CHECK(decide::commits_beside(commits, 10) == 1);
+  CHECK(decide::two_writer_commits(commits) == 0);
+  CHECK(decide::two_writer_commits(commits, 10) == 1);
 }
 
 TEST_CASE("a primary of a newer timeline is beside nobody of an older one") {
   const std::vector<NodeCommit> commits{{0, 90, 100, 1}, {1, 900, 910, 2}, {1, 1000, 1010, 2}};
-  CHECK(decide::commits_beside(commits) == 0);
+  CHECK(decide::two_writer_commits(commits) == 0);
 }
 
 TEST_CASE("two writers of one timeline are beside each other") {
   const std::vector<NodeCommit> commits{
       {0, 90, 100, 1}, {1, 190, 200, 1}, {0, 300, 310, 1}, {1, 400, 410, 1}};
-  CHECK(decide::commits_beside(commits) == 3);
+  CHECK(decide::two_writer_commits(commits) == 3);
 }
 
 TEST_CASE("a lane joins what stays as it was, and knows nothing where nobody said a word") {

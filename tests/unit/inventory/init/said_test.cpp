@@ -7,7 +7,7 @@
 #include "text.hpp"
 
 using namespace pgmahout;
-using inventory::Said;
+using inventory::InitInput;
 
 namespace {
 
@@ -22,7 +22,7 @@ const inventory::Question& question_of(std::string_view option) {
   return *std::ranges::find(inventory::questions(), option, &inventory::Question::option);
 }
 
-std::string objection_to(std::string_view option, const Said& said) {
+std::string objection_to(std::string_view option, const InitInput& said) {
   return question_of(option).objection(said);
 }
 
@@ -60,7 +60,7 @@ TEST_CASE("nodes that cannot be are told why") {
 }
 
 TEST_CASE("every suggestion and every example is an answer") {
-  Said said;
+  InitInput said;
   for (const auto& question : inventory::questions()) {
     CAPTURE(question.option);
     std::string& answer = said.*question.answer;
@@ -85,8 +85,8 @@ TEST_CASE("the usual network is the virtual address's /24, or /64 of IPv6") {
 }
 
 TEST_CASE("answers that cannot be are told why") {
-  const Said nodes{.nodes = kThreeNodes};
-  Said said = nodes;
+  const InitInput nodes{.nodes = kThreeNodes};
+  InitInput said = nodes;
   said.vip = "10.0.0.182";
   CHECK(contains(objection_to("--vip", said), "10.0.0.182 is the address of postgres2"));
   said.vip = "10.0.0";
@@ -111,7 +111,7 @@ TEST_CASE("answers that cannot be are told why") {
 }
 
 TEST_CASE("errors of the rules are told by options, and name no file") {
-  const auto told = inventory::told_by_options(
+  const auto told = inventory::with_option_names(
       {.kind = model::ErrorKind::invalid,
        .what = "pgmahout_vip: 10.1.0.1 is not in the network 10.0.0.0/24",
        .hint = "correct ansible_host, pgmahout_network or pgmahout_vip_interface",

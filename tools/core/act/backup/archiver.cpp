@@ -38,7 +38,7 @@ struct Archiver::Server {
 bool Archiver::is_accepted(const model::ServerState& state) const {
   if (state.in_recovery) return state.receiving;
   if (state.elected) return true;
-  const auto seen = look_around(context_, kToAsk);
+  const auto seen = poll_servers(context_, kToAsk);
   return std::ranges::any_of(seen.nodes, [&](const model::NodeState& node) {
     return node.is_standby() && node.server->receiving && node.server->sender == context_.self.name;
   });

@@ -44,7 +44,7 @@ model::Result<void> take_directory(const Context& context, const fs::path& direc
 
 // archive_wal drops WAL when only 2 GiB are free, so keep more than that free.
 model::Result<void> check_room(const Context& context, const fs::path& directory,
-                               const model::KeptBackup& backup) {
+                               const model::StoredBackup& backup) {
   constexpr std::uint64_t kSpare = std::uint64_t{4} << 30U;
   std::error_code failure;
   const auto space = fs::space(directory.parent_path(), failure);

@@ -13,7 +13,7 @@ constexpr ports::Duration kToCatchUp{90000};
 
 }  // namespace
 
-model::Result<void> bring_last_wal(const Context& context, ports::Backups& backups) {
+model::Result<void> push_last_wal(const Context& context, ports::Backups& backups) {
   if (context.server.postmaster())
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "its server is still running and writing WAL",

@@ -21,7 +21,7 @@ std::int64_t now(const Context& context) {
 
 }  // namespace
 
-std::int64_t minutes_on_the_wall(std::int64_t time) {
+std::int64_t local_minutes(std::int64_t time) {
   constexpr std::int64_t kMinute = 60;
   const std::time_t seconds = time;
   std::tm wall{};
@@ -29,8 +29,9 @@ std::int64_t minutes_on_the_wall(std::int64_t time) {
   return timegm(&wall) / kMinute;
 }
 
-model::Result<model::KeptBackup> make_backup(const Context& context, ports::Backups& backups,
-                                             const model::Node& primary, ports::BackupOrder order) {
+model::Result<model::StoredBackup> make_backup(const Context& context, ports::Backups& backups,
+                                               const model::Node& primary,
+                                               ports::BackupOrder order) {
   const auto cluster = data_identifier(context);
   if (!cluster) return std::unexpected(cluster.error());
   if (primary.name != context.self.name) order.primary = &primary;
@@ -53,8 +54,9 @@ model::Result<void> make_due_backup(const Context& context, ports::Backups& back
                                     const model::Node& primary, const model::TimelineHistory& way) {
   const auto there = survey_own(context, backups);
   if (!there) return std::unexpected(there.error());
-  auto kind = decide::due_backup(context.cluster.backup, decide::on_the_way(there->backups, way),
-                                 minutes_on_the_wall(now(context)), minutes_on_the_wall);
+  auto kind =
+      decide::due_backup(context.cluster.backup, decide::backups_on_history(there->backups, way),
+                         local_minutes(now(context)), local_minutes);
   if (!kind && decide::has_open_hole(there->holes)) kind = model::BackupKind::difference;
   if (!kind) {
     note_last_backup(context, there->backups);
@@ -70,7 +72,7 @@ model::Result<void> make_due_backup(const Context& context, ports::Backups& back
 }  // namespace
 
 model::Result<void> make_due_backup(const Context& context, ports::Backups& backups) {
-  const auto seen = look_around(context);
+  const auto seen = poll_servers(context);
   const auto pair = decide::choose_for_backup(seen, context.cluster.replication);
   if (!pair) return std::unexpected(pair.error());
   if (pair->maker != context.self.name) {

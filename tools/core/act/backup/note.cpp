@@ -50,7 +50,7 @@ model::BackupNote noted_backups(const Context& context) {
           .now = ports::timestamp(context.deadline.clock())};
 }
 
-void note_last_backup(const Context& context, const model::KeptBackups& there) {
+void note_last_backup(const Context& context, const model::StoredBackups& there) {
   nlohmann::json record = nlohmann::json::object();
   if (!there.empty()) {
     const auto& last = there.back();
@@ -75,16 +75,16 @@ void note_no_backup_here(const Context& context) {
   write_record(context, model::kBackupRecord, record);
 }
 
-std::optional<model::TrialNote> noted_trial(const Context& context) {
+std::optional<model::TestRestoreNote> noted_trial(const Context& context) {
   const auto record = read_record(context, model::kTrialRecord);
   if (text_in(record, "at").empty()) return std::nullopt;
-  return model::TrialNote{.at = text_in(record, "at"),
-                          .moment = text_in(record, "moment"),
-                          .seconds = model::field(record, "seconds", 0),
-                          .wrong = text_in(record, "wrong")};
+  return model::TestRestoreNote{.at = text_in(record, "at"),
+                                .moment = text_in(record, "moment"),
+                                .seconds = model::field(record, "seconds", 0),
+                                .wrong = text_in(record, "wrong")};
 }
 
-void note_trial(const Context& context, const model::TrialNote& trial) {
+void note_trial(const Context& context, const model::TestRestoreNote& trial) {
   write_record(context, model::kTrialRecord,
                {{"at", trial.at},
                 {"moment", trial.moment},

@@ -14,7 +14,7 @@ namespace pgmahout::act {
 [[nodiscard]] model::BackupNote noted_backups(const Context& context);
 
 /// Records the latest backup and clears any failure.
-void note_last_backup(const Context& context, const model::KeptBackups& there);
+void note_last_backup(const Context& context, const model::StoredBackups& there);
 
 /// Records why the due backup failed. Keeps the time of the first failure.
 void note_missing_backup(const Context& context, const std::string& why);
@@ -23,9 +23,9 @@ void note_missing_backup(const Context& context, const std::string& why);
 void note_no_backup_here(const Context& context);
 
 /// This node's last test restore, if any.
-[[nodiscard]] std::optional<model::TrialNote> noted_trial(const Context& context);
+[[nodiscard]] std::optional<model::TestRestoreNote> noted_trial(const Context& context);
 
-void note_trial(const Context& context, const model::TrialNote& trial);
+void note_trial(const Context& context, const model::TestRestoreNote& trial);
 
 /// Records the earliest restorable moment and the latest WAL gap.
 void note_window(const Context& context, const model::BackupSurvey& survey);

@@ -69,7 +69,7 @@ model::Result<void> OldWal::fetch_all(const std::vector<std::string>& names) {
   for (std::span left(names); !left.empty();) {
     const auto some = left.first(std::min(at_a_time, left.size()));
     for (const auto& done : ports::at_once(
-             context_.crew, some, [&](const std::string& name) { return fetch_one(name); }))
+             context_.runner, some, [&](const std::string& name) { return fetch_one(name); }))
       if (!done) return done;
     left = left.subspan(some.size());
   }

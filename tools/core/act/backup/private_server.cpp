@@ -19,8 +19,8 @@ constexpr ports::Duration kToAnswer{60000};
 constexpr ports::Duration kBetweenLooks{200};
 constexpr const char* kLog = "/log";
 constexpr const char* kPidFile = "/postmaster.pid";
-constexpr const char* kJudge = "pgmahout_judge_wal";
-constexpr const char* kJudgeSays = "the restore ends: ";
+constexpr const char* kWalCheckScript = "pgmahout_judge_wal";
+constexpr const char* kWalCheckMark = "the restore ends: ";
 
 // The text after the last `mark` up to the end of its line; empty if the mark is absent.
 std::string behind(std::string_view mark, const std::string& log) {
@@ -82,15 +82,15 @@ model::Result<void> PrivateServer::write_judge() const {
   if (at == std::string::npos)
     return std::unexpected(model::Error{.what = "pgBackRest's restore_command is not in " + conf,
                                         .node = context_.self.name});
-  text.insert(at + kEndOfFetch.size(), fmt::format("; sh ./{} $? %f %p", kJudge));
+  text.insert(at + kEndOfFetch.size(), fmt::format("; sh ./{} $? %f %p", kWalCheckScript));
   const auto word = [](const std::string& value) { return ports::quote(std::array{value}); };
   render::TemplateData data;
   data.set("aside", data_ != context_.cluster.postgresql.data_directory);
-  data.set("mark", word(kJudgeSays));
+  data.set("mark", word(kWalCheckMark));
   data.set("new_tablespace", word(kNewTablespace));
   data.set("pg_waldump", word(context_.layout.postgresql_bin + "/pg_waldump"));
   return ports::replace_files(
-      {{conf, text}, {data_ + "/" + kJudge, render::fill("judge_wal", data)}});
+      {{conf, text}, {data_ + "/" + kWalCheckScript, render::fill("judge_wal", data)}});
 }
 
 model::Result<void> PrivateServer::order(std::vector<std::string> words,
@@ -121,7 +121,7 @@ std::string PrivateServer::log() const { return ports::read_file(home_ + kLog).v
 // If the target is past the end of the WAL, the server starts, replays everything and exits.
 model::Error PrivateServer::why_it_ended() const {
   const std::string text = log();
-  const std::string judged = behind(kJudgeSays, text);
+  const std::string judged = behind(kWalCheckMark, text);
   if (judged == kNewTablespace)
     return {.kind = model::ErrorKind::refused,
             .what = judged,
@@ -187,7 +187,7 @@ model::Result<std::string> PrivateServer::replay(bool has_all) {
   auto done = start_and_replay();
   if (!done && log().contains("recovery ended before configured recovery target") && has_all)
     done = replay_to_the_end();
-  if (done) done = ports::remove_tree(data_ + "/" + kJudge);
+  if (done) done = ports::remove_tree(data_ + "/" + kWalCheckScript);
   if (!done) return std::unexpected(done.error());
   return last_commit_in(log());
 }

@@ -10,13 +10,13 @@ namespace pgmahout::act {
 
 namespace {
 
-struct Pile {
+struct DirectoryUsage {
   double bytes = 0;
   std::optional<std::int64_t> oldest;
 };
 
-Pile pile_in(const std::filesystem::path& directory) {
-  Pile pile;
+DirectoryUsage usage_of(const std::filesystem::path& directory) {
+  DirectoryUsage pile;
   for (const auto& name : archived_in(directory)) {
     struct stat file {};
     if (stat((directory / name).c_str(), &file) != 0) continue;
@@ -31,7 +31,7 @@ double room_of_archive(const model::Postgresql& postgresql) {
   constexpr std::uintmax_t kStaysFree = std::uintmax_t{2} << 30U;
   std::error_code failure;
   const auto disk = std::filesystem::space(postgresql.archive_directory, failure);
-  const double room = pile_in(postgresql.archive_directory).bytes +
+  const double room = usage_of(postgresql.archive_directory).bytes +
                       static_cast<double>(disk.available) -
                       static_cast<double>(std::min(disk.capacity / 10, kStaysFree));
   const auto most = model::wal_kilobytes(postgresql.archive_size);
@@ -57,7 +57,7 @@ std::vector<std::string> archived_in(const std::filesystem::path& directory) {
 WalQueue measure_queue(const Context& context) {
   constexpr double kYear = 365.0 * 24 * 60 * 60;
   const std::filesystem::path directory = waiting_directory(context);
-  const Pile waiting = pile_in(directory);
+  const DirectoryUsage waiting = usage_of(directory);
   std::error_code failure;
   WalQueue queue{.bytes = static_cast<std::int64_t>(waiting.bytes),
                  .dropped = std::filesystem::exists(directory / kDroppedWal, failure)};

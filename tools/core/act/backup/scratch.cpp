@@ -34,7 +34,7 @@ model::Result<ports::FileDescriptor> take_scratch(const Context& context) {
   return alone;
 }
 
-model::Result<void> with_earlier_data(
+model::Result<void> with_restored_data(
     const Context& context, ports::Backups& backups, AsideOrder order,
     const std::function<model::Result<void>(const Aside& aside)>& use) {
   order.directory = scratch_directory(context);

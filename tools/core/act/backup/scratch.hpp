@@ -13,7 +13,7 @@ namespace pgmahout::act {
 
 /// Restores into the scratch directory, calls `use` while a server runs on the data, then removes
 /// everything. The caller must hold the lock from take_scratch().
-[[nodiscard]] model::Result<void> with_earlier_data(
+[[nodiscard]] model::Result<void> with_restored_data(
     const Context& context, ports::Backups& backups, AsideOrder order,
     const std::function<model::Result<void>(const Aside& aside)>& use);
 

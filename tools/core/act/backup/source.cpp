@@ -15,7 +15,7 @@ constexpr ports::Duration kToSurvey{300000};
 
 // The node may have no data, or another cluster's.
 std::uint64_t segment_bytes_of(const Context& context, const model::SystemIdentifier& cluster,
-                               const model::KeptBackups& there) {
+                               const model::StoredBackups& there) {
   const auto control = context.server.control_data(context.deadline);
   if (control && control->system_identifier == cluster) return control->wal_segment_bytes;
   for (const auto& backup : there)

@@ -75,7 +75,7 @@ model::Result<void> try_some_moment(const Context& context, ports::Backups& back
   if (!there) return std::unexpected(there.error());
   const auto try_moment = [&](std::int64_t moment) {
     order.target = {model::RestoreTarget::By::time, model::moment_in_words(moment)};
-    return with_earlier_data(context, backups, order, [&](const Aside& aside) {
+    return with_restored_data(context, backups, order, [&](const Aside& aside) {
       order.on_step("checking every table, index and page");
       const auto agrees = check_ledger(context, superuser_of(context, aside), moment);
       return agrees ? check_all(context, aside) : agrees;
@@ -85,14 +85,14 @@ model::Result<void> try_some_moment(const Context& context, ports::Backups& back
       try_moment(decide::moment_to_try(*there, seconds_now(context), std::random_device()()));
   // A new tablespace is not a defect of the backups. Try just after the last backup instead.
   if (!done && done.error().what == kNewTablespace)
-    return try_moment(decide::on_the_way(there->backups, there->way).back().ended + 1);
+    return try_moment(decide::backups_on_history(there->backups, there->way).back().ended + 1);
   return done;
 }
 
 // Another node may have run the last test restore.
 std::string last_trial_of_all(const Context& context) {
   const auto own = noted_trial(context);
-  const auto others = ports::at_once(context.crew, peers(context), [&](const model::Node* node) {
+  const auto others = ports::at_once(context.runner, peers(context), [&](const model::Node* node) {
     agent::Client client(context.shell, {context.layout.libexec + "/node"});
     const auto report = client.call(agent_of(context, *node), {{"operation", "status"}},
                                     context.deadline.within(kToAskPeer));
@@ -106,13 +106,13 @@ std::string last_trial_of_all(const Context& context) {
 bool trial_is_due(const Context& context) {
   const auto last = model::parse_moment(last_trial_of_all(context));
   return decide::is_due(context.cluster.backup.trial,
-                        last ? std::optional(minutes_on_the_wall(*last)) : std::nullopt,
-                        minutes_on_the_wall(seconds_now(context)));
+                        last ? std::optional(local_minutes(*last)) : std::nullopt,
+                        local_minutes(seconds_now(context)));
 }
 
 }  // namespace
 
-model::Result<model::TrialNote> try_restore(
+model::Result<model::TestRestoreNote> try_restore(
     const Context& context, ports::Backups& backups, const model::Node& primary,
     const std::function<void(const std::string&)>& on_step) {
   const auto alone = take_scratch(context);
@@ -120,7 +120,7 @@ model::Result<model::TrialNote> try_restore(
   const auto begun = context.deadline.clock().now();
   AsideOrder order{.primary = &primary, .on_step = on_step};
   const auto done = try_some_moment(context, backups, order);
-  model::TrialNote trial{.moment = order.target.text};
+  model::TestRestoreNote trial{.moment = order.target.text};
   // Ctrl-C or a shutdown is not a failed test.
   if (!done && context.deadline.stopped()) return std::unexpected(done.error());
   if (!done) trial.wrong = done.error().what;
@@ -133,7 +133,7 @@ model::Result<model::TrialNote> try_restore(
 }
 
 void make_due_trial(const Context& context, ports::Backups& backups) {
-  const auto pair = decide::choose_for_backup(look_around(context), context.cluster.replication);
+  const auto pair = decide::choose_for_backup(poll_servers(context), context.cluster.replication);
   if (!pair || pair->maker != context.self.name || !trial_is_due(context)) return;
   const auto trial = try_restore(context, backups, *context.cluster.find(pair->primary),
                                  [&](const std::string& step) { context.log.info("{}", step); });

@@ -11,7 +11,7 @@ namespace pgmahout::act {
 /// Runs a test restore: restores a random moment next to this node's data, compares it with the
 /// ledger, checks every table, index and page, and removes it. Records the outcome. Returns an
 /// error only if the test could not start or was interrupted.
-[[nodiscard]] model::Result<model::TrialNote> try_restore(
+[[nodiscard]] model::Result<model::TestRestoreNote> try_restore(
     const Context& context, ports::Backups& backups, const model::Node& primary,
     const std::function<void(const std::string&)>& on_step);
 

@@ -21,10 +21,11 @@ bool has_line(const std::string& content, const std::string& line) {
 }  // namespace
 
 std::vector<model::Result<model::HostKey>> look_at_host_keys(
-    ports::Door& door, ports::Crew& crew, const std::vector<ports::Target>& targets,
+    ports::HostProbe& door, ports::TaskRunner& runner, const std::vector<ports::Target>& targets,
     const ports::Deadline& deadline) {
-  return ports::at_once(
-      crew, targets, [&](const ports::Target& target) { return door.host_key(target, deadline); });
+  return ports::at_once(runner, targets, [&](const ports::Target& target) {
+    return door.host_key(target, deadline);
+  });
 }
 
 model::Result<void> pin_host_keys(const fs::path& file, const std::vector<model::HostKey>& keys) {

@@ -11,7 +11,7 @@ namespace pgmahout::act {
 
 /// Fetches the host key of every machine, in parallel.
 [[nodiscard]] std::vector<model::Result<model::HostKey>> look_at_host_keys(
-    ports::Door& door, ports::Crew& crew, const std::vector<ports::Target>& targets,
+    ports::HostProbe& door, ports::TaskRunner& runner, const std::vector<ports::Target>& targets,
     const ports::Deadline& deadline);
 
 /// Atomically appends the keys to the file, creating it if needed. Existing lines are kept. A

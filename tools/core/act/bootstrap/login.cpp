@@ -44,7 +44,7 @@ visudo -cqf "$draft"
 mv "$draft" /etc/sudoers.d/90-pgmahout-login
 )sh";
 
-model::Result<std::string> run_at(const LoginMeans& means, const ports::Target& target,
+model::Result<std::string> run_at(const LoginContext& means, const ports::Target& target,
                                   const ports::Command& command, const std::string& doing) {
   const auto deadline = means.deadline.within(kToSetUp);
   const auto done =
@@ -55,7 +55,7 @@ model::Result<std::string> run_at(const LoginMeans& means, const ports::Target& 
   return std::unexpected(std::move(error));
 }
 
-model::Result<bool> becomes_root(const LoginMeans& means, const ports::Target& target) {
+model::Result<bool> becomes_root(const LoginContext& means, const ports::Target& target) {
   const ports::Command command{.argv = {"sh", "-c", "[ \"$(id -u)\" = 0 ] || sudo -n true"}};
   const auto done = means.shell.run(target, command, means.deadline.within(kToSetUp));
   if (!done) return std::unexpected(done.error());
@@ -77,7 +77,7 @@ ports::Target with_password(const LoginTask& task) {
   return target;
 }
 
-model::Result<void> expect_user(const LoginMeans& means, const LoginTask& task,
+model::Result<void> expect_user(const LoginContext& means, const LoginTask& task,
                                 const ports::Target& first) {
   const std::string& user = task.target.ssh->user;
   const ports::Command command{.argv = {"id", "-u", "--", user}};
@@ -90,7 +90,7 @@ model::Result<void> expect_user(const LoginMeans& means, const LoginTask& task,
 }
 
 // Root switches to the user first, so that links in the home directory cannot redirect its writes.
-model::Result<bool> authorize(const LoginMeans& means, const LoginTask& task,
+model::Result<bool> authorize(const LoginContext& means, const LoginTask& task,
                               const ports::Target& first) {
   ports::Command command{.argv = {"sh", "-s", "--", task.public_key},
                          .input = std::string(kAuthorize)};
@@ -105,7 +105,7 @@ model::Result<bool> authorize(const LoginMeans& means, const LoginTask& task,
   return said->contains("added");
 }
 
-model::Result<void> set_up_key(const LoginMeans& means, const LoginTask& task,
+model::Result<void> set_up_key(const LoginContext& means, const LoginTask& task,
                                model::LoginOutcome& outcome) {
   const auto first = with_password(task);
   if (task.password.empty())
@@ -138,7 +138,7 @@ bool is_plain(const std::string& user) {
   });
 }
 
-model::Result<void> set_up_sudo(const LoginMeans& means, const LoginTask& task,
+model::Result<void> set_up_sudo(const LoginContext& means, const LoginTask& task,
                                 model::LoginOutcome& outcome) {
   const std::string& user = task.target.ssh->user;
   const std::string by_hand = "as root there: echo '" + user +
@@ -171,7 +171,7 @@ model::Result<void> set_up_sudo(const LoginMeans& means, const LoginTask& task,
 
 }  // namespace
 
-model::Result<model::LoginOutcome> look_at_login(const LoginMeans& means,
+model::Result<model::LoginOutcome> look_at_login(const LoginContext& means,
                                                  const ports::Target& target) {
   model::LoginOutcome found{.node = target.node, .user = target.ssh->user};
   const auto let_in = means.door.lets_in(target, means.deadline);
@@ -184,7 +184,7 @@ model::Result<model::LoginOutcome> look_at_login(const LoginMeans& means,
   return found;
 }
 
-model::Result<model::LoginOutcome> set_up_login(const LoginMeans& means, const LoginTask& task,
+model::Result<model::LoginOutcome> set_up_login(const LoginContext& means, const LoginTask& task,
                                                 model::LoginOutcome found) {
   if (!found.key_works) {
     if (const auto done = set_up_key(means, task, found); !done)

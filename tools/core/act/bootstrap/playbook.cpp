@@ -105,10 +105,10 @@ ports::Command ansible_playbook(const PlaybookTask& task) {
 
 /// Tracks one run: its log, its progress and each play's duration. Reports progress at each event,
 /// and once a second because a task may take minutes.
-class Follower {
+class PlaybookTracker {
  public:
-  Follower(RunLog& log, PlayTimes before, const ports::Clock& clock,
-           const OnPlaybookProgress& on_progress)
+  PlaybookTracker(RunLog& log, PlayTimes before, const ports::Clock& clock,
+                  const OnPlaybookProgress& on_progress)
       : log_(log),
         before_(std::move(before)),
         clock_(clock),
@@ -251,7 +251,7 @@ model::Result<model::PlaybookRun> run_playbook(ports::Shell& shell, const Playbo
   if (!alone) return std::unexpected(alone.error());
   auto log = RunLog::make(task.state);
   if (!log) return std::unexpected(log.error());
-  Follower follower(*log, read_times(task), deadline.clock(), on_progress);
+  PlaybookTracker follower(*log, read_times(task), deadline.clock(), on_progress);
   auto command = ansible_playbook(task);
   command.on_output_line =
       command.on_error_line = [&](std::string_view line) { follower.hear(line); };

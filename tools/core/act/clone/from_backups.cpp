@@ -51,7 +51,7 @@ model::Result<Original> ask_original(const Context& context, const BaseBackup& c
 
 model::Result<void> bring_up_to_date(const Context& context, ports::Backups& backups,
                                      const BaseBackup& copy, const Original& original,
-                                     const model::KeptBackup& backup) {
+                                     const model::StoredBackup& backup) {
   for (const auto& [path, content] : original.files)
     if (auto done = ports::write_file(copy.directory + "/" + path, content); !done) return done;
   OldWal wal(context, backups, copy.directory, original.state.system_identifier,

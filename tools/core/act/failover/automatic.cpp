@@ -27,7 +27,7 @@ model::Result<void> unless_paused(const Context& context, const decide::PgpoolCa
 // soon as it gives up, so clients need not wait for a guard. Another failover may be about to
 // replace the node; then it stays detached.
 void attach_if_primary(const Context& context, const model::Node& lost) {
-  const auto seen = look_around(context, kToAskOldPrimary);
+  const auto seen = poll_servers(context, kToAskOldPrimary);
   const auto* primary = decide::present_primary(seen, context.cluster.replication);
   const bool failing_over = std::ranges::any_of(
       seen.nodes, [](const auto& node) { return node.server && node.server->in_turn; });

@@ -28,7 +28,7 @@ model::Result<void> run_it(const Context& context, const ByHand& wish) {
                         .watchdog = context.watchdog,
                         .addresses = context.addresses,
                         .store = context.store,
-                        .crew = context.crew,
+                        .runner = context.runner,
                         .deadline = context.deadline,
                         .log = context.log};
   return failover(lenient, call);
@@ -39,7 +39,7 @@ model::Result<void> run_it(const Context& context, const ByHand& wish) {
 model::Result<ByHandOutcome> failover_by_hand(const Context& context, const ByHand& wish) {
   const auto before = last_change(context);
   if (auto done = run_it(context, wish); !done) return std::unexpected(done.error());
-  const auto seen = look_around(context);
+  const auto seen = poll_servers(context);
   const auto* primary = decide::present_primary(seen, context.cluster.replication, wish.lost.id);
   if (primary == nullptr)
     return std::unexpected(model::Error{

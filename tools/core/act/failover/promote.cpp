@@ -67,7 +67,7 @@ model::Result<void> promote(const Context& context, ports::SqlSession& standby,
   };
   if (!asked && asked.error().kind == model::ErrorKind::failed && !over())
     return std::unexpected(asked.error());
-  context.crew.run(
+  context.runner.run(
       {meanwhile, [&] { (void)ports::wait_until(over, context.deadline, kBetweenQuestions); }});
   if (promotion == Promotion::done) return {};
   if (promotion == Promotion::forgotten) return std::unexpected(forgotten(node));

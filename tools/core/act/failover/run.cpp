@@ -47,7 +47,7 @@ const model::Node& FailoverRun::followed_by(int standby) const {
 }
 
 model::Observation FailoverRun::look() const {
-  auto seen = look_around(context_, to_be_seen_, lost_hosts(context_));
+  auto seen = poll_servers(context_, to_be_seen_, lost_hosts(context_));
   for (const auto& each : seen.nodes) context_.log.info("observed {}", observe::to_string(each));
   return seen;
 }
@@ -66,12 +66,12 @@ model::NodeState FailoverRun::as_it_followed(model::NodeState state) const {
 // - Any other standby counts as silent: another failover may promote it.
 // - A writer is asked again: no standby may be promoted beside it.
 // - After a long wait, all other nodes are asked whether they accept writes by now.
-model::Observation FailoverRun::look_at_those_in_turn() const {
+model::Observation FailoverRun::observe_locked() const {
   const bool is_old = context_.deadline.clock().now() - looked_ > kStillTrue;
   const auto ask = [&](const model::Node& node) {
     model::Result<model::ServerState> answer = std::unexpected(
         model::Error{.what = "this failover holds no lock on it", .node = node.name});
-    ports::SqlSession* session = turn_.at(node.id);
+    ports::SqlSession* session = lock_.at(node.id);
     const bool wrote = seen_.at(node.id).accepts_writes();
     if (wrote || (is_old && session == nullptr && node.id != call_.node_id)) {
       auto news = observe::ask_server(context_.sql, superuser_at(context_, node),
@@ -82,7 +82,7 @@ model::Observation FailoverRun::look_at_those_in_turn() const {
       answer = observe::ask_server(*session, context_.deadline.within(to_be_seen_));
     return as_it_followed(observe::node_state(context_.cluster, node, answer));
   };
-  model::Observation seen{ports::at_once(context_.crew, context_.cluster.nodes, ask)};
+  model::Observation seen{ports::at_once(context_.runner, context_.cluster.nodes, ask)};
   for (const auto& each : seen.nodes) context_.log.info("compared {}", observe::to_string(each));
   return seen;
 }
@@ -138,7 +138,7 @@ decide::FailoverDecision FailoverRun::decide(const model::Observation& seen) con
 
 // The previous holder of the failover lock may have finished the job.
 model::Result<bool> FailoverRun::is_done_already() {
-  const auto now = look_at_those_in_turn();
+  const auto now = observe_locked();
   const auto again = decide(now);
   if (again.action == decide::FailoverAction::replace) return false;
   context_.log.info("decision: {}", again.reason);
@@ -165,9 +165,9 @@ model::Result<void> FailoverRun::replace() {
   const auto nodes = context_.cluster.nodes.size();
   const auto lonely = decide::too_few_hosts(replication, silent_hosts().size(), nodes);
   if (!lonely.empty()) return refuse(lonely);
-  auto turn = Turn::take(context_, seen_, call_.node_id);
+  auto turn = FailoverLock::take(context_, seen_, call_.node_id);
   if (!turn) return std::unexpected(turn.error());
-  turn_ = std::move(*turn);
+  lock_ = std::move(*turn);
   const auto done = is_done_already();
   if (!done) return std::unexpected(done.error());
   if (*done) return {};
@@ -223,7 +223,7 @@ model::Result<void> FailoverRun::elect_and_promote() {
     const auto settled = is_done_already();
     if (!settled) return std::unexpected(settled.error());
     if (*settled) return {};
-    const auto frozen = look_at_those_in_turn();
+    const auto frozen = observe_locked();
     const auto election = elect(frozen);
     if (const auto reason = why_not(election, frozen); !reason.empty()) return refuse(reason);
     winner_ = election.candidates.front();

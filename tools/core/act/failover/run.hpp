@@ -25,7 +25,7 @@ class FailoverRun {
 
  private:
   [[nodiscard]] model::Observation look() const;
-  [[nodiscard]] model::Observation look_at_those_in_turn() const;
+  [[nodiscard]] model::Observation observe_locked() const;
   void look_and_decide();
   void wait_for_those_that_start();
   [[nodiscard]] bool is_waited_for(const model::NodeState& each) const;
@@ -77,7 +77,7 @@ class FailoverRun {
   model::Observation seen_;
   ports::TimePoint looked_;
   decide::FailoverDecision decision_;
-  Turn turn_;
+  FailoverLock lock_;
   std::set<int> dropped_;  ///< standbys that could not be promoted
   std::set<int> frozen_;
   std::set<int> unfrozen_;   ///< standbys that could not be frozen

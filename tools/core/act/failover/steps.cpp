@@ -33,7 +33,7 @@ bool refuses_connections(const model::NodeState& node) {
 
 // A standby that cannot be frozen, as with a full disk, would confirm the old primary's commits
 // again. It counts as silent.
-bool is_beyond_us(const plan::Step& step, const model::Result<void>& result) {
+bool cannot_be_frozen(const plan::Step& step, const model::Result<void>& result) {
   return step.kind == plan::StepKind::freeze && !result &&
          result.error().kind == model::ErrorKind::failed;
 }
@@ -52,14 +52,14 @@ model::Error still_writes(model::Error error) {
 
 model::Result<void> FailoverRun::carry_out(const plan::Plan& plan) {
   for (const auto& stage : plan::stages(plan)) {
-    const auto results =
-        ports::at_once(context_.crew, stage, [&](const plan::Step& step) { return perform(step); });
+    const auto results = ports::at_once(context_.runner, stage,
+                                        [&](const plan::Step& step) { return perform(step); });
     for (std::size_t index = 0; index < stage.size(); ++index) {
       tell(stage[index], results[index]);
       if (results[index] && stage[index].kind == plan::StepKind::promote) context_.on_primary();
       if (results[index] && stage[index].kind == plan::StepKind::freeze)
         frozen_.insert(stage[index].node);
-      if (is_beyond_us(stage[index], results[index])) unfrozen_.insert(stage[index].node);
+      if (cannot_be_frozen(stage[index], results[index])) unfrozen_.insert(stage[index].node);
       if (!results[index] && stage[index].weight == plan::Weight::needed) return results[index];
     }
   }
@@ -90,7 +90,7 @@ model::Result<void> FailoverRun::perform(const plan::Step& step) {
     case plan::StepKind::slots:
       return make_peer_slots(context_, node(step.node));
     case plan::StepKind::synchronous:
-      return set_synchronous_names(context_, *turn_.at(step.node), node(step.node));
+      return set_synchronous_names(context_, *lock_.at(step.node), node(step.node));
     case plan::StepKind::promote:
       return promote_winner(step.node);
     case plan::StepKind::repoint:
@@ -102,7 +102,7 @@ model::Result<void> FailoverRun::perform(const plan::Step& step) {
 }
 
 model::Result<void> FailoverRun::freeze_one(int id) {
-  ports::SqlSession* session = turn_.at(id);
+  ports::SqlSession* session = lock_.at(id);
   const auto& seen = seen_.at(id).server;
   if (session != nullptr)
     return freeze(*session, seen ? seen->follows_host : "", context_.deadline.within(kToFreeze));
@@ -161,7 +161,7 @@ bool FailoverRun::came_up(const model::Node& silent) const {
   const auto look = [&] {
     state = observe::node_state(context_.cluster, silent,
                                 observe::ask_server(context_.sql, superuser_at(context_, silent),
-                                                    context_.deadline.within(kForTheSilent)));
+                                                    context_.deadline.within(kLostHostTimeout)));
     return !state.silence || !observe::turns_away(*state.silence);
   };
   const bool settled =
@@ -210,7 +210,7 @@ ports::Duration FailoverRun::until_silent() const {
 // changes nothing.
 ports::Duration FailoverRun::to_reach() const {
   const bool silent = lost_hosts(context_).contains(call_.node_id);
-  const auto quickest = silent ? kForTheSilent : kQuickestReach;
+  const auto quickest = silent ? kLostHostTimeout : kQuickestReach;
   return is_powerless() ? quickest : std::clamp(until_silent(), quickest, kSlowestReach);
 }
 
@@ -222,7 +222,7 @@ bool FailoverRun::is_powerless() const {
 
 model::Result<void> FailoverRun::wait_until_silent() {
   const auto asked = context_.deadline.clock().now();
-  if (silence_.is_doubtful()) silence_.fill_in(look_at_those_in_turn(), asked);
+  if (silence_.is_doubtful()) silence_.fill_in(observe_locked(), asked);
   const auto left = until_silent();
   if (left == ports::Duration::zero()) return {};
   context_.log.info("waiting {} ms, until a primary that is cut off has stopped itself",
@@ -236,9 +236,9 @@ model::Result<void> FailoverRun::wait_until_silent() {
 }
 
 model::Result<void> FailoverRun::promote_winner(int id) {
-  if (auto done = turn_.renew(id, dropped_, context_.deadline.within(kToFreeze)); !done)
+  if (auto done = lock_.renew(id, dropped_, context_.deadline.within(kToFreeze)); !done)
     return done;
-  return promote(context_, *turn_.at(id), node(id), [&] { let_others_follow(); });
+  return promote(context_, *lock_.at(id), node(id), [&] { let_others_follow(); });
 }
 
 // Commits wait until a standby follows, which takes longer than the promotion. So both run at once.
@@ -248,9 +248,9 @@ void FailoverRun::let_others_follow() {
   std::vector<int> others;
   for (const auto& each : seen_.nodes)
     if (each.id != winner_ && each.id != call_.node_id && each.is_standby() &&
-        turn_.at(each.id) != nullptr && !dropped_.contains(each.id) && !unfrozen_.contains(each.id))
+        lock_.at(each.id) != nullptr && !dropped_.contains(each.id) && !unfrozen_.contains(each.id))
       others.push_back(each.id);
-  const auto done = ports::at_once(context_.crew, others, [&](int id) {
+  const auto done = ports::at_once(context_.runner, others, [&](int id) {
     return repoint(bounded, node(id), node(winner_)).has_value();
   });
   for (std::size_t index = 0; index < others.size(); ++index)
@@ -267,7 +267,7 @@ model::Result<void> FailoverRun::follow_winner(int id) const {
 void FailoverRun::freeze_again() {
   const auto others = std::exchange(following_, {});
   const auto frozen = ports::at_once(
-      context_.crew, others, [&](int id) { return std::pair(id, freeze_one(id).has_value()); });
+      context_.runner, others, [&](int id) { return std::pair(id, freeze_one(id).has_value()); });
   for (const auto& [id, done] : frozen)
     if (!done) unfrozen_.insert(id);
 }

@@ -25,16 +25,16 @@ model::Error taken(const model::Node& node) {
 
 }  // namespace
 
-model::Result<Turn> Turn::take(const Context& context, const model::Observation& observation,
-                               int lost_id) {
+model::Result<FailoverLock> FailoverLock::take(const Context& context,
+                                               const model::Observation& observation, int lost_id) {
   std::vector<const model::Node*> standbys;
   for (const auto& state : observation.nodes)
     if (state.id != lost_id && state.is_standby())
       standbys.push_back(&context.cluster.nodes.at(static_cast<std::size_t>(state.id)));
-  auto sessions = ports::at_once(context.crew, standbys, [&](const model::Node* node) {
+  auto sessions = ports::at_once(context.runner, standbys, [&](const model::Node* node) {
     return context.sql.connect(superuser_at(context, *node), context.deadline);
   });
-  Turn turn;
+  FailoverLock turn;
   for (std::size_t index = 0; index < standbys.size(); ++index) {
     const auto& node = *standbys[index];
     auto& session = sessions[index];
@@ -50,13 +50,13 @@ model::Result<Turn> Turn::take(const Context& context, const model::Observation&
   return turn;
 }
 
-ports::SqlSession* Turn::at(int id) const {
+ports::SqlSession* FailoverLock::at(int id) const {
   const auto found = sessions_.find(id);
   return found == sessions_.end() ? nullptr : found->second.get();
 }
 
-model::Result<void> Turn::renew(int first, const std::set<int>& dropped,
-                                const ports::Deadline& deadline) {
+model::Result<void> FailoverLock::renew(int first, const std::set<int>& dropped,
+                                        const ports::Deadline& deadline) {
   const ports::Query nothing{"SELECT 1", {}};
   if (const auto done = at(first)->run(nothing, deadline); !done)
     return std::unexpected(done.error());

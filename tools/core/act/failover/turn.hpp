@@ -12,11 +12,12 @@ namespace pgmahout::act {
 /// The failover lock: an advisory lock on every standby that answers, each held by an open session.
 /// Two failovers that share a standby exclude each other, wherever they run. The lock ends with the
 /// process, because a server drops the locks of a broken connection.
-class Turn {
+class FailoverLock {
  public:
   /// Locks in the order of node ids, to avoid a deadlock. Refused if another failover holds a lock.
-  [[nodiscard]] static model::Result<Turn> take(const Context& context,
-                                                const model::Observation& observation, int lost_id);
+  [[nodiscard]] static model::Result<FailoverLock> take(const Context& context,
+                                                        const model::Observation& observation,
+                                                        int lost_id);
 
   /// The session on that standby, or null.
   [[nodiscard]] ports::SqlSession* at(int id) const;

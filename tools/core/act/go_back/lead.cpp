@@ -33,7 +33,7 @@ constexpr ports::Duration kBetweenKnocks{100};
 /// One switch to the restored data, and the state needed to undo it on failure.
 class Lead {
  public:
-  Lead(const Context& context, const model::Node* from, const model::GoingBack& data,
+  Lead(const Context& context, const model::Node* from, const model::PendingRestore& data,
        const OnStep& on_step)
       : context_(context),
         from_(from),
@@ -182,7 +182,7 @@ class Lead {
       for (; !has_ended && !promoted; deadline.sleep(kBetweenKnocks))
         if (context_.sql.connect(local_superuser(context_), deadline)) promoted = promote_here();
     };
-    context_.crew.run({start, promote_early});
+    context_.runner.run({start, promote_early});
     if (promoted) return *promoted;
     return started ? promote_here() : started;
   }
@@ -267,7 +267,7 @@ class Lead {
   const model::Node* from_;
   const OnStep& on_step_;
   std::string moment_;
-  model::GoingBack left_;  // the timeline that the cluster abandons
+  model::PendingRestore left_;  // the timeline that the cluster abandons
   Journal journal_;
   ports::TimePoint began_;
   bool paused_here_ = false;

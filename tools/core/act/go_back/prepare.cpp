@@ -30,9 +30,9 @@ std::string home(const Context& context) { return context.layout.state + "/going
 
 // By default the newest timeline in the backups is abandoned, in case no primary shuts down cleanly
 // and reports its own. If this node was the primary, its own timeline is abandoned.
-model::GoingBack what_is_left(const Context& context, const Order& order,
-                              const RestoreSource& source) {
-  model::GoingBack state{
+model::PendingRestore abandoned_by_restore(const Context& context, const Order& order,
+                                           const RestoreSource& source) {
+  model::PendingRestore state{
       .moment = order.moment, .left = source.newest.number, .of = to_string(order.cluster)};
   const auto control = context.server.control_data(context.deadline);
   const bool led = order.primary != nullptr && order.primary->name == context.self.name;
@@ -130,7 +130,7 @@ model::Result<std::string> replace_data(const Context& context, ports::Backups& 
 }
 
 // Checkpoints the other servers, so that they stop quickly later, while clients wait.
-void write_out_others(const Context& context, const Order& order) {
+void checkpoint_peers(const Context& context, const Order& order) {
   auto nodes = peers(context);
   // A standby's restartpoint only reaches the primary's last checkpoint.
   std::ranges::stable_partition(nodes,
@@ -180,12 +180,12 @@ model::Result<std::string> prepare(const Context& context, ports::Backups& backu
   order.on_step("stopping this node");
   if (auto done = keep_down(context, order); !done) return std::unexpected(done.error());
   if (order.primary != nullptr && order.primary->name == context.self.name)
-    if (auto done = bring_last_wal(context, backups); !done) return std::unexpected(done.error());
-  auto state = what_is_left(context, order, *source);
+    if (auto done = push_last_wal(context, backups); !done) return std::unexpected(done.error());
+  auto state = abandoned_by_restore(context, order, *source);
   if (auto done = note_prepared(context, state); !done) return std::unexpected(done.error());
   model::Result<std::string> last_commit;
-  context.crew.run({[&] { last_commit = replace_data(context, backups, *source, order); },
-                    [&] { write_out_others(context, order); }});
+  context.runner.run({[&] { last_commit = replace_data(context, backups, *source, order); },
+                      [&] { checkpoint_peers(context, order); }});
   if (!last_commit) return last_commit;
   if (auto done = remember_restores(context, backups, order, *source); !done)
     return std::unexpected(done.error());
@@ -216,17 +216,17 @@ model::Result<void> give_up(const Context& context, const model::Node& primary) 
 
 // While this record exists, nothing starts the server here, and only the restore may use the data
 // directory.
-model::Result<void> note_prepared(const Context& context, const model::GoingBack& state) {
+model::Result<void> note_prepared(const Context& context, const model::PendingRestore& state) {
   const nlohmann::json record{
       {"moment", state.moment}, {"ready", state.ready}, {"left", state.left}, {"of", state.of}};
   return context.store.write(kRecord, model::to_line(record));
 }
 
-std::optional<model::GoingBack> prepared(const Context& context) {
+std::optional<model::PendingRestore> prepared(const Context& context) {
   const auto text = context.store.read(kRecord);
   if (!text || !*text) return std::nullopt;
   const auto record = model::parse_json(**text);
-  return model::GoingBack{
+  return model::PendingRestore{
       .moment = model::field<std::string>(record, "moment", "an earlier moment"),
       .ready = model::field(record, "ready", false),
       .left = model::field<std::uint32_t>(record, "left", 0),
@@ -239,7 +239,7 @@ model::Result<void> forget_prepared(const Context& context) {
 }
 
 model::Result<void> note_given_up(const Context& context,
-                                  const std::vector<decide::GivenUp>& ways) {
+                                  const std::vector<decide::AbandonedTimeline>& ways) {
   const auto control = context.server.control_data(context.deadline);
   if (!control) return std::unexpected(control.error());
   const std::string file = context.cluster.postgresql.data_directory + "/pg_wal/" +

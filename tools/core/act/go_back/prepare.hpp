@@ -41,11 +41,11 @@ struct Order {
 [[nodiscard]] model::Result<void> give_up(const Context& context, const model::Node& primary);
 
 /// The restore that prepare() has finished or begun here. Empty if the data are the cluster's.
-[[nodiscard]] std::optional<model::GoingBack> prepared(const Context& context);
+[[nodiscard]] std::optional<model::PendingRestore> prepared(const Context& context);
 
 /// Writes the record that prepared() reads.
 [[nodiscard]] model::Result<void> note_prepared(const Context& context,
-                                                const model::GoingBack& state);
+                                                const model::PendingRestore& state);
 
 /// Removes that record and the private server's files.
 [[nodiscard]] model::Result<void> forget_prepared(const Context& context);
@@ -53,6 +53,6 @@ struct Order {
 /// Adds these abandoned timelines to the history file of the prepared data. The next timeline
 /// carries them into the backups, so they survive the loss of all nodes.
 [[nodiscard]] model::Result<void> note_given_up(const Context& context,
-                                                const std::vector<decide::GivenUp>& ways);
+                                                const std::vector<decide::AbandonedTimeline>& ways);
 
 }  // namespace pgmahout::act::go_back

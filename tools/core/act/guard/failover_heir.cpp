@@ -26,28 +26,29 @@ ports::Duration left_to_tolerate(const settings::Timers& timers) {
 
 }  // namespace
 
-FailoverHeir::FailoverHeir(const Context& context, const settings::Timers& timers)
+EarlyFailover::EarlyFailover(const Context& context, const settings::Timers& timers)
     : context_(context), patience_(left_to_tolerate(timers)) {}
 
-void FailoverHeir::look() {
+void EarlyFailover::look() {
   const auto gone = lost_hosts(context_);
   if (gone.empty()) {
     next_.reset();
     settled_.clear();
   }
   if (silent_.look(!gone.empty(), now()) < patience_ || gone.empty() || gone == settled_) return;
-  if (next_.is_due(now()) && is_heir(context_, gone) && is_leader_gone(gone)) replace_one_of(gone);
+  if (next_.is_due(now()) && is_next_leader(context_, gone) && is_leader_gone(gone))
+    replace_one_of(gone);
 }
 
-bool FailoverHeir::is_leader_gone(const std::set<int>& gone) const {
+bool EarlyFailover::is_leader_gone(const std::set<int>& gone) const {
   const auto watchdog = ask_watchdog(context_);
   if (!watchdog) return false;
   const auto* leader = leader_of(*watchdog, context_.cluster);
   return leader == nullptr || gone.contains(leader->id);
 }
 
-void FailoverHeir::replace_one_of(const std::set<int>& gone) {
-  const auto seen = look_around(context_, kToFindOut, gone);
+void EarlyFailover::replace_one_of(const std::set<int>& gone) {
+  const auto seen = poll_servers(context_, kToFindOut, gone);
   const bool nobody =
       std::ranges::none_of(seen.nodes, [](const auto& node) { return node.accepts_writes(); });
   if (!nobody) {

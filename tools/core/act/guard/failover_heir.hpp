@@ -13,9 +13,9 @@ namespace pgmahout::act {
 /// The guard of the next leader does what its Pgpool-II would do after the election, which takes
 /// three times as long. It is the same failover with the same locks and proofs, so the second
 /// caller finds it done.
-class FailoverHeir {
+class EarlyFailover {
  public:
-  FailoverHeir(const Context& context, const settings::Timers& timers);
+  EarlyFailover(const Context& context, const settings::Timers& timers);
 
   /// One poll. Blocks for the duration of a failover, if it starts one.
   void look();

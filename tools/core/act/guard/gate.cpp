@@ -47,7 +47,7 @@ model::NodeState ask_peer(const Context& context, const model::Node& node) {
 // are asked a second time.
 void ask_peers(const Context& context, decide::GateQuestion& question) {
   const auto ask_all = [&](const std::vector<const model::Node*>& nodes) {
-    return ports::at_once(context.crew, nodes,
+    return ports::at_once(context.runner, nodes,
                           [&](const model::Node* node) { return ask_peer(context, *node); });
   };
   std::vector<const model::Node*> answering;

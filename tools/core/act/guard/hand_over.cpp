@@ -15,7 +15,7 @@ constexpr ports::Duration kBeforeAskingAgain{200};
 
 }  // namespace
 
-void HandOver::look(const std::set<int>& silent) {
+void LostHostDetacher::look(const std::set<int>& silent) {
   std::erase_if(handed_over_, [&](int node) { return !silent.contains(node); });
   const auto now = context_.deadline.clock().now();
   if (std::ranges::includes(handed_over_, silent) || now < next_look_) return;
@@ -25,7 +25,7 @@ void HandOver::look(const std::set<int>& silent) {
     if (!handed_over_.contains(node)) hand_over(node);
 }
 
-void HandOver::hand_over(int node) {
+void LostHostDetacher::hand_over(int node) {
   const auto& name = context_.cluster.nodes.at(static_cast<std::size_t>(node)).name;
   context_.log.warn("the host of {} is unreachable: detaching it from Pgpool-II now", name);
   const auto told = pcp(within(context_, kToAsk), "pcp_detach_node", {"-n", std::to_string(node)});

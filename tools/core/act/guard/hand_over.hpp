@@ -10,9 +10,9 @@ namespace pgmahout::act {
 /// Votes of checks that fail while the watchdog has no leader are discarded, and as long as
 /// Pgpool-II shows an unreachable node as up, every new session waits for it
 /// (pool_connection_pool.c). The failover still decides whether a standby is promoted.
-class HandOver {
+class LostHostDetacher {
  public:
-  explicit HandOver(const Context& context) : context_(context) {}
+  explicit LostHostDetacher(const Context& context) : context_(context) {}
 
   /// Acts only on the watchdog leader.
   void look(const std::set<int>& silent);

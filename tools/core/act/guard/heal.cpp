@@ -22,37 +22,38 @@ constexpr ports::Duration kBetweenWays{2000};
 // Each poll uses its own logins and closes them: an open login proves nothing and costs the other
 // host a process.
 struct Ways {
-  WayWatch watch;
+  ReachabilityWatch watch;
   const NewShell& new_shell;
   void look() const { watch.look(*new_shell()); }
 };
 
 }  // namespace
 
-void watch_ways(const Context& context, const NewShell& new_shell) {
-  Ways ways{.watch = WayWatch(context), .new_shell = new_shell};
-  look_all_the_time(ways, context.deadline, kBetweenWays);
+void watch_reachability(const Context& context, const NewShell& new_shell) {
+  Ways ways{.watch = ReachabilityWatch(context), .new_shell = new_shell};
+  poll_until_stopped(ways, context.deadline, kBetweenWays);
 }
 
 // One thread per task: cloning a node takes hours, and the other nodes may need this one meanwhile.
 model::Result<void> heal(const Context& context, const NewShell& new_shell) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
-  SharedLook around(context);
-  Mender mender(context, around);
-  Retrier retrier(context, around);
-  Resync resync(context);
+  ClusterPoller around(context);
+  NodeRoleRepair node_role_repair(context, around);
+  LeaderRepair leader_repair(context, around);
+  PgpoolViewRepair resync(context);
   SessionWatch sessions(context);
-  FailoverHeir heir(context, *timers);
-  HealthCall health(context, around, *timers);
+  EarlyFailover heir(context, *timers);
+  HealthCheckTrigger health(context, around, *timers);
   context.log.info("looking after {}", context.self.name);
-  context.crew.run({[&] { look_all_the_time(mender, context.deadline, kBetweenLooks); },
-                    [&] { look_all_the_time(retrier, context.deadline, kBetweenLooks); },
-                    [&] { look_all_the_time(resync, context.deadline, kBetweenComparing); },
-                    [&] { look_all_the_time(sessions, context.deadline, kBetweenSessions); },
-                    [&] { look_all_the_time(heir, context.deadline, kBetweenLooksForHeir); },
-                    [&] { look_all_the_time(health, context.deadline, kBetweenLooks); },
-                    [&] { watch_ways(context, new_shell); }});
+  context.runner.run(
+      {[&] { poll_until_stopped(node_role_repair, context.deadline, kBetweenLooks); },
+       [&] { poll_until_stopped(leader_repair, context.deadline, kBetweenLooks); },
+       [&] { poll_until_stopped(resync, context.deadline, kBetweenComparing); },
+       [&] { poll_until_stopped(sessions, context.deadline, kBetweenSessions); },
+       [&] { poll_until_stopped(heir, context.deadline, kBetweenLooksForHeir); },
+       [&] { poll_until_stopped(health, context.deadline, kBetweenLooks); },
+       [&] { watch_reachability(context, new_shell); }});
   return {};
 }
 

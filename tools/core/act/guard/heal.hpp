@@ -10,7 +10,7 @@ namespace pgmahout::act {
 using NewShell = std::function<std::unique_ptr<ports::Shell>()>;
 
 /// Tests continuously whether this node can send orders to every other node.
-void watch_ways(const Context& context, const NewShell& new_shell);
+void watch_reachability(const Context& context, const NewShell& new_shell);
 
 /// The service pgmahout-heal. Until it is stopped, it
 /// - brings this node into its proper role, and attaches it to Pgpool-II again;

@@ -10,7 +10,7 @@ constexpr ports::Duration kMostBetweenChecks{600000};
 
 // Does not trigger again during a check: a check that is waiting between retries would retry
 // immediately. The pause grows for a node that stays down, since Pgpool-II knows about it.
-void HealthCall::look() {
+void HealthCheckTrigger::look() {
   const auto look = around_.recent(timers_.checked_after);
   const auto now = context_.deadline.clock().now();
   const ports::Duration check = timers_.checked_after + settings::tolerated_pause(timers_);

@@ -12,9 +12,9 @@ namespace pgmahout::act {
 /// Triggers a health check in the local Pgpool-II for a server that does not answer. Pgpool-II's
 /// own checks are infrequent, because each is a login. The votes of all Pgpool-IIs still decide
 /// whether the server is replaced.
-class HealthCall {
+class HealthCheckTrigger {
  public:
-  HealthCall(const Context& context, SharedLook& around, const settings::Timers& timers)
+  HealthCheckTrigger(const Context& context, ClusterPoller& around, const settings::Timers& timers)
       : context_(context), around_(around), timers_(timers) {}
 
   /// One poll. Takes at most as long as a server may be silent before it is checked.
@@ -27,7 +27,7 @@ class HealthCall {
   };
 
   const Context& context_;
-  SharedLook& around_;
+  ClusterPoller& around_;
   const settings::Timers timers_;
   std::map<int, Silence> silent_;  ///< by node
 };

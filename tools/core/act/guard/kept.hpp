@@ -14,7 +14,7 @@ namespace pgmahout::act {
 /// Caches the answer to a query that costs a process and lines in Pgpool-II's log each time. The
 /// answer is reused for `good_for`; errors are not cached.
 template <typename Answer>
-class Kept {
+class CachedAnswer {
  public:
   template <typename Ask>
   model::Result<Answer> get(ports::TimePoint now, ports::Duration good_for, Ask&& ask) {
@@ -36,7 +36,7 @@ class Kept {
 /// three seconds at most, because the loss of the last node is not written to that file
 /// (write_status_file in pgpool_main.c).
 template <typename Answer>
-class KeptBelief {
+class CachedPgpoolView {
  public:
   template <typename Ask>
   model::Result<Answer> get(ports::LocalPgpool& pgpool, ports::TimePoint now,
@@ -51,11 +51,11 @@ class KeptBelief {
   [[nodiscard]] const std::optional<Answer>& last() const { return kept_.last(); }
 
  private:
-  Kept<Answer> kept_;
+  CachedAnswer<Answer> kept_;
   std::optional<std::filesystem::file_time_type> change_;
 };
 
 /// How long a cached answer is used while the cluster is stable.
-inline constexpr ports::Duration kGoodWhileCalm{60000};
+inline constexpr ports::Duration kStableCacheLifetime{60000};
 
 }  // namespace pgmahout::act

@@ -20,7 +20,7 @@ struct Look {
 
 /// Shares that observation with the thread that sees the server exit. Clients are waiting then, and
 /// each query would cost a process.
-class LastLook {
+class LastObservation {
  public:
   void set(const Look& look) {
     const std::lock_guard lock(mutex_);

@@ -11,7 +11,7 @@ namespace pgmahout::act {
 
 namespace {
 
-using decide::WordOnNeighbour;
+using decide::NeighbourStep;
 
 constexpr ports::Duration kToMakeSure{500};
 constexpr ports::Duration kToTell{500};
@@ -41,17 +41,17 @@ ports::Duration tolerated_silence(const settings::Timers& timers) {
 
 }  // namespace
 
-LifeCheck::LifeCheck(const Context& context, const settings::Timers& timers, ports::Echo& echo)
+HostWatch::HostWatch(const Context& context, const settings::Timers& timers, ports::Echo& echo)
     : context_(context),
       patience_(tolerated_silence(timers)),
       echo_(echo),
       told_lost_(lost_hosts(context)) {}
 
-void LifeCheck::look() {
+void HostWatch::look() {
   for (const auto* node : peers(context_)) look_at(*node);
 }
 
-void LifeCheck::look_at(const model::Node& node) {
+void HostWatch::look_at(const model::Node& node) {
   if (echo_.heard(node.address)) heard_[node.id] = now();
   const auto called = echo_.call(node.address);
   if (called.has_value() != can_call_) {
@@ -63,27 +63,27 @@ void LifeCheck::look_at(const model::Node& node) {
   judge(node);
 }
 
-ports::Duration LifeCheck::silence_of(int node) const {
+ports::Duration HostWatch::silence_of(int node) const {
   const auto heard = heard_.find(node);
   if (heard == heard_.end()) return ports::Duration::zero();
   return std::chrono::duration_cast<ports::Duration>(now() - heard->second);
 }
 
-std::set<int> LifeCheck::silent_for(ports::Duration time) const {
+std::set<int> HostWatch::silent_for(ports::Duration time) const {
   std::set<int> silent;
   for (const int node : told_lost_)
     if (silence_of(node) >= time) silent.insert(node);
   return silent;
 }
 
-void LifeCheck::judge(const model::Node& node) {
+void HostWatch::judge(const model::Node& node) {
   const auto patience = patience_ - kToMakeSure + turn(context_, node);
-  const auto word = decide::word_on({.heard = heard_.contains(node.id),
-                                     .silent_ms = silence_of(node.id).count(),
-                                     .told_lost = told_lost_.contains(node.id)},
-                                    patience.count());
-  if (word == WordOnNeighbour::make_sure) give_up(node);
-  if (word == WordOnNeighbour::found) tell(node, true, node.name + " answers again");
+  const auto word = decide::neighbour_step({.heard = heard_.contains(node.id),
+                                            .silent_ms = silence_of(node.id).count(),
+                                            .told_lost = told_lost_.contains(node.id)},
+                                           patience.count());
+  if (word == NeighbourStep::make_sure) give_up(node);
+  if (word == NeighbourStep::found) tell(node, true, node.name + " answers again");
   if (told_lost_.contains(node.id))
     cut_off(node);
   else
@@ -91,7 +91,7 @@ void LifeCheck::judge(const model::Node& node) {
 }
 
 // A final check: after a pause of this whole machine, every other host seems to have been silent.
-void LifeCheck::give_up(const model::Node& node) {
+void HostWatch::give_up(const model::Node& node) {
   const auto answers = echo_.answers(node.address, context_.cluster.pgpool.watchdog_port,
                                      context_.deadline.within(kToMakeSure));
   if (context_.deadline.stopped()) return;
@@ -105,7 +105,7 @@ void LifeCheck::give_up(const model::Node& node) {
 // Repeated, because a session that began before Pgpool-II detached the node keeps connecting to it.
 // When the node returns, that session marks it as up without telling any other process
 // (new_connection in pool_connection_pool.c).
-void LifeCheck::cut_off(const model::Node& node) {
+void HostWatch::cut_off(const model::Node& node) {
   auto& next =
       cut_off_.try_emplace(node.id, kBeforeCuttingOffAgain, kLongestBeforeThat).first->second;
   if (!next.is_due(now())) return;
@@ -116,7 +116,7 @@ void LifeCheck::cut_off(const model::Node& node) {
 }
 
 // A stopped Pgpool-II needs no report: it finds out by itself when it starts.
-void LifeCheck::tell(const model::Node& node, bool alive, const std::string& message) {
+void HostWatch::tell(const model::Node& node, bool alive, const std::string& message) {
   const auto told = context_.watchdog.report({.node = node.id, .alive = alive, .message = message},
                                              context_.deadline.within(kToTell));
   if (told)

@@ -21,9 +21,9 @@ namespace pgmahout::act {
 /// waits a second, then stands for election and waits for all votes. A watchdog still in that first
 /// second does not vote (watchdog.c, WD_INITIALIZING), which costs the candidate four seconds.
 /// After those, a candidate of lower priority is rejected and the election starts over.
-class LifeCheck {
+class HostWatch {
  public:
-  LifeCheck(const Context& context, const settings::Timers& timers, ports::Echo& echo);
+  HostWatch(const Context& context, const settings::Timers& timers, ports::Echo& echo);
 
   /// Pings every other host and reads the replies since the last call. Blocks only for a final
   /// check of half a second before it declares a host lost.

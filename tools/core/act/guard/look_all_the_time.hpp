@@ -7,7 +7,7 @@ namespace pgmahout::act {
 /// Calls part.look() repeatedly, with a pause in between, until the deadline is over. There is no
 /// final call, since its queries would get no answer.
 template <typename Part>
-void look_all_the_time(Part& part, const ports::Deadline& deadline, ports::Duration pause) {
+void poll_until_stopped(Part& part, const ports::Deadline& deadline, ports::Duration pause) {
   while (!deadline.over()) {
     part.look();
     deadline.sleep(pause);

@@ -17,8 +17,8 @@ namespace pgmahout::act {
 
 namespace {
 
-using decide::MendAction;
 using decide::NamesAction;
+using decide::RepairAction;
 
 constexpr std::chrono::hours kLongestRejoin{24};
 // After a failover clients reconnect first: this host's Pgpool-II may be the one that serves them.
@@ -45,12 +45,12 @@ const model::Node* node_of(const model::Cluster& cluster, int id) {
   return found == cluster.nodes.end() ? nullptr : &*found;
 }
 
-bool is_at_home(const decide::MendDecision& decision) {
-  return decision.action == MendAction::lead || decision.action == MendAction::follow;
+bool is_at_home(const decide::RepairDecision& decision) {
+  return decision.action == RepairAction::lead || decision.action == RepairAction::follow;
 }
 
 // A fence that cannot be read counts as one.
-void add_fence(const Context& context, decide::MendQuestion& question) {
+void add_fence(const Context& context, decide::RepairQuestion& question) {
   const auto fence = read_fence(context);
   question.fenced = !fence || fence->has_value();
   question.held = fence && *fence && (*fence)->held;
@@ -71,54 +71,55 @@ int streaming_nodes(const model::Cluster& cluster, const ports::Rows& rows) {
 
 }  // namespace
 
-void Mender::look() {
+void NodeRoleRepair::look() {
   auto decision = decide_now();
   // The answers of one round can be seconds apart. Ask again before fencing, or the real primary,
   // which has the standbys and the rows, may be stopped.
-  if (decision.action == MendAction::fence) decision = decide_now();
+  if (decision.action == RepairAction::fence) decision = decide_now();
   // Cancelled queries look like unreachable nodes.
   if (context_.deadline.stopped()) return;
   tell(decision);
   const bool at_home = is_at_home(decision);
   const auto settled = settled_.look(at_home, now());
-  if (at_home) see_to_names(decision.action == MendAction::lead);
+  if (at_home) see_to_names(decision.action == RepairAction::lead);
   if (at_home) attach_self(settled, decision.primary);
-  if (decision.action == MendAction::follow) {
+  if (decision.action == RepairAction::follow) {
     drop_orphan_slots(settled);
     release_limits(settled);
   }
   // Failures while there was no primary say nothing about the next primary.
   if (decision.primary < 0) rejoin_.reset();
   const model::Node* primary = node_of(context_.cluster, decision.primary);
-  if (decision.action == MendAction::fence) fence_self(decision.reason);
-  const bool is_to_rejoin = decision.action == MendAction::rejoin && primary != nullptr;
+  if (decision.action == RepairAction::fence) fence_self(decision.reason);
+  const bool is_to_rejoin = decision.action == RepairAction::rejoin && primary != nullptr;
   const auto astray = astray_beside_primary_.look(is_to_rejoin, now());
   if (is_to_rejoin && (astray >= kBeforeRejoining || gave_way_to_restore(context_)))
     rejoin(*primary, decision);
   const bool leads = decision.primary == context_.self.id;
-  if (decision.action == MendAction::restart && (leads || stays_in_recovery()))
+  if (decision.action == RepairAction::restart && (leads || stays_in_recovery()))
     restart(decision.reason);
 }
 
-decide::MendDecision Mender::decide_now() {
-  decide::MendQuestion question{.seen = around_.anew().seen,
-                                .replication = context_.cluster.replication,
-                                .self = context_.self.id};
+decide::RepairDecision NodeRoleRepair::decide_now() {
+  decide::RepairQuestion question{.seen = around_.anew().seen,
+                                  .replication = context_.cluster.replication,
+                                  .self = context_.self.id};
   add_fence(context_, question);
   question.unheard = unheard_.look(question.seen, context_.self.id, now());
-  auto decision = decide::decide_mend(question);
+  auto decision = decide::decide_repair(question);
   const auto& self = question.seen.nodes.at(static_cast<std::size_t>(context_.self.id)).server;
   question.led = self && has_led(context_, *self);
   question.leaderless_ms = leaderless_.look(decision.primary < 0, now()).count();
   look_at_service();
   question.outside_ms = outside_.look(is_outside_, now()).count();
-  question.astray_ms = astray_.look(!is_at_home(decision) && decision.primary >= 0, now()).count();
-  return decide::decide_mend(question);
+  question.not_streaming_ms =
+      astray_.look(!is_at_home(decision) && decision.primary >= 0, now()).count();
+  return decide::decide_repair(question);
 }
 
 // After two simultaneous starts the server may run while its service counts as failed: systemd does
 // not adopt a process that it did not start.
-void Mender::look_at_service() {
+void NodeRoleRepair::look_at_service() {
   const auto postmaster = context_.server.postmaster();
   if (now() < next_look_at_service_ && postmaster == postmaster_) return;
   postmaster_ = postmaster;
@@ -129,21 +130,21 @@ void Mender::look_at_service() {
   next_look_at_service_ = now() + (is_good ? kGoodOfService : kBetweenAskingService);
 }
 
-void Mender::tell(const decide::MendDecision& decision) {
+void NodeRoleRepair::tell(const decide::RepairDecision& decision) {
   if (decision.reason == told_) return;
   told_ = decision.reason;
   context_.log.info("{}", decision.reason);
 }
 
 // Also on a standby: its synchronous_standby_names takes effect at promotion.
-void Mender::see_to_names(bool leads) {
+void NodeRoleRepair::see_to_names(bool leads) {
   if (!leads && now() < next_look_at_names_) return;
   next_look_at_names_ = now() + kBetweenNamesOfStandby;
   const auto done = put_names_right(leads);
   if (!done) context_.log.warn("synchronous names: {}", to_string(done.error()));
 }
 
-model::Result<decide::NamesQuestion> Mender::ask_names(bool leads) {
+model::Result<decide::NamesQuestion> NodeRoleRepair::ask_names(bool leads) {
   const Context bounded = within(around_.asking(), kToSetNames);
   const auto server = bounded.sql.connect(local_superuser(bounded), bounded.deadline);
   if (!server) return std::unexpected(server.error());
@@ -165,7 +166,7 @@ model::Result<decide::NamesQuestion> Mender::ask_names(bool leads) {
   return question;
 }
 
-model::Result<void> Mender::put_names_right(bool leads) {
+model::Result<void> NodeRoleRepair::put_names_right(bool leads) {
   const auto question = ask_names(leads);
   if (!question) return std::unexpected(question.error());
   const auto action = decide::decide_names(*question);
@@ -186,7 +187,7 @@ model::Result<void> Mender::put_names_right(bool leads) {
 }
 
 // An immediate stop: whatever directly connected clients still write will be discarded.
-void Mender::fence_self(const std::string& reason) {
+void NodeRoleRepair::fence_self(const std::string& reason) {
   const Journal journal(context_, "guard");
   journal.note({{"fenced", reason}});
   const auto done = fence(within(context_, kToFence), {.reason = reason, .operation = ""},
@@ -194,7 +195,7 @@ void Mender::fence_self(const std::string& reason) {
   if (!done) context_.log.error("not fenced yet: {}", to_string(done.error()));
 }
 
-void Mender::rejoin(const model::Node& primary, const decide::MendDecision& decision) {
+void NodeRoleRepair::rejoin(const model::Node& primary, const decide::RepairDecision& decision) {
   if (context_.cluster.rejoin == model::Rejoin::manual || !rejoin_.is_due(now())) return;
   const Context patient = within(context_, kLongestRejoin);
   const auto outcome =
@@ -212,13 +213,13 @@ void Mender::rejoin(const model::Node& primary, const decide::MendDecision& deci
 // Once a promotion has begun, no file shows it any more. But pg_wal_replay_resume(), otherwise a
 // no-op here, fails during a promotion (xlogfuncs.c). It also fails if the promotion has finished
 // since the last poll, when a restart would stop the new primary.
-bool Mender::stays_in_recovery() const {
+bool NodeRoleRepair::stays_in_recovery() const {
   return ports::query(context_.sql, local_superuser(context_),
                       {"SELECT pg_wal_replay_resume()", {}}, context_.deadline.within(kToAskItself))
       .has_value();
 }
 
-void Mender::restart(const std::string& reason) {
+void NodeRoleRepair::restart(const std::string& reason) {
   if (!restart_.is_due(now())) return;
   context_.log.warn("{}: restarting the server", reason);
   const Journal journal(context_, "guard");
@@ -233,7 +234,7 @@ void Mender::restart(const std::string& reason) {
 }
 
 // A former standby of this node may still have held its slot when this node became a standby.
-void Mender::drop_orphan_slots(ports::Duration settled) {
+void NodeRoleRepair::drop_orphan_slots(ports::Duration settled) {
   if (settled < kBeforeAttaching) return slots_.reset();
   if (!slots_.is_due(now())) return;
   slots_.failed(now());
@@ -241,7 +242,7 @@ void Mender::drop_orphan_slots(ports::Duration settled) {
     context_.log.warn("cannot drop the slots of other nodes: {}", to_string(done.error()));
 }
 
-void Mender::release_limits(ports::Duration settled) {
+void NodeRoleRepair::release_limits(ports::Duration settled) {
   if (settled < kBeforeAttaching) return;
   if (const auto done = release_standby_limits(within(context_, kToSetNames)); !done)
     context_.log.warn("cannot reset the limits taken over from the primary: {}",
@@ -250,22 +251,22 @@ void Mender::release_limits(ports::Duration settled) {
 
 // The primary must be attached first. After each attach Pgpool-II searches for the primary; if that
 // is shown as down, the search lasts search_primary_node_timeout and blocks all other attaches.
-bool Mender::pgpool_calls_down(int primary) const {
+bool NodeRoleRepair::pgpool_calls_down(int primary) const {
   const model::Node* node = node_of(context_.cluster, primary);
   const auto belief = node == nullptr ? std::unexpected(model::Error{})
-                                      : ask_belief(within(context_, kToAttach), *node);
+                                      : ask_backend_view(within(context_, kToAttach), *node);
   return belief && !belief->up;
 }
 
-void Mender::attach_self(ports::Duration settled, int primary) {
+void NodeRoleRepair::attach_self(ports::Duration settled, int primary) {
   const bool leads = primary == context_.self.id;
   const auto patience = leads ? kBeforeAttachingPrimary : kBeforeAttaching;
   if (settled < patience) return left_out_.restart();
   const Context bounded = within(context_, kToAttach);
   const bool calm = settled > kToCalmDown && belief_.last() && belief_.last()->up;
-  const auto good_for = calm ? kGoodWhileCalm : ports::Duration{0};
+  const auto good_for = calm ? kStableCacheLifetime : ports::Duration{0};
   const auto belief = belief_.get(context_.pgpool, now(), good_for,
-                                  [&] { return ask_belief(bounded, context_.self); });
+                                  [&] { return ask_backend_view(bounded, context_.self); });
   if (!belief) return;
   const auto left_out = left_out_.look(!belief->up, now());
   if (belief->up) return attach_.reset();

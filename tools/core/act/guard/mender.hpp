@@ -17,22 +17,23 @@ namespace pgmahout::act {
 
 /// Brings this node into its proper role and keeps it there: fences, rejoins, restarts or attaches
 /// it.
-class Mender {
+class NodeRoleRepair {
  public:
-  Mender(const Context& context, SharedLook& around) : context_(context), around_(around) {}
+  NodeRoleRepair(const Context& context, ClusterPoller& around)
+      : context_(context), around_(around) {}
 
   /// One poll and the resulting repair. A clone blocks until it is complete.
   void look();
 
  private:
-  [[nodiscard]] decide::MendDecision decide_now();
+  [[nodiscard]] decide::RepairDecision decide_now();
   void look_at_service();
-  void tell(const decide::MendDecision& decision);
+  void tell(const decide::RepairDecision& decision);
   void see_to_names(bool leads);
   [[nodiscard]] model::Result<decide::NamesQuestion> ask_names(bool leads);
   [[nodiscard]] model::Result<void> put_names_right(bool leads);
   void fence_self(const std::string& reason);
-  void rejoin(const model::Node& primary, const decide::MendDecision& decision);
+  void rejoin(const model::Node& primary, const decide::RepairDecision& decision);
   [[nodiscard]] bool stays_in_recovery() const;
   void restart(const std::string& reason);
   void attach_self(ports::Duration settled, int primary);
@@ -42,18 +43,18 @@ class Mender {
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   const Context& context_;
-  SharedLook& around_;
+  ClusterPoller& around_;
   std::string told_;
   Stopwatch astray_;
   Stopwatch leaderless_;
   Stopwatch outside_;
-  Unheard unheard_;
+  UnheardNodeTracker unheard_;
   bool is_outside_ = false;
   ports::TimePoint next_look_at_service_;
   std::optional<int> postmaster_;  ///< at the last check of the service
   Stopwatch settled_;
   Stopwatch left_out_;  ///< shown as down by Pgpool-II although it is in its proper role
-  KeptBelief<model::BackendBelief> belief_;
+  CachedPgpoolView<model::BackendView> belief_;
   Stopwatch short_of_standbys_;
   ports::TimePoint next_look_at_names_;
   Stopwatch astray_beside_primary_;

@@ -6,8 +6,9 @@ namespace pgmahout::act {
 
 // An observation expires after the pause that a failover tolerates: a server silent for longer is
 // about to be declared lost.
-std::optional<decide::Offer> own_offer(const Context& context, const LastLook& last_look,
-                                       std::string_view path, std::int64_t most_behind) {
+std::optional<decide::Offer> answer_health_check(const Context& context,
+                                                 const LastObservation& last_look,
+                                                 std::string_view path, std::int64_t most_behind) {
   const auto timers = settings::effective_timers(context.cluster);
   const auto patience = timers ? settings::tolerated_pause(*timers) : std::chrono::seconds{0};
   const auto look = last_look.get();

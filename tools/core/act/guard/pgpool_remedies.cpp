@@ -22,8 +22,8 @@ constexpr const char* kTryTurnToRestart = "SELECT pg_try_advisory_lock(x'7067706
 
 // Prefers a primary that is shown as down, as the status file may say after a restart: Pgpool-II
 // never checks it until it is attached. Otherwise picks a standby that is shown as up.
-const model::BackendBelief* to_attach(const model::Beliefs& beliefs, int primary_id) {
-  const auto primary = std::ranges::find(beliefs, primary_id, &model::BackendBelief::id);
+const model::BackendView* to_attach(const model::BackendViews& beliefs, int primary_id) {
+  const auto primary = std::ranges::find(beliefs, primary_id, &model::BackendView::id);
   if (primary != beliefs.end() && !primary->up) return &*primary;
   const auto standby = std::ranges::find_if(
       beliefs, [&](const auto& each) { return each.up && each.id != primary_id; });
@@ -45,7 +45,8 @@ std::unique_ptr<ports::SqlSession> take_turn(const Context& context,
 
 }  // namespace
 
-void attach_anew(const Context& context, int primary_id, const model::Beliefs& beliefs) {
+void force_pgpool_rescan(const Context& context, int primary_id,
+                         const model::BackendViews& beliefs) {
   const auto* chosen = to_attach(beliefs, primary_id);
   if (chosen == nullptr) return;
   const auto& node = context.cluster.nodes.at(static_cast<std::size_t>(chosen->id));
@@ -58,8 +59,8 @@ void attach_anew(const Context& context, int primary_id, const model::Beliefs& b
     context.log.warn("{}", to_string(done.error()));
 }
 
-bool start_pgpool_anew(const Context& context, const std::string& reason) {
-  const auto seen = look_around(context, kToLookAround);
+bool kill_and_restart_pgpool(const Context& context, const std::string& reason) {
+  const auto seen = poll_servers(context, kToLookAround);
   const bool failing_over = std::ranges::any_of(
       seen.nodes, [](const auto& node) { return node.server && node.server->in_turn; });
   const auto* primary = decide::present_primary(seen, context.cluster.replication);

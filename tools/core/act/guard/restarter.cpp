@@ -44,7 +44,7 @@ bool has_room(const Context& context, const model::ControlData& control) {
 
 }  // namespace
 
-void Restarter::look() {
+void CrashWatch::look() {
   if (context_.server.postmaster()) {
     handed_over_.reset();
     ended_ = false;
@@ -64,14 +64,14 @@ void Restarter::look() {
 
 // Asks systemd in advance, while the server runs, because the answer costs a process. Retries,
 // since the unit may still be starting when the postmaster exists.
-void Restarter::learn_last_start() {
+void CrashWatch::learn_last_start() {
   if (last_start_ || now() < next_question_of_start_) return;
   next_question_of_start_ = now() + kBetweenQuestionsOfStart;
   const Context bounded = within(context_, kToAskSystemd);
   last_start_ = bounded.server.last_start(bounded.deadline);
 }
 
-std::optional<decide::CrashQuestion> Restarter::question() {
+std::optional<decide::CrashQuestion> CrashWatch::question() {
   const Context bounded = within(context_, kToAskSystemd);
   const auto service = bounded.server.service_state(bounded.deadline);
   const bool changing = !service || *service == model::ServiceState::running ||
@@ -98,7 +98,7 @@ std::optional<decide::CrashQuestion> Restarter::question() {
 }
 
 // The restart time is estimated as the duration of the last start plus the time to replay WAL.
-void Restarter::ask_what_is_left(const Context& bounded, decide::CrashQuestion& question) {
+void CrashWatch::ask_what_is_left(const Context& bounded, decide::CrashQuestion& question) {
   const auto control = bounded.server.control_data(bounded.deadline);
   to_replay_ = control ? bytes_to_replay(bounded, *control) : 0;
   question.was_primary = control && is_noted_as_primary(bounded, *control);
@@ -108,24 +108,24 @@ void Restarter::ask_what_is_left(const Context& bounded, decide::CrashQuestion& 
   question.replaceable = decide::takeover_may_be_quicker(question) && is_replaceable();
 }
 
-ports::Duration Restarter::time_to_restart(const Context& bounded) const {
+ports::Duration CrashWatch::time_to_restart(const Context& bounded) const {
   const auto took = last_start_ ? last_start_ : bounded.server.last_start(bounded.deadline);
   return took.value_or(ports::Duration{0}) + time_to_replay(bounded, to_replay_);
 }
 
-bool Restarter::had_time_to_be_replaced() const {
+bool CrashWatch::had_time_to_be_replaced() const {
   const bool quickly = context_.cluster.restart == model::Restart::quickest;
   return handed_over_ && now() - *handed_over_ > (quickly ? kToBeReplacedQuickly : kToBeReplaced);
 }
 
-bool Restarter::may_be_replaced() const {
+bool CrashWatch::may_be_replaced() const {
   const auto& replication = context_.cluster.replication;
   return replication.synchronous != model::Synchronous::off &&
          replication.durability == model::Durability::required && !is_paused(context_);
 }
 
 // Judged by the standbys' replies up to the moment the server exited.
-bool Restarter::was_replaceable() const {
+bool CrashWatch::was_replaceable() const {
   const auto last = last_look_.get();
   const auto others = static_cast<int>(context_.cluster.nodes.size()) - 1;
   return last.is_primary && now() - last.when < kGoodOfLastLook &&
@@ -133,14 +133,14 @@ bool Restarter::was_replaceable() const {
          may_be_replaced();
 }
 
-bool Restarter::is_replaceable() const {
+bool CrashWatch::is_replaceable() const {
   if (!may_be_replaced()) return false;
   const auto& replication = context_.cluster.replication;
-  return !decide::too_few_standbys(look_around(context_, kToFindStandbys), context_.self.id,
+  return !decide::too_few_standbys(poll_servers(context_, kToFindStandbys), context_.self.id,
                                    replication);
 }
 
-void Restarter::act_on(const decide::CrashDecision& decision, bool may_be_quicker_elsewhere) {
+void CrashWatch::act_on(const decide::CrashDecision& decision, bool may_be_quicker_elsewhere) {
   if (decision.action == CrashAction::start) {
     context_.log.warn("{}: starting the server", decision.reason);
     start(may_be_quicker_elsewhere);
@@ -150,7 +150,7 @@ void Restarter::act_on(const decide::CrashDecision& decision, bool may_be_quicke
   }
 }
 
-void Restarter::start(bool may_be_quicker_elsewhere) {
+void CrashWatch::start(bool may_be_quicker_elsewhere) {
   const auto patience = may_be_quicker_elsewhere ? kToComeUpQuickly : kToComeUp;
   const auto done = context_.server.start(context_.deadline.within(patience));
   const bool runs = context_.server.postmaster().has_value();
@@ -180,7 +180,7 @@ void Restarter::start(bool may_be_quicker_elsewhere) {
 }
 
 // The watchdog needs no votes for a node that is detached on purpose.
-void Restarter::hand_over() {
+void CrashWatch::hand_over() {
   handed_over_ = now();
   const auto told = pcp(context_, "pcp_detach_node", {"-n", std::to_string(context_.self.id)});
   if (told) return;

@@ -10,9 +10,9 @@
 namespace pgmahout::act {
 
 /// Restarts a crashed local server, or has it replaced, without waiting for health checks.
-class Restarter {
+class CrashWatch {
  public:
-  Restarter(const Context& context, const LastLook& last_look)
+  CrashWatch(const Context& context, const LastObservation& last_look)
       : context_(context), last_look_(last_look) {}
 
   /// One poll. Costs next to nothing while the server runs.
@@ -33,7 +33,7 @@ class Restarter {
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   const Context& context_;
-  const LastLook& last_look_;
+  const LastObservation& last_look_;
   ports::TimePoint next_look_;
   ports::TimePoint next_question_of_start_;
   std::optional<ports::Duration> last_start_;  ///< duration of the server's last start

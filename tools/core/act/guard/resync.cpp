@@ -17,27 +17,27 @@ constexpr ports::Duration kBeforeStartingAnew{15000};
 
 }  // namespace
 
-void Resync::look() {
+void PgpoolViewRepair::look() {
   if (now() < next_look_) return;
   const bool disagrees = disagrees_with_leader();
   if (!disagrees) next_look_ = now() + kGoodWhileAgreeing;
   if (disagreeing_.look(disagrees, now()) < kBeforeStartingAnew) return;
   disagreeing_.restart();
   if (!restart_.is_due(now())) return;
-  if (start_pgpool_anew(context_, "Pgpool-II's view of the nodes differs from the leader's"))
+  if (kill_and_restart_pgpool(context_, "Pgpool-II's view of the nodes differs from the leader's"))
     restart_.failed(now());
 }
 
 // No answer is not a disagreement: either Pgpool-II may be in the middle of a failover.
-bool Resync::disagrees_with_leader() const {
+bool PgpoolViewRepair::disagrees_with_leader() const {
   const Context bounded = within(context_, kToAskBoth);
   const auto watchdog = ask_watchdog(bounded);
   if (!watchdog || watchdog->leader || !watchdog->quorum) return false;
   const auto others = peers(bounded);
   const auto leader = std::ranges::find(others, watchdog->leader_host, &model::Node::address);
   if (leader == others.end()) return false;
-  const auto here = ask_beliefs(bounded);
-  const auto there = ask_beliefs_of(bounded, **leader);
+  const auto here = ask_pgpool_view(bounded);
+  const auto there = ask_pgpool_view_of(bounded, **leader);
   return here && there && *here != *there;
 }
 

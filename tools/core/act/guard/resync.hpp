@@ -9,9 +9,9 @@ namespace pgmahout::act {
 /// Restarts a Pgpool-II whose view of the nodes keeps differing from the leader's. Pgpool-II copies
 /// the leader's view after a failover and when it joins, and this one has missed that. It is not
 /// the leader, so it holds no virtual IP.
-class Resync {
+class PgpoolViewRepair {
  public:
-  explicit Resync(const Context& context) : context_(context) {}
+  explicit PgpoolViewRepair(const Context& context) : context_(context) {}
 
   void look();
 

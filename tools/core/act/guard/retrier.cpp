@@ -22,7 +22,7 @@ constexpr ports::Duration kBeforeRetrying{15000};
 constexpr ports::Duration kBeforeReminding{5000};
 constexpr int kMostReminders = 1;
 // Longer than the standby's own guard waits before attaching it, plus its wait for Pgpool-II.
-constexpr ports::Duration kToBeTakenIn{15000};
+constexpr ports::Duration kStandbyAttachGrace{15000};
 constexpr ports::Duration kToTakeIn{6000};
 // Longer than the outage while a network switch learns where a host is.
 constexpr ports::Duration kBeforeYielding{5000};
@@ -36,7 +36,7 @@ std::set<int> who_answers(const model::Observation& seen) {
 
 // With two primaries on one timeline either will do: only the user can say which is right.
 bool knows_a_primary(const model::Observation& seen, const model::Replication& replication,
-                     const model::Beliefs& beliefs) {
+                     const model::BackendViews& beliefs) {
   return std::ranges::any_of(beliefs, [&](const auto& backend) {
     const auto node = std::ranges::find(seen.nodes, backend.id, &model::NodeState::id);
     return backend.primary && backend.up && node != seen.nodes.end() &&
@@ -46,7 +46,7 @@ bool knows_a_primary(const model::Observation& seen, const model::Replication& r
 
 // A standby that streams from the primary although Pgpool-II shows it as down.
 const model::Node* left_out(const Context& context, const model::Observation& seen,
-                            const model::NodeState* primary, const model::Beliefs& beliefs) {
+                            const model::NodeState* primary, const model::BackendViews& beliefs) {
   const auto streams = [&](const model::NodeState& node) {
     return primary != nullptr && node.is_standby() && node.server->receiving &&
            node.server->sender == primary->name;
@@ -61,7 +61,7 @@ const model::Node* left_out(const Context& context, const model::Observation& se
 
 }  // namespace
 
-void Retrier::look() {
+void LeaderRepair::look() {
   const auto watchdog = ask_watchdog(within(context_, kToAskPgpool));
   pcp_watch_.look(talks());
   if (!watchdog || !watchdog->leader || !watchdog->quorum) {
@@ -91,15 +91,15 @@ void Retrier::look() {
 }
 
 // Whether Pgpool-II answers PCP. The watchdog may still answer when PCP does not.
-bool Retrier::talks() {
+bool LeaderRepair::talks() {
   if (!context_.pgpool.runs()) return true;
-  const auto ask = [&] { return ask_belief(within(context_, kToAskPgpool), context_.self); };
-  return own_belief_.get(context_.pgpool, now(), kGoodWhileCalm, ask).has_value();
+  const auto ask = [&] { return ask_backend_view(within(context_, kToAskPgpool), context_.self); };
+  return own_belief_.get(context_.pgpool, now(), kStableCacheLifetime, ask).has_value();
 }
 
 // No standby is promoted while a witness hears the primary, and clients connect to this host, so
 // only another leader helps them. Pgpool-II elects it by its own rules.
-void Retrier::yield(const model::Observation& seen) {
+void LeaderRepair::yield(const model::Observation& seen) {
   const auto timers = settings::effective_timers(context_.cluster);
   if (!timers) return;
   const auto heard = decide::heard_elsewhere(seen, settings::witness_age(*timers).count());
@@ -107,12 +107,12 @@ void Retrier::yield(const model::Observation& seen) {
   if (!heard || since < kBeforeYielding || !yield_.is_due(now())) return;
   const auto reason = heard->silent->name + " does not answer here, and " + heard->witness->name +
                       " hears it: this host must give up leadership";
-  if (start_pgpool_anew(context_, reason)) yield_.failed(now());
+  if (kill_and_restart_pgpool(context_, reason)) yield_.failed(now());
 }
 
 // Retries immediately when the set of answering nodes changes: a returning node may be what was
 // missing.
-void Retrier::retry(const model::Observation& seen) {
+void LeaderRepair::retry(const model::Observation& seen) {
   const auto answering = who_answers(seen);
   if (answering == answered_ && !retry_.is_due(now())) return;
   answered_ = answering;
@@ -131,10 +131,10 @@ void Retrier::retry(const model::Observation& seen) {
 
 // Pgpool-II searches for the primary only when a node is attached. If its main process hangs, even
 // that does not help, and it is restarted.
-void Retrier::remind(const model::Observation& seen) {
+void LeaderRepair::remind(const model::Observation& seen) {
   const auto beliefs =
-      beliefs_.get(context_.pgpool, now(), calm_ ? kGoodWhileCalm : ports::Duration{0},
-                   [&] { return ask_beliefs(within(context_, kToAskPgpool)); });
+      beliefs_.get(context_.pgpool, now(), calm_ ? kStableCacheLifetime : ports::Duration{0},
+                   [&] { return ask_pgpool_view(within(context_, kToAskPgpool)); });
   calm_ = false;
   if (!beliefs) return forgotten_.restart();
   const auto* primary = decide::present_primary(seen, context_.cluster.replication);
@@ -147,22 +147,22 @@ void Retrier::remind(const model::Observation& seen) {
   if (forgotten_.look(!knows, now()) < kBeforeReminding) return;
   forgotten_.restart();
   context_.log.warn("Pgpool-II does not know that {} is primary", primary->name);
-  if (++reminders_ <= kMostReminders) return attach_anew(context_, primary->id, *beliefs);
+  if (++reminders_ <= kMostReminders) return force_pgpool_rescan(context_, primary->id, *beliefs);
   reminders_ = 0;
-  (void)start_pgpool_anew(context_, "Pgpool-II did not find the primary");
+  (void)kill_and_restart_pgpool(context_, "Pgpool-II did not find the primary");
 }
 
 // A streaming standby is normally attached by its own guard. If that fails for this long, and from
 // here too, Pgpool-II's main process hangs and serves no clients either. Its internal failover then
 // waits for a lock that an earlier leader never released (find_primary_node_repeatedly() in
 // pgpool_main.c).
-void Retrier::take_in(const model::Node* left_out) {
-  if (left_out_.look(left_out != nullptr, now()) < kToBeTakenIn) return;
+void LeaderRepair::take_in(const model::Node* left_out) {
+  if (left_out_.look(left_out != nullptr, now()) < kStandbyAttachGrace) return;
   left_out_.restart();
   const auto attached = attach(within(context_, kToTakeIn), *left_out);
   if (attached) return;
   context_.log.error("{}", to_string(attached.error()));
-  (void)start_pgpool_anew(context_, "Pgpool-II does not attach a streaming standby");
+  (void)kill_and_restart_pgpool(context_, "Pgpool-II does not attach a streaming standby");
 }
 
 }  // namespace pgmahout::act

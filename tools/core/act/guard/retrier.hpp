@@ -21,9 +21,9 @@ namespace pgmahout::act {
 /// - gives up leadership if only this host is cut off from the primary, because clients connect
 /// through the leader. On every node it also runs the check for a Pgpool-II that does not answer
 /// PCP.
-class Retrier {
+class LeaderRepair {
  public:
-  Retrier(const Context& context, SharedLook& around)
+  LeaderRepair(const Context& context, ClusterPoller& around)
       : context_(context), around_(around), pcp_watch_(context) {}
 
   void look();
@@ -37,10 +37,10 @@ class Retrier {
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   const Context& context_;
-  SharedLook& around_;
+  ClusterPoller& around_;
   PcpWatch pcp_watch_;
-  KeptBelief<model::BackendBelief> own_belief_;
-  KeptBelief<model::Beliefs> beliefs_;
+  CachedPgpoolView<model::BackendView> own_belief_;
+  CachedPgpoolView<model::BackendViews> beliefs_;
   bool calm_ = false;        ///< all was well at the last poll
   std::set<int> answering_;  ///< nodes that answered at the last poll
   Stopwatch without_primary_;

@@ -73,20 +73,20 @@ bool SessionWatch::miscounts() const {
 }
 
 void SessionWatch::count_anew() {
-  const auto seen = look_around(context_);
+  const auto seen = poll_servers(context_);
   const auto* primary = decide::present_primary(seen, context_.cluster.replication);
-  const auto beliefs = ask_beliefs(within(context_, kToAskIt));
+  const auto beliefs = ask_pgpool_view(within(context_, kToAskIt));
   if (primary == nullptr || !beliefs) return;
   if (was_told_) {
-    (void)start_pgpool_anew(context_,
-                            "Pgpool-II terminates every session, and attaching did not help");
+    (void)kill_and_restart_pgpool(context_,
+                                  "Pgpool-II terminates every session, and attaching did not help");
     return;
   }
   was_told_ = true;
   context_.log.error(
       "Pgpool-II terminates every session because it has miscounted its nodes: reattaching a "
       "standby to make it recount");
-  attach_anew(context_, primary->id, *beliefs);
+  force_pgpool_rescan(context_, primary->id, *beliefs);
 }
 
 }  // namespace pgmahout::act

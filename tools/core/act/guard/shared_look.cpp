@@ -12,15 +12,15 @@ constexpr ports::Duration kRecent{1500};
 }  // namespace
 
 // Polls without holding the mutex: a silent server must not block the other tasks.
-SharedLook::Look SharedLook::anew(ports::Duration patience) {
+ClusterPoller::Look ClusterPoller::anew(ports::Duration patience) {
   const auto begun = asking_.deadline.clock().now();
-  Look look{.seen = look_around(asking_, patience), .begun = begun};
+  Look look{.seen = poll_servers(asking_, patience), .begun = begun};
   const std::lock_guard lock(mutex_);
   if (!last_ || last_->begun < begun) last_ = look;
   return look;
 }
 
-SharedLook::Look SharedLook::recent(ports::Duration patience) {
+ClusterPoller::Look ClusterPoller::recent(ports::Duration patience) {
   {
     const std::lock_guard lock(mutex_);
     if (last_ && asking_.deadline.clock().now() - last_->begun < kRecent) return *last_;

@@ -11,15 +11,15 @@ namespace pgmahout::act {
 
 /// Polls the servers of all nodes on behalf of all tasks of a guard. A task that asks shortly after
 /// another gets the cached result.
-class SharedLook {
+class ClusterPoller {
  public:
   struct Look {
     model::Observation seen;
     ports::TimePoint begun;
   };
 
-  explicit SharedLook(const Context& context)
-      : sessions_(context.sql), asking_(by_way_of(context, sessions_)) {}
+  explicit ClusterPoller(const Context& context)
+      : sessions_(context.sql), asking_(with_sql_port(context, sessions_)) {}
 
   /// Polls all servers now. Waits the full `patience` for a server that does not answer.
   [[nodiscard]] Look anew(ports::Duration patience = ports::Duration{2000});
@@ -30,7 +30,7 @@ class SharedLook {
   [[nodiscard]] const Context& asking() const { return asking_; }
 
  private:
-  ports::KeptSessions sessions_;
+  ports::SessionPool sessions_;
   const Context asking_;
   std::mutex mutex_;
   std::optional<Look> last_;

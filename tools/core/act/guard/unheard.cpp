@@ -12,7 +12,8 @@ constexpr ports::Duration kForItsServer{10000};
 
 }  // namespace
 
-std::string Unheard::look(const model::Observation& seen, int self, ports::TimePoint now) {
+std::string UnheardNodeTracker::look(const model::Observation& seen, int self,
+                                     ports::TimePoint now) {
   auto silent = observe::out_of_reach(seen);
   const auto answered_for = all_hosts_answer_.look(silent.empty(), now);
   if (!silent.empty() || answered_for >= kForItsServer) return silent;

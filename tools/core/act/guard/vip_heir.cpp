@@ -11,7 +11,7 @@ constexpr ports::Duration kBeforeAskingAgain{200};
 
 }  // namespace
 
-void VipHeir::look(const std::set<int>& silent) {
+void EarlyVipTakeover::look(const std::set<int>& silent) {
   const auto now = context_.deadline.clock().now();
   if (silent == settled_ || now < next_look_) return;
   next_look_ = now + kBeforeAskingAgain;

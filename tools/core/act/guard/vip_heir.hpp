@@ -8,9 +8,9 @@ namespace pgmahout::act {
 
 /// Takes the virtual IP over from an unreachable leader, before the watchdogs have elected a new
 /// one.
-class VipHeir {
+class EarlyVipTakeover {
  public:
-  explicit VipHeir(const Context& context) : context_(context) {}
+  explicit EarlyVipTakeover(const Context& context) : context_(context) {}
 
   /// Call at every poll with the unreachable nodes. Takes a second when it takes the address.
   void look(const std::set<int>& silent);

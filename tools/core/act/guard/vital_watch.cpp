@@ -33,14 +33,14 @@ ports::Duration since(ports::TimePoint then, ports::TimePoint now) {
 }  // namespace
 
 /// The server's answer. It has no state if the server answered with an error.
-struct VitalWatch::Answer {
+struct ServerWatch::Answer {
   std::optional<model::ServerState> state;
   std::map<std::string, std::string> replies;  ///< of its standbys
   bool commits_alone = true;                   ///< it waits for no standby
 };
 
-VitalWatch::VitalWatch(const Context& context, const settings::Timers& timers, LastLook& last_look,
-                       HasQuorum quorum)
+ServerWatch::ServerWatch(const Context& context, const settings::Timers& timers,
+                         LastObservation& last_look, HasQuorum quorum)
     : context_(context),
       last_look_(last_look),
       has_quorum_(std::move(quorum)),
@@ -58,13 +58,13 @@ VitalWatch::VitalWatch(const Context& context, const settings::Timers& timers, L
   was_primary_ = control && is_noted_as_primary(context, *control);
 }
 
-void VitalWatch::forget() {
+void ServerWatch::forget() {
   answered_ = safe_ = now();
   was_primary_ = is_accepted_ = receives_ = false;
   replies_.clear();
 }
 
-void VitalWatch::look() {
+void ServerWatch::look() {
   const auto postmaster = context_.server.postmaster();
   if (!postmaster) {
     is_found_ = false;
@@ -81,7 +81,7 @@ void VitalWatch::look() {
 
 // A streaming standby is polled less often: nothing changes until it loses its primary or is
 // promoted.
-bool VitalWatch::is_at_rest() const {
+bool ServerWatch::is_at_rest() const {
   return receives_ && since(answered_, now()) < kRestOfStandby &&
          context_.server.has_standby_signal();
 }
@@ -90,7 +90,7 @@ bool VitalWatch::is_at_rest() const {
 // server a process, so it happens only periodically, promptly when the kernel shows the postmaster
 // as blocked, and at every poll while logins fail. "Starting up" and "too many clients" count as
 // signs of life.
-std::optional<VitalWatch::Answer> VitalWatch::ask(const Context& bounded) {
+std::optional<ServerWatch::Answer> ServerWatch::ask(const Context& bounded) {
   Answer answer;
   const auto pause = context_.server.is_held() ? kBetweenLoginsInVain : kBetweenLogins;
   if (since(last_login_, now()) >= pause) {
@@ -119,7 +119,7 @@ std::optional<VitalWatch::Answer> VitalWatch::ask(const Context& bounded) {
   return answer;
 }
 
-void VitalWatch::take_in(const Context& bounded, const Answer& answer) {
+void ServerWatch::take_in(const Context& bounded, const Answer& answer) {
   answered_ = now();
   if (!answer.state) return;
   const auto& state = *answer.state;
@@ -152,7 +152,7 @@ void VitalWatch::take_in(const Context& bounded, const Answer& answer) {
 }
 
 // The time never moves backwards: a clock adjustment makes the last message look older than it is.
-void VitalWatch::note_heard(const model::ServerState& standby) {
+void ServerWatch::note_heard(const model::ServerState& standby) {
   const auto uptime = context_.deadline.clock().uptime();
   if (standby.heard_ms_ago)
     heard_ = std::max(heard_, uptime - ports::Duration{*standby.heard_ms_ago});
@@ -163,7 +163,7 @@ void VitalWatch::note_heard(const model::ServerState& standby) {
   if (!done) context_.log.debug("{}", to_string(done.error()));
 }
 
-void VitalWatch::hear(const Answer& answer) {
+void ServerWatch::hear(const Answer& answer) {
   is_found_ = is_found_ || answer.commits_alone || !answer.replies.empty();
   std::erase_if(replies_, [&](const auto& old) { return !answer.replies.contains(old.first); });
   for (const auto& [name, time] : answer.replies) {
@@ -172,7 +172,7 @@ void VitalWatch::hear(const Answer& answer) {
   }
 }
 
-int VitalWatch::standbys_heard() const {
+int ServerWatch::standbys_heard() const {
   return static_cast<int>(std::ranges::count_if(peers(context_), [&](const model::Node* node) {
     const auto reply = replies_.find(node->name);
     return reply != replies_.end() && since(reply->second.heard, now()) < kHeard;
@@ -181,7 +181,7 @@ int VitalWatch::standbys_heard() const {
 
 // Asks the watchdog only if the standbys' replies do not suffice, because that costs a process each
 // time.
-decide::Contact VitalWatch::contact(const Context& bounded) const {
+decide::Contact ServerWatch::contact(const Context& bounded) const {
   decide::Contact contact{.standbys_heard = standbys_heard(),
                           .other_nodes = static_cast<int>(peers(bounded).size())};
   if (!decide::standbys_suffice(contact, context_.cluster.replication))
@@ -189,14 +189,14 @@ decide::Contact VitalWatch::contact(const Context& bounded) const {
   return contact;
 }
 
-decide::VitalSigns VitalWatch::signs() const {
+decide::VitalSigns ServerWatch::signs() const {
   return {.silent_ms = since(answered_, now()).count(),
           .isolated_ms = since(safe_, now()).count(),
           .was_primary = was_primary_,
           .found = is_found_};
 }
 
-void VitalWatch::act_on(const decide::VitalDecision& decision) {
+void ServerWatch::act_on(const decide::VitalDecision& decision) {
   if (decision.action == decide::VitalAction::nothing) return;
   const Context bounded = within(context_, stop_bound_);
   const Journal journal(context_, "guard");

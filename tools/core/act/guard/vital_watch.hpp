@@ -16,13 +16,13 @@ namespace pgmahout::act {
 
 /// Watches the running local server and records when it is primary. Stops a primary that is cut off
 /// and may be replaced, or whose postmaster is alive but does not answer.
-class VitalWatch {
+class ServerWatch {
  public:
   /// Whether the cluster manager still backs this node.
   using HasQuorum = std::function<bool(const Context&)>;
 
-  VitalWatch(const Context& context, const settings::Timers& timers, LastLook& last_look,
-             HasQuorum quorum = has_quorum);
+  ServerWatch(const Context& context, const settings::Timers& timers, LastObservation& last_look,
+              HasQuorum quorum = has_quorum);
 
   /// One poll. Takes a second at most, unless it stops the server.
   void look();
@@ -47,11 +47,11 @@ class VitalWatch {
   };
 
   const Context& context_;
-  LastLook& last_look_;
+  LastObservation& last_look_;
   HasQuorum has_quorum_;
   /// False: the manager decides how a stopped server starts, and needs no record.
   bool has_own_gate_;
-  ports::KeptSessions sessions_;
+  ports::SessionPool sessions_;
   ports::TimePoint last_login_;
   decide::Patience patience_;
   ports::Duration stop_bound_;

@@ -24,38 +24,38 @@ bool numbers_nodes(const model::Cluster& cluster) {
 
 void watch_others(const Context& context, const settings::Timers& timers, ports::Echo& echo) {
   struct {
-    LifeCheck life_check;
-    VipHeir heir;
-    HandOver hand_over;
+    HostWatch host_watch;
+    EarlyVipTakeover heir;
+    LostHostDetacher hand_over;
     ports::Duration tolerated;
     void look() {
-      life_check.look();
-      heir.look(life_check.silent_for(ports::Duration{0}));
-      hand_over.look(life_check.silent_for(tolerated));
+      host_watch.look();
+      heir.look(host_watch.silent_for(ports::Duration{0}));
+      hand_over.look(host_watch.silent_for(tolerated));
     }
-  } others{.life_check = LifeCheck(context, timers, echo),
-           .heir = VipHeir(context),
-           .hand_over = HandOver(context),
+  } others{.host_watch = HostWatch(context, timers, echo),
+           .heir = EarlyVipTakeover(context),
+           .hand_over = LostHostDetacher(context),
            .tolerated = settings::tolerated_pause(timers)};
-  look_all_the_time(others, context.deadline, kCallOthers);
+  poll_until_stopped(others, context.deadline, kCallOthers);
 }
 
 }  // namespace
 
 // One thread per task: a query to a hung server must not delay noticing its exit.
-model::Result<void> watch(const Context& context, ports::Echo& echo, LastLook& last_look) {
+model::Result<void> watch(const Context& context, ports::Echo& echo, LastObservation& last_look) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
-  Restarter restarter(context, last_look);
-  VitalWatch vital(context, *timers, last_look);
+  CrashWatch crash_watch(context, last_look);
+  ServerWatch vital(context, *timers, last_look);
   VipWatch vip(context);
   context.log.info("watching {}", context.layout.postgresql_service);
-  context.crew.run({[&] { look_all_the_time(restarter, context.deadline, kLookForLife); },
-                    [&] { look_all_the_time(vital, context.deadline, kLookForContact); },
-                    [&] { look_all_the_time(vip, context.deadline, kLookForVip); },
-                    [&] {
-                      if (numbers_nodes(context.cluster)) watch_others(context, *timers, echo);
-                    }});
+  context.runner.run({[&] { poll_until_stopped(crash_watch, context.deadline, kLookForLife); },
+                      [&] { poll_until_stopped(vital, context.deadline, kLookForContact); },
+                      [&] { poll_until_stopped(vip, context.deadline, kLookForVip); },
+                      [&] {
+                        if (numbers_nodes(context.cluster)) watch_others(context, *timers, echo);
+                      }});
   return {};
 }
 

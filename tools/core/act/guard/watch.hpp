@@ -12,6 +12,6 @@ namespace pgmahout::act {
 /// - pings the other hosts and reports unreachable ones to the local watchdog.
 /// `last_look` always holds its latest observation of the server.
 [[nodiscard]] model::Result<void> watch(const Context& context, ports::Echo& echo,
-                                        LastLook& last_look);
+                                        LastObservation& last_look);
 
 }  // namespace pgmahout::act

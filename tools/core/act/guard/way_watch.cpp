@@ -30,7 +30,7 @@ const model::Way* like(const std::vector<model::Way>& ways, const std::string& t
 
 }  // namespace
 
-void WayWatch::look(ports::Shell& shell) const {
+void ReachabilityWatch::look(ports::Shell& shell) const {
   const auto noted = noted_ways(context_);
   auto ways = try_all(shell, noted);
   const auto is_news = [&](const model::Way& way) {
@@ -42,20 +42,21 @@ void WayWatch::look(ports::Shell& shell) const {
     for (auto& way : ways)
       if (is_news(way)) {
         const auto& node = *context_.cluster.find(way.to);
-        way = way.by == "ssh" ? try_order(context_, shell, node) : try_question(context_, node);
+        way = way.by == "ssh" ? test_agent_login(context_, shell, node)
+                              : test_sql_login(context_, node);
       }
   }
   // Tests that were cancelled are not failures.
   if (!context_.deadline.over()) note_ways(context_, std::move(ways));
 }
 
-std::vector<model::Way> WayWatch::try_all(ports::Shell& shell,
-                                          const std::vector<model::Way>& noted) const {
-  const auto both = ports::at_once(context_.crew, context_.cluster.nodes, [&](const auto& node) {
+std::vector<model::Way> ReachabilityWatch::try_all(ports::Shell& shell,
+                                                   const std::vector<model::Way>& noted) const {
+  const auto both = ports::at_once(context_.runner, context_.cluster.nodes, [&](const auto& node) {
     const auto* order = like(noted, node.name, "ssh");
     const auto* question = like(noted, node.name, "sql");
-    return std::pair(is_due(order, node) ? try_order(context_, shell, node) : *order,
-                     is_due(question, node) ? try_question(context_, node) : *question);
+    return std::pair(is_due(order, node) ? test_agent_login(context_, shell, node) : *order,
+                     is_due(question, node) ? test_sql_login(context_, node) : *question);
   });
   std::vector<model::Way> ways;
   for (const auto& [order, question] : both) {
@@ -68,13 +69,13 @@ std::vector<model::Way> WayWatch::try_all(ports::Shell& shell,
 // A login costs both sides a tenth of a second of CPU, so each node tests one node every 40
 // seconds, and each tests a different one. The wall clock only selects the pairs: if it is wrong,
 // two nodes may test the same one.
-bool WayWatch::has_turn(const model::Node& node) const {
+bool ReachabilityWatch::has_turn(const model::Node& node) const {
   const auto turn = context_.deadline.clock().wall_time().time_since_epoch() / kBetweenTries;
   const auto nodes = static_cast<std::int64_t>(context_.cluster.nodes.size());
   return (context_.self.id + turn) % nodes == node.id;
 }
 
-bool WayWatch::is_due(const model::Way* noted, const model::Node& node) const {
+bool ReachabilityWatch::is_due(const model::Way* noted, const model::Node& node) const {
   if (noted == nullptr) return true;
   const auto since = context_.deadline.clock().uptime() - ports::Duration{noted->tried};
   return since >= pause_after(*noted) && (!noted->is_open() || has_turn(node));

@@ -9,9 +9,9 @@ namespace pgmahout::act {
 
 /// Tests continuously whether this node can reach every node by SSH and SQL, and records the
 /// results for its status report. A failover would find out too late that sshd rejects it.
-class WayWatch {
+class ReachabilityWatch {
  public:
-  explicit WayWatch(const Context& context) : context_(context) {}
+  explicit ReachabilityWatch(const Context& context) : context_(context) {}
 
   /// Runs the tests that are due, with new logins over `shell`: one working node every 40 seconds,
   /// and every failing route, less often if sshd rejected the login. A new failure counts only if

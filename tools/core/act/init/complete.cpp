@@ -6,10 +6,10 @@ namespace pgmahout::act {
 
 namespace {
 
+using inventory::InitInput;
 using inventory::Question;
-using inventory::Said;
 
-model::Errors objections(const Said& said) {
+model::Errors objections(const InitInput& said) {
   model::Errors errors;
   for (const Question& question : inventory::questions()) {
     if ((said.*question.answer).empty()) continue;
@@ -22,7 +22,7 @@ model::Errors objections(const Said& said) {
   return errors;
 }
 
-std::string suggestion_of(const Question& question, const Said& said) {
+std::string suggestion_of(const Question& question, const InitInput& said) {
   return question.suggestion == nullptr ? "" : question.suggestion(said);
 }
 
@@ -32,7 +32,7 @@ std::string prompt(const Question& question, const std::string& suggestion) {
 }
 
 model::Result<void> ask_until_possible(const Question& question, ports::Terminal& terminal,
-                                       Said& said) {
+                                       InitInput& said) {
   const std::string suggestion = suggestion_of(question, said);
   std::string& answer = said.*question.answer;
   for (std::string why;;) {
@@ -54,7 +54,7 @@ model::Error missing(const Question& question) {
 
 }  // namespace
 
-std::expected<Said, model::Errors> complete(Said said, ports::Terminal& terminal) {
+std::expected<InitInput, model::Errors> complete(InitInput said, ports::Terminal& terminal) {
   model::Errors errors = objections(said);
   if (!errors.empty()) return std::unexpected(std::move(errors));
   const bool can_ask = terminal.is_terminal();

@@ -64,7 +64,7 @@ model::Errors read_back(const MakeInventory& request, const fs::path& written,
       inventory::load({.inventory = written, .vault_password = request.key.password});
   model::Errors errors;
   if (!loaded)
-    for (const auto& error : loaded.error()) errors.push_back(inventory::told_by_options(error));
+    for (const auto& error : loaded.error()) errors.push_back(inventory::with_option_names(error));
   else
     for (const auto& warning : loaded->warnings)
       made.warnings.push_back(in_place(warning, written, request.directory));

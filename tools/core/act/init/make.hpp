@@ -26,7 +26,7 @@ struct VaultKey {
 struct MakeInventory {
   model::NewInventory inventory;
   std::string directory;         ///< as the user gave it
-  std::filesystem::path target;  ///< its absolute path, from free_place()
+  std::filesystem::path target;  ///< its absolute path, from free_directory()
   VaultKey key;
   std::stop_token stop;
 };

@@ -33,18 +33,18 @@ std::unexpected<model::Error> cannot_place(const std::string& what, const fs::pa
 
 // A temporary directory that only its owner can enter. It hides secrets while they are written, so
 // the files can have their final modes from the start. The destructor removes it recursively.
-class Workshop {
+class StagingDirectory {
  public:
-  explicit Workshop(const fs::path& parent) {
+  explicit StagingDirectory(const fs::path& parent) {
     std::string name = (parent / ".pgmahout-init-XXXXXX").string();
     if (::mkdtemp(name.data()) != nullptr) path_ = name;
   }
-  ~Workshop() {
+  ~StagingDirectory() {
     std::error_code ignored;
     if (!path_.empty()) fs::remove_all(path_, ignored);
   }
-  Workshop(const Workshop&) = delete;
-  Workshop& operator=(const Workshop&) = delete;
+  StagingDirectory(const StagingDirectory&) = delete;
+  StagingDirectory& operator=(const StagingDirectory&) = delete;
   [[nodiscard]] bool is_made() const { return !path_.empty(); }
   [[nodiscard]] fs::path written() const { return path_ / "inventory"; }
 
@@ -140,7 +140,7 @@ model::Result<fs::path> empty_place(const fs::path& directory) {
 
 }  // namespace
 
-model::Result<fs::path> free_place(const fs::path& directory) {
+model::Result<fs::path> free_directory(const fs::path& directory) {
   if (auto done = check_name(directory); !done) return std::unexpected(done.error());
   std::error_code failure;
   fs::path plain = fs::absolute(directory, failure);
@@ -163,7 +163,7 @@ std::expected<void, model::Errors> place(const Placement& placement) {
     return std::unexpected(model::Errors{error});
   };
   const fs::path parent = placement.target.parent_path();
-  const Workshop workshop(parent);
+  const StagingDirectory workshop(parent);
   if (!workshop.is_made())
     return failed(cannot_place("make a directory in", parent, errno).error());
   if (auto done = write_all_files(placement, workshop.written()); !done)

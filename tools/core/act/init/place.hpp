@@ -13,12 +13,12 @@ namespace pgmahout::act {
 
 /// The absolute path of a directory that is absent or empty. Errors: refused (the path is in use),
 /// usage (Ansible would not accept the name), failed.
-[[nodiscard]] model::Result<std::filesystem::path> free_place(
+[[nodiscard]] model::Result<std::filesystem::path> free_directory(
     const std::filesystem::path& directory);
 
 /// A new directory to create atomically.
 struct Placement {
-  std::filesystem::path target;  ///< from free_place()
+  std::filesystem::path target;  ///< from free_directory()
   std::vector<inventory::NewFile> files;
   /// Validates the written files. Any error keeps them from being moved into place.
   std::function<model::Errors(const std::filesystem::path& written)> check;

@@ -150,10 +150,10 @@ model::Result<model::WatchdogView> ask_leadership(const Context& context) {
                              .leader_host = leader == nullptr ? "" : leader->address};
 }
 
-model::Result<model::Beliefs> ask_members(const Context& context) {
+model::Result<model::BackendViews> ask_members(const Context& context) {
   const auto cluster = ask_patroni(context, "GET", "/cluster");
   if (!cluster) return std::unexpected(cluster.error());
-  model::Beliefs beliefs;
+  model::BackendViews beliefs;
   for (const auto& node : context.cluster.nodes) beliefs.push_back({.id = node.id});
   for (const auto& member : part_of_answer(*cluster, "members")) {
     const auto* node = context.cluster.find(model::field<std::string>(member, "name", ""));

@@ -49,7 +49,7 @@ inline constexpr const char* kLineKey = "pgmahout_line";
 [[nodiscard]] model::Result<model::WatchdogView> ask_leadership(const Context& context);
 
 /// The members as this node's Patroni sees them.
-[[nodiscard]] model::Result<model::Beliefs> ask_members(const Context& context);
+[[nodiscard]] model::Result<model::BackendViews> ask_members(const Context& context);
 
 /// The state of the local etcd member.
 [[nodiscard]] model::Result<model::EtcdState> inspect_etcd(const Context& context);

@@ -29,14 +29,15 @@ constexpr ports::Duration kToAskEtcd{1500};
 constexpr ports::Duration kRace{2000};
 
 // Polls the leader key for the other watchers, and stops a primary if another node holds it.
-class KeyWatch {
+class LeaderKeyWatch {
  public:
   struct Reading {
     Key key;
     ports::TimePoint asked;
   };
 
-  KeyWatch(const Context& context, const settings::Timers& timers, const LastLook& last_look)
+  LeaderKeyWatch(const Context& context, const settings::Timers& timers,
+                 const LastObservation& last_look)
       : context_(context),
         timers_(timers),
         last_look_(last_look),
@@ -94,7 +95,7 @@ class KeyWatch {
 
   const Context& context_;
   const settings::Timers& timers_;
-  const LastLook& last_look_;
+  const LastObservation& last_look_;
   mutable std::mutex mutex_;
   Reading reading_;
   ports::TimePoint held_;
@@ -103,7 +104,7 @@ class KeyWatch {
 // Pings the other hosts, and revokes the lease of an unreachable leader.
 class LeaseWatch {
  public:
-  LeaseWatch(const Context& context, const settings::Timers& timers, const KeyWatch& keys,
+  LeaseWatch(const Context& context, const settings::Timers& timers, const LeaderKeyWatch& keys,
              ports::Echo& echo)
       : context_(context), timers_(timers), keys_(keys), echo_(echo), lost_(lost_hosts(context)) {}
 
@@ -118,7 +119,7 @@ class LeaseWatch {
     if (leader == nullptr || !lost_.contains(leader->id) || !keys_.is_fresh(reading.asked) ||
         now() < next_try_)
       return;
-    next_try_ = now() + kForTheSilent;
+    next_try_ = now() + kLostHostTimeout;
     if (is_gone(*leader, reading.key)) end_lease(*leader, reading.key);
   }
 
@@ -137,11 +138,11 @@ class LeaseWatch {
       context_.log.debug("{}", sent.error().what);
     const auto heard = heard_.find(node.id);
     if (heard == heard_.end() ||
-        now() - heard->second.when < settings::tolerated_pause(timers_) - 2 * kForTheSilent) {
+        now() - heard->second.when < settings::tolerated_pause(timers_) - 2 * kLostHostTimeout) {
       lost_.erase(node.id);
     } else if (!lost_.contains(node.id)) {
       if (echo_.answers(node.address, context_.cluster.patroni.port,
-                        context_.deadline.within(kForTheSilent))) {
+                        context_.deadline.within(kLostHostTimeout))) {
         heard->second.when = now();
         return;
       }
@@ -153,7 +154,7 @@ class LeaseWatch {
   }
 
   [[nodiscard]] bool is_gone(const model::Node& leader, const Key& key) const {
-    const auto seen = look_around(context_, kToAskEtcd, lost_);
+    const auto seen = poll_servers(context_, kToAskEtcd, lost_);
     const auto& silence = seen.nodes.at(static_cast<std::size_t>(leader.id)).silence;
     const auto lease =
         ask_etcd(within(context_, kToAskEtcd), "lease/timetolive", {{"ID", key.lease}});
@@ -194,7 +195,7 @@ class LeaseWatch {
 
   const Context& context_;
   const settings::Timers& timers_;
-  const KeyWatch& keys_;
+  const LeaderKeyWatch& keys_;
   ports::Echo& echo_;
   std::map<int, Heard> heard_;
   std::set<int> lost_;
@@ -205,7 +206,8 @@ class LeaseWatch {
 // is, so that reads continue.
 class AddressKeeper {
  public:
-  AddressKeeper(const Context& context, const KeyWatch& keys) : context_(context), keys_(keys) {}
+  AddressKeeper(const Context& context, const LeaderKeyWatch& keys)
+      : context_(context), keys_(keys) {}
 
   void look() {
     const auto [key, asked] = keys_.reading();
@@ -242,7 +244,7 @@ class AddressKeeper {
   }
 
   const Context& context_;
-  const KeyWatch& keys_;
+  const LeaderKeyWatch& keys_;
   Stopwatch unwanted_;
   BackOff retry_{ports::Duration{500}, ports::Duration{10000}};
   BackOff announcement_{ports::Duration{1000}, ports::Duration{300000}};
@@ -250,19 +252,19 @@ class AddressKeeper {
 
 }  // namespace
 
-model::Result<void> watch(const Context& context, ports::Echo& echo, LastLook& last_look) {
+model::Result<void> watch(const Context& context, ports::Echo& echo, LastObservation& last_look) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
-  KeyWatch keys(context, *timers, last_look);
-  VitalWatch vital(context, *timers, last_look,
-                   [&](const Context& /*bounded*/) { return keys.holds_key(); });
+  LeaderKeyWatch keys(context, *timers, last_look);
+  ServerWatch vital(context, *timers, last_look,
+                    [&](const Context& /*bounded*/) { return keys.holds_key(); });
   LeaseWatch lease(context, *timers, keys, echo);
   AddressKeeper address(context, keys);
   context.log.info("watching {}", context.layout.postgresql_service);
-  context.crew.run({[&] { look_all_the_time(keys, context.deadline, kBetweenReads); },
-                    [&] { look_all_the_time(vital, context.deadline, kBetweenReads); },
-                    [&] { look_all_the_time(lease, context.deadline, kBetweenCalls); },
-                    [&] { look_all_the_time(address, context.deadline, kBetweenCalls); }});
+  context.runner.run({[&] { poll_until_stopped(keys, context.deadline, kBetweenReads); },
+                      [&] { poll_until_stopped(vital, context.deadline, kBetweenReads); },
+                      [&] { poll_until_stopped(lease, context.deadline, kBetweenCalls); },
+                      [&] { poll_until_stopped(address, context.deadline, kBetweenCalls); }});
   return {};
 }
 

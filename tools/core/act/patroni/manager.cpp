@@ -37,7 +37,7 @@ model::Result<void> order_switchover(const Context& context, const model::Node& 
   const auto answer = patroni::ask_patroni(context, "POST", "/switchover", request);
   if (is_declined(answer)) return std::unexpected(answer.error());
   const auto is_replaced = [&] {
-    return std::ranges::any_of(look_around(context).nodes, [&](const auto& node) {
+    return std::ranges::any_of(poll_servers(context).nodes, [&](const auto& node) {
       return node.id != from.id && node.accepts_writes();
     });
   };
@@ -51,7 +51,7 @@ model::Result<void> order_switchover(const Context& context, const model::Node& 
 // gate requires the most WAL.
 const model::Node* candidate_for(const Context& context, const ByHand& wish) {
   const auto holder = patroni::read_key(context, "leader").value_or(patroni::Key{}).value;
-  auto nodes = look_around(context).nodes;
+  auto nodes = poll_servers(context).nodes;
   std::erase_if(nodes, [](const auto& node) { return !node.is_standby(); });
   const auto best = std::ranges::max_element(nodes, {}, [&](const model::NodeState& node) {
     const auto position = node.server->position();

@@ -103,7 +103,7 @@ class PromotionGate {
   void look() {
     const bool is_first = seen_.nodes.empty();
     const bool moves_on = now() - kept_at_ >= kReplayQuiet;
-    seen_ = look_around(context_, kForOneRound, silent_);
+    seen_ = poll_servers(context_, kForOneRound, silent_);
     if (is_first || moves_on) {
       before_ = std::exchange(kept_, seen_);
       kept_at_ = now();

@@ -126,7 +126,7 @@ model::Result<void> restart_server(const Context& context) {
 // Patroni applies both in its next loop, and keeps the applied settings in patroni.dynamic.json.
 model::Result<void> reload_service(const Context& context) {
   const Context bounded = within(context, kToReadFiles);
-  const auto live = bring_settings(bounded, false);
+  const auto live = write_settings_to_etcd(bounded, false);
   if (!live) return std::unexpected(live.error());
   const auto before = files_read_at(bounded);
   if (const auto asked = ask_patroni(bounded, "POST", "/reload", json::object()); !asked)
@@ -144,7 +144,7 @@ model::Result<void> reload_service(const Context& context) {
                                       .hint = "run it again"});
 }
 
-model::Result<json> bring_settings(const Context& context, bool standbys_stream) {
+model::Result<json> write_settings_to_etcd(const Context& context, bool standbys_stream) {
   json wanted = render::patroni_settings(context.cluster);
   if (!standbys_stream && wanted[kStrictSetting] == true) wanted.erase(kStrictSetting);
   return patch_settings(context, wanted);

@@ -27,13 +27,13 @@ inline constexpr const char* kStrictSetting = "synchronous_mode_strict";
 /// Writes the inventory's settings to etcd and returns the resulting configuration. Strict
 /// synchronous mode is enabled only once `standbys_stream`: a new cluster's primary must commit
 /// without standbys.
-[[nodiscard]] model::Result<nlohmann::json> bring_settings(const Context& context,
-                                                           bool standbys_stream);
+[[nodiscard]] model::Result<nlohmann::json> write_settings_to_etcd(const Context& context,
+                                                                   bool standbys_stream);
 
 /// Pauses or resumes Patroni on all nodes.
 [[nodiscard]] model::Result<void> set_paused(const Context& context, bool paused);
 
-/// Stops Patroni from creating slots for absent members, until the next bring_settings().
+/// Stops Patroni from creating slots for absent members, until the next write_settings_to_etcd().
 [[nodiscard]] model::Result<nlohmann::json> expire_absent_members(const Context& context);
 
 /// Deletes etcd's keys about earlier primaries. Every Patroni is stopped meanwhile.

@@ -47,7 +47,7 @@ class Upkeep {
       report(named);
     }
     const auto* leader = context_.cluster.find(key->value);
-    const auto seen = look_around(by_way_of(bounded, sessions_), kBetweenUpkeep);
+    const auto seen = poll_servers(with_sql_port(bounded, sessions_), kBetweenUpkeep);
     if (leader == nullptr || !seen.nodes.at(static_cast<std::size_t>(leader->id)).accepts_writes())
       return astray_.restart();
     const auto streams = [&](const model::NodeState& node) {
@@ -63,8 +63,8 @@ class Upkeep {
       report(certify_promotion(bounded));
       report(keeps_removed
                  ? expire_absent_members(bounded)
-                 : bring_settings(bounded, std::ranges::count_if(seen.nodes, streams) >=
-                                               context_.cluster.replication.confirmations));
+                 : write_settings_to_etcd(bounded, std::ranges::count_if(seen.nodes, streams) >=
+                                                       context_.cluster.replication.confirmations));
     } else if (needs_rejoin(self, astray)) {
       rejoin(*leader);
     }
@@ -170,7 +170,7 @@ class Upkeep {
   }
 
   const Context& context_;
-  ports::KeptSessions sessions_;
+  ports::SessionPool sessions_;
   Stopwatch astray_;
   Stopwatch pause_differs_;
   BackOff retry_{ports::Duration{2000}, ports::Duration{60000}};
@@ -184,8 +184,8 @@ class Upkeep {
 model::Result<void> heal(const Context& context, const NewShell& new_shell) {
   Upkeep upkeep(context);
   context.log.info("looking after {}", context.self.name);
-  context.crew.run({[&] { look_all_the_time(upkeep, context.deadline, kBetweenUpkeep); },
-                    [&] { watch_ways(context, new_shell); }});
+  context.runner.run({[&] { poll_until_stopped(upkeep, context.deadline, kBetweenUpkeep); },
+                      [&] { watch_reachability(context, new_shell); }});
   return {};
 }
 

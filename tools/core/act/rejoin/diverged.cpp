@@ -19,7 +19,7 @@ std::optional<model::Lsn> lsn_behind(std::string_view text, std::string_view wor
   return lsn ? std::optional(*lsn) : std::nullopt;
 }
 
-std::vector<std::string> waldump_argv(const Context& context, const Stretch& stretch,
+std::vector<std::string> waldump_argv(const Context& context, const TimelineRange& stretch,
                                       model::Lsn start) {
   std::vector<std::string> argv{context.layout.postgresql_bin + "/pg_waldump",
                                 "--path=" + context.cluster.postgresql.data_directory + "/pg_wal",
@@ -30,7 +30,7 @@ std::vector<std::string> waldump_argv(const Context& context, const Stretch& str
 }
 
 // pg_waldump always exits with an error at the end of WAL, unless it was given an earlier --end.
-Scan scan(const Context& context, const Stretch& stretch, model::Lsn start) {
+Scan scan(const Context& context, const TimelineRange& stretch, model::Lsn start) {
   Scan found;
   std::string words;
   const ports::Command command{
@@ -45,13 +45,13 @@ Scan scan(const Context& context, const Stretch& stretch, model::Lsn start) {
   if (result && result->exit_status == 0)
     found.end = stretch.to;
   else
-    found.end = end_in_words(words);
+    found.end = wal_end_from_error(words);
   return found;
 }
 
 // Starts at a record that is known to exist, so that the record chain validates the rest. Stale
 // content in a recycled WAL file can look like a valid record on its own.
-model::Lsn start_of(const Stretch& stretch, const model::ControlData& control) {
+model::Lsn start_of(const TimelineRange& stretch, const model::ControlData& control) {
   const auto& checkpoint = control.checkpoint;
   if (checkpoint.timeline == stretch.timeline) return std::min(checkpoint.lsn, stretch.from);
   return stretch.from;
@@ -77,9 +77,9 @@ model::WalPosition known_end(const model::ControlData& control) {
 
 }  // namespace
 
-std::vector<Stretch> stretches_behind(const model::WalPosition& fork,
-                                      const model::TimelineHistory& way) {
-  std::vector<Stretch> stretches;
+std::vector<TimelineRange> ranges_after_fork(const model::WalPosition& fork,
+                                             const model::TimelineHistory& way) {
+  std::vector<TimelineRange> stretches;
   model::Lsn from = fork.lsn;
   for (const auto& [timeline, at] : way.ancestors) {
     if (timeline < fork.timeline) continue;
@@ -96,7 +96,7 @@ bool is_commit(std::string_view line, model::Lsn from) {
   return lsn && *lsn >= from;
 }
 
-std::optional<model::Lsn> end_in_words(std::string_view errors) {
+std::optional<model::Lsn> wal_end_from_error(std::string_view errors) {
   constexpr std::string_view kLastRecord = "error in WAL record at ";
   const auto found = errors.find(kLastRecord);
   if (found == std::string_view::npos) return std::nullopt;
@@ -115,7 +115,7 @@ Diverged measure(const Context& context, const model::ControlData& control,
   const auto fork = model::fork_of(own, primary);
   if (!fork) return diverged;
   diverged.fork = *fork;
-  for (const auto& stretch : stretches_behind(*fork, own)) {
+  for (const auto& stretch : ranges_after_fork(*fork, own)) {
     const auto start = start_of(stretch, control);
     const auto found = has_file_of(context, stretch.timeline, start, control.wal_segment_bytes)
                            ? scan(context, stretch, start)

@@ -25,23 +25,23 @@ struct Scan {
 };
 
 /// The WAL range of one timeline within a history. `to` is empty for the current timeline.
-struct Stretch {
+struct TimelineRange {
   model::Timeline timeline;
   model::Lsn from;
   std::optional<model::Lsn> to;
 
-  bool operator==(const Stretch&) const = default;
+  bool operator==(const TimelineRange&) const = default;
 };
 
 /// The ranges of that history after the fork, oldest first.
-[[nodiscard]] std::vector<Stretch> stretches_behind(const model::WalPosition& fork,
-                                                    const model::TimelineHistory& way);
+[[nodiscard]] std::vector<TimelineRange> ranges_after_fork(const model::WalPosition& fork,
+                                                           const model::TimelineHistory& way);
 
 /// Whether a line of pg_waldump is a commit record at or after `from`.
 [[nodiscard]] bool is_commit(std::string_view line, model::Lsn from);
 
 /// The end of WAL according to pg_waldump's final error; empty if it found no record.
-[[nodiscard]] std::optional<model::Lsn> end_in_words(std::string_view errors);
+[[nodiscard]] std::optional<model::Lsn> wal_end_from_error(std::string_view errors);
 
 /// Measures a stopped server's WAL after the fork of the two histories.
 [[nodiscard]] Diverged measure(const Context& context, const model::ControlData& control,

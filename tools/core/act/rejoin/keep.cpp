@@ -18,19 +18,19 @@ namespace {
 constexpr const char* kUnfinished = ".new";
 
 // History files are saved too: only they show where these timelines came from.
-bool is_history(const std::string& name, const std::vector<Stretch>& stretches) {
-  return std::ranges::any_of(stretches, [&](const Stretch& stretch) {
+bool is_history(const std::string& name, const std::vector<TimelineRange>& stretches) {
+  return std::ranges::any_of(stretches, [&](const TimelineRange& stretch) {
     return name == history_file_name(stretch.timeline);
   });
 }
 
 bool belongs(const std::string& name, const Diverged& diverged,
-             const std::vector<Stretch>& stretches, std::uint64_t segment_bytes) {
+             const std::vector<TimelineRange>& stretches, std::uint64_t segment_bytes) {
   const auto file = model::parse_wal_name(name, segment_bytes);
   if (!file) return is_history(name, stretches);
   // Files past the end of WAL are only waiting to be written.
   if (file->number > diverged.end.lsn.bytes / segment_bytes) return false;
-  return std::ranges::any_of(stretches, [&](const Stretch& stretch) {
+  return std::ranges::any_of(stretches, [&](const TimelineRange& stretch) {
     return file->timeline == stretch.timeline && file->number >= stretch.from.bytes / segment_bytes;
   });
 }
@@ -39,7 +39,7 @@ model::Result<std::vector<fs::path>> find_files(const Context& context, const Di
                                                 const model::TimelineHistory& own,
                                                 std::uint64_t segment_bytes) {
   const fs::path directory = fs::path(context.cluster.postgresql.data_directory) / "pg_wal";
-  const auto stretches = stretches_behind(diverged.fork, own);
+  const auto stretches = ranges_after_fork(diverged.fork, own);
   std::vector<fs::path> files;
   std::error_code failure;
   for (const auto& entry : fs::directory_iterator(directory, failure))

@@ -7,7 +7,7 @@ namespace pgmahout::agent {
 
 namespace {
 
-model::Result<model::LedgerRows> rows_on(const DrillWorld& world, const model::Node& node,
+model::Result<model::LedgerRows> rows_on(const DrillContext& world, const model::Node& node,
                                          const std::vector<model::LedgerEntry>& promised) {
   constexpr ports::Duration kToReplay{10000};
   constexpr ports::Duration kBetweenQuestions{500};
@@ -23,9 +23,9 @@ model::Result<model::LedgerRows> rows_on(const DrillWorld& world, const model::N
 
 }  // namespace
 
-decide::Audit audit(const DrillWorld& world, const std::vector<model::LedgerEntry>& ledger) {
+decide::Audit audit(const DrillContext& world, const std::vector<model::LedgerEntry>& ledger) {
   const auto answers =
-      ports::at_once(world.crew, world.cluster.nodes,
+      ports::at_once(world.runner, world.cluster.nodes,
                      [&](const model::Node& node) { return rows_on(world, node, ledger); });
   decide::Audit found;
   for (std::size_t id = 0; id < answers.size(); ++id)

@@ -10,7 +10,7 @@ namespace pgmahout::agent {
 
 /// Reads the ledger rows of every node. A standby that lacks an acknowledged number gets a few
 /// seconds to replay it. A node that does not answer is left out.
-[[nodiscard]] decide::Audit audit(const DrillWorld& world,
+[[nodiscard]] decide::Audit audit(const DrillContext& world,
                                   const std::vector<model::LedgerEntry>& ledger);
 
 }  // namespace pgmahout::agent

@@ -19,8 +19,8 @@ constexpr const char* kTimer = "pgmahout-drill";
 constexpr const char* kTable = "pgmahout_drill";
 
 // Runs commands on a node. as_root() uses sudo, as Ansible does.
-struct Hand {
-  const DrillWorld& world;
+struct NodeShell {
+  const DrillContext& world;
   const model::Node& node;
   std::stop_token stop;
 
@@ -48,7 +48,7 @@ model::Result<void> without_answer(const model::Result<ports::ShellResult>& resu
 }
 
 // Arms a systemd timer on the machine first, so that the partition ends even if this process dies.
-model::Result<void> cut_off(const Hand& hand, const Break& plan,
+model::Result<void> cut_off(const NodeShell& hand, const Break& plan,
                             const std::function<void()>& at_the_break) {
   const auto connection = hand.run({"printenv", "SSH_CONNECTION"});
   if (!connection) return std::unexpected(connection.error());
@@ -64,7 +64,7 @@ model::Result<void> cut_off(const Hand& hand, const Break& plan,
 }
 
 // The machine reboots before it can answer.
-model::Result<void> pull_the_plug(const Hand& hand, const std::function<void()>& at_the_break) {
+model::Result<void> force_reboot(const NodeShell& hand, const std::function<void()>& at_the_break) {
   at_the_break();
   const auto result = hand.as_root({"reboot", "--force", "--force", "--no-sync"}, "", kToVanish);
   if (!result && result.error().kind != model::ErrorKind::no_answer)
@@ -72,7 +72,7 @@ model::Result<void> pull_the_plug(const Hand& hand, const std::function<void()>&
   return {};
 }
 
-model::Result<void> switch_over(const DrillWorld& world, const Break& plan,
+model::Result<void> switch_over(const DrillContext& world, const Break& plan,
                                 const std::function<void()>& at_the_break) {
   at_the_break();
   const auto primary =
@@ -84,8 +84,8 @@ model::Result<void> switch_over(const DrillWorld& world, const Break& plan,
 
 }  // namespace
 
-model::Result<void> prepare(const DrillWorld& world, const Break& plan) {
-  const Hand hand{world, *plan.node, world.stop};
+model::Result<void> prepare(const DrillContext& world, const Break& plan) {
+  const NodeShell hand{world, *plan.node, world.stop};
   if (plan.scenario == DrillScenario::switchover) return {};
   if (plan.scenario != DrillScenario::partition) return without_answer(hand.as_root({"true"}));
   if (const auto able = hand.as_root({"nft", "list", "tables"}); !able) {
@@ -96,9 +96,9 @@ model::Result<void> prepare(const DrillWorld& world, const Break& plan) {
   return clear_up(world, plan);
 }
 
-model::Result<void> break_it(const DrillWorld& world, const Break& plan,
+model::Result<void> break_it(const DrillContext& world, const Break& plan,
                              const std::function<void()>& at_the_break) {
-  const Hand hand{world, *plan.node, world.stop};
+  const NodeShell hand{world, *plan.node, world.stop};
   const auto layout = model::layout_of(world.cluster, *plan.node);
   switch (plan.scenario) {
     case DrillScenario::crash:
@@ -108,7 +108,7 @@ model::Result<void> break_it(const DrillWorld& world, const Break& plan,
       at_the_break();
       return without_answer(hand.as_root(kill_service(layout.arbiter_service)));
     case DrillScenario::power:
-      return pull_the_plug(hand, at_the_break);
+      return force_reboot(hand, at_the_break);
     case DrillScenario::partition:
       return cut_off(hand, plan, at_the_break);
     case DrillScenario::switchover:
@@ -117,18 +117,18 @@ model::Result<void> break_it(const DrillWorld& world, const Break& plan,
   return switch_over(world, plan, at_the_break);
 }
 
-std::optional<bool> is_set_up(const DrillWorld& world, const Break& plan) {
+std::optional<bool> is_set_up(const DrillContext& world, const Break& plan) {
   if (plan.scenario != DrillScenario::partition) return false;
-  const Hand hand{world, *plan.node, world.stop};
+  const NodeShell hand{world, *plan.node, world.stop};
   const auto tables = hand.as_root({"nft", "list", "tables"});
   if (!tables) return std::nullopt;
   return tables->output.contains(kTable);
 }
 
 // Declares the table first, so that the delete succeeds even if it did not exist.
-model::Result<void> clear_up(const DrillWorld& world, const Break& plan) {
+model::Result<void> clear_up(const DrillContext& world, const Break& plan) {
   if (plan.scenario != DrillScenario::partition) return {};
-  const Hand hand{world, *plan.node, {}};
+  const NodeShell hand{world, *plan.node, {}};
   const auto gone = hand.as_root(
       {"nft", "-f", "-"}, fmt::format("table inet {0} {{}}\ndelete table inet {0}\n", kTable));
   // Fails harmlessly if there is no timer.

@@ -15,13 +15,13 @@ constexpr ports::Duration kToSettle{60000};
 constexpr ports::Duration kToAskAgain{1000};
 constexpr ports::Duration kToMakeLedger{10000};
 // A drill writes fifty numbers a second, but pauses for a second or two between rounds.
-constexpr ports::Duration kToSeeItGrow{5000};
-constexpr ports::Duration kToSeeOursGrow{300};
+constexpr ports::Duration kForeignLedgerWait{5000};
+constexpr ports::Duration kOwnLedgerWait{300};
 constexpr ports::Duration kBetweenMarks{100};
 
 class Drill {
  public:
-  Drill(const DrillWorld& world, const DrillOrder& order) : world_(world), order_(order) {}
+  Drill(const DrillContext& world, const DrillOrder& order) : world_(world), order_(order) {}
 
   [[nodiscard]] model::DrillReport run() {
     model::DrillReport report{
@@ -59,7 +59,7 @@ class Drill {
     if (!plan) return std::unexpected(plan.error());
     if (const auto alone = expect_no_other(); !alone) return std::unexpected(alone.error());
     if (const auto able = prepare(world_, *plan); !able) return std::unexpected(able.error());
-    if (const auto made = observe::make_ledger(world_.sql, front_door(world_.cluster),
+    if (const auto made = observe::make_ledger(world_.sql, client_target(world_.cluster),
                                                world_.within(kToMakeLedger));
         !made)
       return std::unexpected(made.error());
@@ -71,7 +71,7 @@ class Drill {
   // another drill, which would report false losses if we dropped it.
   [[nodiscard]] model::Result<void> expect_no_other() {
     const auto look = [&] {
-      return observe::ledger_mark(world_.sql, front_door(world_.cluster),
+      return observe::ledger_mark(world_.sql, client_target(world_.cluster),
                                   world_.within(kToMakeLedger));
     };
     const auto before = look();
@@ -79,7 +79,7 @@ class Drill {
     if (!*before) return {};
     auto now = before;
     const auto changed = [&] { return !(now = look()) || *now != *before; };
-    const auto patience = made_ledger_ ? kToSeeOursGrow : kToSeeItGrow;
+    const auto patience = made_ledger_ ? kOwnLedgerWait : kForeignLedgerWait;
     const bool grows = ports::wait_until(changed, world_.within(patience), kBetweenMarks);
     if (world_.stop.stop_requested()) return std::unexpected(interrupted());
     if (!grows) return {};
@@ -109,7 +109,7 @@ class Drill {
   }
 
   [[nodiscard]] model::Result<Break> plan_now() {
-    const auto reports = look_around(world_, world_.stop);
+    const auto reports = poll_servers(world_, world_.stop);
     Break plan{.scenario = order_.scenario, .hold = order_.hold};
     plan.proposal = decide::propose_drill(
         {.cluster = world_.cluster, .reports = reports, .scenario = order_.scenario});
@@ -129,21 +129,21 @@ class Drill {
   void clear_ledger(model::DrillReport& report) {
     if (!made_ledger_) return;
     const ports::Deadline deadline(world_.clock, kToMakeLedger);
-    const auto dropped = observe::drop_ledger(world_.sql, front_door(world_.cluster), deadline);
+    const auto dropped = observe::drop_ledger(world_.sql, client_target(world_.cluster), deadline);
     if (dropped) return;
     const std::string remark = "the schema pgmahout_drill is still there: " + dropped.error().what;
     if (!report.rounds.empty()) report.rounds.back().remarks.push_back(remark);
     world_.tell(remark + "; the next drill drops it");
   }
 
-  const DrillWorld& world_;
+  const DrillContext& world_;
   const DrillOrder& order_;
   bool made_ledger_ = false;
 };
 
 }  // namespace
 
-model::DrillReport drill(const DrillWorld& world, const DrillOrder& order) {
+model::DrillReport drill(const DrillContext& world, const DrillOrder& order) {
   return Drill(world, order).run();
 }
 

@@ -8,8 +8,8 @@ namespace pgmahout::agent {
 
 namespace {
 
-constexpr ports::Duration kLongestSpell{600000};
-constexpr ports::Duration kBetweenSpells{200};
+constexpr ports::Duration kLongestConnection{600000};
+constexpr ports::Duration kReconnectDelay{200};
 constexpr std::int64_t kSilentMs = 1500;
 constexpr std::int64_t kSilentFromTheStartMs = 6000;
 constexpr ports::Duration kTick{100};
@@ -40,7 +40,7 @@ void take_sample(Seen& seen, const nlohmann::json& said, int node, std::int64_t 
                           .timeline = model::field<std::uint32_t>(*committed, "timeline", 0)});
 }
 
-Observer::Observer(const DrillWorld& world, const Stopclock& clock)
+Observer::Observer(const DrillContext& world, const Stopclock& clock)
     : clock_(clock), quick_(world.reach) {
   quick_.target_of = [&world](const model::Node& node) {
     auto target = world.reach.target_of(node);
@@ -70,7 +70,7 @@ Seen Observer::seen() const {
 
 std::optional<model::Error> Observer::unseen() const {
   const std::lock_guard lock(mutex_);
-  const auto talk = std::ranges::find(talks_, false, &Talk::ever_answered);
+  const auto talk = std::ranges::find(talks_, false, &AgentConnection::ever_answered);
   if (talk == talks_.end()) return std::nullopt;
   return model::Error{
       .kind = model::ErrorKind::no_answer,
@@ -79,22 +79,22 @@ std::optional<model::Error> Observer::unseen() const {
       .hint = "is the same version of pgmahout installed on every node?"};
 }
 
-void Observer::watch(Talk& talk, const std::stop_token& stop) {
+void Observer::watch(AgentConnection& talk, const std::stop_token& stop) {
   while (!stop.stop_requested()) {
     const auto spell = begin(talk);
     const std::stop_callback ending(stop, [this, &talk] {
       const std::lock_guard lock(mutex_);
       talk.spell.request_stop();
     });
-    const ports::Deadline deadline(clock_.clock(), kLongestSpell, spell);
+    const ports::Deadline deadline(clock_.clock(), kLongestConnection, spell);
     const auto answer = call(quick_, talk.node, {{"operation", "watch"}}, deadline,
                              [&](const nlohmann::json& said) { hear(talk, said); });
     note_end(talk, answer);
-    clock_.clock().sleep_for(kBetweenSpells);
+    clock_.clock().sleep_for(kReconnectDelay);
   }
 }
 
-std::stop_token Observer::begin(Talk& talk) {
+std::stop_token Observer::begin(AgentConnection& talk) {
   const std::lock_guard lock(mutex_);
   talk.spell = std::stop_source();
   talk.heard_ms = clock_.now_ms();
@@ -102,7 +102,7 @@ std::stop_token Observer::begin(Talk& talk) {
   return talk.spell.get_token();
 }
 
-void Observer::hear(Talk& talk, const nlohmann::json& said) {
+void Observer::hear(AgentConnection& talk, const nlohmann::json& said) {
   const auto at_ms = clock_.now_ms();
   const std::lock_guard lock(mutex_);
   talk.heard_ms = at_ms;
@@ -110,7 +110,7 @@ void Observer::hear(Talk& talk, const nlohmann::json& said) {
   take_sample(seen_, said, talk.node.id, at_ms);
 }
 
-void Observer::note_end(Talk& talk, const model::Result<nlohmann::json>& answer) {
+void Observer::note_end(AgentConnection& talk, const model::Result<nlohmann::json>& answer) {
   const std::lock_guard lock(mutex_);
   talk.failure = answer ? "" : answer.error().what;
 }

@@ -24,7 +24,7 @@ void take_sample(Seen& seen, const nlohmann::json& said, int node, std::int64_t 
 /// connection breaks or goes silent, because a host that loses power does not close it.
 class Observer {
  public:
-  Observer(const DrillWorld& world, const Stopclock& clock);
+  Observer(const DrillContext& world, const Stopclock& clock);
   ~Observer();
   Observer(const Observer&) = delete;
   Observer& operator=(const Observer&) = delete;
@@ -36,7 +36,7 @@ class Observer {
 
  private:
   // The connection to one node's agent. We close it when it goes silent.
-  struct Talk {
+  struct AgentConnection {
     const model::Node& node;
     std::stop_source spell{std::nostopstate};
     std::int64_t heard_ms = 0;
@@ -45,17 +45,17 @@ class Observer {
     std::string failure;  // of the last connection
   };
 
-  void watch(Talk& talk, const std::stop_token& stop);
-  void hear(Talk& talk, const nlohmann::json& said);
-  [[nodiscard]] std::stop_token begin(Talk& talk);
+  void watch(AgentConnection& talk, const std::stop_token& stop);
+  void hear(AgentConnection& talk, const nlohmann::json& said);
+  [[nodiscard]] std::stop_token begin(AgentConnection& talk);
   void end_silent_ones();
-  void note_end(Talk& talk, const model::Result<nlohmann::json>& answer);
+  void note_end(AgentConnection& talk, const model::Result<nlohmann::json>& answer);
 
   const Stopclock& clock_;
   Reach quick_;
   mutable std::mutex mutex_;
   Seen seen_;
-  std::list<Talk> talks_;
+  std::list<AgentConnection> talks_;
   std::vector<std::jthread> threads_;
 };
 

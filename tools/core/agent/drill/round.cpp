@@ -17,18 +17,18 @@ constexpr ports::Duration kBetweenLooks{300};
 constexpr ports::Duration kTickOfRound{50};
 
 // Runs a LedgerWriter in its own thread while this object lives.
-struct Pen {
+struct WriterThread {
   LedgerWriter writer;
   std::jthread thread;
 
-  Pen(const DrillWorld& world, const Stopclock& clock)
-      : writer(world.sql, front_door(world.cluster), clock),
+  WriterThread(const DrillContext& world, const Stopclock& clock)
+      : writer(world.sql, client_target(world.cluster), clock),
         thread([this](const std::stop_token& stop) { writer.write(stop); }) {}
 };
 
 class Round {
  public:
-  Round(const DrillWorld& world, const Break& plan, const DrillPatience& patience)
+  Round(const DrillContext& world, const Break& plan, const DrillTimeouts& patience)
       : world_(world), plan_(plan), patience_(patience), clock_(world.clock) {}
 
   [[nodiscard]] model::Result<model::DrillRound> play() {
@@ -45,7 +45,7 @@ class Round {
   // The writer and the observer run only during this function.
   [[nodiscard]] model::Result<void> break_and_watch() {
     const Observer observer(world_, clock_);
-    Pen pen(world_, clock_);
+    WriterThread pen(world_, clock_);
     if (const auto begun = wait_for_writes(pen, observer); !begun) return begun;
     note_who_is_who(observer.seen());
     const auto broken = break_now();
@@ -64,7 +64,8 @@ class Round {
     return {};
   }
 
-  [[nodiscard]] model::Result<void> wait_for_writes(const Pen& pen, const Observer& observer) {
+  [[nodiscard]] model::Result<void> wait_for_writes(const WriterThread& pen,
+                                                    const Observer& observer) {
     const auto ready = [&] {
       return !observer.unseen() && flows(pen) && clock_.now_ms() > kSteadyMs;
     };
@@ -78,7 +79,7 @@ class Round {
                              "pgmahout_pool_hba must let it in"});
   }
 
-  [[nodiscard]] bool flows(const Pen& pen) const {
+  [[nodiscard]] bool flows(const WriterThread& pen) const {
     return decide::writes_flow(pen.writer.entries(), clock_.now_ms(), kSteadyMs);
   }
 
@@ -104,7 +105,7 @@ class Round {
     return broken;
   }
 
-  void wait_until_well(const Pen& pen) {
+  void wait_until_well(const WriterThread& pen) {
     const ports::Deadline deadline = world_.within(patience_.heal + plan_.hold);
     bool told = false;
     const auto well = [&] {
@@ -123,7 +124,7 @@ class Round {
     return record_.broke_ms + break_row(plan_.scenario).settle.count();
   }
 
-  [[nodiscard]] bool flows_again(const Pen& pen) const {
+  [[nodiscard]] bool flows_again(const WriterThread& pen) const {
     return clock_.now_ms() - record_.broke_ms > kSteadyMs && flows(pen);
   }
 
@@ -138,7 +139,7 @@ class Round {
 
   [[nodiscard]] bool is_well() {
     const auto asked_ms = clock_.now_ms();
-    const auto reports = look_around(world_, world_.stop);
+    const auto reports = poll_servers(world_, world_.stop);
     complaints_ = decide::complaints_of(world_.cluster, reports);
     if (!decide::propose_drill({.cluster = world_.cluster, .reports = reports}).allowed())
       return false;
@@ -152,9 +153,9 @@ class Round {
             .hint = "see pgmahout status: the cluster may still be recovering"};
   }
 
-  const DrillWorld& world_;
+  const DrillContext& world_;
   const Break& plan_;
-  const DrillPatience& patience_;
+  const DrillTimeouts& patience_;
   Stopclock clock_;
   model::DrillRecord record_;
   decide::Audit audit_;
@@ -165,8 +166,8 @@ class Round {
 
 }  // namespace
 
-model::Result<model::DrillRound> play_round(const DrillWorld& world, const Break& plan,
-                                            const DrillPatience& patience) {
+model::Result<model::DrillRound> play_round(const DrillContext& world, const Break& plan,
+                                            const DrillTimeouts& patience) {
   return Round(world, plan, patience).play();
 }
 

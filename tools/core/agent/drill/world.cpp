@@ -5,7 +5,7 @@
 
 namespace pgmahout::agent {
 
-ports::SqlTarget front_door(const model::Cluster& cluster) {
+ports::SqlTarget client_target(const model::Cluster& cluster) {
   return {.node = "the virtual IP",
           .host = cluster.vip,
           .port = model::traits_of(cluster).client_port,
@@ -14,9 +14,9 @@ ports::SqlTarget front_door(const model::Cluster& cluster) {
           .password = cluster.postgresql.superuser_password};
 }
 
-model::Reports look_around(const DrillWorld& world, std::stop_token stop) {
+model::Reports poll_servers(const DrillContext& world, std::stop_token stop) {
   constexpr ports::Duration kPatience{5000};
-  return ask_status(world.reach, world.crew, world.cluster,
+  return ask_status(world.reach, world.runner, world.cluster,
                     ports::Deadline(world.clock, kPatience, std::move(stop)));
 }
 

@@ -12,12 +12,12 @@
 namespace pgmahout::agent {
 
 /// The dependencies of a drill. The referenced objects must outlive it.
-struct DrillWorld {
+struct DrillContext {
   const model::Cluster& cluster;
   Reach reach;  ///< from the controller
   ports::Sql& sql;
   ports::Clock& clock;
-  ports::Crew& crew;
+  ports::TaskRunner& runner;
   std::stop_token stop;
   std::function<void(const std::string&)> tell;  ///< prints one progress line for the user
 
@@ -43,9 +43,9 @@ class Stopclock {
 };
 
 /// Where a client of the cluster writes: the virtual IP and Pgpool-II's port, as the superuser.
-[[nodiscard]] ports::SqlTarget front_door(const model::Cluster& cluster);
+[[nodiscard]] ports::SqlTarget client_target(const model::Cluster& cluster);
 
 /// The current status of every node. A node that takes over five seconds counts as not answering.
-[[nodiscard]] model::Reports look_around(const DrillWorld& world, std::stop_token stop);
+[[nodiscard]] model::Reports poll_servers(const DrillContext& world, std::stop_token stop);
 
 }  // namespace pgmahout::agent

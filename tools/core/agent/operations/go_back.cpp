@@ -144,7 +144,7 @@ model::Result<nlohmann::json> wal_so_far(const Request& /*request*/, const Sessi
 
 model::Result<nlohmann::json> last_wal(const Request& /*request*/, const Session& session) {
   auto place = act::backups_of(session.context);
-  if (auto done = act::bring_last_wal(session.context, place); !done)
+  if (auto done = act::push_last_wal(session.context, place); !done)
     return std::unexpected(done.error());
   return nlohmann::json::object();
 }

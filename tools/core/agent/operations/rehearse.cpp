@@ -12,7 +12,7 @@ model::Result<nlohmann::json> rehearse(const Request& /*request*/, const Session
 }
 
 model::Result<nlohmann::json> ways(const Request& /*request*/, const Session& session) {
-  const auto tried = act::try_ways(session.context);
+  const auto tried = act::test_reachability(session.context);
   act::note_ways(session.context, tried);
   return nlohmann::json{{"ways", observe::ways_to_json(tried)}};
 }

@@ -12,7 +12,7 @@ namespace {
 
 // If so, a newer timeline on this node comes from a manual promotion, which the guard undoes too.
 bool keeps_its_standbys(const act::Context& context, const model::Node& primary) {
-  const auto seen = act::look_around(context);
+  const auto seen = act::poll_servers(context);
   return decide::keeps_its_standbys(seen.nodes.at(static_cast<std::size_t>(primary.id)), seen,
                                     context.cluster.replication);
 }

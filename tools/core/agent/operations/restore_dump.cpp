@@ -39,7 +39,7 @@ model::Result<nlohmann::json> restore_dump(const Request& request, const Session
   if (!alone) return std::unexpected(alone.error());
   auto place = act::backups_of(context);
   std::string last_commit;
-  const auto done = act::with_earlier_data(context, place, *order, [&](const act::Aside& aside) {
+  const auto done = act::with_restored_data(context, place, *order, [&](const act::Aside& aside) {
     last_commit = aside.last_commit;
     order->on_step("dumping " + *database);
     const ports::Target here{.node = context.self.name};

@@ -10,7 +10,7 @@ model::Result<nlohmann::json> status(const Request& /*request*/, const Session& 
 }
 
 model::Result<nlohmann::json> beliefs(const Request& /*request*/, const Session& session) {
-  const auto here = act::ask_beliefs(session.context);
+  const auto here = act::ask_pgpool_view(session.context);
   if (!here) return std::unexpected(here.error());
   return observe::beliefs_to_json(*here);
 }

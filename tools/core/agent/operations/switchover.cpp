@@ -16,7 +16,7 @@ model::Result<nlohmann::json> switchover(const Request& request, const Session& 
                                         .what = "\"from\" must name another node than \"to\""});
   // Check again, because the caller may have waited for confirmation since its own check. Otherwise
   // Pgpool-II would stop serving clients before the problem shows.
-  if (const auto ready = act::check_orders(session.context); !ready)
+  if (const auto ready = act::check_agents_reachable(session.context); !ready)
     return std::unexpected(ready.error());
   const auto primary = act::switch_over(session.context, **from, *to, [&](const std::string& step) {
     session.progress({{"step", step}});

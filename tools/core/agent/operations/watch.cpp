@@ -27,7 +27,7 @@ class Watch {
 
   [[nodiscard]] std::int64_t run() {
     const auto& context = session_.context;
-    context.crew.run({[this] { repeat(&Watch::look); }, [this] { repeat(&Watch::commit); }});
+    context.runner.run({[this] { repeat(&Watch::look); }, [this] { repeat(&Watch::commit); }});
     return samples_;
   }
 

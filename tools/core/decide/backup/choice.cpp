@@ -34,7 +34,7 @@ std::string nearest_to(const model::BackupHole& hole) {
   return before + ", the first after it --to-time '" + model::moment_in_words(hole.to + 1) + "'";
 }
 
-bool is_before(const model::KeptBackup& backup, const model::RestoreTarget& target) {
+bool is_before(const model::StoredBackup& backup, const model::RestoreTarget& target) {
   using By = model::RestoreTarget::By;
   if (target.by == By::time) {
     const auto moment = model::parse_moment(target.text);
@@ -46,22 +46,23 @@ bool is_before(const model::KeptBackup& backup, const model::RestoreTarget& targ
 
 }  // namespace
 
-model::KeptBackups on_the_way(const model::KeptBackups& there, const model::TimelineHistory& way) {
-  model::KeptBackups found;
-  std::ranges::copy_if(there, std::back_inserter(found), [&](const model::KeptBackup& each) {
+model::StoredBackups backups_on_history(const model::StoredBackups& there,
+                                        const model::TimelineHistory& way) {
+  model::StoredBackups found;
+  std::ranges::copy_if(there, std::back_inserter(found), [&](const model::StoredBackup& each) {
     return model::timeline_at(way, {each.end.lsn.bytes - 1}) == each.end.timeline;
   });
   return found;
 }
 
-model::Result<model::KeptBackup> choose_backup(const model::KeptBackups& there,
-                                               const model::TimelineHistory& way,
-                                               const model::RestoreTarget& target) {
-  const auto usable = on_the_way(there, way);
+model::Result<model::StoredBackup> choose_backup(const model::StoredBackups& there,
+                                                 const model::TimelineHistory& way,
+                                                 const model::RestoreTarget& target) {
+  const auto usable = backups_on_history(there, way);
   if (usable.empty()) return refuse("there is no backup yet", "make one: pgmahout backup");
   const auto found =
       std::find_if(usable.rbegin(), usable.rend(),
-                   [&](const model::KeptBackup& each) { return is_before(each, target); });
+                   [&](const model::StoredBackup& each) { return is_before(each, target); });
   if (found != usable.rend()) return *found;
   const auto& first = usable.front();
   return refuse(target.text + " is before the oldest backup",
@@ -92,7 +93,7 @@ model::Result<RestoreSource> choose_source(const model::BackupSurvey& survey,
 std::int64_t moment_to_try(const model::BackupSurvey& survey, std::int64_t now,
                            std::uint64_t chance) {
   constexpr std::uint64_t kEvery = 4;
-  const auto usable = on_the_way(survey.backups, survey.way);
+  const auto usable = backups_on_history(survey.backups, survey.way);
   if (usable.empty() || has_open_hole(survey.holes)) return now;
   // The start of a gap is only known roughly, so choose a moment after the last gap.
   const auto first = 1 + (survey.holes.empty() ? usable.front().ended : survey.holes.back().to);

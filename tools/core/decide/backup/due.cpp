@@ -12,11 +12,11 @@ constexpr std::int64_t kNever = std::numeric_limits<std::int64_t>::min();
 }  // namespace
 
 std::optional<model::BackupKind> due_backup(
-    const model::Backup& wanted, const model::KeptBackups& there, std::int64_t now,
+    const model::Backup& wanted, const model::StoredBackups& there, std::int64_t now,
     const std::function<std::int64_t(std::int64_t)>& on_the_wall) {
   std::int64_t last_full = kNever;
   std::int64_t last = kNever;
-  for (const model::KeptBackup& backup : there) {
+  for (const model::StoredBackup& backup : there) {
     const std::int64_t began = on_the_wall(backup.began);
     last = std::max(last, began);
     if (backup.kind == model::BackupKind::full) last_full = std::max(last_full, began);

@@ -13,7 +13,7 @@ namespace pgmahout::decide {
 /// scheduled time. Otherwise the same rule applies to the differential backup. `now` and the result
 /// of `on_the_wall` are minutes since 1970 in the node's local time.
 [[nodiscard]] std::optional<model::BackupKind> due_backup(
-    const model::Backup& wanted, const model::KeptBackups& there, std::int64_t now,
+    const model::Backup& wanted, const model::StoredBackups& there, std::int64_t now,
     const std::function<std::int64_t(std::int64_t)>& on_the_wall);
 
 /// Whether a scheduled time has passed since `last` (same unit as `now`). A job that has never run

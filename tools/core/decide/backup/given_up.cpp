@@ -12,16 +12,16 @@ constexpr std::string_view kGivenUp = "# pgmahout gave up (cluster, timeline, ti
 
 }  // namespace
 
-std::optional<model::Timeline> timeline_of(const std::vector<GivenUp>& ways,
+std::optional<model::Timeline> timeline_of(const std::vector<AbandonedTimeline>& ways,
                                            const std::string& cluster, std::int64_t moment) {
-  const GivenUp* first = nullptr;
+  const AbandonedTimeline* first = nullptr;
   for (const auto& way : ways)
     if (way.cluster == cluster && moment < way.at && (first == nullptr || way.at < first->at))
       first = &way;
   return first == nullptr ? std::nullopt : std::optional(first->timeline);
 }
 
-std::string with_given_up(std::string history, const std::vector<GivenUp>& ways) {
+std::string with_given_up(std::string history, const std::vector<AbandonedTimeline>& ways) {
   for (const auto& way : ways) {
     const auto line =
         fmt::format("{} {} {} {}\n", kGivenUp, way.cluster, way.timeline.number, way.at);
@@ -30,13 +30,14 @@ std::string with_given_up(std::string history, const std::vector<GivenUp>& ways)
   return history;
 }
 
-std::vector<GivenUp> given_up_in(const std::string& history) {
-  std::vector<GivenUp> ways;
+std::vector<AbandonedTimeline> given_up_in(const std::string& history) {
+  std::vector<AbandonedTimeline> ways;
   std::istringstream lines(history);
   for (std::string line; std::getline(lines, line);) {
     if (!line.starts_with(kGivenUp)) continue;
     std::istringstream words(line.substr(kGivenUp.size()));
-    if (GivenUp way; words >> way.cluster >> way.timeline.number >> way.at) ways.push_back(way);
+    if (AbandonedTimeline way; words >> way.cluster >> way.timeline.number >> way.at)
+      ways.push_back(way);
   }
   return ways;
 }

@@ -13,7 +13,7 @@ namespace pgmahout::decide {
 namespace {
 
 // Segment number -> arrival time, for the files on that timeline history.
-std::map<std::uint64_t, std::int64_t> on_way(const std::vector<model::KeptWal>& wal,
+std::map<std::uint64_t, std::int64_t> on_way(const std::vector<model::ArchivedWal>& wal,
                                              const model::TimelineHistory& way,
                                              std::uint64_t segment_bytes) {
   std::map<std::uint64_t, std::int64_t> came;
@@ -27,17 +27,18 @@ std::map<std::uint64_t, std::int64_t> on_way(const std::vector<model::KeptWal>& 
 
 }  // namespace
 
-model::BackupHoles holes_in(const model::KeptBackups& there, const std::vector<model::KeptWal>& wal,
+model::BackupHoles holes_in(const model::StoredBackups& there,
+                            const std::vector<model::ArchivedWal>& wal,
                             const model::TimelineHistory& way, std::uint64_t segment_bytes) {
   model::BackupHoles holes;
-  const auto usable = on_the_way(there, way);
+  const auto usable = backups_on_history(there, way);
   if (usable.empty() || segment_bytes == 0) return holes;
   std::uint64_t wanted = usable.front().begin.bytes / segment_bytes;
   std::int64_t until = usable.front().began;
   const auto came = on_way(wal, way, segment_bytes);
   const auto add_hole = [&](std::uint64_t behind) {
     const model::Lsn begin{wanted * segment_bytes};
-    const auto next = std::ranges::find_if(usable, [&](const model::KeptBackup& backup) {
+    const auto next = std::ranges::find_if(usable, [&](const model::StoredBackup& backup) {
       return backup.begin.bytes / segment_bytes >= behind;
     });
     if (holes.empty() || (!holes.back().is_open() && holes.back().end <= begin))

@@ -10,8 +10,8 @@ namespace pgmahout::decide {
 
 /// The periods since the first backup that cannot be restored along that timeline history. Each
 /// runs from the last WAL before a missing file to the next backup after it.
-[[nodiscard]] model::BackupHoles holes_in(const model::KeptBackups& there,
-                                          const std::vector<model::KeptWal>& wal,
+[[nodiscard]] model::BackupHoles holes_in(const model::StoredBackups& there,
+                                          const std::vector<model::ArchivedWal>& wal,
                                           const model::TimelineHistory& way,
                                           std::uint64_t segment_bytes);
 

@@ -77,7 +77,7 @@ DrillRound judge_round(const DrillRecord& record, const Audit& audit) {
           .unknown = count_of(record, WriteOutcome::unknown),
           .lost = lost_in(record, audit),
           .doubled = doubled_in(audit),
-          .two_writers = commits_beside(record.commits),
+          .two_writers = two_writer_commits(record.commits),
           .steps = steps_of(record),
           .healthy = record.healthy_ms.has_value() && audited,
           .remarks = remarks_of(record, audit),

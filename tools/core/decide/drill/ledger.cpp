@@ -9,7 +9,7 @@ namespace {
 using model::WriteOutcome;
 
 constexpr std::int64_t kTenth = 100;
-constexpr std::int64_t kWorthTelling = 500;
+constexpr std::int64_t kGapThresholdMs = 500;
 
 std::vector<std::int64_t> acknowledgements(const Ledger& ledger) {
   std::vector<std::int64_t> times;
@@ -37,7 +37,7 @@ model::DrillGap longest_gap(const Ledger& ledger, std::int64_t broke_ms, std::in
     any_after = any_after || at > broke_ms;
     before = at;
   }
-  if (!any_after || ended_ms - before > std::max(longest.length_ms(), kWorthTelling))
+  if (!any_after || ended_ms - before > std::max(longest.length_ms(), kGapThresholdMs))
     return {.from_ms = before, .to_ms = std::max(ended_ms, before), .open = true};
   return longest;
 }
@@ -46,10 +46,10 @@ bool writes_flow(const Ledger& ledger, std::int64_t now_ms, std::int64_t steady_
   std::int64_t before = now_ms - steady_ms;
   for (const auto at : acknowledgements(ledger)) {
     if (at <= before) continue;
-    if (at - before > kWorthTelling) return false;
+    if (at - before > kGapThresholdMs) return false;
     before = at;
   }
-  return now_ms - before <= kWorthTelling;
+  return now_ms - before <= kGapThresholdMs;
 }
 
 std::vector<std::int64_t> missing_in(const model::LedgerRows& rows, const Ledger& ledger) {

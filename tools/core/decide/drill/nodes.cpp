@@ -52,7 +52,7 @@ void for_each_stretch(const std::vector<NodeSample>& samples, std::int64_t end, 
 
 }  // namespace
 
-std::int64_t commits_beside(const std::vector<NodeCommit>& commits, std::int64_t slack_ms) {
+std::int64_t two_writer_commits(const std::vector<NodeCommit>& commits, std::int64_t slack_ms) {
   return std::ranges::count_if(commits, [&](const NodeCommit& commit) {
     return std::ranges::any_of(
         commits, [&](const NodeCommit& other) { return is_beside(commit, other, slack_ms); });

@@ -11,8 +11,8 @@ namespace pgmahout::decide {
 /// same or a newer timeline. A commit that began earlier and was answered late proves nothing. Nor
 /// does a commit within `slack_ms` of the other node's first, because the two reports can be
 /// delayed by that much.
-[[nodiscard]] std::int64_t commits_beside(const std::vector<model::NodeCommit>& commits,
-                                          std::int64_t slack_ms = 50);
+[[nodiscard]] std::int64_t two_writer_commits(const std::vector<model::NodeCommit>& commits,
+                                              std::int64_t slack_ms = 50);
 
 /// Each node's role over time. A sample counts for at most half a second; then the role is unknown.
 [[nodiscard]] std::vector<model::DrillLane> lanes_of(const model::DrillRecord& record);

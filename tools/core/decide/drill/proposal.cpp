@@ -22,7 +22,7 @@ Precondition has_three_nodes(const model::Cluster& cluster) {
       .next = holds ? "" : "a smaller cluster loses its quorum when the drill takes a node down"};
 }
 
-Precondition status_is_well(const DrillWish& wish) {
+Precondition status_is_well(const DrillRequest& wish) {
   const auto complaints = complaints_of(wish.cluster, wish.reports);
   return {.what = "pgmahout status finds no problem",
           .holds = complaints.empty(),
@@ -45,7 +45,7 @@ std::vector<std::string> complaints_of(const model::Cluster& cluster,
   return complaints;
 }
 
-model::Proposal propose_drill(const DrillWish& wish) {
+model::Proposal propose_drill(const DrillRequest& wish) {
   const Evidence evidence = gather(wish.cluster, wish.reports);
   model::Proposal proposal{
       .command = "drill",

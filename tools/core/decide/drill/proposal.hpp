@@ -8,7 +8,7 @@
 namespace pgmahout::decide {
 
 /// A requested drill.
-struct DrillWish {
+struct DrillRequest {
   const model::Cluster& cluster;
   const model::Reports& reports;
   model::DrillScenario scenario = model::DrillScenario::crash;
@@ -17,7 +17,7 @@ struct DrillWish {
 
 /// Chooses the target node (`from`) and checks the preconditions: the status finds the cluster
 /// healthy, it has at least three nodes, and a switchover is possible now.
-[[nodiscard]] model::Proposal propose_drill(const DrillWish& wish);
+[[nodiscard]] model::Proposal propose_drill(const DrillRequest& wish);
 
 /// The status findings worse than a note, one sentence each. Empty if the cluster is healthy.
 [[nodiscard]] std::vector<std::string> complaints_of(const model::Cluster& cluster,

@@ -83,9 +83,9 @@ Outcome judge_system(const PreflightSituation& situation) {
 }
 
 // Node names by the value that they report.
-using Sayers = std::map<std::string, std::vector<std::string>>;
+using NodesByValue = std::map<std::string, std::vector<std::string>>;
 
-void tell_twins(Outcome& outcome, const Sayers& found, const std::string& what) {
+void fail_duplicates(Outcome& outcome, const NodesByValue& found, const std::string& what) {
   for (const auto& [value, names] : found) {
     if (names.size() < 2 && !value.empty()) continue;
     std::string who;
@@ -95,8 +95,8 @@ void tell_twins(Outcome& outcome, const Sayers& found, const std::string& what) 
   }
 }
 
-Sayers sayers(const PreflightSituation& situation, std::string MachineProbe::*what) {
-  Sayers found;
+NodesByValue sayers(const PreflightSituation& situation, std::string MachineProbe::*what) {
+  NodesByValue found;
   for (const auto& [name, probe] : situation.seen.nodes)
     if (probe) found[*probe.*what].push_back(name);
   return found;
@@ -105,8 +105,8 @@ Sayers sayers(const PreflightSituation& situation, std::string MachineProbe::*wh
 Outcome judge_identity(const PreflightSituation& situation) {
   Outcome outcome = each_machine(
       situation, [](const Node& /*node*/, const MachineProbe& /*probe*/) { return Outcome{}; });
-  tell_twins(outcome, sayers(situation, &MachineProbe::machine_id), "machine id");
-  tell_twins(outcome, sayers(situation, &MachineProbe::host_name), "host name");
+  fail_duplicates(outcome, sayers(situation, &MachineProbe::machine_id), "machine id");
+  fail_duplicates(outcome, sayers(situation, &MachineProbe::host_name), "host name");
   return outcome;
 }
 

@@ -136,7 +136,8 @@ std::string listed(const std::vector<std::string>& names, const std::string& sin
   return listed(names) + " " + (names.size() == 1 ? singular : plural);
 }
 
-const model::Node* who_goes_back(const model::Cluster& cluster, const model::Reports& reports) {
+const model::Node* node_with_pending_restore(const model::Cluster& cluster,
+                                             const model::Reports& reports) {
   for (const model::Node& node : cluster.nodes) {
     const auto& report = reports.nodes.at(static_cast<std::size_t>(node.id));
     // A server that streams is part of the cluster again, and its record is stale.

@@ -67,7 +67,7 @@ struct Evidence {
                                  const std::string& plural);
 
 /// The node on which a restore was started, or null.
-[[nodiscard]] const model::Node* who_goes_back(const model::Cluster& cluster,
-                                               const model::Reports& reports);
+[[nodiscard]] const model::Node* node_with_pending_restore(const model::Cluster& cluster,
+                                                           const model::Reports& reports);
 
 }  // namespace pgmahout::decide

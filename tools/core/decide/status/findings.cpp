@@ -205,11 +205,11 @@ void add_watchdogs(const Evidence& evidence, Findings& findings) {
 
 // The nodes whose Pgpool-II has that value for the backend.
 std::vector<std::string> pgpools_with(const Evidence& evidence, const model::Node& backend,
-                                      bool model::BackendBelief::*field, bool value) {
+                                      bool model::BackendView::*field, bool value) {
   return evidence.nodes_where([&](const Evidence&, const model::Node& node) {
     const auto* report = evidence.report(node);
     if (report == nullptr || !report->beliefs) return false;
-    const auto found = std::ranges::find(*report->beliefs, backend.id, &model::BackendBelief::id);
+    const auto found = std::ranges::find(*report->beliefs, backend.id, &model::BackendView::id);
     return found != report->beliefs->end() && (*found).*field == value;
   });
 }
@@ -220,14 +220,14 @@ void add_wrong_views(const Evidence& evidence, const model::Node& node, Findings
     return evidence.leader != nullptr && std::ranges::count(names, evidence.leader->name) > 0;
   };
   const bool is_primary = evidence.primary == &node;
-  const auto down = pgpools_with(evidence, node, &model::BackendBelief::up, false);
+  const auto down = pgpools_with(evidence, node, &model::BackendView::up, false);
   if (!down.empty() && (is_primary || evidence.streams(node))) {
     auto& finding = findings.add("pgpool.calls_down", node.name,
                                  "Pgpool-II on " + listed(down) + " marks it as down, though it " +
                                      (is_primary ? "is primary" : "streams"));
     if (is_primary && has_leader(down)) finding.severity = Severity::critical;
   }
-  const auto wrong = pgpools_with(evidence, node, &model::BackendBelief::primary, true);
+  const auto wrong = pgpools_with(evidence, node, &model::BackendView::primary, true);
   if (!wrong.empty() && evidence.primary != nullptr && !is_primary) {
     auto& finding =
         findings.add("pgpool.wrong_primary", node.name,
@@ -454,7 +454,7 @@ void add_backup_note(const model::Node& node, const BackupNote& note, Findings& 
 }
 
 void find_in_backups(const Evidence& evidence, Findings& findings) {
-  if (const auto* node = who_goes_back(evidence.cluster, evidence.reports))
+  if (const auto* node = node_with_pending_restore(evidence.cluster, evidence.reports))
     findings.add("backup.going_back", node->name,
                  "it has the data of " + evidence.report(*node)->going_back->moment +
                      ", and that restore has not finished");
@@ -493,8 +493,8 @@ NotStreaming why_not_streaming(const Evidence& evidence, const model::Node& node
   return evidence.row(node) == nullptr ? NotStreaming::unconnected : NotStreaming::not_ready;
 }
 
-const model::TrialNote* newest_trial(const Evidence& evidence) {
-  const model::TrialNote* last = nullptr;
+const model::TestRestoreNote* newest_trial(const Evidence& evidence) {
+  const model::TestRestoreNote* last = nullptr;
   for (const auto& report : evidence.reports.nodes)
     if (report && report->trial && (last == nullptr || last->at < report->trial->at))
       last = &*report->trial;

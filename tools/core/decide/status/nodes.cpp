@@ -50,7 +50,7 @@ std::string slot_word(const Evidence& evidence, const model::Node& node) {
 std::string pgpool_word(const Evidence& evidence, const model::Node& node) {
   const auto* beliefs = leading_beliefs(evidence);
   if (beliefs == nullptr) return "";
-  const auto found = std::ranges::find(*beliefs, node.id, &model::BackendBelief::id);
+  const auto found = std::ranges::find(*beliefs, node.id, &model::BackendView::id);
   if (found == beliefs->end()) return "";
   return std::string(found->up ? "up " : "down ") + (found->primary ? "primary" : "standby");
 }
@@ -94,7 +94,7 @@ void add_lag(const Evidence& evidence, const model::Node& node, model::NodeStatu
 
 }  // namespace
 
-const model::Beliefs* leading_beliefs(const Evidence& evidence) {
+const model::BackendViews* leading_beliefs(const Evidence& evidence) {
   if (evidence.leader == nullptr) return nullptr;
   const auto* report = evidence.report(*evidence.leader);
   return report != nullptr && report->beliefs ? &*report->beliefs : nullptr;

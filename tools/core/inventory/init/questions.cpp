@@ -32,20 +32,20 @@ std::string default_of_table(std::string_view key) {
   return std::string(find_setting(key)->default_text);
 }
 
-std::vector<model::NewNode> nodes_of(const Said& said) {
+std::vector<model::NewNode> nodes_of(const InitInput& said) {
   return parse_nodes(said.nodes).value_or(std::vector<model::NewNode>{});
 }
 
-std::string objection_to_cluster_name(const Said& said) {
+std::string objection_to_cluster_name(const InitInput& said) {
   return objection_of_table("pgmahout_cluster_name", said.cluster_name);
 }
 
-std::string objection_to_nodes(const Said& said) {
+std::string objection_to_nodes(const InitInput& said) {
   const auto nodes = parse_nodes(said.nodes);
   return nodes ? "" : nodes.error();
 }
 
-std::string objection_to_vip(const Said& said) {
+std::string objection_to_vip(const InitInput& said) {
   if (std::string why = objection_of_table("pgmahout_vip", said.vip); !why.empty()) return why;
   const auto vip = settings::parse_address(said.vip);
   for (const auto& node : nodes_of(said))
@@ -56,7 +56,7 @@ std::string objection_to_vip(const Said& said) {
 }
 
 // A small cluster usually lives in a /24 (IPv6: /64).
-std::string usual_network(const Said& said) {
+std::string usual_network(const InitInput& said) {
   const auto vip = settings::parse_address(said.vip);
   if (!vip) return {};
   settings::Address base = *vip;
@@ -74,7 +74,7 @@ std::string objection_to_host(const model::NewNode& host, const settings::Networ
   return {};
 }
 
-std::string objection_to_network(const Said& said) {
+std::string objection_to_network(const InitInput& said) {
   if (std::string why = objection_of_table("pgmahout_network", said.network); !why.empty())
     return why;
   const auto network = settings::parse_network(said.network);
@@ -88,20 +88,20 @@ std::string objection_to_network(const Said& said) {
   return {};
 }
 
-std::string objection_to_version(const Said& said) {
+std::string objection_to_version(const InitInput& said) {
   return objection_of_table("pgmahout_postgresql_version", said.postgresql_version);
 }
 
-std::string objection_to_profile(const Said& said) {
+std::string objection_to_profile(const InitInput& said) {
   return objection_of_table("pgmahout_failover_profile", said.profile);
 }
 
-std::string objection_to_synchronous(const Said& said) {
+std::string objection_to_synchronous(const InitInput& said) {
   return objection_of_table("pgmahout_synchronous", said.synchronous);
 }
 
 // The name passes through ssh's arguments and Ansible's templates; neither may interpret it.
-std::string objection_to_ssh_user(const Said& said) {
+std::string objection_to_ssh_user(const InitInput& said) {
   const auto allowed = [](char character) {
     const auto byte = static_cast<unsigned char>(character);
     return std::isalnum(byte) != 0 || std::string_view("_-.@").contains(character);
@@ -112,32 +112,33 @@ std::string objection_to_ssh_user(const Said& said) {
 
 constexpr std::array kQuestions{
     Question{"--cluster-name", "pgmahout_cluster_name", "Name of the cluster", "mycluster",
-             &Said::cluster_name,
-             [](const Said&) { return default_of_table("pgmahout_cluster_name"); },
+             &InitInput::cluster_name,
+             [](const InitInput&) { return default_of_table("pgmahout_cluster_name"); },
              objection_to_cluster_name},
     Question{"--nodes", "pgmahout_address", "Nodes, as NAME=ADDRESS,..., the initial primary first",
-             "postgres1=10.0.0.181,postgres2=10.0.0.182,postgres3=10.0.0.183", &Said::nodes,
+             "postgres1=10.0.0.181,postgres2=10.0.0.182,postgres3=10.0.0.183", &InitInput::nodes,
              nullptr, objection_to_nodes},
     Question{"--vip", "pgmahout_vip", "Virtual address, unused and in the nodes' network",
-             "10.0.0.180", &Said::vip, nullptr, objection_to_vip},
+             "10.0.0.180", &InitInput::vip, nullptr, objection_to_vip},
     Question{"--network", "pgmahout_network", "Network of the nodes and the virtual address",
-             "10.0.0.0/24", &Said::network, usual_network, objection_to_network},
+             "10.0.0.0/24", &InitInput::network, usual_network, objection_to_network},
     Question{"--pg-version", "pgmahout_postgresql_version", "Major version of PostgreSQL", "17",
-             &Said::postgresql_version, [](const Said&) { return std::string(kSuggestedVersion); },
-             objection_to_version},
+             &InitInput::postgresql_version,
+             [](const InitInput&) { return std::string(kSuggestedVersion); }, objection_to_version},
     Question{"--profile", "pgmahout_failover_profile",
              "How soon a silent node counts as failed: fast, balanced or safe", "balanced",
-             &Said::profile,
-             [](const Said&) { return default_of_table("pgmahout_failover_profile"); },
+             &InitInput::profile,
+             [](const InitInput&) { return default_of_table("pgmahout_failover_profile"); },
              objection_to_profile},
-    Question{"--synchronous", "pgmahout_synchronous", "", "quorum", &Said::synchronous,
-             [](const Said&) { return default_of_table("pgmahout_synchronous"); },
+    Question{"--synchronous", "pgmahout_synchronous", "", "quorum", &InitInput::synchronous,
+             [](const InitInput&) { return default_of_table("pgmahout_synchronous"); },
              objection_to_synchronous},
-    Question{"--stack", "pgmahout_stack", "", "patroni", &Said::stack,
-             [](const Said&) { return default_of_table("pgmahout_stack"); },
-             [](const Said& said) { return objection_of_table("pgmahout_stack", said.stack); }},
-    Question{"--ssh-user", "ansible_user", "", "debian", &Said::ssh_user,
-             [](const Said&) { return std::string("root"); }, objection_to_ssh_user},
+    Question{
+        "--stack", "pgmahout_stack", "", "patroni", &InitInput::stack,
+        [](const InitInput&) { return default_of_table("pgmahout_stack"); },
+        [](const InitInput& said) { return objection_of_table("pgmahout_stack", said.stack); }},
+    Question{"--ssh-user", "ansible_user", "", "debian", &InitInput::ssh_user,
+             [](const InitInput&) { return std::string("root"); }, objection_to_ssh_user},
 };
 
 // Whole names only: some setting names are prefixes of others.
@@ -157,7 +158,7 @@ void replace_name(std::string& text, std::string_view name, std::string_view by)
 
 std::span<const Question> questions() { return kQuestions; }
 
-model::NewInventory new_inventory(const Said& said) {
+model::NewInventory new_inventory(const InitInput& said) {
   return {.cluster_name = said.cluster_name,
           .nodes = nodes_of(said),
           .vip = said.vip,
@@ -169,7 +170,7 @@ model::NewInventory new_inventory(const Said& said) {
           .ssh_user = said.ssh_user};
 }
 
-model::Error told_by_options(model::Error error) {
+model::Error with_option_names(model::Error error) {
   error.where.reset();
   for (std::string* text : {&error.what, &error.hint}) {
     for (const auto& question : kQuestions) replace_name(*text, question.key, question.option);

@@ -12,7 +12,7 @@
 namespace pgmahout::inventory {
 
 /// The user's input for a new inventory, from options or prompts; empty: not given.
-struct Said {
+struct InitInput {
   std::string cluster_name;
   std::string nodes;  ///< NAME=ADDRESS,...
   std::string vip;
@@ -30,11 +30,11 @@ struct Question {
   std::string_view key;      ///< the setting that it becomes
   std::string_view text;     ///< the prompt; empty: not asked, the suggestion is used
   std::string_view example;  ///< of an answer
-  std::string Said::*answer;
+  std::string InitInput::*answer;
   /// The default answer; null: there is none and the user must answer.
-  std::string (*suggestion)(const Said& said);
+  std::string (*suggestion)(const InitInput& said);
   /// Why the answer is invalid, in one line; empty: it is valid. Uses no later answers.
-  std::string (*objection)(const Said& said);
+  std::string (*objection)(const InitInput& said);
 };
 
 /// Every question, in the order in which they are asked.
@@ -45,10 +45,10 @@ struct Question {
     const std::string& text);
 
 /// Converts the answers. Every question must have a valid answer.
-[[nodiscard]] model::NewInventory new_inventory(const Said& said);
+[[nodiscard]] model::NewInventory new_inventory(const InitInput& said);
 
 /// The error with setting names replaced by option names. The position is dropped, because the file
 /// has been removed.
-[[nodiscard]] model::Error told_by_options(model::Error error);
+[[nodiscard]] model::Error with_option_names(model::Error error);
 
 }  // namespace pgmahout::inventory

@@ -79,7 +79,7 @@ model::Result<model::Secret> application_secret_text() {
   return model::Secret(fmt::format("vault_app_password: \"{}\"\n", password->reveal()));
 }
 
-model::Secret authority_text(const model::Certified& authority) {
+model::Secret authority_text(const model::CertificateAndKey& authority) {
   return model::Secret(
       "# The CA that signs the servers' certificates. Only its key is secret.\n"
       "pgmahout_tls_ca: " +

@@ -24,7 +24,7 @@ namespace pgmahout::inventory {
 [[nodiscard]] model::Result<model::Secret> application_secret_text();
 
 /// The vault's lines with the cluster's certificate authority.
-[[nodiscard]] model::Secret authority_text(const model::Certified& authority);
+[[nodiscard]] model::Secret authority_text(const model::CertificateAndKey& authority);
 
 /// The text encrypted as an ansible-vault file with that password. Errors: failed.
 [[nodiscard]] model::Result<std::string> sealed(const model::Secret& text,

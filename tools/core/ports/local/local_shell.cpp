@@ -81,9 +81,9 @@ ShellResult Exchange::finish(int status) {
 }
 
 // The grace period after a stop request: the command gets SIGINT and Command::to_end to exit.
-class Farewell {
+class GracePeriod {
  public:
-  Farewell(const Child& child, const Command& command, const Deadline& deadline)
+  GracePeriod(const Child& child, const Command& command, const Deadline& deadline)
       : child_(child), patience_(command.to_end), deadline_(deadline) {}
 
   [[nodiscard]] bool may_go_on() {
@@ -128,7 +128,7 @@ model::Result<ShellResult> LocalShell::run(const Target& target, const Command& 
     return std::unexpected(child.error());
   }
   Exchange exchange(*child, command);
-  Farewell farewell(*child, command, deadline);
+  GracePeriod farewell(*child, command, deadline);
   // A daemon that the command left behind may keep the pipes open, so wait for the exit, not EOF.
   while (true) {
     if (const auto status = exit_status(*child)) return exchange.finish(*status);

@@ -169,8 +169,8 @@ model::Result<std::string> PgBackRest::info(const model::SystemIdentifier& clust
   return std::move(told->output);
 }
 
-model::Result<model::KeptBackups> PgBackRest::list(const model::SystemIdentifier& cluster,
-                                                   const Deadline& deadline) {
+model::Result<model::StoredBackups> PgBackRest::list(const model::SystemIdentifier& cluster,
+                                                     const Deadline& deadline) {
   const auto text = info(cluster, deadline);
   if (!text) return std::unexpected(text.error());
   auto backups = parse_backup_info(*text);
@@ -178,12 +178,12 @@ model::Result<model::KeptBackups> PgBackRest::list(const model::SystemIdentifier
   return backups;
 }
 
-model::Result<std::vector<model::KeptWal>> PgBackRest::wal(const model::SystemIdentifier& cluster,
-                                                           const Deadline& deadline) {
+model::Result<std::vector<model::ArchivedWal>> PgBackRest::wal(
+    const model::SystemIdentifier& cluster, const Deadline& deadline) {
   const auto text = info(cluster, deadline);
   if (!text) return std::unexpected(text.error());
   const std::string part = newest_part_in(*text);
-  if (part.empty()) return std::vector<model::KeptWal>{};
+  if (part.empty()) return std::vector<model::ArchivedWal>{};
   const Command order{
       .argv = {"pgbackrest", "--config=" + place_.options, "--output=json", "--recurse", "repo-ls",
                "archive/" + to_string(cluster) + "/" + part},
@@ -282,7 +282,7 @@ model::Result<void> PgBackRest::restore(const model::SystemIdentifier& cluster,
 }
 
 std::vector<std::string> PgBackRest::serving(const model::SystemIdentifier& cluster,
-                                             const BackupQuestion& question) const {
+                                             const RemoteBackupRequest& question) const {
   auto argv = command(cluster);
   append(argv, own_server());
   append(argv, {"--process=" + std::to_string(question.process), "--remote-type=pg",
@@ -290,7 +290,7 @@ std::vector<std::string> PgBackRest::serving(const model::SystemIdentifier& clus
   return argv;
 }
 
-std::optional<BackupQuestion> question_in(std::string_view command) {
+std::optional<RemoteBackupRequest> question_in(std::string_view command) {
   constexpr std::string_view kProcess = " --process=";
   constexpr std::array<std::string_view, 2> kAbout{"backup", "check"};
   const auto at = command.find(kProcess);
@@ -303,7 +303,7 @@ std::optional<BackupQuestion> question_in(std::string_view command) {
   const char* begin = command.data() + at + kProcess.size();
   const auto [next, failure] = std::from_chars(begin, command.data() + command.size(), process);
   if (failure != std::errc{} || *next != ' ' || process < 0) return std::nullopt;
-  return BackupQuestion{.about = std::string(*about), .process = process};
+  return RemoteBackupRequest{.about = std::string(*about), .process = process};
 }
 
 std::optional<int> percent_in(std::string_view line) {

@@ -12,7 +12,7 @@
 namespace pgmahout::ports::local {
 
 /// The server of this machine and how pgBackRest is run for it.
-struct BackupPlace {
+struct PgBackRestSetup {
   std::string node;     ///< for messages
   std::string options;  ///< configuration file for all commands; contains secrets
   std::string ssh;      ///< program that logs in to the primary
@@ -24,17 +24,17 @@ struct BackupPlace {
 };
 
 /// A request of pgBackRest on another node to this node's server.
-struct BackupQuestion {
+struct RemoteBackupRequest {
   std::string about;  ///< "backup": its files; "check": whether it archives
   int process = 0;    ///< number of the parallel process that asks
 
-  bool operator==(const BackupQuestion&) const = default;
+  bool operator==(const RemoteBackupRequest&) const = default;
 };
 
 /// Backups by pgBackRest.
 class PgBackRest : public Backups {
  public:
-  PgBackRest(Shell& shell, BackupPlace place) : shell_(shell), place_(std::move(place)) {}
+  PgBackRest(Shell& shell, PgBackRestSetup place) : shell_(shell), place_(std::move(place)) {}
 
   [[nodiscard]] model::Result<void> prepare(const model::SystemIdentifier& cluster,
                                             const Deadline& deadline) override;
@@ -45,15 +45,15 @@ class PgBackRest : public Backups {
                                           const std::string& data, const std::string& name,
                                           const std::string& path,
                                           const Deadline& deadline) override;
-  [[nodiscard]] model::Result<model::KeptBackups> list(const model::SystemIdentifier& cluster,
-                                                       const Deadline& deadline) override;
+  [[nodiscard]] model::Result<model::StoredBackups> list(const model::SystemIdentifier& cluster,
+                                                         const Deadline& deadline) override;
   [[nodiscard]] model::Result<void> make(const model::SystemIdentifier& cluster,
                                          const BackupOrder& order,
                                          const Deadline& deadline) override;
 
   [[nodiscard]] model::Result<void> catch_up(const model::SystemIdentifier& cluster,
                                              const Deadline& deadline) override;
-  [[nodiscard]] model::Result<std::vector<model::KeptWal>> wal(
+  [[nodiscard]] model::Result<std::vector<model::ArchivedWal>> wal(
       const model::SystemIdentifier& cluster, const Deadline& deadline) override;
   [[nodiscard]] model::Result<std::vector<model::SystemIdentifier>> clusters(
       const Deadline& deadline) override;
@@ -66,7 +66,7 @@ class PgBackRest : public Backups {
 
   /// The command that serves a request of pgBackRest on a standby.
   [[nodiscard]] std::vector<std::string> serving(const model::SystemIdentifier& cluster,
-                                                 const BackupQuestion& question) const;
+                                                 const RemoteBackupRequest& question) const;
 
  private:
   [[nodiscard]] model::Result<std::string> info(const model::SystemIdentifier& cluster,
@@ -84,15 +84,15 @@ class PgBackRest : public Backups {
                                                  const Command& command) const;
 
   Shell& shell_;
-  BackupPlace place_;
+  PgBackRestSetup place_;
 };
 
 /// Parses "pgbackrest info --output=json". Kind refused: the repository was never initialised for
 /// the cluster. If pgBackRest cannot read the repository, the error carries its message.
-[[nodiscard]] model::Result<model::KeptBackups> parse_backup_info(const std::string& text);
+[[nodiscard]] model::Result<model::StoredBackups> parse_backup_info(const std::string& text);
 
 /// The WAL files in the output of "pgbackrest repo-ls --output=json" for an archive.
-[[nodiscard]] std::vector<model::KeptWal> parse_archive(const std::string& text);
+[[nodiscard]] std::vector<model::ArchivedWal> parse_archive(const std::string& text);
 
 /// The clusters that have a backup, from the output of "info" for all stanzas.
 [[nodiscard]] std::vector<model::SystemIdentifier> clusters_in(const std::string& text);
@@ -101,7 +101,7 @@ class PgBackRest : public Backups {
 [[nodiscard]] std::string newest_part_in(const std::string& text);
 
 /// Parses the command of an SSH login as a pgBackRest request; nullopt for any other command.
-[[nodiscard]] std::optional<BackupQuestion> question_in(std::string_view command);
+[[nodiscard]] std::optional<RemoteBackupRequest> question_in(std::string_view command);
 
 /// The percentage in a line like "... backup file base/1/1255 (608KB, 12.34%) checksum ...";
 /// nullopt for other lines.

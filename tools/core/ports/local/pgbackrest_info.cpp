@@ -27,7 +27,7 @@ std::uint64_t segment_bytes_of(const std::string& file, model::Lsn position) {
   return model::kUsualSegmentBytes;
 }
 
-model::KeptBackup kept(const json& row) {
+model::StoredBackup kept(const json& row) {
   const std::string type = row.at("type");
   const auto kind = std::ranges::find(model::kBackupKinds, type);
   if (kind == model::kBackupKinds.end()) throw std::out_of_range("a backup of type " + type);
@@ -72,8 +72,8 @@ std::string in_ascii(std::string text) {
   return text;
 }
 
-model::Result<model::KeptBackups> read(const json& document) {
-  model::KeptBackups backups;
+model::Result<model::StoredBackups> read(const json& document) {
+  model::StoredBackups backups;
   if (document.empty()) return backups;
   const auto& cluster = document.at(0);
   const int code = model::number<int>(cluster.at("status"), "code");
@@ -90,7 +90,7 @@ std::unexpected<model::Error> not_understood(const std::string& why) {
 
 }  // namespace
 
-model::Result<model::KeptBackups> parse_backup_info(const std::string& text) {
+model::Result<model::StoredBackups> parse_backup_info(const std::string& text) {
   try {
     return read(model::parse_json(in_ascii(text)));
   } catch (const json::exception& error) {
@@ -102,9 +102,9 @@ model::Result<model::KeptBackups> parse_backup_info(const std::string& text) {
 
 // In "15-1/0000000100000000/000000010000000000000004-<checksum>.zst" the name precedes the
 // checksum. The only other files of this form are the partial ones that a full disk leaves.
-std::vector<model::KeptWal> parse_archive(const std::string& text) {
+std::vector<model::ArchivedWal> parse_archive(const std::string& text) {
   constexpr std::size_t kName = 24;
-  std::vector<model::KeptWal> files;
+  std::vector<model::ArchivedWal> files;
   const auto document = model::parse_json(in_ascii(text));
   if (!document.is_object()) return files;
   for (const auto& [path, file] : document.items()) {

@@ -63,16 +63,16 @@ std::vector<int> pcp_conversations(int pgpool) {
 
 bool PgpoolProcess::runs() { return pgpool_process(layout_).has_value(); }
 
-std::optional<NotedNodes> PgpoolProcess::noted_nodes() {
+std::optional<PgpoolStatusFile> PgpoolProcess::noted_nodes() {
   const std::filesystem::path status = layout_.pgpool_log + "/pgpool_status";
   const auto text = read_file(status);
   std::error_code failure;
   const auto written = std::filesystem::last_write_time(status, failure);
   if (!text || failure) return std::nullopt;
   const auto age = std::filesystem::file_time_type::clock::now() - written;
-  return NotedNodes{.all_up = !text->contains("down"),
-                    .when = written,
-                    .age = std::chrono::duration_cast<Duration>(age)};
+  return PgpoolStatusFile{.all_up = !text->contains("down"),
+                          .when = written,
+                          .age = std::chrono::duration_cast<Duration>(age)};
 }
 
 model::Result<void> PgpoolProcess::end() {

@@ -13,7 +13,7 @@ class PgpoolProcess : public LocalPgpool {
   explicit PgpoolProcess(const model::Layout& layout) : layout_(layout) {}
 
   [[nodiscard]] bool runs() override;
-  [[nodiscard]] std::optional<NotedNodes> noted_nodes() override;
+  [[nodiscard]] std::optional<PgpoolStatusFile> noted_nodes() override;
   [[nodiscard]] model::Result<void> end() override;
   int end_conversations() override;
   int wake_idle_half() override;

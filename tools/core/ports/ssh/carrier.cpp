@@ -46,12 +46,12 @@ class Words {
 
 }  // namespace
 
-Carrier::Carrier(const model::SshCarrier& how)
+ProxyProcess::ProxyProcess(const model::SshProxyCommand& how)
     : thread_([this, how](const std::stop_token& stop) { carry(how, stop); }) {}
 
 // Runs in its own thread for as long as the command does. The kernel kills the child when the
 // thread that started it exits, and a connection may outlive the thread that opened it.
-void Carrier::carry(const model::SshCarrier& how, const std::stop_token& stop) {
+void ProxyProcess::carry(const model::SshProxyCommand& how, const std::stop_token& stop) {
   constexpr int kBetweenLooks = 50;
   auto child =
       local::start_carrier({.argv = how.argv, .environment = {{"SSH_ASKPASS_REQUIRE", "never"}}});
@@ -72,7 +72,7 @@ void Carrier::carry(const model::SshCarrier& how, const std::stop_token& stop) {
   ended_.set_value(words.last_lines());
 }
 
-std::optional<std::string> Carrier::last_words() {
+std::optional<std::string> ProxyProcess::last_words() {
   constexpr std::chrono::seconds kToEnd{1};
   if (words_.wait_for(kToEnd) != std::future_status::ready) return std::nullopt;
   return words_.get();

@@ -14,9 +14,9 @@ namespace pgmahout::ports::ssh {
 
 /// A running proxy command. It is killed when this object is destroyed or this process exits for
 /// any reason.
-class Carrier {
+class ProxyProcess {
  public:
-  explicit Carrier(const model::SshCarrier& how);
+  explicit ProxyProcess(const model::SshProxyCommand& how);
 
   /// Our end of the connection. Call it only once.
   [[nodiscard]] model::Result<FileDescriptor> socket() { return socket_.get(); }
@@ -26,7 +26,7 @@ class Carrier {
   [[nodiscard]] std::optional<std::string> last_words();
 
  private:
-  void carry(const model::SshCarrier& how, const std::stop_token& stop);
+  void carry(const model::SshProxyCommand& how, const std::stop_token& stop);
 
   std::promise<model::Result<FileDescriptor>> started_;
   std::promise<std::string> ended_;

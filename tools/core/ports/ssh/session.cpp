@@ -124,7 +124,7 @@ model::Result<void> Session::configure() {
 // connect_within does not apply to a proxy command, which needs time for its own login.
 model::Result<FileDescriptor> Session::reach(const Deadline& deadline) {
   if (!target_.ssh->carrier.argv.empty()) {
-    carrier_ = std::make_unique<Carrier>(target_.ssh->carrier);
+    carrier_ = std::make_unique<ProxyProcess>(target_.ssh->carrier);
     return carrier_->socket();
   }
   const auto patience = target_.ssh->connect_within;

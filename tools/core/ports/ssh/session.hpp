@@ -56,8 +56,8 @@ class Session {
   [[nodiscard]] int by_keys(const Deadline& deadline);
 
   Target target_;
-  std::unique_ptr<Carrier> carrier_;  // null: a direct connection
-  FileDescriptor stand_in_;           // substitute known_hosts, if libssh rejects the host name
+  std::unique_ptr<ProxyProcess> carrier_;  // null: a direct connection
+  FileDescriptor stand_in_;  // substitute known_hosts, if libssh rejects the host name
   std::unique_ptr<std::remove_pointer_t<ssh_session>, Free> session_;
 };
 

@@ -5,7 +5,7 @@
 namespace pgmahout::ports::ssh {
 
 /// Probes hosts over SSH. Thread-safe.
-class SshDoor : public Door {
+class SshHostProbe : public HostProbe {
  public:
   [[nodiscard]] model::Result<model::HostKey> host_key(const Target& target,
                                                        const Deadline& deadline) override;
