@@ -16,8 +16,7 @@
 #include "ports/fake_clock.hpp"
 #include "readers.hpp"
 #include "report/diagnosis.hpp"
-#include "report/history_json.hpp"
-#include "report/history_text.hpp"
+#include "report/history.hpp"
 #include "report/status.hpp"
 
 namespace pgmahout::fuzz {

@@ -6,7 +6,7 @@
 #include "act/guard/primary_record.hpp"
 #include "act/journal.hpp"
 #include "act/lost_hosts.hpp"
-#include "act/rejoin/marker.hpp"
+#include "act/rejoin/facts.hpp"
 #include "model/json.hpp"
 #include "observe/journal.hpp"
 #include "readers.hpp"

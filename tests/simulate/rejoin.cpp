@@ -2,11 +2,11 @@
 
 #include "act/fence.hpp"
 #include "act/guard/primary_record.hpp"
-#include "act/look_around.hpp"
+#include "act/poll_servers.hpp"
 #include "act/rejoin/rewind.hpp"
 #include "act/repoint.hpp"
-#include "decide/mend.hpp"
 #include "decide/rejoin.hpp"
+#include "decide/repair.hpp"
 #include "observe/server.hpp"
 
 namespace pgmahout::simulate {

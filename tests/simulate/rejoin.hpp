@@ -1,8 +1,8 @@
 #pragma once
 
-#include "act/guard/unheard.hpp"
+#include "act/guard/node_role_repair.hpp"
 #include "act/stopwatch.hpp"
-#include "decide/mend.hpp"
+#include "decide/repair.hpp"
 #include "model/node_state.hpp"
 #include "ports.hpp"
 

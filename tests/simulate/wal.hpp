@@ -4,7 +4,6 @@
 #include <memory>
 #include <string>
 
-#include "model/timeline.hpp"
 #include "model/wal_position.hpp"
 
 namespace pgmahout::simulate {

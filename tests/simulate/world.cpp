@@ -7,7 +7,7 @@
 
 #include "act/guard/gate.hpp"
 #include "act/guard/heal.hpp"
-#include "act/guard/look_all_the_time.hpp"
+#include "act/guard/poll_until_stopped.hpp"
 #include "act/guard/watch.hpp"
 #include "data_directory.hpp"
 #include "model/synchronous.hpp"

@@ -2,12 +2,11 @@
 #include <string_view>
 
 #include "act/backup/archiver.hpp"
-#include "act/backup/ledger.hpp"
+#include "act/backup/aside.hpp"
 #include "act/backup/make.hpp"
-#include "act/backup/place.hpp"
-#include "act/backup/scratch.hpp"
-#include "act/backup/trial.hpp"
-#include "act/guard/look_all_the_time.hpp"
+#include "act/backup/repository.hpp"
+#include "act/backup/test_restore.hpp"
+#include "act/guard/poll_until_stopped.hpp"
 #include "act/log.hpp"
 #include "act/tool.hpp"
 #include "observe/server.hpp"

@@ -1,4 +1,4 @@
-#include "act/escalate.hpp"
+#include "act/escalation.hpp"
 #include "act/tool.hpp"
 #include "programs.hpp"
 

@@ -1,4 +1,5 @@
-#include "act/escalate.hpp"
+#include "act/escalation.hpp"
+
 #include "act/tool.hpp"
 #include "programs.hpp"
 

@@ -1,4 +1,5 @@
-#include "act/failover/automatic.hpp"
+#include "act/failover/failover.hpp"
+
 #include "act/pgpool_call.hpp"
 #include "act/tool.hpp"
 #include "programs.hpp"

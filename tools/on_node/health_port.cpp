@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
-#include "act/guard/own_offer.hpp"
+#include "act/guard/health_answer.hpp"
 #include "settings/address.hpp"
-#include "settings/parameter_number.hpp"
+#include "settings/parameter_value.hpp"
 
 namespace pgmahout {
 

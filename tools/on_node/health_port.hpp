@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "act/context.hpp"
-#include "act/guard/last_look.hpp"
+#include "act/guard/last_observation.hpp"
 
 namespace pgmahout {
 

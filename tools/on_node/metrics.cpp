@@ -3,7 +3,7 @@
 #include <fstream>
 #include <string>
 
-#include "act/guard/look_all_the_time.hpp"
+#include "act/guard/poll_until_stopped.hpp"
 #include "act/metrics_source.hpp"
 #include "act/tool.hpp"
 #include "programs.hpp"

@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "act/backup/place.hpp"
+#include "act/backup/repository.hpp"
 
 namespace pgmahout {
 

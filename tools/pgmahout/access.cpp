@@ -10,7 +10,6 @@
 #include "ports/agent/client.hpp"
 #include "ports/local/become.hpp"
 #include "ports/local/network_devices.hpp"
-#include "reachable.hpp"
 
 namespace pgmahout::cli {
 

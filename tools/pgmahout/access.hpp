@@ -8,8 +8,8 @@
 #include "agent/reach.hpp"
 #include "inventory/load.hpp"
 #include "model/node_report.hpp"
-#include "ports/crew.hpp"
 #include "ports/machine_shell.hpp"
+#include "ports/task_runner.hpp"
 
 namespace pgmahout::cli {
 

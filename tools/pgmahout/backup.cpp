@@ -7,13 +7,13 @@
 #include "access.hpp"
 #include "agent/ask_agents.hpp"
 #include "commands.hpp"
-#include "decide/backup/place.hpp"
+#include "decide/backup/backup_node.hpp"
 #include "model/json.hpp"
 #include "observe/backup_json.hpp"
-#include "passing_line.hpp"
 #include "ports/signal_stop.hpp"
 #include "report/backups.hpp"
 #include "restore.hpp"
+#include "status_line.hpp"
 
 namespace pgmahout::cli {
 

@@ -8,9 +8,9 @@
 #include "decide/bootstrap/host_keys.hpp"
 #include "inventory/load.hpp"
 #include "model/bootstrap.hpp"
-#include "ports/crew.hpp"
 #include "ports/machine_shell.hpp"
-#include "ports/ssh/ssh_door.hpp"
+#include "ports/ssh/ssh_host_probe.hpp"
+#include "ports/task_runner.hpp"
 #include "ports/terminal.hpp"
 
 namespace pgmahout::cli {

@@ -4,9 +4,8 @@
 #include <iostream>
 
 #include "model/json.hpp"
-#include "passing_line.hpp"
 #include "report/plain_stream.hpp"
-#include "terminal_width.hpp"
+#include "status_line.hpp"
 
 namespace pgmahout::cli {
 

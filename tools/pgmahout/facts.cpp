@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "observe/expect.hpp"
-#include "passing_line.hpp"
+#include "status_line.hpp"
 
 namespace pgmahout::cli {
 

@@ -7,8 +7,7 @@
 #include "agent/ask_agents.hpp"
 #include "commands.hpp"
 #include "ports/signal_stop.hpp"
-#include "report/history_json.hpp"
-#include "report/history_text.hpp"
+#include "report/history.hpp"
 
 namespace pgmahout::cli {
 

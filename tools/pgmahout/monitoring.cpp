@@ -1,3 +1,5 @@
+#include "render/monitoring.hpp"
+
 #include <filesystem>
 #include <iostream>
 #include <map>
@@ -10,8 +12,7 @@
 #include "inventory_options.hpp"
 #include "model/layout.hpp"
 #include "render/json.hpp"
-#include "render/monitoring_files.hpp"
-#include "render/watcher.hpp"
+#include "render/monitoring.hpp"
 
 namespace pgmahout::cli {
 

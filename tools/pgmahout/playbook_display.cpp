@@ -2,10 +2,9 @@
 
 #include <iostream>
 
-#include "passing_line.hpp"
 #include "report/plain_stream.hpp"
 #include "report/playbook_progress.hpp"
-#include "terminal_width.hpp"
+#include "status_line.hpp"
 
 namespace pgmahout::cli {
 

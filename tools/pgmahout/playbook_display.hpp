@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
+#include "model/bootstrap.hpp"
 #include "model/error.hpp"
-#include "model/playbook_progress.hpp"
 
 namespace pgmahout::cli {
 

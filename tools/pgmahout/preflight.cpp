@@ -6,12 +6,11 @@
 #include "agent/ask_machines.hpp"
 #include "commands.hpp"
 #include "inventory_options.hpp"
-#include "passing_line.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/signal_stop.hpp"
-#include "preflight_look.hpp"
-#include "reachable.hpp"
+#include "preflight.hpp"
 #include "report/verification.hpp"
+#include "status_line.hpp"
 
 namespace pgmahout::cli {
 

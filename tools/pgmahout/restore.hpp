@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "change.hpp"
-#include "decide/backup/given_up.hpp"
+#include "decide/backup/abandoned_timelines.hpp"
 #include "model/json.hpp"
-#include "passing_line.hpp"
+#include "status_line.hpp"
 
 // Shared by the kinds of restore: whole cluster, --aside and --database.
 namespace pgmahout::cli {

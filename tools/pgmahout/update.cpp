@@ -2,16 +2,16 @@
 
 #include "act/bootstrap/node_package.hpp"
 #include "act/bootstrap/playbook.hpp"
-#include "agent/ask_packages.hpp"
+#include "agent/ask_machines.hpp"
 #include "change.hpp"
 #include "commands.hpp"
 #include "decide/status/evidence.hpp"
 #include "decide/update_change.hpp"
 #include "inventory_options.hpp"
-#include "passing_line.hpp"
 #include "playbook_display.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/signal_stop.hpp"
+#include "status_line.hpp"
 
 namespace pgmahout::cli {
 

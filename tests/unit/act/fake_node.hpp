@@ -10,7 +10,7 @@
 
 #include "../ports/fake_clock.hpp"
 #include "act/context.hpp"
-#include "act/guard/last_look.hpp"
+#include "act/guard/last_observation.hpp"
 #include "model/node_state.hpp"
 #include "observe/report_json.hpp"
 #include "ports/local/network_devices.hpp"

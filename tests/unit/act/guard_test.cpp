@@ -2,13 +2,11 @@
 #include <doctest/doctest.h>
 
 #include "act/fence.hpp"
-#include "act/guard/mender.hpp"
-#include "act/guard/own_offer.hpp"
+#include "act/guard/crash_watch.hpp"
+#include "act/guard/health_answer.hpp"
+#include "act/guard/node_role_repair.hpp"
 #include "act/guard/primary_record.hpp"
-#include "act/guard/replay_speed.hpp"
-#include "act/guard/restarter.hpp"
-#include "act/guard/unheard.hpp"
-#include "act/guard/vital_watch.hpp"
+#include "act/guard/server_watch.hpp"
 #include "act/pause.hpp"
 #include "act/rejoin/rejoin.hpp"
 #include "fake_node.hpp"

@@ -1,8 +1,7 @@
 // When a server that is silent has its health checked.
-#include "act/guard/health_call.hpp"
-
 #include <doctest/doctest.h>
 
+#include "act/guard/health_check_trigger.hpp"
 #include "fake_node.hpp"
 
 using namespace pgmahout;

@@ -1,11 +1,9 @@
 // The guard's life check, against hosts that fall silent on demand.
-#include "act/guard/life_check.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "act/guard/hand_over.hpp"
+#include "act/guard/host_watch.hpp"
 #include "act/lost_hosts.hpp"
 #include "fake_node.hpp"
 

@@ -2,8 +2,8 @@
 
 #include <doctest/doctest.h>
 
-#include "act/failover/automatic.hpp"
-#include "act/guard/hand_over.hpp"
+#include "act/failover/failover.hpp"
+#include "act/guard/host_watch.hpp"
 #include "act/report_self.hpp"
 #include "act/switchover.hpp"
 #include "fake_node.hpp"

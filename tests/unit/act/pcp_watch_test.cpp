@@ -1,6 +1,4 @@
 // What is done about a Pgpool-II that answers nobody by PCP any more.
-#include "act/guard/pcp_watch.hpp"
-
 #include <doctest/doctest.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -10,6 +8,7 @@
 #include <fstream>
 #include <thread>
 
+#include "act/guard/leader_repair.hpp"
 #include "act/journal.hpp"
 #include "fake_node.hpp"
 #include "temporary_directory.hpp"

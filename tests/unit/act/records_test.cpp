@@ -5,7 +5,7 @@
 #include "act/guard/primary_record.hpp"
 #include "act/journal.hpp"
 #include "act/lost_hosts.hpp"
-#include "act/rejoin/marker.hpp"
+#include "act/rejoin/facts.hpp"
 #include "fake_node.hpp"
 #include "model/json.hpp"
 #include "observe/report_json.hpp"

@@ -1,7 +1,6 @@
 #include <doctest/doctest.h>
 
 #include "act/rejoin/diverged.hpp"
-#include "act/rejoin/keep.hpp"
 #include "decide/observed.hpp"
 #include "model/control_data.hpp"
 #include "model/wal_file.hpp"

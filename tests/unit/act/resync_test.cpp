@@ -1,8 +1,7 @@
 // The guard's comparison of what Pgpool-II believes here and at its leader.
-#include "act/guard/resync.hpp"
-
 #include <doctest/doctest.h>
 
+#include "act/guard/pgpool_view_repair.hpp"
 #include "act/journal.hpp"
 #include "fake_node.hpp"
 

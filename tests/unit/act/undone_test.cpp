@@ -1,5 +1,3 @@
-#include "act/rejoin/undone.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -7,6 +5,7 @@
 #include <initializer_list>
 #include <set>
 
+#include "act/rejoin/discarded_timelines.hpp"
 #include "fake_node.hpp"
 #include "temporary_directory.hpp"
 

@@ -1,13 +1,12 @@
 // Whether a node can be ordered, and can order others, without an order.
-#include "act/ways.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <filesystem>
 
 #include "../temporary_directory.hpp"
-#include "act/guard/way_watch.hpp"
+#include "act/guard/reachability_watch.hpp"
+#include "act/reachability.hpp"
 #include "act/rehearse.hpp"
 #include "act/report_self.hpp"
 #include "fake_node.hpp"

@@ -1,12 +1,12 @@
 #include <doctest/doctest.h>
 
+#include "decide/backup/abandoned_timelines.hpp"
+#include "decide/backup/backup_node.hpp"
 #include "decide/backup/choice.hpp"
 #include "decide/backup/due.hpp"
 #include "decide/backup/fate.hpp"
-#include "decide/backup/given_up.hpp"
 #include "decide/backup/holes.hpp"
 #include "decide/backup/lost.hpp"
-#include "decide/backup/place.hpp"
 #include "model/moment.hpp"
 #include "observed.hpp"
 

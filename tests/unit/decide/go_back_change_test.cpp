@@ -1,9 +1,8 @@
-#include "decide/go_back_change.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
+#include "decide/restore_change.hpp"
 #include "reported.hpp"
 
 using namespace pgmahout;

@@ -4,10 +4,10 @@
 
 #include "decide/crash.hpp"
 #include "decide/isolation.hpp"
-#include "decide/mend.hpp"
-#include "decide/names.hpp"
 #include "decide/neighbour.hpp"
+#include "decide/repair.hpp"
 #include "decide/retry.hpp"
+#include "decide/synchronous_names.hpp"
 #include "decide/vip.hpp"
 #include "observed.hpp"
 

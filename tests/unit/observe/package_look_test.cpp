@@ -1,6 +1,6 @@
-#include "observe/package_look.hpp"
-
 #include <doctest/doctest.h>
+
+#include "observe/package_updates.hpp"
 
 using namespace pgmahout;
 

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "observe/ssh_words.hpp"
+#include "observe/ssh_way.hpp"
 
 using namespace pgmahout;
 using Words = std::vector<std::string>;

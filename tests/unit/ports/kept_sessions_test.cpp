@@ -1,8 +1,7 @@
-#include "ports/kept_sessions.hpp"
-
 #include <doctest/doctest.h>
 
 #include "ports/fake_clock.hpp"
+#include "ports/session_pool.hpp"
 
 using namespace pgmahout;
 using ports::Duration;

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "fake_clock.hpp"
-#include "ports/agent/bytes.hpp"
+#include "ports/agent/wire.hpp"
 #include "temporary_directory.hpp"
 
 using namespace pgmahout;

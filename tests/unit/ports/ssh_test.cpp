@@ -13,8 +13,8 @@
 #include "ports/files.hpp"
 #include "ports/local/child.hpp"
 #include "ports/machine_shell.hpp"
-#include "ports/ssh/carrier.hpp"
-#include "ports/ssh/ssh_door.hpp"
+#include "ports/ssh/proxy_process.hpp"
+#include "ports/ssh/ssh_host_probe.hpp"
 
 using namespace pgmahout;
 namespace fs = std::filesystem;

@@ -6,7 +6,7 @@
 
 #include "decide/drill/judge.hpp"
 #include "golden.hpp"
-#include "report/drill_plot.hpp"
+#include "report/drill_html.hpp"
 #include "report/drill_words.hpp"
 #include "report/sample_drill.hpp"
 #include "text.hpp"

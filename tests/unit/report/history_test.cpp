@@ -1,10 +1,11 @@
+#include "report/history.hpp"
+
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
 #include "golden.hpp"
-#include "report/history_json.hpp"
-#include "report/history_text.hpp"
+#include "report/history.hpp"
 #include "report/sample_history.hpp"
 #include "text.hpp"
 

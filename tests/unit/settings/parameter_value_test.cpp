@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "settings/parameter_number.hpp"
+#include "settings/parameter_value.hpp"
 
 using namespace pgmahout;
 using settings::pgpool_facts;

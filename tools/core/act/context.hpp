@@ -8,13 +8,13 @@
 #include "model/cluster.hpp"
 #include "model/layout.hpp"
 #include "ports/addresses.hpp"
-#include "ports/crew.hpp"
 #include "ports/http.hpp"
 #include "ports/local_pgpool.hpp"
 #include "ports/local_server.hpp"
 #include "ports/shell.hpp"
 #include "ports/sql.hpp"
 #include "ports/store.hpp"
+#include "ports/task_runner.hpp"
 #include "ports/watchdog.hpp"
 
 namespace pgmahout::act {

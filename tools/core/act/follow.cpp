@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "act/attach.hpp"
+#include "act/pcp.hpp"
 #include "act/repoint.hpp"
 #include "act/streaming.hpp"
 #include "model/json.hpp"

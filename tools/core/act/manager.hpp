@@ -1,9 +1,9 @@
 #pragma once
 
 #include "act/context.hpp"
-#include "act/failover/by_hand.hpp"
+#include "act/failover/failover.hpp"
 #include "act/guard/heal.hpp"
-#include "act/guard/last_look.hpp"
+#include "act/guard/last_observation.hpp"
 #include "act/switchover.hpp"
 #include "model/inspection.hpp"
 #include "model/pgpool_view.hpp"

@@ -5,7 +5,7 @@
 
 #include "act/context.hpp"
 #include "model/monitoring.hpp"
-#include "ports/kept_sessions.hpp"
+#include "ports/session_pool.hpp"
 
 namespace pgmahout::act {
 

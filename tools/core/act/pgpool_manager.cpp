@@ -1,10 +1,9 @@
-#include "act/attach.hpp"
 #include "act/failover/failover.hpp"
 #include "act/guard/gate.hpp"
 #include "act/guard/watch.hpp"
-#include "act/look_around.hpp"
 #include "act/manager.hpp"
 #include "act/pcp.hpp"
+#include "act/poll_servers.hpp"
 #include "act/watchdog.hpp"
 #include "decide/present_primary.hpp"
 

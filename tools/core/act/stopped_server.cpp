@@ -1,7 +1,7 @@
 #include "act/stopped_server.hpp"
 
-#include "observe/everyone.hpp"
 #include "observe/report_json.hpp"
+#include "observe/server.hpp"
 #include "ports/agent/client.hpp"
 
 namespace pgmahout::act {

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "act/journal.hpp"
-#include "act/look_around.hpp"
 #include "act/manager.hpp"
 #include "act/pause.hpp"
+#include "act/poll_servers.hpp"
 #include "decide/present_primary.hpp"
 #include "decide/switchover.hpp"
 #include "model/stack.hpp"

@@ -4,7 +4,7 @@
 
 #include <exception>
 
-#include "act/here.hpp"
+#include "act/local_node.hpp"
 #include "act/log.hpp"
 #include "model/exit_code.hpp"
 #include "ports/process.hpp"

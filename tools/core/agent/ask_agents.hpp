@@ -4,7 +4,7 @@
 #include "model/cluster_history.hpp"
 #include "model/node_evidence.hpp"
 #include "model/node_report.hpp"
-#include "ports/crew.hpp"
+#include "ports/task_runner.hpp"
 
 // Questions to the nodes' agents. All nodes are asked in parallel. A node that does not answer
 // delays the result until the deadline at most, and the other answers are kept.

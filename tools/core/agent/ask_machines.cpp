@@ -1,11 +1,33 @@
 #include "agent/ask_machines.hpp"
 
+#include <functional>
+#include <optional>
+#include <utility>
+
 #include "agent/controller.hpp"
 #include "agent/today.hpp"
 #include "observe/controller_probe.hpp"
 #include "observe/machine_probe.hpp"
+#include "observe/package_updates.hpp"
+#include "observe/ssh_way.hpp"
 
 namespace pgmahout::agent {
+
+namespace {
+
+model::Result<model::PackageReport> ask_one_machine(ports::Shell& shell,
+                                                    const ports::Target& target,
+                                                    const ports::Command& question,
+                                                    const ports::Deadline& deadline) {
+  const auto answer =
+      ports::expect_success(shell.run(target, question, deadline), target, question);
+  if (answer) return observe::read_package_look(answer->output);
+  auto error = answer.error();
+  error.command.clear();  // the whole script would be unreadable in a message
+  return std::unexpected(std::move(error));
+}
+
+}  // namespace
 
 // Ansible is checked in parallel with the machines, because it takes seconds to print its version.
 model::Preflight ask_machines(ports::Shell& shell, ports::TaskRunner& runner,
@@ -18,6 +40,32 @@ model::Preflight ask_machines(ports::Shell& shell, ports::TaskRunner& runner,
   runner.run({[&] { seen.controller = observe::ask_controller(shell, deadline); },
               [&] { seen.nodes = ports::at_once_by_name(runner, cluster.nodes, ask); }});
   return seen;
+}
+
+model::PackageReports ask_packages(ports::Shell& shell, ports::TaskRunner& runner,
+                                   const model::Cluster& cluster, const ports::Deadline& deadline) {
+  return ports::at_once_by_name(runner, cluster.nodes, [&](const model::Node& node) {
+    return ask_one_machine(shell, controller_target(cluster, node),
+                           observe::package_question(cluster, node), deadline);
+  });
+}
+
+model::Result<void> ask_ssh_ways(ports::Shell& shell, ports::TaskRunner& runner,
+                                 model::Cluster& cluster, const ports::Deadline& deadline) {
+  auto answers = ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
+    return observe::ask_ssh_way(shell,
+                                {.node = node.name,
+                                 .host = node.ssh_host,
+                                 .port = node.controller_port,
+                                 .user = node.ssh_user,
+                                 .words = node.ssh_words},
+                                deadline);
+  });
+  for (std::size_t index = 0; index < answers.size(); ++index) {
+    if (!answers[index]) return std::unexpected(answers[index].error());
+    cluster.nodes[index].ssh_way = std::move(*answers[index]);
+  }
+  return {};
 }
 
 }  // namespace pgmahout::agent

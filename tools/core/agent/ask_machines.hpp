@@ -2,8 +2,9 @@
 
 #include "model/cluster.hpp"
 #include "model/preflight.hpp"
-#include "ports/crew.hpp"
+#include "model/update.hpp"
 #include "ports/shell.hpp"
+#include "ports/task_runner.hpp"
 
 namespace pgmahout::agent {
 
@@ -12,5 +13,17 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Preflight ask_machines(ports::Shell& shell, ports::TaskRunner& runner,
                                             const model::Cluster& cluster,
                                             const ports::Deadline& deadline);
+
+/// Queries the packages of all machines in parallel over plain SSH. A machine that misses the
+/// deadline counts as not answering.
+[[nodiscard]] model::PackageReports ask_packages(ports::Shell& shell, ports::TaskRunner& runner,
+                                                 const model::Cluster& cluster,
+                                                 const ports::Deadline& deadline);
+
+/// Stores each node's SSH route in `cluster`, as the controller's ssh resolves it from Ansible's
+/// variables. Called once per command, before the first connection.
+[[nodiscard]] model::Result<void> ask_ssh_ways(ports::Shell& shell, ports::TaskRunner& runner,
+                                               model::Cluster& cluster,
+                                               const ports::Deadline& deadline);
 
 }  // namespace pgmahout::agent

@@ -2,7 +2,7 @@
 
 #include <spdlog/logger.h>
 
-#include "act/here.hpp"
+#include "act/local_node.hpp"
 #include "agent/operation.hpp"
 
 namespace pgmahout::agent {

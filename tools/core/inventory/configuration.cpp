@@ -8,8 +8,8 @@
 #include <sstream>
 
 #include "inventory/blanks.hpp"
+#include "inventory/configuration.hpp"
 #include "inventory/file.hpp"
-#include "inventory/home.hpp"
 
 namespace pgmahout::inventory {
 

@@ -6,6 +6,9 @@
 
 namespace pgmahout::inventory {
 
+/// The path with a leading "~/" replaced by the current user's home directory.
+[[nodiscard]] std::filesystem::path expand_home(const std::string& path);
+
 /// One of Ansible's own settings: from the environment variable, else from that section and key of
 /// the ansible.cfg that Ansible would use. Empty if neither sets it.
 [[nodiscard]] std::string configured(const char* variable, std::string_view key,

@@ -5,7 +5,7 @@
 #include <tuple>
 #include <vector>
 
-#include "inventory/concealed.hpp"
+#include "inventory/secret_filter.hpp"
 #include "model/error.hpp"
 #include "settings/value.hpp"
 

@@ -8,7 +8,7 @@
 #include <cerrno>
 #include <cstring>
 
-#include "inventory/utf8.hpp"
+#include "inventory/file.hpp"
 
 namespace pgmahout::inventory {
 

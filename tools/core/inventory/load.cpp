@@ -6,9 +6,9 @@
 #include <tuple>
 
 #include "inventory/bind.hpp"
+#include "inventory/configuration.hpp"
 #include "inventory/facts.hpp"
 #include "inventory/file.hpp"
-#include "inventory/home.hpp"
 #include "inventory/node_settings.hpp"
 #include "inventory/rules.hpp"
 #include "model/description.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "inventory/utf8.hpp"
+#include "inventory/file.hpp"
 #include "model/lower_case.hpp"
 #include "settings/nearest.hpp"
 #include "settings/settings.hpp"

@@ -21,4 +21,10 @@ using Scalar = std::variant<std::monostate, bool, std::int64_t, double, std::str
 [[nodiscard]] std::expected<Scalar, std::string> resolve_tagged(std::string_view tag,
                                                                 const std::string& text);
 
+/// Whether a plain scalar has the form of a YAML 1.1 date or time.
+[[nodiscard]] bool looks_like_timestamp(const std::string& text);
+
+/// Its ISO 8601 text, as Python prints it; an error when there is no such day or time.
+[[nodiscard]] std::expected<Scalar, std::string> to_iso_8601(const std::string& text);
+
 }  // namespace pgmahout::inventory

@@ -9,7 +9,7 @@
 #include "inventory/blanks.hpp"
 #include "inventory/configuration.hpp"
 #include "inventory/file.hpp"
-#include "inventory/vault_password.hpp"
+#include "inventory/vault.hpp"
 
 namespace pgmahout::inventory {
 

@@ -9,7 +9,7 @@
 #include "model/replication.hpp"
 #include "model/schedule.hpp"
 #include "model/secret.hpp"
-#include "model/ssh_way.hpp"
+#include "model/ssh_route.hpp"
 #include "model/version.hpp"
 
 namespace pgmahout::model {

@@ -9,8 +9,7 @@
 #include "model/error.hpp"
 #include "model/exit_code.hpp"
 #include "model/loss.hpp"
-#include "model/lsn.hpp"
-#include "model/timeline.hpp"
+#include "model/wal_position.hpp"
 
 namespace pgmahout::model {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/timeline.hpp"
+#include "model/wal_position.hpp"
 
 namespace pgmahout::model {
 

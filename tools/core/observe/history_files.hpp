@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "model/timeline.hpp"
+#include "model/wal_position.hpp"
 
 namespace pgmahout::observe {
 

@@ -9,9 +9,14 @@
 #include <filesystem>
 #include <sstream>
 
+#include "model/backup.hpp"
+#include "model/json.hpp"
+#include "model/pause.hpp"
+#include "observe/description.hpp"
 #include "observe/inspect_parts.hpp"
 #include "observe/sha256.hpp"
 #include "ports/files.hpp"
+#include "settings/timers.hpp"
 
 namespace pgmahout::observe {
 
@@ -101,6 +106,34 @@ std::map<std::string, std::string> parse_pool_passwords(const std::string& text)
     kinds[line.substr(0, colon)] = kind_of(line.substr(colon + 1));
   }
   return kinds;
+}
+
+model::BackupState inspect_backups(const model::Layout& layout) {
+  const auto text_in = [&](const char* record, const char* name) {
+    const auto text = ports::read_file(layout.state + "/" + record);
+    return model::field<std::string>(model::parse_json(text.value_or("{}")), name, "");
+  };
+  return {.made = text_in(model::kBackupRecord, "ended"),
+          .tried = text_in(model::kTrialRecord, "at"),
+          .trial_wrong = text_in(model::kTrialRecord, "wrong")};
+}
+
+std::string inspect_pause(const model::Layout& layout) {
+  const auto text = ports::read_file(layout.state + "/" + model::kPauseRecord);
+  if (!text) return {};
+  const auto pause = model::parse_pause(*text);
+  return (pause.since.empty() ? "" : "since " + pause.since + ": ") +
+         (pause.reason.empty() ? "no reason is noted" : pause.reason);
+}
+
+model::Result<model::GuardTimers> inspect_guard_timers(const model::Layout& layout) {
+  const auto cluster = load_description(layout.etc + "/cluster.json");
+  if (!cluster) return std::unexpected(cluster.error());
+  const auto timers = settings::effective_timers(*cluster);
+  if (!timers) return std::unexpected(timers.error());
+  return model::GuardTimers{.fence_after_ms = static_cast<int>(timers->fence_after.count()),
+                            .stop_bound_ms = static_cast<int>(timers->stop_bound.count()),
+                            .promotion_wait_ms = static_cast<int>(timers->promotion_wait.count())};
 }
 
 }  // namespace pgmahout::observe

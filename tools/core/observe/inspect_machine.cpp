@@ -1,10 +1,14 @@
+#include <grp.h>
 #include <ifaddrs.h>
 #include <netdb.h>
+#include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <memory>
 #include <sstream>
+#include <utility>
 
 #include "observe/inspect_parts.hpp"
 #include "ports/files.hpp"
@@ -91,6 +95,30 @@ bool is_el(const std::string& release) {
   return kin.find("rhel") != std::string::npos || kin.find("fedora") != std::string::npos;
 }
 
+// "net.ipv4.tcp_retries2" is /proc/sys/net/ipv4/tcp_retries2. All dots are replaced, so a name
+// cannot escape that folder with "..".
+std::string place_of(std::string name) {
+  std::ranges::replace(name, '.', '/');
+  return "/proc/sys/" + name;
+}
+
+// The kernel separates several values by tabs, while settings use spaces.
+std::string in_one_line(const std::string& text) {
+  std::istringstream words(text);
+  std::string line;
+  for (std::string word; words >> word;) line += (line.empty() ? "" : " ") + word;
+  return line;
+}
+
+constexpr std::string_view kSuffix = ".service";
+
+std::string value_of(const std::string& line) { return line.substr(line.find('=') + 1); }
+
+std::string without_suffix(std::string name) {
+  if (name.ends_with(kSuffix)) name.resize(name.size() - kSuffix.size());
+  return name;
+}
+
 }  // namespace
 
 std::vector<std::string> inspect_addresses() {
@@ -109,6 +137,96 @@ model::Facts inspect_facts(const std::string& address) {
   for (const HeldAddress& held : held_addresses())
     if (held.address == address) facts.interface = held.device;
   return facts;
+}
+
+std::map<std::string, std::string> inspect_kernel(const std::vector<std::string>& names) {
+  std::map<std::string, std::string> values;
+  for (const std::string& name : names)
+    if (const auto text = ports::read_file(place_of(name))) values[name] = in_one_line(*text);
+  return values;
+}
+
+std::vector<std::int64_t> inspect_groups() {
+  std::vector<gid_t> held(static_cast<std::size_t>(std::max(0, getgroups(0, nullptr))));
+  const int count = getgroups(static_cast<int>(held.size()), held.data());
+  held.resize(static_cast<std::size_t>(std::max(0, count)));
+  std::vector<std::int64_t> groups{getegid()};
+  groups.insert(groups.end(), held.begin(), held.end());
+  return groups;
+}
+
+std::vector<model::UnitState> parse_units(const std::string& output) {
+  std::vector<model::UnitState> units;
+  std::istringstream lines(output);
+  bool between = true;  // an empty line stands between two units
+  for (std::string line; std::getline(lines, line);) {
+    if (std::exchange(between, line.empty()) && !line.empty()) units.emplace_back();
+    if (line.starts_with("Id=")) units.back().name = without_suffix(value_of(line));
+    if (line.starts_with("ActiveState=")) units.back().active = value_of(line);
+    if (line.starts_with("UnitFileState=")) units.back().enabled = value_of(line);
+    if (line.starts_with("ExecStartPre=")) units.back().before_start += value_of(line) + "\n";
+  }
+  return units;
+}
+
+std::vector<model::UnitState> inspect_units(const model::Layout& layout, ports::Shell& shell,
+                                            const ports::Deadline& deadline) {
+  ports::Command command{.argv = {layout.systemctl_command, "show",
+                                  "--property=Id,ActiveState,UnitFileState,ExecStartPre", "--"}};
+  for (const auto* service :
+       {&layout.postgresql_service, &layout.arbiter_service, &layout.guard_service,
+        &layout.heal_service, &layout.proxy_service, &layout.archive_service,
+        &layout.metrics_service, &layout.node_exporter_service, &layout.postgres_exporter_service,
+        &layout.prometheus_service, &layout.alertmanager_service})
+    if (!service->empty()) command.argv.push_back(*service + ".service");
+  const auto shown = shell.run({}, command, deadline);
+  return shown ? parse_units(shown->output) : std::vector<model::UnitState>{};
+}
+
+std::vector<std::string> parse_cve_ids(std::string_view changelog) {
+  constexpr std::string_view kBegin = "CVE-";
+  std::vector<std::string> names;
+  while ((changelog.remove_prefix(std::min(changelog.find(kBegin), changelog.size())),
+          !changelog.empty())) {
+    const auto end = changelog.find_first_not_of("0123456789-", kBegin.size());
+    names.emplace_back(changelog.substr(0, end));
+    changelog.remove_prefix(names.back().size());
+  }
+  std::ranges::sort(names);
+  names.erase(std::ranges::unique(names).begin(), names.end());
+  return names;
+}
+
+// A package without its changelog, as in minimal images, shows no fixed CVEs.
+std::vector<std::string> inspect_changelogs(const InspectRequest& request, ports::Shell& shell,
+                                            const ports::Deadline& deadline) {
+  const std::string major = std::to_string(request.postgresql_major);
+  const std::string docs = "/usr/share/doc/";
+  const std::string file = "/changelog.Debian.gz";
+  const ports::Command command{
+      .argv =
+          request.os_family == model::OsFamily::debian
+              ? std::vector<std::string>{"zgrep", "-hso", "CVE-[0-9-]*",
+                                         docs + "postgresql-" + major + file,
+                                         docs + "pgpool2" + file}
+              : std::vector<std::string>{"rpm", "-q", "--changelog",
+                                         "postgresql" + major + "-server", "pgpool-II-pg" + major}};
+  const auto shown = shell.run({}, command, deadline);
+  return shown ? parse_cve_ids(shown->output) : std::vector<std::string>{};
+}
+
+// The playbooks create and remove the rules file, so it exists only if the ports should be closed.
+std::optional<bool> inspect_internal_ports(const model::Layout& layout, ports::Shell& shell,
+                                           const ports::Deadline& deadline) {
+  if (!ports::read_file(layout.internal_ports)) return std::nullopt;
+  ports::Command command{.argv = model::show_internal_rules(), .environment = {{"LC_ALL", "C"}}};
+  command.argv.insert(command.argv.begin(), {"sudo", "-n"});
+  const auto shown = shell.run({}, command, deadline);
+  if (!shown) return std::nullopt;
+  if (shown->exit_status == 0) return true;
+  // Any other error comes from a sudo that does not allow the command yet.
+  if (shown->errors.contains("No such file or directory")) return false;
+  return std::nullopt;
 }
 
 }  // namespace pgmahout::observe

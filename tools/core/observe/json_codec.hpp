@@ -8,7 +8,7 @@
 #include "model/error.hpp"
 #include "model/inspection.hpp"
 #include "model/system_identifier.hpp"
-#include "model/timeline.hpp"
+#include "model/wal_position.hpp"
 #include "model/way.hpp"
 
 // The JSON encoding of model types between an agent and its callers. It is found by

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "model/playbook_progress.hpp"
+#include "model/bootstrap.hpp"
 
 namespace pgmahout::observe {
 

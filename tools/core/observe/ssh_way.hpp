@@ -3,11 +3,21 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <vector>
 
-#include "model/ssh_way.hpp"
+#include "model/ssh_route.hpp"
 #include "ports/shell.hpp"
 
 namespace pgmahout::observe {
+
+/// Splits a command line as Ansible does (Python's shlex). Empty optional if a quote is not closed
+/// or the text ends in a backslash.
+[[nodiscard]] std::optional<std::vector<std::string>> split_words(std::string_view text);
+
+/// The configuration file that these ssh arguments name with -F, or empty. The ssh to a jump host
+/// reads the same file.
+[[nodiscard]] std::string configuration_in(const std::vector<std::string>& words);
 
 /// A machine as an inventory names it.
 struct SshQuestion {

@@ -12,7 +12,7 @@
 
 #include "model/error.hpp"
 #include "model/secret.hpp"
-#include "model/ssh_way.hpp"
+#include "model/ssh_route.hpp"
 #include "ports/clock.hpp"
 
 namespace pgmahout::ports {

@@ -2,11 +2,20 @@
 
 #include <vector>
 
+#include "model/version.hpp"
 #include "render/parameters.hpp"
 #include "render/subject.hpp"
 
-// The sections of pgpool.conf as this version writes them; pgpool_conf.cpp puts them together.
 namespace pgmahout::render {
+
+// The releases at which parameters of pgpool.conf were renamed or changed their meaning.
+inline constexpr model::Version k42{4, 2, 0};
+inline constexpr model::Version k43{4, 3, 0};
+inline constexpr model::Version k44{4, 4, 0};
+inline constexpr model::Version k46{4, 6, 0};
+inline constexpr model::Version k47{4, 7, 0};
+
+// The sections of pgpool.conf as this version writes them; pgpool_conf.cpp puts them together.
 
 [[nodiscard]] Section pgpool_connections(const Subject& subject);
 [[nodiscard]] Section pgpool_backends(const Subject& subject);

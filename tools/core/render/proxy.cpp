@@ -1,7 +1,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "render/hba_rules.hpp"
+#include "render/pg_hba.hpp"
 #include "render/subject.hpp"
 #include "settings/timers.hpp"
 

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "model/playbook_progress.hpp"
+#include "model/bootstrap.hpp"
 
 namespace pgmahout::report {
 

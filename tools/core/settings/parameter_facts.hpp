@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <limits>
+#include <span>
 #include <string_view>
 
 namespace pgmahout::settings {
@@ -48,5 +49,9 @@ constexpr ParameterFacts word(std::string_view words, std::string_view also = ""
 
 /// The same for Pgpool-II, whose versions differ only in units. A node id may follow the name.
 [[nodiscard]] const ParameterFacts* pgpool_facts(std::string_view name);
+
+/// The facts of that parameter (case-insensitive) in that version; null if there are none.
+[[nodiscard]] const ParameterFacts* find_facts(std::span<const FactRow> rows, std::string_view name,
+                                               int version);
 
 }  // namespace pgmahout::settings

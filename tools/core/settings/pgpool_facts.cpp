@@ -1,4 +1,3 @@
-#include "settings/fact_table.hpp"
 #include "settings/parameter_facts.hpp"
 
 namespace pgmahout::settings {

@@ -11,7 +11,6 @@
 #include "act/bootstrap/login.hpp"
 #include "act/bootstrap/password.hpp"
 #include "act/bootstrap/playbook.hpp"
-#include "act/bootstrap/run_log.hpp"
 #include "ports/fake_clock.hpp"
 #include "temporary_directory.hpp"
 #include "text.hpp"

@@ -1,9 +1,8 @@
-#include "inventory/init/said.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
+#include "inventory/init/questions.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

@@ -5,8 +5,8 @@
 
 #include "act/backup/note.hpp"
 #include "act/backup/queue.hpp"
-#include "act/backup/source.hpp"
-#include "act/look_around.hpp"
+#include "act/backup/repository.hpp"
+#include "act/poll_servers.hpp"
 #include "decide/backup/fate.hpp"
 #include "model/control_data.hpp"
 #include "model/wal_file.hpp"

@@ -1,7 +1,7 @@
 #include "act/backup/last_wal.hpp"
 
-#include "act/backup/place.hpp"
 #include "act/backup/queue.hpp"
+#include "act/backup/repository.hpp"
 #include "ports/agent/client.hpp"
 #include "ports/files.hpp"
 

@@ -3,13 +3,12 @@
 #include <ctime>
 
 #include "act/backup/note.hpp"
-#include "act/backup/place.hpp"
-#include "act/backup/source.hpp"
-#include "act/look_around.hpp"
+#include "act/backup/repository.hpp"
+#include "act/poll_servers.hpp"
+#include "decide/backup/backup_node.hpp"
 #include "decide/backup/choice.hpp"
 #include "decide/backup/due.hpp"
 #include "decide/backup/holes.hpp"
-#include "decide/backup/place.hpp"
 
 namespace pgmahout::act {
 

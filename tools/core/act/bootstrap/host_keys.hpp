@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "model/bootstrap.hpp"
-#include "ports/crew.hpp"
-#include "ports/door.hpp"
+#include "ports/host_probe.hpp"
+#include "ports/task_runner.hpp"
 
 namespace pgmahout::act {
 

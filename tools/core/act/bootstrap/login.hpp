@@ -3,7 +3,7 @@
 #include <string>
 
 #include "model/bootstrap.hpp"
-#include "ports/door.hpp"
+#include "ports/host_probe.hpp"
 #include "ports/shell.hpp"
 
 namespace pgmahout::act {

@@ -5,12 +5,33 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "model/playbook_progress.hpp"
+#include "model/bootstrap.hpp"
+#include "model/error.hpp"
+#include "ports/file_descriptor.hpp"
 #include "ports/shell.hpp"
 
 namespace pgmahout::act {
+
+/// The numbered log of one run, readable by its owner only. The newest ten are kept.
+class RunLog {
+ public:
+  /// Creates the next log in that directory, and the directory if needed.
+  [[nodiscard]] static model::Result<RunLog> make(const std::filesystem::path& folder);
+
+  /// Appends a line. Ignores write errors (a full disk), because the run matters more than its log.
+  void add(std::string_view line);
+  [[nodiscard]] const std::filesystem::path& path() const { return path_; }
+
+ private:
+  RunLog(std::filesystem::path path, ports::FileDescriptor file)
+      : path_(std::move(path)), file_(std::move(file)) {}
+
+  std::filesystem::path path_;
+  ports::FileDescriptor file_;
+};
 
 /// Which playbook runs, and how.
 struct PlaybookTask {

@@ -3,8 +3,8 @@
 #include <filesystem>
 
 #include "act/clone/from_backups.hpp"
-#include "act/clone/space.hpp"
 #include "act/clone/standby_files.hpp"
+#include "act/clone/tablespaces.hpp"
 #include "act/conninfo.hpp"
 #include "act/slots.hpp"
 

@@ -4,8 +4,7 @@
 #include <limits>
 
 #include "act/backup/old_wal.hpp"
-#include "act/backup/place.hpp"
-#include "act/backup/source.hpp"
+#include "act/backup/repository.hpp"
 #include "observe/server.hpp"
 #include "ports/files.hpp"
 

@@ -38,4 +38,11 @@ struct Tablespace {
 /// Also removes the directory if it is pgmahout-a or pgmahout-b. A missing path is not an error.
 [[nodiscard]] model::Result<void> clear_location(const std::string& location, int major_version);
 
+/// Fails (kind failed) if the copy needs more space than is free on any filesystem. WAL written
+/// during the copy is not counted, so a copy that barely fits may still fill the disk. It is then
+/// cleaned up like any other failure.
+[[nodiscard]] model::Result<void> check_space(const std::vector<Tablespace>& tablespaces,
+                                              const TablespaceMap& map,
+                                              const std::string& data_parent);
+
 }  // namespace pgmahout::act::clone

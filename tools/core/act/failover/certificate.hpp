@@ -5,7 +5,7 @@
 #include <string>
 
 #include "model/loss.hpp"
-#include "model/timeline.hpp"
+#include "model/wal_position.hpp"
 #include "ports/clock.hpp"
 
 namespace pgmahout::act {

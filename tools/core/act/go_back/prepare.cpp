@@ -5,7 +5,7 @@
 
 #include "act/backup/last_wal.hpp"
 #include "act/backup/private_server.hpp"
-#include "act/backup/source.hpp"
+#include "act/backup/repository.hpp"
 #include "act/clone/clone.hpp"
 #include "act/clone/standby_files.hpp"
 #include "act/fence.hpp"

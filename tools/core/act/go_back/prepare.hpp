@@ -5,8 +5,8 @@
 #include <string>
 
 #include "act/context.hpp"
+#include "decide/backup/abandoned_timelines.hpp"
 #include "decide/backup/choice.hpp"
-#include "decide/backup/given_up.hpp"
 #include "model/node_report.hpp"
 #include "ports/backups.hpp"
 

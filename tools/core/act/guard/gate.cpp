@@ -8,7 +8,6 @@
 #include "act/journal.hpp"
 #include "act/stopped_server.hpp"
 #include "decide/gate.hpp"
-#include "observe/everyone.hpp"
 #include "observe/server.hpp"
 
 namespace pgmahout::act {

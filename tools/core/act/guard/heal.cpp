@@ -1,13 +1,13 @@
 #include "act/guard/heal.hpp"
 
-#include "act/guard/failover_heir.hpp"
-#include "act/guard/health_call.hpp"
-#include "act/guard/look_all_the_time.hpp"
-#include "act/guard/mender.hpp"
-#include "act/guard/resync.hpp"
-#include "act/guard/retrier.hpp"
+#include "act/guard/early_failover.hpp"
+#include "act/guard/health_check_trigger.hpp"
+#include "act/guard/leader_repair.hpp"
+#include "act/guard/node_role_repair.hpp"
+#include "act/guard/pgpool_view_repair.hpp"
+#include "act/guard/poll_until_stopped.hpp"
+#include "act/guard/reachability_watch.hpp"
 #include "act/guard/session_watch.hpp"
-#include "act/guard/way_watch.hpp"
 
 namespace pgmahout::act {
 

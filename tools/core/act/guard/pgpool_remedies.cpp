@@ -3,10 +3,9 @@
 #include <algorithm>
 #include <memory>
 
-#include "act/attach.hpp"
 #include "act/journal.hpp"
-#include "act/look_around.hpp"
 #include "act/pcp.hpp"
+#include "act/poll_servers.hpp"
 #include "decide/present_primary.hpp"
 
 namespace pgmahout::act {

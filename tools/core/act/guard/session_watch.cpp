@@ -1,8 +1,8 @@
 #include "act/guard/session_watch.hpp"
 
 #include "act/guard/pgpool_remedies.hpp"
-#include "act/look_around.hpp"
 #include "act/pcp.hpp"
+#include "act/poll_servers.hpp"
 #include "decide/present_primary.hpp"
 
 namespace pgmahout::act {

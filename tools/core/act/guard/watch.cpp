@@ -1,12 +1,11 @@
 #include "act/guard/watch.hpp"
 
-#include "act/guard/hand_over.hpp"
-#include "act/guard/life_check.hpp"
-#include "act/guard/look_all_the_time.hpp"
-#include "act/guard/restarter.hpp"
-#include "act/guard/vip_heir.hpp"
+#include "act/guard/crash_watch.hpp"
+#include "act/guard/early_vip_takeover.hpp"
+#include "act/guard/host_watch.hpp"
+#include "act/guard/poll_until_stopped.hpp"
+#include "act/guard/server_watch.hpp"
 #include "act/guard/vip_watch.hpp"
-#include "act/guard/vital_watch.hpp"
 
 namespace pgmahout::act {
 

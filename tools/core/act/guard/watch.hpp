@@ -1,7 +1,7 @@
 #pragma once
 
 #include "act/context.hpp"
-#include "act/guard/last_look.hpp"
+#include "act/guard/last_observation.hpp"
 #include "ports/echo.hpp"
 
 namespace pgmahout::act {

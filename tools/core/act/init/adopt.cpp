@@ -5,7 +5,7 @@
 
 #include "act/bootstrap/password.hpp"
 #include "decide/adoption.hpp"
-#include "inventory/home.hpp"
+#include "inventory/configuration.hpp"
 #include "inventory/stored_password.hpp"
 #include "observe/found_server.hpp"
 #include "observe/ssh_way.hpp"

@@ -2,7 +2,7 @@
 
 #include <expected>
 
-#include "inventory/init/said.hpp"
+#include "inventory/init/questions.hpp"
 #include "model/error.hpp"
 #include "ports/terminal.hpp"
 

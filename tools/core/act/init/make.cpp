@@ -4,10 +4,10 @@
 
 #include "act/init/place.hpp"
 #include "inventory/init/adopted.hpp"
-#include "inventory/init/said.hpp"
+#include "inventory/init/questions.hpp"
 #include "inventory/init/secrets.hpp"
 #include "inventory/load.hpp"
-#include "inventory/vault_password.hpp"
+#include "inventory/vault.hpp"
 #include "model/server_certificate.hpp"
 
 namespace pgmahout::act {

@@ -10,7 +10,6 @@
 #include "inventory/init/files.hpp"
 #include "inventory/init/secrets.hpp"
 #include "inventory/vault.hpp"
-#include "inventory/vault_password.hpp"
 #include "model/server_certificate.hpp"
 #include "ports/files.hpp"
 

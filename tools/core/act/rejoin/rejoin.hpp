@@ -1,7 +1,7 @@
 #pragma once
 
 #include "act/clone/base_backup.hpp"
-#include "act/rejoin/marker.hpp"
+#include "act/rejoin/facts.hpp"
 #include "decide/rejoin.hpp"
 
 namespace pgmahout::act::rejoin {

@@ -1,7 +1,7 @@
 #include "act/rejoin/rewind.hpp"
 
 #include "act/conninfo.hpp"
-#include "act/rejoin/missing.hpp"
+#include "act/rejoin/missing_wal.hpp"
 
 namespace pgmahout::act::rejoin {
 

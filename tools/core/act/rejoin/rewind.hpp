@@ -1,6 +1,6 @@
 #pragma once
 
-#include "act/rejoin/look.hpp"
+#include "act/rejoin/facts.hpp"
 
 namespace pgmahout::act::rejoin {
 

@@ -1,6 +1,12 @@
 #include "agent/drill/breaks.hpp"
 
+#include <arpa/inet.h>
 #include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <sstream>
 
 #include "agent/order_switchover.hpp"
 #include "model/layout.hpp"
@@ -10,6 +16,7 @@ namespace pgmahout::agent {
 namespace {
 
 using model::DrillScenario;
+
 using Argv = std::vector<std::string>;
 
 constexpr ports::Duration kToDo{10000};
@@ -82,6 +89,53 @@ model::Result<void> switch_over(const DrillContext& world, const Break& plan,
   return {};
 }
 
+constexpr std::array<BreakRow, 5> kBreaks{{
+    {DrillScenario::crash, "kill every process of PostgreSQL on the primary (SIGKILL)",
+     "its guard starts it again in place, or a standby takes its place", ports::Duration{3000}},
+    {DrillScenario::power, "reboot the primary's machine at once, with nothing written to disk",
+     "a standby takes its place; the machine boots and rejoins", ports::Duration{5000}},
+    {DrillScenario::partition, "cut the primary's machine off from every machine except this one",
+     "it stops itself and a standby takes its place; a timer on it ends the partition",
+     ports::Duration{3000}},
+    {DrillScenario::leader, "kill the Pgpool-II that leads the watchdogs (SIGKILL)",
+     "another Pgpool-II becomes leader and takes the virtual IP; systemd restarts the killed one",
+     ports::Duration{3000}},
+    {DrillScenario::switchover, "make a standby the primary, as pgmahout switchover does",
+     "the old primary starts as a standby", ports::Duration{1000}},
+}};
+
+bool is_of(int family, const std::string& address) {
+  std::array<unsigned char, sizeof(in6_addr)> bytes{};
+  return inet_pton(family, address.c_str(), bytes.data()) == 1;
+}
+
+bool is_port(const std::string& text) {
+  std::uint16_t port = 0;
+  const auto [end, failure] = std::from_chars(text.data(), text.data() + text.size(), port);
+  return failure == std::errc() && end == text.data() + text.size() && port != 0;
+}
+
+// The priority puts this table before all others, so that none lets blocked traffic through. IPv6
+// needs ICMP neighbour discovery, or even the SSH connection would die.
+constexpr const char* kRules = R"(table inet pgmahout_drill {{
+  chain hear {{
+    type filter hook input priority -400; policy drop;
+    iifname "lo" accept
+    icmpv6 type {{ nd-neighbor-solicit, nd-neighbor-advert }} accept
+    {0} saddr {1} tcp dport {2} accept
+  }}
+  chain say {{
+    type filter hook output priority -400; policy drop;
+    oifname "lo" accept
+    icmpv6 type {{ nd-neighbor-solicit, nd-neighbor-advert }} accept
+    {0} daddr {1} tcp sport {2} accept
+  }}
+  chain pass {{
+    type filter hook forward priority -400; policy drop;
+  }}
+}}
+)";
+
 }  // namespace
 
 model::Result<void> prepare(const DrillContext& world, const Break& plan) {
@@ -135,6 +189,42 @@ model::Result<void> clear_up(const DrillContext& world, const Break& plan) {
   [[maybe_unused]] const auto stopped =
       hand.as_root({"systemctl", "stop", std::string(kTimer) + ".timer"});
   return without_answer(gone);
+}
+
+std::span<const BreakRow> break_table() { return kBreaks; }
+
+const BreakRow& break_row(DrillScenario scenario) {
+  return *std::ranges::find(kBreaks, scenario, &BreakRow::scenario);
+}
+
+std::vector<std::string> drill_steps(DrillScenario scenario, int rounds, ports::Duration hold) {
+  const auto& row = break_row(scenario);
+  std::vector<std::string> steps{
+      "write increasing numbers through the virtual IP, into a schema of their own, pgmahout_drill",
+      "watch every node, twenty times a second", std::string(row.what)};
+  if (scenario == DrillScenario::partition)
+    steps.push_back(fmt::format("keep the partition for {} s", hold.count() / 1000));
+  steps.push_back("wait until all is well: " + std::string(row.heals));
+  steps.emplace_back("look for every acknowledged number on every node, and drop the schema");
+  if (rounds > 1) steps.push_back(fmt::format("again, {} times in all", rounds));
+  return steps;
+}
+
+// "CLIENT CLIENT_PORT SERVER SERVER_PORT" as sshd sees them, so NAT or a jump host does not matter.
+model::Result<std::string> partition_rules(std::string_view ssh_connection) {
+  std::istringstream words{std::string(ssh_connection)};
+  std::string client;
+  std::string client_port;
+  std::string server;
+  std::string port;
+  words >> client >> client_port >> server >> port;
+  const bool ipv4 = is_of(AF_INET, client);
+  if ((!ipv4 && !is_of(AF_INET6, client)) || !is_port(port))
+    return std::unexpected(model::Error{
+        .what = "sshd does not say where this connection comes from: it would be cut off, too",
+        .command = "printenv SSH_CONNECTION",
+        .hint = "connect to the machine through its sshd"});
+  return fmt::format(kRules, ipv4 ? "ip" : "ip6", client, port);
 }
 
 }  // namespace pgmahout::agent

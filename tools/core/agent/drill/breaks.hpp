@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "agent/drill/world.hpp"
+#include "agent/drill/context.hpp"
 #include "model/change.hpp"
 #include "model/drill.hpp"
 

@@ -5,7 +5,7 @@
 #include <stop_token>
 #include <vector>
 
-#include "agent/drill/world.hpp"
+#include "agent/drill/context.hpp"
 #include "model/drill.hpp"
 
 namespace pgmahout::agent {

@@ -7,7 +7,7 @@
 #include <thread>
 #include <vector>
 
-#include "agent/drill/world.hpp"
+#include "agent/drill/context.hpp"
 #include "model/drill.hpp"
 
 namespace pgmahout::agent {

@@ -4,8 +4,7 @@
 #include <sstream>
 
 #include "act/backup/make.hpp"
-#include "act/backup/place.hpp"
-#include "act/backup/source.hpp"
+#include "act/backup/repository.hpp"
 #include "agent/operations/nodes.hpp"
 #include "agent/operations/operations.hpp"
 #include "model/json.hpp"

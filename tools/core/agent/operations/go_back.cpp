@@ -1,6 +1,5 @@
 #include "act/backup/last_wal.hpp"
-#include "act/backup/place.hpp"
-#include "act/backup/source.hpp"
+#include "act/backup/repository.hpp"
 #include "act/clone/clone.hpp"
 #include "act/go_back/lead.hpp"
 #include "act/go_back/prepare.hpp"

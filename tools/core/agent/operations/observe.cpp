@@ -1,10 +1,19 @@
+#include "act/evidence.hpp"
 #include "act/fence.hpp"
+#include "act/journal.hpp"
+#include "act/pcp.hpp"
+#include "act/reachability.hpp"
+#include "act/rehearse.hpp"
+#include "act/report_self.hpp"
 #include "agent/operations/operations.hpp"
 #include "observe/config_text.hpp"
 #include "observe/data_directory.hpp"
-#include "observe/everyone.hpp"
+#include "observe/evidence_json.hpp"
+#include "observe/history_files.hpp"
+#include "observe/journal.hpp"
 #include "observe/report_json.hpp"
 #include "observe/server.hpp"
+#include "observe/ways_json.hpp"
 
 namespace pgmahout::agent {
 
@@ -26,6 +35,30 @@ std::string followed_by_file(ports::LocalServer& server) {
   if (host == std::string::npos) return "";
   const auto from = host + kHost.size();
   return conninfo.substr(from, conninfo.find('\'', from) - from);
+}
+
+// A hanging server must not delay the journal's content.
+constexpr ports::Duration kToAskServer{3000};
+
+nlohmann::json server_of(const act::Context& context) {
+  const auto state = observe::ask_server(context.sql, act::local_superuser(context),
+                                         context.deadline.within(kToAskServer));
+  if (!state) return nullptr;
+  return {{"timeline", state->timeline.number},
+          {"in_recovery", state->in_recovery},
+          {"elected", state->elected}};
+}
+
+nlohmann::json files_of(const model::Postgresql& postgresql) {
+  nlohmann::json files = nlohmann::json::array();
+  for (const auto& file :
+       observe::history_files({std::filesystem::path(postgresql.data_directory) / "pg_wal",
+                               postgresql.archive_directory}))
+    files.push_back({{"timeline", file.timeline.number},
+                     {"content", file.content},
+                     {"written", ports::timestamp(file.written)},
+                     {"undone", file.undone}});
+  return files;
 }
 
 }  // namespace
@@ -51,6 +84,45 @@ model::Result<nlohmann::json> observe_node(const Request& /*request*/, const Ses
   const auto fence = act::read_fence(context);
   server.fenced = fence && *fence && (*fence)->keeps_down();
   return observe::server_to_json(server);
+}
+
+model::Result<nlohmann::json> status(const Request& /*request*/, const Session& session) {
+  return observe::report_to_json(act::report_self(session.context));
+}
+
+model::Result<nlohmann::json> beliefs(const Request& /*request*/, const Session& session) {
+  const auto here = act::ask_pgpool_view(session.context);
+  if (!here) return std::unexpected(here.error());
+  return observe::beliefs_to_json(*here);
+}
+
+model::Result<nlohmann::json> evidence(const Request& request, const Session& session) {
+  const auto files = request.boolean("files", false);
+  if (!files) return std::unexpected(files.error());
+  return observe::evidence_to_json(act::gather_evidence(session.context, *files));
+}
+
+model::Result<nlohmann::json> history(const Request& /*request*/, const Session& session) {
+  const auto& context = session.context;
+  auto journal = observe::read_journal(
+      act::kJournalRecord, [&](const std::string& part) { return context.store.read(part); });
+  return nlohmann::json{{"journal", std::move(journal.lines)},
+                        {"since", journal.since},
+                        {"complete", journal.complete},
+                        {"not_understood", journal.not_understood},
+                        {"files", files_of(context.cluster.postgresql)},
+                        {"server", server_of(context)}};
+}
+
+model::Result<nlohmann::json> rehearse(const Request& /*request*/, const Session& session) {
+  if (const auto done = act::rehearse(session.context); !done) return std::unexpected(done.error());
+  return nlohmann::json::object();
+}
+
+model::Result<nlohmann::json> ways(const Request& /*request*/, const Session& session) {
+  const auto tried = act::test_reachability(session.context);
+  act::note_ways(session.context, tried);
+  return nlohmann::json{{"ways", observe::ways_to_json(tried)}};
 }
 
 }  // namespace pgmahout::agent

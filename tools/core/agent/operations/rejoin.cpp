@@ -1,7 +1,7 @@
 #include "act/rejoin/rejoin.hpp"
 
 #include "act/fence.hpp"
-#include "act/look_around.hpp"
+#include "act/poll_servers.hpp"
 #include "agent/operations/nodes.hpp"
 #include "agent/operations/operations.hpp"
 #include "decide/present_primary.hpp"

@@ -1,3 +1,7 @@
+#include "act/manager.hpp"
+#include "act/reload.hpp"
+#include "act/restart.hpp"
+#include "agent/operations/nodes.hpp"
 #include "agent/operations/operations.hpp"
 
 namespace pgmahout::agent {
@@ -17,6 +21,31 @@ model::Result<nlohmann::json> stop(const Request& /*request*/, const Session& se
   if (auto done = context.server.stop(ports::StopMode::orderly, context.deadline); !done)
     return std::unexpected(done.error());
   return nlohmann::json{{"changed", before}};
+}
+
+model::Result<nlohmann::json> restart(const Request& request, const Session& session) {
+  const auto primary = primary_named(request, session.context);
+  if (!primary) return std::unexpected(primary.error());
+  if (auto done = act::restart_standby(session.context, **primary); !done)
+    return std::unexpected(done.error());
+  return nlohmann::json::object();
+}
+
+model::Result<nlohmann::json> reload(const Request& /*request*/, const Session& session) {
+  const auto pending = act::reload(session.context);
+  if (!pending) return std::unexpected(pending.error());
+  return nlohmann::json{{"pending", *pending}};
+}
+
+model::Result<nlohmann::json> attach(const Request& request, const Session& session) {
+  const auto node = node_named(request, "node", session.context);
+  if (!node) return std::unexpected(node.error());
+  if (*node == nullptr)
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::invalid, .what = "\"node\" must name a node"});
+  if (auto done = act::manager_of(session.context).attach(session.context, **node); !done)
+    return std::unexpected(done.error());
+  return nlohmann::json::object();
 }
 
 }  // namespace pgmahout::agent

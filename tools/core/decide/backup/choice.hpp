@@ -2,7 +2,7 @@
 
 #include "model/backup.hpp"
 #include "model/error.hpp"
-#include "model/timeline.hpp"
+#include "model/wal_position.hpp"
 
 namespace pgmahout::decide {
 

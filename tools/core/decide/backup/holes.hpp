@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "model/backup.hpp"
-#include "model/timeline.hpp"
+#include "model/wal_position.hpp"
 
 namespace pgmahout::decide {
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
+#include <string>
 #include <string_view>
 
 #include "model/error.hpp"
@@ -18,5 +19,12 @@ inline constexpr int kProtocolVersion = 1;
 
 /// The inverse of to_json(). `node` is used if the answer names no node.
 [[nodiscard]] model::Error error_from_json(const nlohmann::json& json, const std::string& node);
+
+/// Encodes bytes as text for JSON. Each byte becomes the code point of its value, so ASCII is
+/// unchanged.
+[[nodiscard]] std::string bytes_to_text(std::string_view bytes);
+
+/// The inverse of bytes_to_text(). Code points above 255 are dropped.
+[[nodiscard]] std::string text_to_bytes(std::string_view text);
 
 }  // namespace pgmahout::agent

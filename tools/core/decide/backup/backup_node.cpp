@@ -1,0 +1,26 @@
+#include "decide/backup/backup_node.hpp"
+
+#include <algorithm>
+
+#include "decide/present_primary.hpp"
+
+namespace pgmahout::decide {
+
+model::Result<BackupPair> choose_for_backup(const model::Observation& seen,
+                                            const model::Replication& replication) {
+  const auto primary = std::ranges::find_if(
+      seen.nodes, [](const model::NodeState& node) { return node.accepts_writes(); });
+  // Naming the primary makes live_primary() accept it while another node is silent, so that backups
+  // continue.
+  const auto agreed =
+      sole_primary(seen, replication, primary == seen.nodes.end() ? "" : primary->name);
+  if (!agreed) return std::unexpected(agreed.error());
+  const model::NodeState* maker = &*primary;
+  for (const model::NodeState& node : seen.nodes)
+    if (node.is_standby() && node.server->receiving &&
+        node.server->system_identifier == primary->server->system_identifier)
+      maker = &node;  // nodes are sorted by id
+  return BackupPair{.maker = maker->name, .primary = primary->name};
+}
+
+}  // namespace pgmahout::decide
