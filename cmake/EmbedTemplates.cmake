@@ -17,7 +17,7 @@ set(obstacles ${CMAKE_SOURCE_DIR}/roles/cluster_state/module_utils/pgmahout_obst
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${obstacles})
 file(READ ${obstacles} obstacles_text)
 file(CONFIGURE OUTPUT ${PGMAHOUT_OBSTACLES_CPP} @ONLY CONTENT
-"#include \"observe/obstacles_program.hpp\"
+"#include \"controller/observe/obstacles_program.hpp\"
 
 namespace pgmahout::observe {
 

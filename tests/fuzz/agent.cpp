@@ -1,22 +1,22 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "act/fence.hpp"
-#include "agent/controller.hpp"
-#include "decide/diagnose/diagnose.hpp"
-#include "decide/history/history.hpp"
+#include "controller/agent/controller.hpp"
+#include "controller/decide/diagnose/diagnose.hpp"
+#include "controller/decide/history/history.hpp"
+#include "controller/observe/history_json.hpp"
+#include "controller/report/diagnosis.hpp"
+#include "controller/report/history.hpp"
 #include "decide/status/status.hpp"
 #include "model/json.hpp"
+#include "node/act/fence.hpp"
 #include "observe/evidence_json.hpp"
-#include "observe/history_json.hpp"
 #include "observe/inspection_json.hpp"
 #include "observe/report_json.hpp"
 #include "ports/agent/client.hpp"
 #include "ports/agent/wire.hpp"
 #include "ports/fake_clock.hpp"
 #include "readers.hpp"
-#include "report/diagnosis.hpp"
-#include "report/history.hpp"
 #include "report/status.hpp"
 
 namespace pgmahout::fuzz {

@@ -8,11 +8,9 @@
 #include <string>
 #include <string_view>
 
-#include "act/clone/base_backup.hpp"
-#include "act/pcp.hpp"
-#include "act/pgpool_call.hpp"
-#include "act/rejoin/diverged.hpp"
-#include "agent/request.hpp"
+#include "controller/observe/controller_probe.hpp"
+#include "controller/observe/machine_probe.hpp"
+#include "controller/observe/playbook_event.hpp"
 #include "model/control_data.hpp"
 #include "model/description.hpp"
 #include "model/fence.hpp"
@@ -21,13 +19,15 @@
 #include "model/version.hpp"
 #include "model/wal_file.hpp"
 #include "model/wal_position.hpp"
-#include "observe/config_text.hpp"
-#include "observe/controller_probe.hpp"
-#include "observe/inspect_parts.hpp"
+#include "node/act/clone/base_backup.hpp"
+#include "node/act/pcp.hpp"
+#include "node/act/pgpool_call.hpp"
+#include "node/act/rejoin/diverged.hpp"
+#include "node/agent/request.hpp"
+#include "node/observe/config_text.hpp"
+#include "node/observe/inspect_parts.hpp"
+#include "node/observe/server.hpp"
 #include "observe/inspect_request.hpp"
-#include "observe/machine_probe.hpp"
-#include "observe/playbook_event.hpp"
-#include "observe/server.hpp"
 #include "readers.hpp"
 
 namespace {

@@ -3,12 +3,12 @@
 #include <cstdint>
 #include <string>
 
-#include "inventory/bind.hpp"
-#include "inventory/document.hpp"
-#include "inventory/hosts_file.hpp"
-#include "inventory/rules.hpp"
-#include "inventory/to_json.hpp"
-#include "inventory/variables.hpp"
+#include "controller/inventory/bind.hpp"
+#include "controller/inventory/document.hpp"
+#include "controller/inventory/hosts_file.hpp"
+#include "controller/inventory/rules.hpp"
+#include "controller/inventory/to_json.hpp"
+#include "controller/inventory/variables.hpp"
 #include "model/error.hpp"
 
 namespace {

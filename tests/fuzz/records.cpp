@@ -1,13 +1,13 @@
 #include <nlohmann/json.hpp>
 
-#include "act/clone/workplace.hpp"
 #include "act/fake_node.hpp"
-#include "act/fence.hpp"
-#include "act/guard/primary_record.hpp"
-#include "act/journal.hpp"
-#include "act/lost_hosts.hpp"
-#include "act/rejoin/facts.hpp"
 #include "model/json.hpp"
+#include "node/act/clone/workplace.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/guard/primary_record.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/lost_hosts.hpp"
+#include "node/act/rejoin/facts.hpp"
 #include "observe/journal.hpp"
 #include "readers.hpp"
 

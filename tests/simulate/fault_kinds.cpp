@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "act/failover/failover.hpp"
+#include "node/act/failover/failover.hpp"
 #include "pgpool.hpp"
 #include "ports.hpp"
 

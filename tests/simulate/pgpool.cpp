@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "act/failover/failover.hpp"
-#include "act/follow.hpp"
+#include "node/act/failover/failover.hpp"
+#include "node/act/follow.hpp"
 #include "ports.hpp"
 
 namespace pgmahout::simulate {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "act/context.hpp"
+#include "node/act/context.hpp"
 #include "random.hpp"
 
 namespace pgmahout::simulate {

@@ -3,7 +3,7 @@
 #include <memory>
 #include <utility>
 
-#include "act/context.hpp"
+#include "node/act/context.hpp"
 #include "ports/echo.hpp"
 #include "ports/watchdog.hpp"
 #include "world.hpp"

@@ -1,13 +1,13 @@
 #include "rejoin.hpp"
 
-#include "act/fence.hpp"
-#include "act/guard/primary_record.hpp"
-#include "act/poll_servers.hpp"
-#include "act/rejoin/rewind.hpp"
-#include "act/repoint.hpp"
-#include "decide/rejoin.hpp"
-#include "decide/repair.hpp"
-#include "observe/server.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/guard/primary_record.hpp"
+#include "node/act/poll_servers.hpp"
+#include "node/act/rejoin/rewind.hpp"
+#include "node/act/repoint.hpp"
+#include "node/decide/rejoin.hpp"
+#include "node/decide/repair.hpp"
+#include "node/observe/server.hpp"
 
 namespace pgmahout::simulate {
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "act/guard/node_role_repair.hpp"
-#include "act/stopwatch.hpp"
-#include "decide/repair.hpp"
 #include "model/node_state.hpp"
+#include "node/act/guard/node_role_repair.hpp"
+#include "node/act/stopwatch.hpp"
+#include "node/decide/repair.hpp"
 #include "ports.hpp"
 
 namespace pgmahout::simulate {

@@ -1,7 +1,7 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "agent/operation.hpp"
+#include "node/agent/operation.hpp"
 #include "pgpool.hpp"
 #include "ports.hpp"
 #include "ports/agent/wire.hpp"

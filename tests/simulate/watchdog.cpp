@@ -1,6 +1,6 @@
 #include <fmt/format.h>
 
-#include "act/escalation.hpp"
+#include "node/act/escalation.hpp"
 #include "pgpool.hpp"
 #include "ports.hpp"
 

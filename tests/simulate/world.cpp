@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "act/guard/gate.hpp"
-#include "act/guard/heal.hpp"
-#include "act/guard/poll_until_stopped.hpp"
-#include "act/guard/watch.hpp"
 #include "data_directory.hpp"
 #include "model/synchronous.hpp"
+#include "node/act/guard/gate.hpp"
+#include "node/act/guard/heal.hpp"
+#include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/guard/watch.hpp"
 #include "pgpool.hpp"
 #include "ports.hpp"
 #include "rejoin.hpp"

@@ -8,8 +8,8 @@
 #include <set>
 #include <sstream>
 
-#include "agent/operation.hpp"
 #include "model/stack.hpp"
+#include "node/agent/operation.hpp"
 #include "ports/files.hpp"
 #include "render/render.hpp"
 #include "render/sample_cluster.hpp"

@@ -1,4 +1,4 @@
-#include "act/backup/archiver.hpp"
+#include "node/act/backup/archiver.hpp"
 
 #include <doctest/doctest.h>
 #include <utime.h>
@@ -7,9 +7,9 @@
 #include <initializer_list>
 #include <set>
 
-#include "act/backup/note.hpp"
-#include "act/backup/old_wal.hpp"
 #include "fake_node.hpp"
+#include "node/act/backup/note.hpp"
+#include "node/act/backup/old_wal.hpp"
 #include "ports/files.hpp"
 #include "temporary_directory.hpp"
 

@@ -1,4 +1,4 @@
-#include "act/bundle.hpp"
+#include "controller/act/bundle.hpp"
 
 #include <doctest/doctest.h>
 #include <sys/stat.h>

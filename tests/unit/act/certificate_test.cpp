@@ -1,8 +1,8 @@
-#include "act/failover/certificate.hpp"
+#include "node/act/failover/certificate.hpp"
 
 #include <doctest/doctest.h>
 
-#include "observe/history_json.hpp"
+#include "controller/observe/history_json.hpp"
 #include "observe/journal.hpp"
 
 namespace pgmahout {

@@ -6,14 +6,14 @@
 #include <filesystem>
 #include <fstream>
 
-#include "act/clone/base_backup.hpp"
-#include "act/clone/standby_files.hpp"
-#include "act/clone/tablespaces.hpp"
-#include "act/clone/workplace.hpp"
-#include "act/conninfo.hpp"
-#include "act/pcp.hpp"
-#include "act/pgpool_call.hpp"
 #include "model/control_data.hpp"
+#include "node/act/clone/base_backup.hpp"
+#include "node/act/clone/standby_files.hpp"
+#include "node/act/clone/tablespaces.hpp"
+#include "node/act/clone/workplace.hpp"
+#include "node/act/conninfo.hpp"
+#include "node/act/pcp.hpp"
+#include "node/act/pgpool_call.hpp"
 #include "ports/files.hpp"
 #include "ports/local/systemd_server.hpp"
 #include "temporary_directory.hpp"

@@ -1,4 +1,4 @@
-#include "act/evidence.hpp"
+#include "node/act/evidence.hpp"
 
 #include <doctest/doctest.h>
 

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "../ports/fake_clock.hpp"
-#include "act/context.hpp"
-#include "act/guard/last_observation.hpp"
 #include "model/node_state.hpp"
+#include "node/act/context.hpp"
+#include "node/act/guard/last_observation.hpp"
 #include "observe/report_json.hpp"
 #include "ports/local/network_devices.hpp"
 #include "ports/local/pgpool_process.hpp"

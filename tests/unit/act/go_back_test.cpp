@@ -2,11 +2,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "act/fence.hpp"
-#include "act/go_back/lead.hpp"
-#include "act/go_back/prepare.hpp"
 #include "fake_node.hpp"
 #include "model/json.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/go_back/lead.hpp"
+#include "node/act/go_back/prepare.hpp"
 #include "ports/files.hpp"
 #include "temporary_directory.hpp"
 

@@ -8,7 +8,7 @@
 #include <iterator>
 #include <set>
 
-#include "act/rendered_tree.hpp"
+#include "controller/act/rendered_tree.hpp"
 #include "render/sample_cluster.hpp"
 #include "source_directory.hpp"
 #include "text.hpp"

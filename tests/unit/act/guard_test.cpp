@@ -1,16 +1,16 @@
 // The guard's watch, against a node whose faults are made on demand.
 #include <doctest/doctest.h>
 
-#include "act/fence.hpp"
-#include "act/guard/crash_watch.hpp"
-#include "act/guard/health_answer.hpp"
-#include "act/guard/node_role_repair.hpp"
-#include "act/guard/primary_record.hpp"
-#include "act/guard/server_watch.hpp"
-#include "act/pause.hpp"
-#include "act/rejoin/rejoin.hpp"
 #include "fake_node.hpp"
 #include "model/fence.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/guard/crash_watch.hpp"
+#include "node/act/guard/health_answer.hpp"
+#include "node/act/guard/node_role_repair.hpp"
+#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/server_watch.hpp"
+#include "node/act/pause.hpp"
+#include "node/act/rejoin/rejoin.hpp"
 
 using namespace pgmahout;
 using model::ServiceState;

@@ -1,8 +1,8 @@
 // When a server that is silent has its health checked.
 #include <doctest/doctest.h>
 
-#include "act/guard/health_check_trigger.hpp"
 #include "fake_node.hpp"
+#include "node/act/guard/health_check_trigger.hpp"
 
 using namespace pgmahout;
 using ports::Duration;

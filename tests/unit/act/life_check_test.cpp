@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "act/guard/host_watch.hpp"
-#include "act/lost_hosts.hpp"
 #include "fake_node.hpp"
+#include "node/act/guard/host_watch.hpp"
+#include "node/act/lost_hosts.hpp"
 
 using namespace pgmahout;
 using ports::Duration;

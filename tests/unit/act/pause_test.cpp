@@ -1,12 +1,12 @@
-#include "act/pause.hpp"
+#include "node/act/pause.hpp"
 
 #include <doctest/doctest.h>
 
-#include "act/failover/failover.hpp"
-#include "act/guard/host_watch.hpp"
-#include "act/report_self.hpp"
-#include "act/switchover.hpp"
 #include "fake_node.hpp"
+#include "node/act/failover/failover.hpp"
+#include "node/act/guard/host_watch.hpp"
+#include "node/act/report_self.hpp"
+#include "node/act/switchover.hpp"
 
 using namespace pgmahout;
 

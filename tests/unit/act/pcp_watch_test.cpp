@@ -8,9 +8,9 @@
 #include <fstream>
 #include <thread>
 
-#include "act/guard/leader_repair.hpp"
-#include "act/journal.hpp"
 #include "fake_node.hpp"
+#include "node/act/guard/leader_repair.hpp"
+#include "node/act/journal.hpp"
 #include "temporary_directory.hpp"
 
 using namespace pgmahout;

@@ -1,13 +1,13 @@
 #include <doctest/doctest.h>
 
-#include "act/clone/workplace.hpp"
-#include "act/fence.hpp"
-#include "act/guard/primary_record.hpp"
-#include "act/journal.hpp"
-#include "act/lost_hosts.hpp"
-#include "act/rejoin/facts.hpp"
 #include "fake_node.hpp"
 #include "model/json.hpp"
+#include "node/act/clone/workplace.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/guard/primary_record.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/lost_hosts.hpp"
+#include "node/act/rejoin/facts.hpp"
 #include "observe/report_json.hpp"
 
 using namespace pgmahout;

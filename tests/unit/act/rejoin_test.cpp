@@ -1,9 +1,9 @@
 #include <doctest/doctest.h>
 
-#include "act/rejoin/diverged.hpp"
 #include "decide/observed.hpp"
 #include "model/control_data.hpp"
 #include "model/wal_file.hpp"
+#include "node/act/rejoin/diverged.hpp"
 
 using namespace pgmahout;
 namespace rejoin = act::rejoin;

@@ -1,4 +1,4 @@
-#include "act/rendered_tree.hpp"
+#include "controller/act/rendered_tree.hpp"
 
 #include <doctest/doctest.h>
 #include <fcntl.h>

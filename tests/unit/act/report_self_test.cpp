@@ -1,9 +1,9 @@
-#include "act/report_self.hpp"
+#include "node/act/report_self.hpp"
 
 #include <doctest/doctest.h>
 
-#include "act/pcp.hpp"
 #include "fake_node.hpp"
+#include "node/act/pcp.hpp"
 
 using namespace pgmahout;
 

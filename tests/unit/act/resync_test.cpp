@@ -1,9 +1,9 @@
 // The guard's comparison of what Pgpool-II believes here and at its leader.
 #include <doctest/doctest.h>
 
-#include "act/guard/pgpool_view_repair.hpp"
-#include "act/journal.hpp"
 #include "fake_node.hpp"
+#include "node/act/guard/pgpool_view_repair.hpp"
+#include "node/act/journal.hpp"
 
 using namespace pgmahout;
 using ports::Duration;

@@ -1,4 +1,4 @@
-#include "act/server_certificates.hpp"
+#include "controller/act/server_certificates.hpp"
 
 #include <doctest/doctest.h>
 

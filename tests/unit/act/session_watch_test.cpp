@@ -1,12 +1,12 @@
 // What is done about a Pgpool-II that ends every session.
-#include "act/guard/session_watch.hpp"
+#include "node/act/guard/session_watch.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "act/journal.hpp"
 #include "fake_node.hpp"
+#include "node/act/journal.hpp"
 
 using namespace pgmahout;
 using ports::Duration;

@@ -1,10 +1,10 @@
-#include "act/failover/silence.hpp"
+#include "node/act/failover/silence.hpp"
 
 #include <doctest/doctest.h>
 
-#include "act/failover/failover.hpp"
-#include "act/failover/freeze.hpp"
 #include "fake_node.hpp"
+#include "node/act/failover/failover.hpp"
+#include "node/act/failover/freeze.hpp"
 
 namespace pgmahout {
 

@@ -1,4 +1,4 @@
-#include "act/guard/standby_limits.hpp"
+#include "node/act/guard/standby_limits.hpp"
 
 #include <doctest/doctest.h>
 

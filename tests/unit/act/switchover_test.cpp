@@ -1,4 +1,4 @@
-#include "act/switchover.hpp"
+#include "node/act/switchover.hpp"
 
 #include <doctest/doctest.h>
 

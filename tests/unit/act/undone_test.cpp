@@ -5,8 +5,8 @@
 #include <initializer_list>
 #include <set>
 
-#include "act/rejoin/discarded_timelines.hpp"
 #include "fake_node.hpp"
+#include "node/act/rejoin/discarded_timelines.hpp"
 #include "temporary_directory.hpp"
 
 using namespace pgmahout;

@@ -1,6 +1,6 @@
 // The guard's watch over the virtual IP. An address of the loopback device stands for one that is
 // here; unless a test says so, no Pgpool-II runs.
-#include "act/guard/vip_watch.hpp"
+#include "node/act/guard/vip_watch.hpp"
 
 #include <doctest/doctest.h>
 #include <sys/prctl.h>

@@ -5,12 +5,12 @@
 #include <filesystem>
 
 #include "../temporary_directory.hpp"
-#include "act/guard/reachability_watch.hpp"
-#include "act/reachability.hpp"
-#include "act/rehearse.hpp"
-#include "act/report_self.hpp"
 #include "fake_node.hpp"
 #include "model/json.hpp"
+#include "node/act/guard/reachability_watch.hpp"
+#include "node/act/reachability.hpp"
+#include "node/act/rehearse.hpp"
+#include "node/act/report_self.hpp"
 #include "ports/agent/wire.hpp"
 
 using namespace pgmahout;

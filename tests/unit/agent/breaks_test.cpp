@@ -1,4 +1,4 @@
-#include "agent/drill/breaks.hpp"
+#include "controller/agent/drill/breaks.hpp"
 
 #include <doctest/doctest.h>
 

@@ -2,7 +2,7 @@
 
 #include <thread>
 
-#include "agent/drill/drill.hpp"
+#include "controller/agent/drill/drill.hpp"
 #include "decide/reported.hpp"
 #include "drill_stage.hpp"
 #include "model/json.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "agent/drill/breaks.hpp"
+#include "controller/agent/drill/breaks.hpp"
 #include "ports/fake_clock.hpp"
 
 namespace pgmahout::test {

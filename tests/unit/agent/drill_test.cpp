@@ -2,8 +2,8 @@
 
 #include <set>
 
-#include "agent/drill/breaks.hpp"
-#include "agent/drill/observer.hpp"
+#include "controller/agent/drill/breaks.hpp"
+#include "controller/agent/drill/observer.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

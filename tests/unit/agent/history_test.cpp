@@ -1,8 +1,8 @@
 #include <doctest/doctest.h>
 
 #include "../act/fake_node.hpp"
-#include "agent/operations/operations.hpp"
-#include "observe/history_json.hpp"
+#include "controller/observe/history_json.hpp"
+#include "node/agent/operations/operations.hpp"
 #include "temporary_directory.hpp"
 
 using namespace pgmahout;

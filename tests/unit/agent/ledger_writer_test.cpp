@@ -1,4 +1,4 @@
-#include "agent/drill/ledger_writer.hpp"
+#include "controller/agent/drill/ledger_writer.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,10 +1,10 @@
-#include "agent/request.hpp"
+#include "node/agent/request.hpp"
 
 #include <doctest/doctest.h>
 
 #include <map>
 
-#include "agent/operation.hpp"
+#include "node/agent/operation.hpp"
 #include "ports/agent/wire.hpp"
 
 using namespace pgmahout;

@@ -1,4 +1,4 @@
-#include "decide/adoption.hpp"
+#include "controller/decide/adoption.hpp"
 
 #include <doctest/doctest.h>
 

@@ -3,8 +3,8 @@
 #include <filesystem>
 
 #include "decide/cases/case.hpp"
-#include "decide/election.hpp"
 #include "decide/present_primary.hpp"
+#include "node/decide/election.hpp"
 #include "source_directory.hpp"
 #include "text.hpp"
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "decide/failover_change.hpp"
-#include "decide/pause.hpp"
+#include "controller/decide/failover_change.hpp"
+#include "controller/decide/pause.hpp"
+#include "controller/decide/rejoin_change.hpp"
 #include "decide/preconditions.hpp"
-#include "decide/rejoin_change.hpp"
 #include "decide/switchover.hpp"
 #include "reported.hpp"
 

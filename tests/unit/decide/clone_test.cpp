@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "decide/clone_change.hpp"
+#include "controller/decide/clone_change.hpp"
 
 using namespace pgmahout;
 using decide::CloneAction;

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "decide/diagnose/diagnose.hpp"
+#include "controller/decide/diagnose/diagnose.hpp"
 #include "reported.hpp"
 
 /// The cluster of Reported with what explains it: nothing is wrong until a test breaks one thing.

@@ -1,4 +1,4 @@
-#include "decide/election.hpp"
+#include "node/decide/election.hpp"
 
 #include <doctest/doctest.h>
 

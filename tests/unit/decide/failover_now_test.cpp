@@ -1,4 +1,4 @@
-#include "decide/failover_now.hpp"
+#include "node/decide/failover_now.hpp"
 
 #include <doctest/doctest.h>
 

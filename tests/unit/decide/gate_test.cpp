@@ -1,9 +1,9 @@
-#include "decide/gate.hpp"
+#include "node/decide/gate.hpp"
 
 #include <doctest/doctest.h>
 
-#include "decide/isolation.hpp"
 #include "decide/observed.hpp"
+#include "node/decide/isolation.hpp"
 
 using namespace pgmahout;
 using decide::GateAction;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "decide/restore_change.hpp"
+#include "controller/decide/restore_change.hpp"
 #include "reported.hpp"
 
 using namespace pgmahout;

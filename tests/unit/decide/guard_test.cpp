@@ -2,13 +2,13 @@
 // and a failover that was refused.
 #include <doctest/doctest.h>
 
-#include "decide/crash.hpp"
-#include "decide/isolation.hpp"
-#include "decide/neighbour.hpp"
-#include "decide/repair.hpp"
 #include "decide/retry.hpp"
-#include "decide/synchronous_names.hpp"
-#include "decide/vip.hpp"
+#include "node/decide/crash.hpp"
+#include "node/decide/isolation.hpp"
+#include "node/decide/neighbour.hpp"
+#include "node/decide/repair.hpp"
+#include "node/decide/synchronous_names.hpp"
+#include "node/decide/vip.hpp"
 #include "observed.hpp"
 
 using namespace pgmahout;

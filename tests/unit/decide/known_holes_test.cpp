@@ -1,4 +1,4 @@
-#include "decide/known_holes.hpp"
+#include "controller/decide/known_holes.hpp"
 
 #include <doctest/doctest.h>
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "decide/attach_change.hpp"
-#include "decide/hold_change.hpp"
-#include "decide/reload_change.hpp"
-#include "decide/restart_change.hpp"
+#include "controller/decide/attach_change.hpp"
+#include "controller/decide/hold_change.hpp"
+#include "controller/decide/reload_change.hpp"
+#include "controller/decide/restart_change.hpp"
 #include "reported.hpp"
 
 using namespace pgmahout;

@@ -1,5 +1,5 @@
 // Each node tells HAProxy whether its server is the primary, or a standby that may serve reads.
-#include "decide/offer.hpp"
+#include "node/decide/offer.hpp"
 
 #include <doctest/doctest.h>
 

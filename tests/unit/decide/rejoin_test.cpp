@@ -1,4 +1,4 @@
-#include "decide/rejoin.hpp"
+#include "node/decide/rejoin.hpp"
 
 #include <doctest/doctest.h>
 

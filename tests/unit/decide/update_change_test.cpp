@@ -1,4 +1,4 @@
-#include "decide/update_change.hpp"
+#include "controller/decide/update_change.hpp"
 
 #include <doctest/doctest.h>
 

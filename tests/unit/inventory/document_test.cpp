@@ -1,11 +1,11 @@
-#include "inventory/document.hpp"
+#include "controller/inventory/document.hpp"
 
 #include <doctest/doctest.h>
 #include <sys/stat.h>
 
-#include "inventory/file.hpp"
+#include "controller/inventory/file.hpp"
+#include "controller/inventory/to_json.hpp"
 #include "inventory/fixture.hpp"
-#include "inventory/to_json.hpp"
 #include "text.hpp"
 
 using pgmahout::inventory::Diagnostics;

@@ -3,7 +3,7 @@
 #include <map>
 #include <string>
 
-#include "inventory/load.hpp"
+#include "controller/inventory/load.hpp"
 #include "temporary_directory.hpp"
 
 namespace pgmahout::inventory::test {

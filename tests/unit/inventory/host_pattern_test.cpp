@@ -1,4 +1,4 @@
-#include "inventory/host_pattern.hpp"
+#include "controller/inventory/host_pattern.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,12 +1,12 @@
-#include "inventory/load.hpp"
+#include "controller/inventory/load.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
+#include "controller/inventory/hosts.hpp"
+#include "controller/inventory/to_json.hpp"
 #include "inventory/fixture.hpp"
-#include "inventory/hosts.hpp"
-#include "inventory/to_json.hpp"
 #include "settings/derived.hpp"
 #include "source_directory.hpp"
 #include "text.hpp"

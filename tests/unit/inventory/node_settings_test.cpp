@@ -1,4 +1,4 @@
-#include "inventory/node_settings.hpp"
+#include "controller/inventory/node_settings.hpp"
 
 #include <doctest/doctest.h>
 #include <openssl/evp.h>

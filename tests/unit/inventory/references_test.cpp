@@ -1,9 +1,9 @@
-#include "inventory/references.hpp"
+#include "controller/inventory/references.hpp"
 
 #include <doctest/doctest.h>
 
-#include "inventory/document.hpp"
-#include "inventory/to_json.hpp"
+#include "controller/inventory/document.hpp"
+#include "controller/inventory/to_json.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

@@ -1,4 +1,4 @@
-#include "inventory/rules.hpp"
+#include "controller/inventory/rules.hpp"
 
 #include <doctest/doctest.h>
 

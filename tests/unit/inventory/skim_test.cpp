@@ -1,11 +1,11 @@
-#include "inventory/skim.hpp"
+#include "controller/inventory/skim.hpp"
 
 #include <doctest/doctest.h>
 
 #include <array>
 #include <random>
 
-#include "inventory/to_json.hpp"
+#include "controller/inventory/to_json.hpp"
 
 using namespace pgmahout;
 

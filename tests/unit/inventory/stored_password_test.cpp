@@ -1,4 +1,4 @@
-#include "inventory/stored_password.hpp"
+#include "controller/inventory/stored_password.hpp"
 
 #include <doctest/doctest.h>
 

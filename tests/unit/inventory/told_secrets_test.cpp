@@ -4,8 +4,8 @@
 #include <random>
 #include <vector>
 
+#include "controller/inventory/hosts.hpp"
 #include "inventory/fixture.hpp"
-#include "inventory/hosts.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

@@ -1,4 +1,4 @@
-#include "inventory/vault.hpp"
+#include "controller/inventory/vault.hpp"
 
 #include <doctest/doctest.h>
 
@@ -6,8 +6,8 @@
 #include <fstream>
 #include <sstream>
 
+#include "controller/inventory/load.hpp"
 #include "inventory/fixture.hpp"
-#include "inventory/load.hpp"
 #include "source_directory.hpp"
 
 using pgmahout::inventory::Vault;

@@ -1,4 +1,4 @@
-#include "observe/config_text.hpp"
+#include "node/observe/config_text.hpp"
 
 #include <doctest/doctest.h>
 

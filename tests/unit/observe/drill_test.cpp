@@ -1,9 +1,9 @@
-#include "report/drill.hpp"
+#include "controller/report/drill.hpp"
 
 #include <doctest/doctest.h>
 
-#include "decide/drill/judge.hpp"
-#include "observe/drill_figures.hpp"
+#include "controller/decide/drill/judge.hpp"
+#include "controller/observe/drill_figures.hpp"
 #include "observe/drill_ledger.hpp"
 #include "report/sample_drill.hpp"
 

@@ -1,8 +1,8 @@
 #include <doctest/doctest.h>
 
+#include "node/observe/log_tail.hpp"
+#include "node/observe/machine_evidence.hpp"
 #include "observe/evidence_json.hpp"
-#include "observe/log_tail.hpp"
-#include "observe/machine_evidence.hpp"
 #include "ports/fake_clock.hpp"
 #include "temporary_directory.hpp"
 

@@ -1,4 +1,4 @@
-#include "observe/found_server.hpp"
+#include "controller/observe/found_server.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "observe/history_files.hpp"
+#include "node/observe/history_files.hpp"
 
 #include <doctest/doctest.h>
 

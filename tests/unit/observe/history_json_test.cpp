@@ -1,4 +1,4 @@
-#include "observe/history_json.hpp"
+#include "controller/observe/history_json.hpp"
 
 #include <doctest/doctest.h>
 

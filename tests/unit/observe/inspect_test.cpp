@@ -1,12 +1,12 @@
-#include "observe/inspect.hpp"
+#include "node/observe/inspect.hpp"
 
 #include <doctest/doctest.h>
 
 #include "decide/verify/world.hpp"
 #include "model/description.hpp"
 #include "model/pause.hpp"
-#include "observe/inspect_parts.hpp"
-#include "observe/write_probe.hpp"
+#include "node/observe/inspect_parts.hpp"
+#include "node/observe/write_probe.hpp"
 #include "ports/fake_clock.hpp"
 #include "temporary_directory.hpp"
 

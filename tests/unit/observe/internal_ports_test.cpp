@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "observe/inspect_parts.hpp"
+#include "node/observe/inspect_parts.hpp"
 #include "ports/fake_clock.hpp"
 #include "temporary_directory.hpp"
 

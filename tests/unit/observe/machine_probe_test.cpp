@@ -1,11 +1,11 @@
-#include "observe/machine_probe.hpp"
+#include "controller/observe/machine_probe.hpp"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "observe/controller_probe.hpp"
-#include "observe/playbook_event.hpp"
+#include "controller/observe/controller_probe.hpp"
+#include "controller/observe/playbook_event.hpp"
 
 using namespace pgmahout;
 

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "observe/package_updates.hpp"
+#include "controller/observe/package_updates.hpp"
 
 using namespace pgmahout;
 

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "observe/inspect_parts.hpp"
+#include "node/observe/inspect_parts.hpp"
 #include "observe/sha256.hpp"
 #include "render/render.hpp"
 #include "render/sample_cluster.hpp"

@@ -1,8 +1,6 @@
-#include "observe/ssh_way.hpp"
-
 #include <doctest/doctest.h>
 
-#include "observe/ssh_way.hpp"
+#include "controller/observe/ssh_route.hpp"
 
 using namespace pgmahout;
 using Words = std::vector<std::string>;

@@ -1,4 +1,4 @@
-#include "observe/sshd_config.hpp"
+#include "node/observe/sshd_config.hpp"
 
 #include <doctest/doctest.h>
 

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "observe/server.hpp"
+#include "node/observe/server.hpp"
 #include "ports/postgres/libpq_sql.hpp"
 
 using namespace pgmahout;

@@ -1,4 +1,4 @@
-#include "report/backups.hpp"
+#include "controller/report/backups.hpp"
 
 #include <doctest/doctest.h>
 

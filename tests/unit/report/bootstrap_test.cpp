@@ -1,11 +1,11 @@
-#include "report/bootstrap.hpp"
+#include "controller/report/bootstrap.hpp"
 
 #include <doctest/doctest.h>
 
+#include "controller/report/connection.hpp"
+#include "controller/report/playbook_progress.hpp"
+#include "controller/report/verification.hpp"
 #include "golden.hpp"
-#include "report/connection.hpp"
-#include "report/playbook_progress.hpp"
-#include "report/verification.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

@@ -1,4 +1,4 @@
-#include "report/change.hpp"
+#include "controller/report/change.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "report/completion.hpp"
+#include "controller/report/completion.hpp"
 
 #include <doctest/doctest.h>
 

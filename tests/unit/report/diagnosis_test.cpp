@@ -1,4 +1,4 @@
-#include "report/diagnosis.hpp"
+#include "controller/report/diagnosis.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,13 +1,13 @@
-#include "report/drill.hpp"
+#include "controller/report/drill.hpp"
 
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "decide/drill/judge.hpp"
+#include "controller/decide/drill/judge.hpp"
+#include "controller/report/drill_html.hpp"
+#include "controller/report/drill_words.hpp"
 #include "golden.hpp"
-#include "report/drill_html.hpp"
-#include "report/drill_words.hpp"
 #include "report/sample_drill.hpp"
 #include "text.hpp"
 

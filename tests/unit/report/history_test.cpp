@@ -1,11 +1,11 @@
-#include "report/history.hpp"
+#include "controller/report/history.hpp"
 
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
+#include "controller/report/history.hpp"
 #include "golden.hpp"
-#include "report/history.hpp"
 #include "report/sample_history.hpp"
 #include "text.hpp"
 

@@ -1,4 +1,4 @@
-#include "report/made_inventory.hpp"
+#include "controller/report/made_inventory.hpp"
 
 #include <doctest/doctest.h>
 

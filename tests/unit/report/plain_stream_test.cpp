@@ -1,4 +1,4 @@
-#include "report/plain_stream.hpp"
+#include "controller/report/plain_stream.hpp"
 
 #include <doctest/doctest.h>
 

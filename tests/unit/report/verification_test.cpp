@@ -1,4 +1,4 @@
-#include "report/verification.hpp"
+#include "controller/report/verification.hpp"
 
 #include <doctest/doctest.h>
 

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <vector>
 
 #include "decide/refuse.hpp"
 
@@ -100,17 +101,12 @@ const NodeState* present_primary(const model::Observation& observation,
   return nullptr;
 }
 
-std::vector<std::string> writer_names(const model::Observation& observation) {
-  std::vector<std::string> names;
-  for (const auto& node : observation.nodes)
-    if (node.accepts_writes()) names.push_back(node.name);
-  return names;
-}
-
 model::Result<std::string> sole_primary(const model::Observation& observation,
                                         const model::Replication& replication,
                                         const std::string& wanted) {
-  const auto writers = writer_names(observation);
+  std::vector<std::string> writers;
+  for (const auto& node : observation.nodes)
+    if (node.accepts_writes()) writers.push_back(node.name);
   const auto silent = silent_nodes_with_reasons(observation);
   if (writers.size() > 1)
     return refuse(fmt::format("several nodes accept writes: {}", fmt::join(writers, ", ")),

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "model/node_state.hpp"
 #include "model/replication.hpp"
@@ -53,9 +52,6 @@ namespace pgmahout::decide {
 [[nodiscard]] const model::NodeState* present_primary(const model::Observation& observation,
                                                       const model::Replication& replication,
                                                       int lost_id = -1);
-
-/// The names of all nodes that accept writes, rightfully or not.
-[[nodiscard]] std::vector<std::string> writer_names(const model::Observation& observation);
 
 /// The node to copy data from: the rightful primary, if it is the only writer. A silent node may be
 /// a writer too, so it causes a refusal unless `wanted` names the primary.

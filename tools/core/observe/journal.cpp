@@ -8,7 +8,7 @@ namespace pgmahout::observe {
 
 namespace {
 
-// The files that logrotate keeps (on_node/logrotate.conf), plus the current one.
+// The files that logrotate keeps (node/programs/logrotate.conf), plus the current one.
 constexpr int kParts = 25;
 constexpr std::size_t kMostBytes = std::size_t{768} << 10U;
 constexpr std::size_t kLongestLine = std::size_t{64} << 10U;

@@ -6,11 +6,11 @@
 #include <thread>
 #include <vector>
 
-#include "act/bootstrap/host_keys.hpp"
-#include "act/bootstrap/key_pair.hpp"
-#include "act/bootstrap/login.hpp"
-#include "act/bootstrap/password.hpp"
-#include "act/bootstrap/playbook.hpp"
+#include "controller/act/bootstrap/host_keys.hpp"
+#include "controller/act/bootstrap/key_pair.hpp"
+#include "controller/act/bootstrap/login.hpp"
+#include "controller/act/bootstrap/password.hpp"
+#include "controller/act/bootstrap/playbook.hpp"
 #include "ports/fake_clock.hpp"
 #include "temporary_directory.hpp"
 #include "text.hpp"

@@ -1,4 +1,4 @@
-#include "act/init/complete.hpp"
+#include "controller/act/init/complete.hpp"
 
 #include <doctest/doctest.h>
 

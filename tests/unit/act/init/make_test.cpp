@@ -1,12 +1,12 @@
-#include "act/init/make.hpp"
+#include "controller/act/init/make.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "act/init/place.hpp"
-#include "inventory/load.hpp"
-#include "report/made_inventory.hpp"
+#include "controller/act/init/place.hpp"
+#include "controller/inventory/load.hpp"
+#include "controller/report/made_inventory.hpp"
 #include "temporary_directory.hpp"
 #include "text.hpp"
 

@@ -1,4 +1,4 @@
-#include "act/init/place.hpp"
+#include "controller/act/init/place.hpp"
 
 #include <doctest/doctest.h>
 #include <sys/stat.h>

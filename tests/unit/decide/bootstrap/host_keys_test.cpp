@@ -1,4 +1,4 @@
-#include "decide/bootstrap/host_keys.hpp"
+#include "controller/decide/bootstrap/host_keys.hpp"
 
 #include <doctest/doctest.h>
 

@@ -9,9 +9,9 @@
 
 #include "decide/cases/fields.hpp"
 #include "decide/failover.hpp"
-#include "decide/gate.hpp"
-#include "decide/isolation.hpp"
-#include "decide/rejoin.hpp"
+#include "node/decide/gate.hpp"
+#include "node/decide/isolation.hpp"
+#include "node/decide/rejoin.hpp"
 
 namespace cases {
 

@@ -1,4 +1,4 @@
-#include "decide/diagnose/diagnose.hpp"
+#include "controller/decide/diagnose/diagnose.hpp"
 
 #include <doctest/doctest.h>
 

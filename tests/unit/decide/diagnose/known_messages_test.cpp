@@ -1,4 +1,4 @@
-#include "decide/diagnose/known_messages.hpp"
+#include "controller/decide/diagnose/known_messages.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "decide/drill/judge.hpp"
+#include "controller/decide/drill/judge.hpp"
 
 #include <doctest/doctest.h>
 

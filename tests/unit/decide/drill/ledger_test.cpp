@@ -1,4 +1,4 @@
-#include "decide/drill/ledger.hpp"
+#include "controller/decide/drill/ledger.hpp"
 
 #include <doctest/doctest.h>
 

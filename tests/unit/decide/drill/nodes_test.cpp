@@ -1,4 +1,4 @@
-#include "decide/drill/nodes.hpp"
+#include "controller/decide/drill/nodes.hpp"
 
 #include <doctest/doctest.h>
 

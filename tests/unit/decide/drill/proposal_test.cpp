@@ -1,4 +1,4 @@
-#include "decide/drill/proposal.hpp"
+#include "controller/decide/drill/proposal.hpp"
 
 #include <doctest/doctest.h>
 

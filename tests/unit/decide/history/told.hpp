@@ -1,6 +1,6 @@
 #pragma once
 
-#include "decide/history/history.hpp"
+#include "controller/decide/history/history.hpp"
 
 // What nodes may say of the past; n1 was primary first, and n2 after it.
 namespace pgmahout::test {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "decide/patroni.hpp"
+#include "node/decide/patroni.hpp"
 
 namespace pgmahout::test {
 

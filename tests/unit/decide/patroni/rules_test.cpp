@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "decide/observed.hpp"
-#include "decide/patroni.hpp"
+#include "node/decide/patroni.hpp"
 
 using namespace pgmahout;
 using decide::Promotion;

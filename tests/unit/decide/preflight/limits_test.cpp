@@ -1,4 +1,4 @@
-#include "decide/preflight/limits.hpp"
+#include "controller/decide/preflight/limits.hpp"
 
 #include <doctest/doctest.h>
 #include <yaml-cpp/yaml.h>

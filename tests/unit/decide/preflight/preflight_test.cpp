@@ -1,4 +1,4 @@
-#include "decide/preflight/preflight.hpp"
+#include "controller/decide/preflight/preflight.hpp"
 
 #include <doctest/doctest.h>
 

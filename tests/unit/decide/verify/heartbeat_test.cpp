@@ -1,4 +1,4 @@
-#include "decide/verify/heartbeat.hpp"
+#include "controller/decide/verify/heartbeat.hpp"
 
 #include <doctest/doctest.h>
 

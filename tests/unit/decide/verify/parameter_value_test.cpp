@@ -1,4 +1,4 @@
-#include "decide/verify/parameter_value.hpp"
+#include "controller/decide/verify/parameter_value.hpp"
 
 #include <doctest/doctest.h>
 

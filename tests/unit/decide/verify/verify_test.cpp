@@ -1,4 +1,4 @@
-#include "decide/verify/verify.hpp"
+#include "controller/decide/verify/verify.hpp"
 
 #include <doctest/doctest.h>
 

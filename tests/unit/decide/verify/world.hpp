@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "decide/verify/verify.hpp"
+#include "controller/decide/verify/verify.hpp"
 
 namespace pgmahout::test {
 

@@ -1,12 +1,12 @@
-#include "inventory/init/files.hpp"
+#include "controller/inventory/init/files.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <sstream>
 
-#include "inventory/init/secrets.hpp"
-#include "inventory/load.hpp"
+#include "controller/inventory/init/secrets.hpp"
+#include "controller/inventory/load.hpp"
 #include "temporary_directory.hpp"
 #include "text.hpp"
 

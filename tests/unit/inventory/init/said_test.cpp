@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "inventory/init/questions.hpp"
+#include "controller/inventory/init/questions.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

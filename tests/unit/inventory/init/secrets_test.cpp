@@ -1,4 +1,4 @@
-#include "inventory/init/secrets.hpp"
+#include "controller/inventory/init/secrets.hpp"
 
 #include <doctest/doctest.h>
 
@@ -7,7 +7,7 @@
 #include <set>
 #include <sstream>
 
-#include "inventory/vault.hpp"
+#include "controller/inventory/vault.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

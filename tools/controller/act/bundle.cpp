@@ -1,0 +1,112 @@
+#include "controller/act/bundle.hpp"
+
+#include <fcntl.h>
+#include <stdlib.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <nlohmann/json.hpp>
+#include <system_error>
+
+#include "model/scrub.hpp"
+#include "ports/files.hpp"
+
+namespace pgmahout::act {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr const char* kFolder = "pgmahout-diagnosis";
+constexpr unsigned kOwnerOnly = 0600;
+
+model::Error failure_of(const std::string& what, int number) {
+  return {.what = what + ": " + std::generic_category().message(number)};
+}
+
+// A temporary directory (mode 0700) next to the archive, so that the result can be renamed into
+// place.
+class Workplace {
+ public:
+  explicit Workplace(const fs::path& beside) {
+    std::string name = (beside / ".pgmahout-bundle-XXXXXX").string();
+    if (mkdtemp(name.data()) != nullptr) path_ = name;
+  }
+  ~Workplace() {
+    std::error_code failure;
+    if (!path_.empty()) fs::remove_all(path_, failure);
+  }
+  Workplace(const Workplace&) = delete;
+  Workplace& operator=(const Workplace&) = delete;
+  [[nodiscard]] const fs::path& path() const { return path_; }
+
+ private:
+  fs::path path_;
+};
+
+// Some of the paths come from the nodes.
+bool stays_inside(const fs::path& path) {
+  return !path.empty() && path.is_relative() && std::ranges::find(path, "..") == path.end();
+}
+
+// Any file may quote output of nodes and servers, and the inventory's settings may hold anything.
+std::string clean(const std::string& content, std::span<const model::Secret> secrets) {
+  const auto text = model::without_secrets(content, secrets);
+  const auto document = nlohmann::ordered_json::parse(text, nullptr, false);
+  if (!document.is_structured()) return model::without_secret_shapes(text);
+  const auto replace = nlohmann::ordered_json::error_handler_t::replace;
+  return model::document_without_secret_shapes(document).dump(2, ' ', false, replace) + "\n";
+}
+
+model::Result<void> lay_out(const fs::path& root, const std::vector<BundleFile>& files,
+                            std::span<const model::Secret> secrets) {
+  for (const auto& file : files) {
+    if (!stays_inside(file.path)) continue;
+    const fs::path path = root / file.path;
+    if (auto made = ports::make_directories(path.parent_path()); !made) return made;
+    if (auto made = ports::create_file(path, clean(file.content, secrets), kOwnerOnly); !made)
+      return made;
+  }
+  return {};
+}
+
+model::Result<void> pack(ports::Shell& shell, const fs::path& directory, const fs::path& archive,
+                         const ports::Deadline& deadline) {
+  // Created first, so that other users can never read it.
+  if (auto made = ports::create_file(archive, "", kOwnerOnly); !made) return made;
+  const ports::Command command{.argv = {"tar", "--create", "--gzip", "--force-local", "--sort=name",
+                                        "--owner=0", "--group=0", "--numeric-owner",
+                                        "--file=" + archive.string(),
+                                        "--directory=" + directory.string(), kFolder}};
+  const auto packed = ports::expect_success(shell.run({}, command, deadline), {}, command);
+  if (!packed) return std::unexpected(packed.error());
+  return {};
+}
+
+// Never overwrites a file that appeared in the meantime.
+model::Result<void> put_in_place(const fs::path& from, const fs::path& to) {
+  if (renameat2(AT_FDCWD, from.c_str(), AT_FDCWD, to.c_str(), RENAME_NOREPLACE) == 0)
+    return ports::sync_directory(to.parent_path());
+  auto error = failure_of("cannot create " + to.string(), errno);
+  if (errno == EEXIST) error.kind = model::ErrorKind::refused;
+  return std::unexpected(error);
+}
+
+}  // namespace
+
+model::Result<void> write_bundle(ports::Shell& shell, const fs::path& archive,
+                                 const std::vector<BundleFile>& files,
+                                 std::span<const model::Secret> secrets,
+                                 const ports::Deadline& deadline) {
+  const fs::path target = fs::absolute(archive);
+  const Workplace workplace(target.parent_path());
+  if (workplace.path().empty())
+    return std::unexpected(failure_of("cannot write in " + target.parent_path().string(), errno));
+  const fs::path packed = workplace.path() / "archive";
+  if (auto done = lay_out(workplace.path() / kFolder, files, secrets); !done) return done;
+  if (auto done = pack(shell, workplace.path(), packed, deadline); !done) return done;
+  return put_in_place(packed, target);
+}
+
+}  // namespace pgmahout::act

@@ -1,0 +1,17 @@
+#pragma once
+
+#include <expected>
+
+#include "controller/inventory/init/questions.hpp"
+#include "model/error.hpp"
+#include "ports/terminal.hpp"
+
+namespace pgmahout::act {
+
+/// Fills in the missing options. On a terminal it prompts until each answer is valid; otherwise it
+/// takes the defaults. Errors: invalid (a given option), usage (an option is missing and there is
+/// no terminal), interrupted.
+[[nodiscard]] std::expected<inventory::InitInput, model::Errors> complete(
+    inventory::InitInput said, ports::Terminal& terminal);
+
+}  // namespace pgmahout::act

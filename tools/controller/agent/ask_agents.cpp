@@ -1,0 +1,79 @@
+#include "controller/agent/ask_agents.hpp"
+
+#include "controller/observe/history_json.hpp"
+#include "observe/evidence_json.hpp"
+#include "observe/report_json.hpp"
+#include "observe/ways_json.hpp"
+
+namespace pgmahout::agent {
+
+namespace {
+
+// One node's answer, decoded. An answer that cannot be decoded is an error that names the node.
+template <typename Decode>
+auto ask_and_decode(const Reach& reach, const model::Node& node, const nlohmann::json& request,
+                    const ports::Deadline& deadline, const Decode& decode) {
+  const auto answer = call(reach, node, request, deadline);
+  if (!answer) return decltype(decode(*answer))(std::unexpect, answer.error());
+  auto decoded = decode(*answer);
+  if (!decoded) decoded.error().node = node.name;
+  return decoded;
+}
+
+}  // namespace
+
+model::Observation ask_servers(const Reach& reach, ports::TaskRunner& runner,
+                               const model::Cluster& cluster, const ports::Deadline& deadline) {
+  return {ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
+    const auto answer = ask_and_decode(reach, node, {{"operation", "observe"}}, deadline,
+                                       observe::server_from_json);
+    auto state = answer ? *answer : model::NodeState{.silence = answer.error()};
+    state.name = node.name;
+    state.id = node.id;
+    return state;
+  })};
+}
+
+model::Reports ask_status(const Reach& reach, ports::TaskRunner& runner,
+                          const model::Cluster& cluster, const ports::Deadline& deadline) {
+  return {ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
+    return ask_and_decode(impatient(reach), node, {{"operation", "status"}}, deadline,
+                          observe::report_from_json);
+  })};
+}
+
+model::Evidences ask_evidence(const Reach& reach, ports::TaskRunner& runner,
+                              const model::Cluster& cluster, bool files,
+                              const ports::Deadline& deadline) {
+  return {ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
+    return ask_and_decode(impatient(reach), node, {{"operation", "evidence"}, {"files", files}},
+                          deadline, observe::evidence_from_json);
+  })};
+}
+
+model::NodeHistories ask_history(const Reach& reach, ports::TaskRunner& runner,
+                                 const model::Cluster& cluster, const ports::Deadline& deadline) {
+  return ports::at_once_by_name(runner, cluster.nodes, [&](const model::Node& node) {
+    return ask_and_decode(reach, node, {{"operation", "history"}}, deadline,
+                          [&](const nlohmann::json& answer) {
+                            return observe::history_from_json(answer, node.name);
+                          });
+  });
+}
+
+model::Result<std::vector<model::Way>> ask_ways(const Reach& reach, const model::Node& node,
+                                                const ports::Deadline& deadline) {
+  const auto answer = call(reach, node, {{"operation", "ways"}}, deadline);
+  if (answer) return observe::ways_from_json(answer->value("ways", nlohmann::json::array()));
+  if (is_unknown_operation(answer.error())) return std::vector<model::Way>{};
+  return std::unexpected(answer.error());
+}
+
+model::Result<void> ask_to_rehearse(const Reach& reach, const model::Node& node,
+                                    const ports::Deadline& deadline) {
+  const auto answer = call(reach, node, {{"operation", "rehearse"}}, deadline);
+  if (answer || is_unknown_operation(answer.error())) return {};
+  return std::unexpected(answer.error());
+}
+
+}  // namespace pgmahout::agent

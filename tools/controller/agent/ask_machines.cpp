@@ -1,0 +1,71 @@
+#include "controller/agent/ask_machines.hpp"
+
+#include <functional>
+#include <optional>
+#include <utility>
+
+#include "controller/agent/controller.hpp"
+#include "controller/agent/today.hpp"
+#include "controller/observe/controller_probe.hpp"
+#include "controller/observe/machine_probe.hpp"
+#include "controller/observe/package_updates.hpp"
+#include "controller/observe/ssh_route.hpp"
+
+namespace pgmahout::agent {
+
+namespace {
+
+model::Result<model::PackageReport> ask_one_machine(ports::Shell& shell,
+                                                    const ports::Target& target,
+                                                    const ports::Command& question,
+                                                    const ports::Deadline& deadline) {
+  const auto answer =
+      ports::expect_success(shell.run(target, question, deadline), target, question);
+  if (answer) return observe::read_package_look(answer->output);
+  auto error = answer.error();
+  error.command.clear();  // the whole script would be unreadable in a message
+  return std::unexpected(std::move(error));
+}
+
+}  // namespace
+
+// Ansible is checked in parallel with the machines, because it takes seconds to print its version.
+model::Preflight ask_machines(ports::Shell& shell, ports::TaskRunner& runner,
+                              const model::Cluster& cluster, const ports::Deadline& deadline) {
+  model::Preflight seen{.day = today()};
+  const auto ask = [&](const model::Node& node) {
+    return observe::ask_machine(shell, controller_target(cluster, node),
+                                observe::machine_question(cluster, node), deadline);
+  };
+  runner.run({[&] { seen.controller = observe::ask_controller(shell, deadline); },
+              [&] { seen.nodes = ports::at_once_by_name(runner, cluster.nodes, ask); }});
+  return seen;
+}
+
+model::PackageReports ask_packages(ports::Shell& shell, ports::TaskRunner& runner,
+                                   const model::Cluster& cluster, const ports::Deadline& deadline) {
+  return ports::at_once_by_name(runner, cluster.nodes, [&](const model::Node& node) {
+    return ask_one_machine(shell, controller_target(cluster, node),
+                           observe::package_question(cluster, node), deadline);
+  });
+}
+
+model::Result<void> ask_ssh_ways(ports::Shell& shell, ports::TaskRunner& runner,
+                                 model::Cluster& cluster, const ports::Deadline& deadline) {
+  auto answers = ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
+    return observe::ask_ssh_way(shell,
+                                {.node = node.name,
+                                 .host = node.ssh_host,
+                                 .port = node.controller_port,
+                                 .user = node.ssh_user,
+                                 .words = node.ssh_words},
+                                deadline);
+  });
+  for (std::size_t index = 0; index < answers.size(); ++index) {
+    if (!answers[index]) return std::unexpected(answers[index].error());
+    cluster.nodes[index].ssh_way = std::move(*answers[index]);
+  }
+  return {};
+}
+
+}  // namespace pgmahout::agent

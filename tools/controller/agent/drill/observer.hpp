@@ -1,0 +1,62 @@
+#pragma once
+
+#include <list>
+#include <mutex>
+#include <optional>
+#include <stop_token>
+#include <thread>
+#include <vector>
+
+#include "controller/agent/drill/context.hpp"
+#include "model/drill.hpp"
+
+namespace pgmahout::agent {
+
+/// The reports of the nodes' agents, stamped with their arrival time. take_sample() adds a report,
+/// and ignores one that it cannot parse.
+struct Seen {
+  std::vector<model::NodeSample> samples;
+  std::vector<model::NodeCommit> commits;
+};
+void take_sample(Seen& seen, const nlohmann::json& said, int node, std::int64_t at_ms);
+
+/// Watches every node while this object lives, with one connection per node. Reconnects when a
+/// connection breaks or goes silent, because a host that loses power does not close it.
+class Observer {
+ public:
+  Observer(const DrillContext& world, const Stopclock& clock);
+  ~Observer();
+  Observer(const Observer&) = delete;
+  Observer& operator=(const Observer&) = delete;
+
+  /// The reports so far.
+  [[nodiscard]] Seen seen() const;
+  /// The error of a node that has never reported; empty if all have.
+  [[nodiscard]] std::optional<model::Error> unseen() const;
+
+ private:
+  // The connection to one node's agent. We close it when it goes silent.
+  struct AgentConnection {
+    const model::Node& node;
+    std::stop_source spell{std::nostopstate};
+    std::int64_t heard_ms = 0;
+    bool answered = false;
+    bool ever_answered = false;
+    std::string failure;  // of the last connection
+  };
+
+  void watch(AgentConnection& talk, const std::stop_token& stop);
+  void hear(AgentConnection& talk, const nlohmann::json& said);
+  [[nodiscard]] std::stop_token begin(AgentConnection& talk);
+  void end_silent_ones();
+  void note_end(AgentConnection& talk, const model::Result<nlohmann::json>& answer);
+
+  const Stopclock& clock_;
+  Reach quick_;
+  mutable std::mutex mutex_;
+  Seen seen_;
+  std::list<AgentConnection> talks_;
+  std::vector<std::jthread> threads_;
+};
+
+}  // namespace pgmahout::agent

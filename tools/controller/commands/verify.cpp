@@ -1,0 +1,129 @@
+#include "verify.hpp"
+
+#include <iostream>
+#include <memory>
+
+#include "commands.hpp"
+#include "controller/agent/ask_nodes.hpp"
+#include "controller/observe/expect.hpp"
+#include "controller/report/verification.hpp"
+#include "facts.hpp"
+#include "inventory_options.hpp"
+#include "ports/machine_shell.hpp"
+#include "ports/signal_stop.hpp"
+#include "status_line.hpp"
+
+namespace pgmahout::cli {
+
+namespace {
+
+// One verification pass; each call of now() gets a fresh deadline.
+struct Look {
+  const VerifySettings& patience;
+  const model::Cluster& cluster;
+  const model::Expectation& expectation;
+  const VerifyPorts& means;
+
+  [[nodiscard]] model::Verification now() const {
+    const StatusLine asking("checking every node against the inventory, up to " +
+                            std::to_string(patience.deadline_seconds) + " s");
+    const ports::Deadline deadline(means.clock, std::chrono::seconds(patience.deadline_seconds),
+                                   means.stop);
+    const model::Inspection inspection =
+        agent::ask_nodes({cluster, means.shell, deadline}, expectation);
+    return decide::verify({cluster, expectation, inspection, patience.limits});
+  }
+};
+
+void print_failing_checks(const model::Verification& verification) {
+  for (const model::CheckResult& check : verification.checks)
+    if (check.verdict == model::Verdict::fail || check.verdict == model::Verdict::no_answer)
+      std::cerr << "retrying because of " << check.id << ": "
+                << (check.evidence.empty() ? "" : check.evidence.front()) << '\n';
+}
+
+// A cluster needs time to settle after a change: a vote may come late, or a standby is attaching.
+model::Verification look_until_well(const Look& look) {
+  constexpr ports::Duration kPause{2000};
+  const ports::Deadline settled(
+      look.means.clock, std::chrono::seconds(look.patience.settle_seconds), look.means.stop);
+  for (;;) {
+    model::Verification verification = look.now();
+    if (exit_code(verification) == model::ExitCode::ok || settled.remaining() <= kPause ||
+        settled.stopped())
+      return verification;
+    print_failing_checks(verification);
+    look.means.clock.sleep_for(kPause);
+  }
+}
+
+struct VerifyOptions {
+  inventory::LoadOptions load;
+  bool json = false;
+  bool verbose = false;
+  VerifySettings patience;
+};
+
+void print(const model::Verification& verification, const VerifyOptions& options) {
+  std::cout << (options.json ? report::verification_json(verification)
+                             : report::verification_text(verification, report::stdout_style(),
+                                                         options.verbose));
+}
+
+model::ExitCode verify(const VerifyOptions& options) {
+  auto loaded = load_reachable(options.load);
+  if (!loaded) return refuse(loaded.error());
+  const ports::SignalStop stop;
+  ports::SystemClock clock;
+  ports::MachineShell shell;
+  const auto verification =
+      verify_cluster(std::move(loaded->cluster), options.load.facts.has_value(), options.patience,
+                     {shell, clock, stop.token()});
+  if (!verification) return refuse({verification.error()});
+  if (stop.token().stop_requested()) return model::ExitCode::interrupted;
+  print(*verification, options);
+  return exit_code(*verification);
+}
+
+}  // namespace
+
+model::Result<model::Verification> verify_cluster(model::Cluster cluster, bool has_facts,
+                                                  const VerifySettings& patience,
+                                                  const VerifyPorts& means) {
+  const ports::Deadline first(means.clock, std::chrono::seconds(patience.deadline_seconds) / 4,
+                              means.stop);
+  const bool complete = has_facts || complete_facts(cluster, {cluster, means.shell, first});
+  const auto expectation = observe::expect(cluster, complete);
+  if (!expectation) return std::unexpected(expectation.error());
+  return look_until_well({patience, cluster, *expectation, means});
+}
+
+void add_verify(CLI::App& app, Action& action) {
+  CLI::App* command = app.add_subcommand(
+      "verify", "Check on every node that the cluster matches the inventory; changes nothing");
+  command->footer("example: pgmahout verify -i inventories/mine --settle 30");
+  const auto options = std::make_shared<VerifyOptions>();
+  add_inventory_options(*command, options->load)->required();
+  command->add_option("--facts", options->load.facts,
+                      "JSON file with host facts, or - for stdin (default: gather them)");
+  command->add_flag("--json", options->json, "Print the report as JSON");
+  command->add_flag("--verbose", options->verbose, "Also list the checks that are ok");
+  command
+      ->add_option("--deadline", options->patience.deadline_seconds,
+                   "Seconds to wait for the nodes to answer")
+      ->check(CLI::Range(10, 600))
+      ->capture_default_str();
+  command
+      ->add_option("--settle", options->patience.settle_seconds,
+                   "Seconds to keep retrying while a check fails")
+      ->check(CLI::Range(0, 600))
+      ->capture_default_str();
+  command
+      ->add_option("--max-lag", options->patience.limits.lag_bytes,
+                   "Largest acceptable lag of a standby, in bytes of WAL")
+      ->check(CLI::NonNegativeNumber)
+      ->capture_default_str();
+  command->callback([options, &action] { action = [options] { return verify(*options); }; });
+}
+
+}  // namespace pgmahout::cli

@@ -1,0 +1,119 @@
+#include "controller/decide/known_holes.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+
+namespace pgmahout::decide {
+
+namespace {
+
+using model::Version;
+
+// When the table was last compared with its sources, and the same as days since 1970.
+constexpr std::string_view kCompared = "2026-12-20";
+constexpr std::int64_t kComparedDay = 20807;
+constexpr std::int64_t kOldAfterDays = 180;
+
+// https://jvn.jp/en/jp/JVN22475874/ and https://pgpool.net/news/2026-09-29/
+constexpr std::array<std::string_view, 7> kPgpoolNames{
+    "CVE-2026-92867", "CVE-2026-92868", "CVE-2026-92869", "CVE-2026-92870",
+    "CVE-2026-92871", "CVE-2026-92872", "CVE-2026-92873"};
+constexpr std::array<Version, 5> kPgpoolRepaired{
+    {{4, 3, 21}, {4, 4, 18}, {4, 5, 13}, {4, 6, 8}, {4, 7, 3}}};
+
+// https://www.postgresql.org/support/security/CVE-2026-6460/, the gravest of the 52 that were
+// repaired that day. PostgreSQL's releases hold all repairs before them, so the newest row serves.
+constexpr std::array<std::string_view, 1> kPostgresqlNames{"CVE-2026-6460"};
+constexpr std::array<Version, 5> kPostgresqlRepaired{
+    {{14, 25}, {15, 20}, {16, 16}, {17, 12}, {18, 7}}};
+
+constexpr std::array<KnownHole, 2> kKnownHoles{{
+    {.program = Program::postgresql,
+     .published = "2026-11-12",
+     .names = kPostgresqlNames,
+     .harm = "a database user who may create objects can run programs as the server's user",
+     .limit = "until then give logins to people and programs that you trust",
+     .repaired = kPostgresqlRepaired},
+    {.program = Program::pgpool,
+     .published = "2026-09-29",
+     .names = kPgpoolNames,
+     .harm = "a logged-in user can run programs as Pgpool-II's user, and anybody at the watchdog's "
+             "port can end the watchdog or make another node the leader",
+     .limit = "until then the closed internal ports keep all but the nodes from the watchdog",
+     .repaired = kPgpoolRepaired},
+}};
+
+std::string_view program_name(Program program) {
+  return program == Program::postgresql ? "PostgreSQL" : "Pgpool-II";
+}
+
+// "15.20-0+deb12u1", "1:4.3.5", "18.6 (Debian 18.6-1)": the numbers in front, without the epoch.
+Version leading_version(std::string_view text) {
+  if (const auto colon = text.find(':'); colon < text.find('.')) text.remove_prefix(colon + 1);
+  std::array<int, 3> numbers{};
+  std::size_t part = 0;
+  for (const char letter : text) {
+    if (letter == '.' && part + 1 < numbers.size())
+      ++part;
+    else if (letter >= '0' && letter <= '9' && numbers.at(part) < 100000)
+      numbers.at(part) = numbers.at(part) * 10 + (letter - '0');
+    else
+      break;
+  }
+  return {numbers[0], numbers[1], numbers[2]};
+}
+
+// A release series is one number for PostgreSQL, and two for Pgpool-II.
+bool same_series(Program program, const Version& one, const Version& other) {
+  return one.major_number == other.major_number &&
+         (program == Program::postgresql || one.minor_number == other.minor_number);
+}
+
+std::string where_repaired(const KnownHole& hole, const Version& version) {
+  const auto series = std::ranges::find_if(
+      hole.repaired, [&](const Version& each) { return same_series(hole.program, each, version); });
+  if (series != hole.repaired.end()) return "repaired in " + to_string(*series);
+  return "no release of this series repairs it, " + to_string(hole.repaired.front()) + " does";
+}
+
+bool is_open(const KnownHole& hole, const Version& version) {
+  const auto series = std::ranges::find_if(
+      hole.repaired, [&](const Version& each) { return same_series(hole.program, each, version); });
+  return version < (series == hole.repaired.end() ? hole.repaired.front() : *series);
+}
+
+}  // namespace
+
+std::span<const KnownHole> known_holes() { return kKnownHoles; }
+
+std::vector<std::string> open_holes(Program program, std::string_view text,
+                                    const std::vector<std::string>& in_changelog) {
+  std::vector<std::string> open;
+  const Version version = leading_version(text);
+  if (version == Version{}) return open;
+  for (const KnownHole& hole : kKnownHoles) {
+    if (hole.program != program || !is_open(hole, version)) continue;
+    std::vector<std::string_view> names(hole.names.begin(), hole.names.end());
+    std::erase_if(names, [&](std::string_view name) {
+      return std::ranges::find(in_changelog, name) != in_changelog.end();
+    });
+    if (names.empty()) continue;
+    open.push_back(fmt::format("{} {}: {} ({}, published {}); {}; {}", program_name(program),
+                               text.substr(0, text.find(' ')), hole.harm, fmt::join(names, ", "),
+                               hole.published, where_repaired(hole, version), hole.limit));
+  }
+  return open;
+}
+
+std::string age_of_holes(std::int64_t today) {
+  const std::int64_t days = today - kComparedDay;
+  if (days < kOldAfterDays) return {};
+  return fmt::format(
+      "the list of known holes is of {}, {} days old: a newer pgmahout may know more", kCompared,
+      days);
+}
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,373 @@
+#include "controller/decide/update_change.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <map>
+#include <set>
+
+#include "controller/decide/preflight/limits.hpp"
+#include "decide/preconditions.hpp"
+#include "decide/switchover.hpp"
+
+namespace pgmahout::decide {
+
+namespace {
+
+using model::Node;
+using model::NodeUpdate;
+using model::PackageChange;
+using model::PackageReport;
+using model::Precondition;
+using PackageNames = std::vector<std::string>;
+
+constexpr const char* kOwnPackage = "pgmahout-node";
+// As much as a switchover allows a standby to be behind.
+constexpr std::int64_t kUpdateLagBytes = std::int64_t{16} << 20U;
+// Room for the other files that apt and dpkg write.
+constexpr std::int64_t kSpareKb = 50LL * 1024;
+
+// The packages built from the sources of PostgreSQL and Pgpool-II, and extensions.
+bool is_of_servers(const std::string& package) {
+  constexpr std::array<std::string_view, 6> kBegin{"postgresql", "libpq",   "libecpg",
+                                                   "libpgtypes", "pgpool2", "libpgpool"};
+  return std::ranges::any_of(kBegin, [&](auto begin) { return package.starts_with(begin); });
+}
+
+// "0.2.0-1" as 0, 2, 0, 1.
+std::vector<int> version_numbers(const std::string& version) {
+  std::vector<int> numbers;
+  bool inside = false;
+  for (const char letter : version) {
+    const bool digit = letter >= '0' && letter <= '9';
+    if (digit && !inside) numbers.push_back(0);
+    if (digit) numbers.back() = numbers.back() % 1000000 * 10 + (letter - '0');
+    inside = digit;
+  }
+  return numbers;
+}
+
+std::string package_version(const PackageReport& look, const std::string& package) {
+  const auto found = look.installed.find(package);
+  return found == look.installed.end() ? "" : found->second;
+}
+
+std::string own_package_version(const PackageReport& look) {
+  const auto version = package_version(look, kOwnPackage);
+  return version.empty() ? package_version(look, "pgmahout") : version;
+}
+
+/// The input of the preconditions.
+struct UpdateSituation {
+  const UpdateWish& wish;
+  Evidence evidence;
+
+  /// The node's package report, or null.
+  [[nodiscard]] const PackageReport* look(const Node& node) const {
+    const auto found = wish.looks.find(node.name);
+    return found == wish.looks.end() || !found->second ? nullptr : &*found->second;
+  }
+  [[nodiscard]] std::string server_package() const {
+    return "postgresql-" + std::to_string(wish.cluster.postgresql.version.major_number);
+  }
+  /// Whether an earlier update was interrupted on this node.
+  [[nodiscard]] bool was_begun(const Node& node) const {
+    const auto* mine = look(node);
+    const auto* primarys = evidence.primary == nullptr ? nullptr : look(*evidence.primary);
+    if (mine == nullptr || primarys == nullptr) return false;
+    return mine->interrupted || mine->postgresql.outdated ||
+           package_version(*mine, server_package()) != package_version(*primarys, server_package());
+  }
+  [[nodiscard]] bool is_there(const Node& node) const {
+    return evidence.primary == &node || evidence.streams(node);
+  }
+};
+
+bool restarts_for(const model::ServicePackages& service,
+                  const std::vector<PackageChange>& changes) {
+  return service.outdated || std::ranges::any_of(changes, [&](const auto& change) {
+           return service.packages.contains(change.name);
+         });
+}
+
+NodeUpdate node_update(const UpdateSituation& situation, const Node& node) {
+  NodeUpdate update{.node = node.name};
+  const auto* look = situation.look(node);
+  if (look == nullptr) return update;
+  update.packages = look->changes;
+  update.completes = look->interrupted;
+  const bool is_away = !situation.is_there(node) && situation.was_begun(node);
+  update.postgresql = restarts_for(look->postgresql, look->changes) || is_away;
+  update.pgpool = restarts_for(look->pgpool, look->changes);
+  update.pgmahout = look->pgmahout.outdated;
+  const auto& own = situation.wish.own;
+  if (!own.version.empty() && own.sha256 != look->marker) {
+    update.packages.push_back(
+        {kOwnPackage, own_package_version(*look), own.version, "this machine"});
+    update.pgmahout = true;
+  }
+  return update;
+}
+
+bool has_update(const NodeUpdate& update) {
+  return !update.packages.empty() || update.completes || update.postgresql || update.pgpool ||
+         update.pgmahout;
+}
+
+model::Update update_plan(const UpdateSituation& situation) {
+  model::Update plan;
+  const auto add = [&](const Node& node) {
+    if (auto update = node_update(situation, node); has_update(update))
+      plan.nodes.push_back(std::move(update));
+  };
+  const auto* primary = situation.evidence.primary;
+  for (const bool there : {false, true})
+    for (const Node& node : situation.wish.cluster.nodes)
+      if (&node != primary && situation.is_there(node) == there) add(node);
+  if (primary == nullptr) return plan;
+  add(*primary);
+  if (!plan.nodes.empty() && plan.nodes.back().node == primary->name &&
+      plan.nodes.back().postgresql)
+    plan.gives_place = primary->name;
+  return plan;
+}
+
+/// A precondition that is checked on each machine; the evidence names the machines that fail.
+template <typename Lacks>
+Precondition on_each_machine(const UpdateSituation& situation, std::string what, std::string next,
+                             const Lacks& lacks) {
+  std::string evidence;
+  for (const Node& node : situation.wish.cluster.nodes) {
+    const auto* look = situation.look(node);
+    const std::string lack = look == nullptr ? "" : lacks(*look);
+    if (!lack.empty()) evidence += (evidence.empty() ? "" : "; ") + node.name + ": " + lack;
+  }
+  if (evidence.empty()) return {.what = std::move(what), .holds = true};
+  return {.what = std::move(what), .evidence = std::move(evidence), .next = std::move(next)};
+}
+
+Precondition machines_answer(const UpdateSituation& situation) {
+  const std::string what = "every machine reports its packages";
+  for (const auto& [node, look] : situation.wish.looks) {
+    if (!look)
+      return {.what = what,
+              .evidence = node + ": " + look.error().what,
+              .next = look.error().hint.empty() ? "see pgmahout preflight" : look.error().hint};
+    if (!look->is_root)
+      return {.what = what,
+              .evidence = node + ": the login does not become root",
+              .next = "let it use sudo without a password; see pgmahout preflight"};
+    if (!look->whole)
+      return {.what = what, .evidence = node + ": its answer broke off", .next = "run it again"};
+  }
+  return {.what = what, .holds = true};
+}
+
+Precondition apt_works(const UpdateSituation& situation) {
+  return on_each_machine(situation, "apt installs the packages on every node",
+                         "by hand: on a standby \"dnf update\" of the packages, then pgmahout "
+                         "restart NODE; the primary last, after a pgmahout switchover",
+                         [](const PackageReport& look) {
+                           if (look.manager == "apt") return std::string();
+                           return look.manager.empty()
+                                      ? std::string("it has no apt")
+                                      : "it has " + look.manager +
+                                            ", whose packages restart servers as they like";
+                         });
+}
+
+Precondition sources_answer(const UpdateSituation& situation) {
+  return on_each_machine(
+      situation, "every package source can be read",
+      "repair the node's access to it, or remove it from /etc/apt/sources.list.d",
+      [](const PackageReport& look) { return look.source_error; });
+}
+
+// An interrupted installation is completed first, and checked again then.
+Precondition apt_agrees(const UpdateSituation& situation) {
+  return on_each_machine(
+      situation, "apt would install them", "\"apt-get --simulate upgrade\" there says more",
+      [](const PackageReport& look) { return look.interrupted ? std::string() : look.apt_error; });
+}
+
+Precondition others_stay(const UpdateSituation& situation) {
+  return on_each_machine(
+      situation, "no other package is changed, and none is removed",
+      "install these on every node first, by apt-get install, or correct the sources",
+      [](const PackageReport& look) {
+        PackageNames others;
+        for (const auto& change : look.changes)
+          if (change.candidate.empty())
+            others.push_back(change.name + " would be removed");
+          else if (!is_of_servers(change.name))
+            others.push_back(change.name + " would become " + change.candidate);
+        return others.empty() ? "" : listed(others);
+      });
+}
+
+Precondition nothing_is_held(const UpdateSituation& situation) {
+  return on_each_machine(
+      situation, "none of them is held",
+      "apt-mark unhold releases it; apt-mark hold afterwards, if it is still wanted",
+      [](const PackageReport& look) {
+        PackageNames held;
+        for (const auto& change : look.changes)
+          if (std::ranges::find(look.held, change.name) != look.held.end())
+            held.push_back(change.name);
+        return held.empty() ? "" : listed(held, "is held", "are held");
+      });
+}
+
+// PostgreSQL's major version is part of its packages' names.
+Precondition branch_stays(const UpdateSituation& situation) {
+  const auto& version = situation.wish.cluster.pgpool.version;
+  const auto branch =
+      std::to_string(version.major_number) + "." + std::to_string(version.minor_number);
+  return on_each_machine(
+      situation, "Pgpool-II stays at " + branch,
+      "site.yml keeps apt on the inventory's branch; run it first", [&](const PackageReport& look) {
+        for (const auto& change : look.changes)
+          if (change.name == "pgpool2" && !is_of_branch(change.candidate, branch))
+            return "it would become " + change.candidate;
+        return std::string();
+      });
+}
+
+Precondition there_is_space(const UpdateSituation& situation) {
+  return on_each_machine(
+      situation, "there is space for them", "\"apt-get clean\" there, or make space otherwise",
+      [](const PackageReport& look) {
+        for (const auto& [path, free_kb] : look.free_kb)
+          if (!look.changes.empty() && free_kb < look.needs_kb + kSpareKb)
+            return std::to_string(free_kb / 1024) + " MiB are free in " + path + ", " +
+                   std::to_string((look.needs_kb + kSpareKb) / 1024) + " are needed";
+        return std::string();
+      });
+}
+
+// With different versions, a standby might replay WAL that a newer primary wrote for a fixed bug.
+// Or the nodes' sources are out of step, and the next run changes the packages again.
+Precondition all_get_the_same(const UpdateSituation& situation) {
+  std::map<std::string, std::map<std::string, PackageNames>> nodes;  // by package, by version
+  for (const Node& node : situation.wish.cluster.nodes) {
+    const auto* look = situation.look(node);
+    if (look == nullptr || look->interrupted) continue;
+    auto versions = look->installed;
+    for (const auto& change : look->changes) versions[change.name] = change.candidate;
+    for (const auto& [package, version] : versions)
+      if (is_of_servers(package)) nodes[package][version].push_back(node.name);
+  }
+  const std::string what = "all nodes get the same versions";
+  for (const auto& [package, versions] : nodes) {
+    if (versions.size() < 2) continue;
+    PackageNames found;
+    for (const auto& [version, names] : versions) found.push_back(version + " on " + listed(names));
+    return {.what = what,
+            .evidence = package + " would be " + listed(found),
+            .next = "\"apt-cache policy " + package + "\" on the nodes tells their sources"};
+  }
+  return {.what = what, .holds = true};
+}
+
+Precondition ours_is_newer(const UpdateSituation& situation) {
+  const auto& own = situation.wish.own;
+  return on_each_machine(situation, "no node has a newer pgmahout than this machine",
+                         "install that here first", [&](const PackageReport& look) {
+                           const auto version = own_package_version(look);
+                           const bool newer =
+                               !own.version.empty() &&
+                               version_numbers(version) > version_numbers(own.version);
+                           return newer ? "it has " + version + ", here is " + own.version : "";
+                         });
+}
+
+Precondition standbys_are_there(const UpdateSituation& situation) {
+  PackageNames missing;
+  for (const Node& node : situation.wish.cluster.nodes)
+    if (!situation.is_there(node) && !situation.was_begun(node)) missing.push_back(node.name);
+  const std::string what = "every other node streams from the primary";
+  if (missing.empty()) return {.what = what, .holds = true};
+  return {.what = what,
+          .evidence = listed(missing, "does not stream", "do not stream"),
+          .next = "see pgmahout status; pgmahout-heal repairs standbys"};
+}
+
+Precondition nobody_lags(const UpdateSituation& situation) {
+  const auto& evidence = situation.evidence;
+  for (const Node& node : situation.wish.cluster.nodes) {
+    if (evidence.primary == &node || !evidence.streams(node)) continue;
+    if (auto near = candidate_is_near(evidence, node, kUpdateLagBytes); !near.holds) return near;
+  }
+  return {.what = "every standby is close behind and replays", .holds = true};
+}
+
+// Machines that did not report, or do not use apt, are not checked.
+std::vector<Precondition> package_conditions(const UpdateSituation& situation) {
+  std::vector<Precondition> conditions{machines_answer(situation)};
+  if (conditions.back().holds) conditions.push_back(apt_works(situation));
+  if (!conditions.back().holds) return conditions;
+  for (auto& condition :
+       {sources_answer(situation), apt_agrees(situation), others_stay(situation),
+        nothing_is_held(situation), branch_stays(situation), there_is_space(situation),
+        all_get_the_same(situation), ours_is_newer(situation)})
+    conditions.push_back(condition);
+  return conditions;
+}
+
+std::vector<Precondition> cluster_conditions(const UpdateSituation& situation) {
+  const auto& evidence = situation.evidence;
+  return {
+      every_node_answers(evidence), one_primary(evidence),         standbys_are_there(situation),
+      nobody_lags(situation),       nobody_is_fenced(evidence),    all_are_guarded(evidence),
+      leader_has_quorum(evidence),  no_failover_at_work(evidence), not_paused(evidence)};
+}
+
+std::string update_step(const NodeUpdate& update) {
+  const std::string what = update.completes ? "complete the interrupted installation, and install"
+                           : update.packages.empty() ? "what is installed already"
+                                                     : "install";
+  if (update.postgresql)
+    return what +
+           ", restart PostgreSQL, and wait until it streams and Pgpool-II uses it: " + update.node;
+  return what + ", without a restart of PostgreSQL: " + update.node;
+}
+
+PackageNames update_steps(const UpdateSituation& situation, const model::Update& plan) {
+  PackageNames steps;
+  PackageNames pools;
+  for (const auto& update : plan.nodes) {
+    if (update.node == plan.gives_place) {
+      const auto* successor = best_candidate(situation.evidence);
+      steps.push_back("make " + (successor == nullptr ? "a standby" : successor->name) +
+                      " primary in the place of " + update.node +
+                      ": clients have to connect again");
+    }
+    steps.push_back(update_step(update));
+    if (update.pgpool) pools.push_back(update.node);
+  }
+  if (!pools.empty())
+    steps.push_back(
+        "restart Pgpool-II, one after the other, the leader last, with which the virtual IP "
+        "moves: " +
+        listed(pools));
+  return steps;
+}
+
+}  // namespace
+
+model::Proposal propose_update(const UpdateWish& wish) {
+  const UpdateSituation situation{wish, gather(wish.cluster, wish.reports)};
+  model::Proposal proposal{.command = "update", .cluster = wish.cluster.name};
+  proposal.preconditions = package_conditions(situation);
+  const auto plan = update_plan(situation);
+  proposal.update = plan;
+  if (plan.nodes.empty() && proposal.allowed()) {
+    proposal.nothing_to_do = "all nodes run the latest packages of their sources";
+    return proposal;
+  }
+  for (auto& condition : cluster_conditions(situation)) proposal.preconditions.push_back(condition);
+  proposal.steps = update_steps(situation, plan);
+  return proposal;
+}
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,84 @@
+#include "controller/inventory/stored_password.hpp"
+
+#include <openssl/crypto.h>
+#include <openssl/evp.h>
+#include <openssl/hmac.h>
+
+#include <array>
+#include <charconv>
+#include <string_view>
+
+#include "controller/inventory/vault_crypto.hpp"
+
+namespace pgmahout::inventory {
+
+namespace {
+
+// "SCRAM-SHA-256$4096:salt$stored key:server key", the last three in base64.
+constexpr std::string_view kScramMark = "SCRAM-SHA-256$";
+
+const unsigned char* as_bytes(std::string_view text) {
+  return reinterpret_cast<const unsigned char*>(text.data());
+}
+
+// Empty on failure.
+std::string digest(const EVP_MD* kind, std::string_view text) {
+  std::array<unsigned char, EVP_MAX_MD_SIZE> sum{};
+  unsigned int size = 0;
+  if (EVP_Digest(text.data(), text.size(), sum.data(), &size, kind, nullptr) != 1) return {};
+  return {sum.begin(), sum.begin() + size};
+}
+
+std::string from_base64(std::string_view text) {
+  std::string bytes(text.size() / 4 * 3 + 3, '\0');
+  const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()), as_bytes(text),
+                                   static_cast<int>(text.size()));
+  if (size < 0) return {};
+  const auto padding = text.size() - (text.find_last_not_of('=') + 1);
+  bytes.resize(static_cast<std::size_t>(size) - std::min<std::size_t>(padding, 2));
+  return bytes;
+}
+
+std::string client_key(const std::string& password, const std::string& salt, int rounds) {
+  constexpr std::string_view kClientKey = "Client Key";
+  std::array<unsigned char, 32> salted{};
+  std::array<unsigned char, EVP_MAX_MD_SIZE> key{};
+  unsigned int size = 0;
+  const bool done =
+      PKCS5_PBKDF2_HMAC(password.data(), static_cast<int>(password.size()), as_bytes(salt),
+                        static_cast<int>(salt.size()), rounds, EVP_sha256(),
+                        static_cast<int>(salted.size()), salted.data()) == 1 &&
+      HMAC(EVP_sha256(), salted.data(), static_cast<int>(salted.size()), as_bytes(kClientKey),
+           kClientKey.size(), key.data(), &size) != nullptr;
+  OPENSSL_cleanse(salted.data(), salted.size());
+  return done ? std::string(key.begin(), key.begin() + size) : std::string();
+}
+
+bool fits_verifier(std::string_view verifier, const std::string& password) {
+  verifier.remove_prefix(kScramMark.size());
+  const auto colon = verifier.find(':');
+  const auto dollar = verifier.find('$');
+  const auto last = verifier.rfind(':');
+  if (colon == std::string_view::npos || dollar == std::string_view::npos || colon > dollar ||
+      last < dollar)
+    return false;
+  int rounds = 0;
+  std::from_chars(verifier.data(), verifier.data() + colon, rounds);
+  constexpr int kMostRounds = 10'000'000;
+  if (rounds < 1 || rounds > kMostRounds) return false;
+  const std::string salt = from_base64(verifier.substr(colon + 1, dollar - colon - 1));
+  const std::string wanted = from_base64(verifier.substr(dollar + 1, last - dollar - 1));
+  return !wanted.empty() && digest(EVP_sha256(), client_key(password, salt, rounds)) == wanted;
+}
+
+}  // namespace
+
+bool is_password_of(const std::string& role, const model::Secret& stored,
+                    const model::Secret& password) {
+  const std::string& kept = stored.reveal();
+  if (kept.starts_with("md5"))
+    return kept == "md5" + to_hex(digest(EVP_md5(), password.reveal() + role));
+  return kept.starts_with(kScramMark) && fits_verifier(kept, password.reveal());
+}
+
+}  // namespace pgmahout::inventory

@@ -1,0 +1,482 @@
+#include "controller/observe/machine_probe.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <functional>
+#include <utility>
+
+#include "controller/observe/obstacles_program.hpp"
+#include "controller/observe/root_script.hpp"
+#include "model/json.hpp"
+#include "model/lower_case.hpp"
+
+namespace pgmahout::observe {
+
+namespace {
+
+using model::MachineProbe;
+
+using Value = std::string_view;
+
+// More entries of one kind than any real machine has; further ones are dropped.
+constexpr std::size_t kMostOfOneKind = 1000;
+
+constexpr std::array<std::string_view, 3> kOrigins{"pgdg", "distribution", "none"};
+
+std::optional<std::int64_t> number_of(Value text) {
+  std::int64_t number = 0;
+  const auto [end, failure] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (failure != std::errc{} || end != text.data() + text.size()) return std::nullopt;
+  return number;
+}
+
+// Splits the text at its first space.
+std::pair<std::string, std::string> two_words(Value text) {
+  const auto blank = std::min(text.find(' '), text.size());
+  const auto rest = std::min(text.find_first_not_of(' ', blank), text.size());
+  return {std::string(text.substr(0, blank)), std::string(text.substr(rest))};
+}
+
+std::vector<std::string> words_of(Value text) {
+  std::vector<std::string> words;
+  while (!text.empty()) {
+    auto [word, rest] = two_words(text);
+    if (!word.empty()) words.push_back(std::move(word));
+    text.remove_prefix(text.size() - rest.size());
+  }
+  return words;
+}
+
+// ss(8), and what the script adds: "tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:*
+// users:(("sshd",pid=1,fd=3)) cwd=/".
+void read_socket(MachineProbe& probe, Value line) {
+  constexpr std::size_t kLocal = 4;
+  const auto words = words_of(line);
+  if (words.size() <= kLocal || probe.sockets.size() >= kMostOfOneKind) return;
+  const std::string& local = words[kLocal];
+  const auto colon = local.rfind(':');
+  if (colon == std::string::npos) return;
+  const auto port = number_of(Value(local).substr(colon + 1));
+  if (!port || *port < 0 || *port > 65535) return;
+  model::ListeningSocket socket{.protocol = words[0],
+                                .address = local.substr(0, colon),
+                                .port = static_cast<int>(*port),
+                                .process = {},
+                                .directory = {}};
+  std::erase_if(socket.address, [](char c) { return c == '[' || c == ']'; });
+  constexpr Value kBefore = "users:((\"";
+  if (const auto begin = line.find(kBefore); begin != Value::npos) {
+    const Value rest = line.substr(begin + kBefore.size());
+    socket.process = rest.substr(0, rest.find('"'));
+  }
+  constexpr Value kWorksIn = ")) cwd=";
+  if (const auto begin = line.find(kWorksIn); begin != Value::npos)
+    socket.directory = line.substr(begin + kWorksIn.size());
+  probe.sockets.push_back(std::move(socket));
+}
+
+void read_address(MachineProbe& probe, Value value) {
+  auto [device, address] = two_words(value);
+  if (probe.addresses.size() < kMostOfOneKind && !address.empty())
+    probe.addresses.push_back({std::move(device), std::move(address)});
+}
+
+void read_free(MachineProbe& probe, Value value) {
+  constexpr std::int64_t kKibPerMib = 1024;
+  const auto [size, path] = two_words(value);
+  if (const auto kib = number_of(size); kib && probe.free_mb.size() < kMostOfOneKind)
+    probe.free_mb.emplace(path, *kib / kKibPerMib);
+}
+
+void read_memory(MachineProbe& probe, Value value) {
+  constexpr std::int64_t kKibPerMib = 1024;
+  if (const auto kib = number_of(value)) probe.memory_mb = *kib / kKibPerMib;
+}
+
+void read_privilege(MachineProbe& probe, Value value) {
+  if (value == "root") probe.privilege = model::Privilege::root;
+  if (value == "sudo") probe.privilege = model::Privilege::sudo;
+}
+
+void read_data(MachineProbe& probe, Value value) {
+  if (value == "none") probe.data = model::DataState::none;
+  if (value == "foreign") probe.data = model::DataState::foreign;
+  if (value == "cluster") probe.data = model::DataState::cluster;
+}
+
+void read_available(MachineProbe& probe, Value value) {
+  auto [package, version] = two_words(value);
+  if (probe.packages.available.size() >= kMostOfOneKind) return;
+  auto& versions = probe.packages.available[std::move(package)];
+  if (versions.size() < kMostOfOneKind && !version.empty()) versions.push_back(std::move(version));
+}
+
+void keep(std::vector<std::string>& list, Value value) {
+  if (list.size() < kMostOfOneKind && !value.empty()) list.emplace_back(value);
+}
+
+void keep(std::map<std::string, std::string>& map, Value value) {
+  auto [name, rest] = two_words(value);
+  if (map.size() < kMostOfOneKind && !name.empty()) map.emplace(std::move(name), std::move(rest));
+}
+
+// The first of several lines wins.
+void keep(std::string& text, Value value) {
+  if (text.empty()) text = value;
+}
+
+using AnswerReader = void (*)(MachineProbe&, Value);
+struct AnswerKey {
+  std::string_view name;
+  AnswerReader read;
+};
+
+constexpr std::array kAnswerKeys{
+    AnswerKey{"user", [](MachineProbe& p, Value v) { keep(p.user, v); }},
+    AnswerKey{"privilege", &read_privilege},
+    AnswerKey{"sudo_error", [](MachineProbe& p, Value v) { keep(p.sudo_error, v); }},
+    AnswerKey{"clock_ms", [](MachineProbe& p, Value v) { p.clock_offset_ms = number_of(v); }},
+    AnswerKey{"os_id", [](MachineProbe& p, Value v) { keep(p.os_id, v); }},
+    AnswerKey{"os_version", [](MachineProbe& p, Value v) { keep(p.os_version, v); }},
+    AnswerKey{"os_name", [](MachineProbe& p, Value v) { keep(p.os_name, v); }},
+    AnswerKey{"architecture", [](MachineProbe& p, Value v) { keep(p.architecture, v); }},
+    AnswerKey{"init", [](MachineProbe& p, Value v) { keep(p.init, v); }},
+    AnswerKey{"container", [](MachineProbe& p, Value v) { p.container = v == "yes"; }},
+    AnswerKey{"machine_id", [](MachineProbe& p, Value v) { keep(p.machine_id, v); }},
+    AnswerKey{"host_name", [](MachineProbe& p, Value v) { keep(p.host_name, v); }},
+    AnswerKey{"resolves", [](MachineProbe& p, Value v) { p.host_name_resolves = v == "yes"; }},
+    AnswerKey{"python", [](MachineProbe& p, Value v) { keep(p.python, v); }},
+    AnswerKey{"memory_kb", &read_memory},
+    AnswerKey{"address", &read_address},
+    AnswerKey{"link", [](MachineProbe& p, Value v) { keep(p.link_addresses, v); }},
+    AnswerKey{"sockets", [](MachineProbe& p, Value v) { p.sockets_known = v == "known"; }},
+    AnswerKey{"socket", &read_socket},
+    AnswerKey{"free_kb", &read_free},
+    AnswerKey{"data", &read_data},
+    AnswerKey{"identifier", [](MachineProbe& p, Value v) { keep(p.system_identifier, v); }},
+    AnswerKey{"obstacles", [](MachineProbe& p, Value v) { p.obstacles_known = v == "known"; }},
+    AnswerKey{"obstacle", [](MachineProbe& p, Value v) { keep(p.obstacles, v); }},
+    AnswerKey{"time", [](MachineProbe& p, Value v) { keep(p.time_services, v); }},
+    AnswerKey{"remove_ipc", [](MachineProbe& p, Value v) { keep(p.remove_ipc, v); }},
+    AnswerKey{"manager", [](MachineProbe& p, Value v) { keep(p.packages.manager, v); }},
+    AnswerKey{"half", [](MachineProbe& p, Value v) { keep(p.packages.half_installed, v); }},
+    AnswerKey{"lock", [](MachineProbe& p, Value v) { keep(p.packages.locked_by, v); }},
+    AnswerKey{"installed", [](MachineProbe& p, Value v) { keep(p.packages.installed, v); }},
+    AnswerKey{"available", &read_available},
+    AnswerKey{"source_error", [](MachineProbe& p, Value v) { keep(p.packages.source_error, v); }},
+    AnswerKey{"repaired", [](MachineProbe& p, Value v) { keep(p.packages.repaired, v); }},
+    AnswerKey{"upgrades",
+              [](MachineProbe& p, Value v) { p.packages.upgrades_itself = v == "yes"; }},
+    AnswerKey{"peer", [](MachineProbe& p, Value v) { keep(p.peers, v); }},
+    AnswerKey{"vip_lladdr", [](MachineProbe& p, Value v) { keep(p.vip_answered_by, v); }},
+};
+
+void read_line(MachineProbe& probe, Value line) {
+  const auto equals = line.find('=');
+  if (equals == Value::npos) return;
+  const auto key = std::ranges::find(kAnswerKeys, line.substr(0, equals), &AnswerKey::name);
+  if (key != kAnswerKeys.end()) key->read(probe, line.substr(equals + 1));
+}
+
+// The input of the obstacles program, in the form that the roles pass to their module. Only user
+// settings that name files are included: others may hold secrets, and this goes on a command line.
+std::string inventory_of(const model::Cluster& cluster, const model::Node& node) {
+  const model::Postgresql& postgresql = cluster.postgresql;
+  nlohmann::json settings = nlohmann::json::object();
+  for (const auto& [name, value] : model::with_lower_case_names(postgresql.settings)) {
+    const bool names_file = name.ends_with("file") || name.ends_with("dir");
+    if (name == "ssl" || name == "krb_server_keyfile" || (name.starts_with("ssl_") && names_file))
+      settings[name] = value;
+  }
+  return model::to_line({{"version", std::to_string(postgresql.version.major_number)},
+                         {"instance", postgresql.instance},
+                         {"adopt", cluster.adopt == node.name},
+                         {"adopt_standby", !cluster.adopt.empty() && cluster.adopt != node.name},
+                         {"port", postgresql.port},
+                         {"data_directory", postgresql.data_directory},
+                         {"archive_directory", postgresql.archive_directory},
+                         {"settings", settings}});
+}
+
+// Arguments: VIP, its port, PostgreSQL's data directory, its archive, its major version, the
+// package origin (pgdg, distribution, none), the inventory's PostgreSQL settings (JSON), then
+// ADDRESS:PORT of each peer. The script arrives on standard input, so no command may read from it.
+// Every call that may block has a timeout. The network checks come last, so that the rest of the
+// answer is complete if the overall deadline cuts them off.
+constexpr std::string_view kScript = R"sh(
+LC_ALL=C PATH=$PATH:/usr/sbin:/sbin
+export LC_ALL PATH
+say() { printf '%s=%s\n' "$1" "$(printf '%s' "$2" | tr '\n\t' '  ')"; }
+have() { command -v "$1" >/dev/null 2>&1; }
+
+identity() {
+  say clock_ms "$(date +%s%3N)"
+  say os_id "$(. /etc/os-release; printf %s "$ID")"
+  say os_version "$(. /etc/os-release; printf %s "$VERSION_ID")"
+  say os_name "$(. /etc/os-release; printf %s "$PRETTY_NAME")"
+  say architecture "$(uname -m)"
+  say init "$(cat /proc/1/comm)"
+  say machine_id "$(cat /etc/machine-id)"
+  say host_name "$(uname -n)"
+  getent hosts "$(uname -n)" >/dev/null 2>&1 && say resolves yes
+  have systemd-detect-virt && systemd-detect-virt --quiet --container && say container yes
+  have python3 && say python "$(python3 -c 'import sys; print("%d.%d" % sys.version_info[:2])')"
+  say memory_kb "$(sed -n 's/^MemTotal: *\([0-9]*\) kB$/\1/p' /proc/meminfo)"
+}
+
+# The working directory of the process in a line of ss(8). For PostgreSQL that is its data
+# directory. If it is the same directory as $2, the path $2 is printed.
+working_directory() {
+  pid=${1#*pid=}
+  pid=${pid%%[!0-9]*}
+  [ -n "$pid" ] || return
+  if [ "/proc/$pid/cwd" -ef "$2" ]; then
+    printf ' cwd=%s' "$2"
+  else
+    printf ' cwd=%s' "$(readlink "/proc/$pid/cwd")"
+  fi
+}
+
+network() {
+  ip -o addr show 2>/dev/null | while read -r _ device family address _; do
+    case $family in inet | inet6) say address "${device%%@*} ${address%%/*}" ;; esac
+  done
+  ip -o link show 2>/dev/null | sed -n 's/.* link\/ether \([^ ]*\).*/link=\1/p'
+  have ss && say sockets known
+  ss -Hlntup 2>/dev/null | while read -r line; do
+    say socket "$line$(working_directory "$line" "$1")"
+  done
+}
+
+free_space() {
+  path=$1
+  while [ ! -d "$path" ] && [ "$path" != / ]; do path=$(dirname "$path"); done
+  say free_kb "$(df -Pk "$path" | awk 'NR == 2 {print $4}') $1"
+}
+
+data_directory() {
+  if [ ! -e "$1" ]; then
+    [ "$(id -u)" = 0 ] && say data none
+  elif ! entries=$(ls -A "$1" 2>/dev/null); then
+    say data unknown
+  elif [ -z "$(printf '%s\n' "$entries" | grep -vx lost+found)" ]; then
+    say data none
+  elif [ -e "$1/PG_VERSION" ]; then
+    say data cluster
+    for program in "/usr/lib/postgresql/$2/bin/pg_controldata" "/usr/pgsql-$2/bin/pg_controldata"; do
+      [ -x "$program" ] && say identifier "$("$program" -D "$1" 2>/dev/null |
+        sed -n 's/^Database system identifier: *//p')"
+    done
+  else
+    say data foreign
+  fi
+}
+
+services() {
+  for unit in chrony chronyd ntpsec ntp systemd-timesyncd; do
+    id=$(systemctl show -P Id "$unit.service" 2>/dev/null)
+    systemctl is-active --quiet "$unit.service" 2>/dev/null && say time "${id%.service}"
+  done
+  for file in /etc/systemd/logind.conf.d/*.conf; do
+    [ -e "$file" ] && [ "$(basename "$file")" \> pgmahout.conf ] &&
+      grep -qiE '^ *RemoveIPC *= *(yes|true|1|on) *$' "$file" && say remove_ipc "$file"
+  done
+}
+
+apt_installed() {
+  dpkg-query -W -f '${db:Status-Abbrev}\t${Package}\t${Version}\n' 2>/dev/null |
+    while read -r state package version; do
+      case $state in
+        ?n | ?c | ?i) ;;
+        *) say half "$package ($state)" ;;
+      esac
+      case $state:$package in
+        ?i:"$1" | ?i:"$1-pgpool2" | ?i:pgpool2 | ?i:patroni | ?i:etcd-server | ?i:libpgpool*) say installed "$package $version" ;;
+      esac
+    done
+}
+
+# The CVEs that the distribution has fixed without a new upstream version.
+tell_repaired() { say repaired "$(grep -o 'CVE-[0-9-]*' | sort -u)"; }
+
+apt_lock() {
+  [ -e /var/lib/dpkg/lock-frontend ] || return
+  inode=$(stat -c %i /var/lib/dpkg/lock-frontend)
+  awk -v inode="$inode" '{n = split($6, part, ":"); if (part[n] == inode) {print $5; exit}}' \
+    /proc/locks | while read -r holder; do say lock "$holder"; done
+}
+
+tell_versions() {
+  postgresql=$1
+  shift
+  for package in "$postgresql" "$postgresql-pgpool2" pgpool2 libpgpool0 libpgpool2 libpgpoolpcp3 patroni etcd-server; do
+    apt-cache "$@" madison "$package" 2>/dev/null | while IFS='| ' read -r name version _; do
+      say available "$name $version"
+    done
+  done
+}
+
+# Fetches the current package lists into a temporary directory: a fresh machine has none yet.
+apt_sources() {
+  postgresql=$1
+  work=$(mktemp -d) || return
+  mkdir -p "$work/lists/partial" "$work/cache/archives/partial"
+  chmod -R 0755 "$work"
+  set -- -o "Dir::State::lists=$work/lists" -o "Dir::Cache=$work/cache" -o APT::Sandbox::User=root
+  if [ "$origin" = pgdg ] && ! grep -qsr apt.postgresql.org /etc/apt/sources.list \
+    /etc/apt/sources.list.d; then
+    codename=$(. /etc/os-release; printf %s "$VERSION_CODENAME")
+    printf 'deb [trusted=yes] https://apt.postgresql.org/pub/repos/apt %s-pgdg main\n' \
+      "$codename" >"$work/sources"
+    set -- "$@" -o "Dir::Etc::sourcelist=$work/sources" -o Dir::Etc::sourceparts=-
+  fi
+  error=$(timeout 25 apt-get "$@" -qq update 2>&1 >/dev/null |
+    grep -E '^(E:|W: Failed)' | head -n 2)
+  tell_versions "$postgresql" "$@"
+  [ -n "$error" ] && say source_error "$error"
+  rm -rf "$work"
+}
+
+packages() {
+  origin=$2
+  if have dpkg-query; then
+    say manager apt
+    postgresql=postgresql-$1
+    apt_installed "$postgresql"
+    zcat "/usr/share/doc/$postgresql/changelog.Debian.gz" /usr/share/doc/pgpool2/changelog.Debian.gz |
+      tell_repaired
+    apt_lock
+    apt_sources "$postgresql"
+    upgrades=
+    eval "$(apt-config shell upgrades APT::Periodic::Unattended-Upgrade 2>/dev/null)"
+    case $upgrades in '' | 0) ;; *) have unattended-upgrade && say upgrades yes ;; esac
+  elif have dnf; then
+    say manager dnf
+    rpm -q --qf '%{NAME} %{VERSION}\n' "postgresql$1-server" "pgpool-II-pg$1" 2>/dev/null |
+      grep -v 'not installed' | while read -r line; do say installed "$line"; done
+    rpm -q --changelog "postgresql$1-server" "pgpool-II-pg$1" | tell_repaired
+    error=$(timeout 25 dnf -q repoquery --qf 'available=%{name} %{version}' \
+      "postgresql$1-server" "pgpool-II-pg$1" 2>&1)
+    printf '%s\n' "$error" | grep '^available='
+    error=$(printf '%s\n' "$error" | grep -i '^error' | head -n 1)
+    [ -n "$error" ] && say source_error "$error"
+    systemctl is-active --quiet dnf-automatic-install.timer 2>/dev/null && say upgrades yes
+  fi
+}
+
+# Finds things that belong to other software and that site.yml would take over.
+obstacles() {
+  have python3 && [ "$(id -u)" = 0 ] && python3 - "$1" <<'PY'
+)sh";
+
+constexpr std::string_view kRest = R"sh(
+PY
+}
+
+# Any connection attempt, even a failed one, makes the kernel resolve the address to a MAC address.
+neighbours() {
+  have python3 && python3 - "$@" <<'PY'
+import socket
+import sys
+import threading
+
+
+def call(place, limit):
+    host, port = place.rsplit(":", 1)
+    try:
+        socket.create_connection((host, int(port)), limit).close()
+    except OSError as error:
+        return str(error) or "no answer"
+    return ""
+
+
+def call_peer(place):
+    why = call(place, 3)
+    sys.stdout.write("peer=%s %s\n" % (place.rsplit(":", 1)[0], why))
+
+
+threads = [threading.Thread(target=call_peer, args=(place,)) for place in sys.argv[2:]]
+threads.append(threading.Thread(target=call, args=(sys.argv[1], 1)))
+for thread in threads:
+    thread.start()
+for thread in threads:
+    thread.join()
+PY
+}
+
+main() {
+  identity 2>/dev/null
+  network "$3"
+  free_space "$3"
+  free_space "$4"
+  data_directory "$3" "$5"
+  services
+  obstacles "$7"
+  packages "$5" "$6" 2>/dev/null
+  vip=$1
+  called=$1:$2
+  shift 7
+  neighbours "$called" "$@"
+  say vip_lladdr "$(ip neigh show to "$vip" 2>/dev/null | sed -n 's/.* lladdr \([^ ]*\).*/\1/p')"
+  say end yes
+}
+
+main "$@" </dev/null
+)sh";
+
+}  // namespace
+
+ports::Command machine_question(const model::Cluster& cluster, const model::Node& node) {
+  std::vector<std::string> arguments{
+      cluster.vip,
+      std::to_string(cluster.pgpool.port),
+      cluster.postgresql.data_directory,
+      cluster.postgresql.archive_directory,
+      std::to_string(cluster.postgresql.version.major_number),
+      std::string(kOrigins.at(static_cast<std::size_t>(cluster.repository))),
+      inventory_of(cluster, node)};
+  for (const auto& other : cluster.nodes)
+    if (other.name != node.name)
+      arguments.push_back(other.address + ":" + std::to_string(other.ssh_port));
+  return root_script(machine_script(), std::move(arguments));
+}
+
+MachineProbe read_machine_probe(std::string_view output) {
+  MachineProbe probe;
+  while (!output.empty()) {
+    const auto end = std::min(output.find('\n'), output.size());
+    read_line(probe, output.substr(0, end));
+    output.remove_prefix(std::min(end + 1, output.size()));
+  }
+  return probe;
+}
+
+// The clocks are compared when the clock_ms line arrives, not when the script ends.
+model::Result<MachineProbe> ask_machine(ports::Shell& shell, const ports::Target& target,
+                                        const ports::Command& question,
+                                        const ports::Deadline& deadline) {
+  ports::Command command = question;
+  std::int64_t here_ms = 0;
+  command.on_output_line = [&](std::string_view line) {
+    if (line.starts_with("clock_ms="))
+      here_ms =
+          std::chrono::duration_cast<ports::Duration>(deadline.clock().now().time_since_epoch())
+              .count();
+  };
+  const auto answer = ports::expect_success(shell.run(target, command, deadline), target, command);
+  if (!answer) {
+    auto error = answer.error();
+    error.command.clear();  // it holds a whole script, which is too long for a message
+    return std::unexpected(std::move(error));
+  }
+  MachineProbe probe = read_machine_probe(answer->output);
+  if (probe.clock_offset_ms) *probe.clock_offset_ms -= here_ms;
+  return probe;
+}
+
+std::string machine_script() { return fmt::format("{}{}{}", kScript, obstacles_program(), kRest); }
+
+}  // namespace pgmahout::observe

@@ -1,0 +1,231 @@
+#include "controller/observe/package_updates.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <utility>
+
+#include "controller/observe/root_script.hpp"
+#include "model/layout.hpp"
+
+namespace pgmahout::observe {
+
+namespace {
+
+using model::PackageReport;
+using LookText = std::string_view;
+
+// Arguments: PostgreSQL's major version, then the units of PostgreSQL, Pgpool-II, the guard and the
+// repair service. It prints one "key=value" per line.
+constexpr std::string_view kPackageScript = R"sh(
+LC_ALL=C PATH=$PATH:/usr/sbin:/sbin
+export LC_ALL PATH
+major=$1
+say() { printf '%s=%s\n' "$1" "$(printf '%s' "$2" | tr '\n\t' '  ')"; }
+
+# The installed packages of PostgreSQL, its extensions, Pgpool-II and pgmahout.
+installed() {
+  dpkg-query -W -f '${db:Status-Abbrev} ${Package} ${Version}\n' | while read -r state name version; do
+    case $name in
+      "postgresql-$major" | "postgresql-$major-"* | "postgresql-"*"-$major" | postgresql-common | \
+        postgresql-client-common | libpq5 | pgpool2 | libpgpool* | pgmahout | pgmahout-node) ;;
+      *) continue ;;
+    esac
+    case $state in ?n | ?c) continue ;; esac
+    say installed "$name $version"
+    case $state in h*) say held "$name" ;; esac
+  done
+}
+
+# The packages whose files the running service $1 (unit $2) has loaded, and whether those files have
+# been replaced since. For PostgreSQL this includes the preloaded extensions.
+service() {
+  pid=$(systemctl show -P MainPID "$2.service")
+  # Patroni's unit runs the postmaster, which Debian's pid file names.
+  case $2 in *patroni) pid=$(cat /var/run/postgresql/"$major"-*.pid | while read -r each; do
+    grep -qs "$2" "/proc/$each/cgroup" && echo "$each"; done) ;; esac
+  [ "${pid:-0}" -gt 0 ] || return
+  say runs "$1"
+  files=$({
+    readlink "/proc/$pid/exe"
+    sed -n 's/^[^ ]* ..x[^ ]* [^ ]* [^ ]* [^ ]* *\(\/usr\/.*\)/\1/p' "/proc/$pid/maps"
+  } | sort -u)
+  # One call for all files, because each call is slow. Unquoted, so that the names are split.
+  dpkg-query -S $(printf '%s\n' "$files" | sed 's/ (deleted)$//') | while read -r package file; do
+    package=${package%%:*}
+    case $1:$package in
+      postgresql:postgresql-* | pgpool:pgpool2 | pgpool:libpgpool* | pgmahout:pgmahout*) ;;
+      *) continue ;;
+    esac
+    say uses "$1 $package"
+    printf '%s\n' "$files" | grep -qxF "$file (deleted)" && say outdated "$1"
+  done | sort -u
+}
+
+# Whether a dpkg run was interrupted, or a run of ours that blocks service starts while it works.
+was_cut() {
+  [ -n "$(dpkg --audit)$(ls /var/lib/dpkg/updates)" ] ||
+    printf '#!/bin/sh\nexit 101\n' | cmp -s - /usr/sbin/policy-rc.d
+}
+
+free_space() { say free_kb "$(df -Pk "$1" | awk 'NR == 2 {print $4}') $1"; }
+
+# Fetches the current package lists without touching those of the machine. It starts from hard links
+# to them, so that only the differences are downloaded.
+changes() {
+  work=$(mktemp -d -p /var/tmp) || return
+  trap 'rm -rf "$work"' EXIT
+  mkdir -p "$work/cache/archives/partial"
+  cp -al /var/lib/apt/lists "$work/lists" || mkdir -p "$work/lists/partial"
+  set -- -o "Dir::State::lists=$work/lists" -o "Dir::Cache=$work/cache" -o APT::Sandbox::User=root
+  timeout 60 apt-get "$@" -q update >"$work/said" 2>&1 ||
+    echo "E: apt-get update ended with status $?" >>"$work/said"
+  error=$(grep -E '^(E:|W: (Failed|GPG|An error))' "$work/said" | head -n 2)
+  [ -z "$error" ] || say source_error "$error"
+  names=$(installed | sed -n 's/^installed=\([^ ]*\) .*/\1/p' | grep -v '^pgmahout')
+  # Unquoted, so that the names are split.
+  apt-get "$@" --simulate --no-install-recommends --allow-change-held-packages --only-upgrade \
+    install $names >"$work/said" 2>&1 || say apt_error "$(grep '^E:' "$work/said" | head -n 2)"
+  sed -n 's/^\(Inst\|Remv\) /change=\1 /p' "$work/said"
+  changed=$(sed -n 's/^Inst \([^ ]*\) .*/\1/p' "$work/said")
+  [ -z "$changed" ] || apt-cache "$@" show --no-all-versions $changed |
+    awk '/^Size: / {bytes += $2} /^Installed-Size: / {kb += $2}
+      END {printf "needs_kb=%d\n", kb + bytes / 1024}'
+}
+
+main() {
+  if command -v dpkg-query >/dev/null; then
+    say manager apt
+    was_cut && say interrupted yes
+    installed
+    say marker "$(cat /var/cache/pgmahout/package.sha256)"
+    service postgresql "$2"
+    service pgpool "$3"
+    service pgmahout "$4"
+    service pgmahout "$5"
+    free_space /usr
+    free_space /var/cache/apt
+    changes
+  elif command -v dnf >/dev/null; then
+    say manager dnf
+  fi
+  say end yes
+}
+
+main "$@" </dev/null 2>/dev/null
+)sh";
+
+// More entries of one kind than any real machine has.
+constexpr std::size_t kMostPackages = 1000;
+
+// Splits the text at the first separator.
+std::pair<LookText, LookText> halves(LookText text, LookText separator) {
+  const auto found = text.find(separator);
+  if (found == LookText::npos) return {text, {}};
+  return {text.substr(0, found), text.substr(found + separator.size())};
+}
+
+std::int64_t kb_of(LookText text) {
+  std::int64_t number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return std::max<std::int64_t>(number, 0);
+}
+
+// apt-get(8) prints "Inst NAME [INSTALLED] (CANDIDATE ORIGIN, ORIGIN [ARCHITECTURE]) []" or "Remv
+// NAME [INSTALLED]". A new package has no [INSTALLED].
+void read_change(PackageReport& look, LookText line) {
+  const auto [action, rest] = halves(line, " ");
+  const auto [name, versions] = halves(rest, " ");
+  if (name.empty() || look.changes.size() >= kMostPackages) return;
+  model::PackageChange change{.name = std::string(name)};
+  const auto [before, after] = halves(versions, "(");
+  if (before.starts_with('[')) change.installed = halves(before.substr(1), "]").first;
+  if (action == "Inst") {
+    const auto [candidate, origin] = halves(halves(after, " [").first, " ");
+    change.candidate = candidate;
+    change.origin = origin;
+    if (candidate.empty()) return;
+  }
+  look.changes.push_back(std::move(change));
+}
+
+model::ServicePackages* service_of(PackageReport& look, LookText name) {
+  if (name == "postgresql") return &look.postgresql;
+  if (name == "pgpool") return &look.pgpool;
+  return name == "pgmahout" ? &look.pgmahout : nullptr;
+}
+
+void read_runs(PackageReport& look, LookText value) {
+  if (auto* service = service_of(look, value)) service->runs = true;
+}
+
+void read_outdated(PackageReport& look, LookText value) {
+  if (auto* service = service_of(look, value)) service->outdated = true;
+}
+
+void read_uses(PackageReport& look, LookText value) {
+  const auto [name, package] = halves(value, " ");
+  auto* service = service_of(look, name);
+  if (service != nullptr && service->packages.size() < kMostPackages)
+    service->packages.emplace(package);
+}
+
+void read_package(PackageReport& look, LookText value) {
+  const auto [name, version] = halves(value, " ");
+  if (look.installed.size() < kMostPackages) look.installed.emplace(name, version);
+}
+
+void read_free_kb(PackageReport& look, LookText value) {
+  const auto [size, path] = halves(value, " ");
+  if (!path.empty() && look.free_kb.size() < kMostPackages) look.free_kb.emplace(path, kb_of(size));
+}
+
+struct LookKey {
+  LookText name;
+  void (*read)(PackageReport&, LookText);
+};
+
+constexpr std::array kLookKeys{
+    LookKey{"privilege", [](PackageReport& look, LookText v) { look.is_root = v != "refused"; }},
+    LookKey{"manager", [](PackageReport& look, LookText v) { look.manager = v; }},
+    LookKey{"interrupted", [](PackageReport& look, LookText v) { look.interrupted = v == "yes"; }},
+    LookKey{"installed", &read_package},
+    LookKey{"held",
+            [](PackageReport& look, LookText v) {
+              if (look.held.size() < kMostPackages) look.held.emplace_back(v);
+            }},
+    LookKey{"change", &read_change},
+    LookKey{"source_error", [](PackageReport& look, LookText v) { look.source_error = v; }},
+    LookKey{"apt_error", [](PackageReport& look, LookText v) { look.apt_error = v; }},
+    LookKey{"needs_kb", [](PackageReport& look, LookText v) { look.needs_kb = kb_of(v); }},
+    LookKey{"free_kb", &read_free_kb},
+    LookKey{"marker", [](PackageReport& look, LookText v) { look.marker = v; }},
+    LookKey{"runs", &read_runs},
+    LookKey{"uses", &read_uses},
+    LookKey{"outdated", &read_outdated},
+    LookKey{"end", [](PackageReport& look, LookText v) { look.whole = v == "yes"; }},
+};
+
+}  // namespace
+
+ports::Command package_question(const model::Cluster& cluster, const model::Node& node) {
+  const auto layout = model::layout_of(cluster, node);
+  return root_script(
+      std::string(kPackageScript),
+      {std::to_string(cluster.postgresql.version.major_number), layout.postgresql_service,
+       layout.pgpool_service, layout.guard_service, layout.heal_service});
+}
+
+PackageReport read_package_look(std::string_view output) {
+  PackageReport look;
+  while (!output.empty()) {
+    const auto end = std::min(output.find('\n'), output.size());
+    const auto [key, value] = halves(output.substr(0, end), "=");
+    const auto found = std::ranges::find(kLookKeys, key, &LookKey::name);
+    if (found != kLookKeys.end()) found->read(look, value);
+    output.remove_prefix(std::min(end + 1, output.size()));
+  }
+  return look;
+}
+
+}  // namespace pgmahout::observe

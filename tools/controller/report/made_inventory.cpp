@@ -1,0 +1,117 @@
+#include "controller/report/made_inventory.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <nlohmann/json.hpp>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+namespace pgmahout::report {
+
+namespace {
+
+// Quotes for a shell, because the user will copy these commands.
+std::string shell_word(const std::string& text) {
+  const auto plain = [](char character) {
+    const auto byte = static_cast<unsigned char>(character);
+    return std::isalnum(byte) != 0 || std::string_view("/._-+:@%").contains(character);
+  };
+  if (!text.empty() && std::ranges::all_of(text, plain)) return text;
+  std::string quoted = "'";
+  for (const char character : text)
+    quoted += character == '\'' ? "'\\''" : std::string(1, character);
+  return quoted + "'";
+}
+
+std::vector<std::string> next_commands(const model::MadeInventory& made) {
+  const std::string directory = shell_word(made.directory);
+  return {"export ANSIBLE_VAULT_PASSWORD_FILE=" + shell_word(made.vault_password_file),
+          "pgmahout inventory -i " + directory, "pgmahout bootstrap -i " + directory,
+          "pgmahout verify -i " + directory};
+}
+
+std::string list_of(const std::string& title, const std::vector<std::string>& lines) {
+  std::string text = lines.empty() ? "" : title + "\n";
+  for (const auto& line : lines) text += "  " + line + "\n";
+  return text;
+}
+
+// Tells the user in advance what will happen to the adopted server.
+std::string adopted_text(const model::NewInventory& asked) {
+  if (!asked.adopted) return "";
+  const auto& [node, server] = std::tie(asked.adopted->node, asked.adopted->postgresql);
+  return "\nThe cluster is built from PostgreSQL " + asked.postgresql_version + "/" +
+         server.instance + " on " + node + ". Its data, port and passwords stay.\n" +
+         "It restarts once, for a few seconds, after you confirm. Until then there is nothing to "
+         "undo.\n" +
+         list_of("What the restart changes:", asked.adopted->changes) +
+         list_of("Notes:", asked.adopted->notes);
+}
+
+std::string advice_on_the_vault(const model::MadeInventory& made) {
+  if (!made.vault_password_is_new)
+    return "All secrets of the cluster are new and stored in the vault: "
+           "group_vars/postgres/vault\n";
+  return "All secrets of the cluster are new and stored in the vault: group_vars/postgres/vault\n"
+         "The vault's password is in " +
+         made.vault_password_file +
+         "\n"
+         "Keep it safe in a password manager: the vault cannot be read without it, and\n"
+         "anyone with both has every password. git ignores the file.\n";
+}
+
+}  // namespace
+
+std::string made_inventory_text(const model::MadeInventory& made) {
+  const auto& asked = made.inventory;
+  std::string text = "created " + made.directory + ": cluster " + asked.cluster_name +
+                     ", PostgreSQL " + asked.postgresql_version + " on " +
+                     std::to_string(asked.nodes.size()) + " nodes, virtual IP " + asked.vip +
+                     " in " + asked.network + "\n";
+  for (const auto& file : made.files) text += "  " + file + "\n";
+  text += adopted_text(asked);
+  text += "\n" + advice_on_the_vault(made) + "\nNext:\n";
+  for (const auto& command : next_commands(made)) text += "  " + command + "\n";
+  return text + "pgmahout also accepts --vault-password-file instead of the variable.\n";
+}
+
+namespace {
+
+bool is_first_primary(const model::NewInventory& asked, const model::NewNode& node) {
+  return node.name == (asked.adopted ? asked.adopted->node : asked.nodes.front().name);
+}
+
+}  // namespace
+
+std::string made_inventory_json(const model::MadeInventory& made) {
+  using nlohmann::json;
+  const auto& asked = made.inventory;
+  json nodes = json::array();
+  for (const auto& node : asked.nodes)
+    nodes.push_back({{"name", node.name},
+                     {"address", node.address},
+                     {"role", is_first_primary(asked, node) ? "primary" : "standby"}});
+  json document{{"directory", made.directory},
+                {"files", made.files},
+                {"vault_password_file", made.vault_password_file},
+                {"vault_password_is_new", made.vault_password_is_new},
+                {"cluster_name", asked.cluster_name},
+                {"nodes", nodes},
+                {"vip", asked.vip},
+                {"network", asked.network},
+                {"postgresql_version", std::stoi(asked.postgresql_version)},
+                {"failover_profile", asked.profile},
+                {"synchronous", asked.synchronous},
+                {"ssh_user", asked.ssh_user},
+                {"warnings", made.warnings},
+                {"next", next_commands(made)}};
+  if (asked.adopted)
+    document["adopted"] = {{"node", asked.adopted->node},
+                           {"instance", asked.adopted->postgresql.instance},
+                           {"changes", asked.adopted->changes},
+                           {"notes", asked.adopted->notes}};
+  return document.dump(2, ' ', false, json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace pgmahout::report

@@ -1,0 +1,174 @@
+#include "node/act/backup/archiver.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "decide/backup/fate.hpp"
+#include "model/control_data.hpp"
+#include "model/wal_file.hpp"
+#include "node/act/backup/note.hpp"
+#include "node/act/backup/queue.hpp"
+#include "node/act/backup/repository.hpp"
+#include "node/act/poll_servers.hpp"
+#include "node/observe/server.hpp"
+#include "ports/clock.hpp"
+#include "ports/files.hpp"
+#include "render/subject.hpp"
+
+namespace pgmahout::act {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr ports::Duration kToAsk{2000};
+constexpr ports::Duration kToPrepare{60000};
+constexpr ports::Duration kToBring{120000};
+constexpr ports::Duration kAfterFailure{10000};
+
+}  // namespace
+
+struct Archiver::Server {
+  model::ServerState state;
+  model::ControlData control;
+  bool accepted = false;
+};
+
+// A manually promoted server counts as accepted as soon as another node streams from it.
+bool Archiver::is_accepted(const model::ServerState& state) const {
+  if (state.in_recovery) return state.receiving;
+  if (state.elected) return true;
+  const auto seen = poll_servers(context_, kToAsk);
+  return std::ranges::any_of(seen.nodes, [&](const model::NodeState& node) {
+    return node.is_standby() && node.server->receiving && node.server->sender == context_.self.name;
+  });
+}
+
+std::optional<Archiver::Server> Archiver::ask_server() const {
+  const auto bounded = context_.deadline.within(kToAsk);
+  auto state = observe::ask_server(context_.sql, local_superuser(context_), bounded);
+  if (!state) return std::nullopt;
+  const auto control = context_.server.control_data(bounded);
+  if (!control) return std::nullopt;
+  const bool accepted = is_accepted(*state);
+  return Server{.state = *std::move(state), .control = *control, .accepted = accepted};
+}
+
+void Archiver::look() {
+  const std::string directory = waiting_directory(context_);
+  if (const auto done = ports::make_directories(directory); !done) return failed(done.error());
+  const auto& clock = context_.deadline.clock();
+  if (archived_in(directory).empty() || clock.now() < again_) return;
+  const auto server = ask_server();
+  if (!server || !server->accepted) again_ = clock.now() + kAfterFailure;
+  if (!server || !server->accepted || !prepared(*server)) return;
+  fetch_what_the_last_primary_left(*server);
+  for (const auto& file : archived_in(directory))
+    if (context_.deadline.over() || !bring(file, *server)) return;
+  works();
+  tell_dropped();
+}
+
+// Only the primary can initialize the repository. A standby relies on it having done so.
+bool Archiver::prepared(const Server& server) {
+  if (is_prepared_ || server.state.in_recovery) return true;
+  const auto done =
+      backups_.prepare(server.state.system_identifier, context_.deadline.within(kToPrepare));
+  if (!done) failed(done.error());
+  is_prepared_ = done.has_value() && bring_history(server);
+  return is_prepared_;
+}
+
+// The history file was archived when its timeline began, possibly before a repository was
+// configured. A restore cannot follow the timeline without it.
+bool Archiver::bring_history(const Server& server) {
+  const fs::path file = fs::path(context_.cluster.postgresql.data_directory) / "pg_wal" /
+                        history_file_name(server.state.timeline);
+  if (!fs::exists(file)) return true;
+  const auto done =
+      backups_.push(server.state.system_identifier, file, context_.deadline.within(kToBring));
+  if (!done) failed(done.error());
+  return done.has_value();
+}
+
+// The old primary may have died with WAL that it had archived locally but not pushed. Without that
+// WAL no restore gets past the failover, so archive this node's copy. A queued history file shows
+// that the timeline has just begun.
+void Archiver::fetch_what_the_last_primary_left(const Server& server) {
+  constexpr std::size_t kMost = 4;
+  const auto& way = server.state.history;
+  const fs::path waiting = waiting_directory(context_);
+  if (server.state.in_recovery || way.ancestors.empty() ||
+      !fs::exists(waiting / history_file_name(way.timeline)))
+    return;
+  const auto& left = way.ancestors.back();
+  const fs::path wal = fs::path(context_.cluster.postgresql.data_directory) / "pg_wal";
+  auto files = archived_in(wal);
+  std::erase_if(files, [&](const std::string& name) {
+    const auto file = model::parse_wal_name(name, server.control.wal_segment_bytes);
+    return !file || file->timeline != left.from ||
+           file->number >= left.at.bytes / server.control.wal_segment_bytes;
+  });
+  files.erase(files.begin(),
+              files.end() - static_cast<std::ptrdiff_t>(std::min(files.size(), kMost)));
+  for (const auto& file : files) {
+    const ports::Target here{.node = context_.self.name};
+    const ports::Command archive{
+        .argv = {render::archive_script(context_.layout), wal / file, file}};
+    const auto deadline = context_.deadline.within(kToBring);
+    const auto done =
+        ports::expect_success(context_.shell.run(here, archive, deadline), here, archive);
+    if (!done) context_.log.warn("the backups may lack {}: {}", file, to_string(done.error()));
+  }
+}
+
+bool Archiver::bring(const std::string& file, const Server& server) {
+  const fs::path path = fs::path(waiting_directory(context_)) / file;
+  const auto fate =
+      decide::fate_of(file, server.state, server.accepted, server.control.wal_segment_bytes);
+  if (fate == decide::WalFate::wait) return false;
+  if (fate == decide::WalFate::discard)
+    context_.log.warn("{} belongs to an abandoned timeline branch: it is not sent to the backups",
+                      file);
+  if (fate == decide::WalFate::push) {
+    const auto done =
+        backups_.push(server.state.system_identifier, path, context_.deadline.within(kToBring));
+    // A missing file is fine if a restore has pushed it, but is a failure if archive_wal is
+    // dropping WAL.
+    if (!done && (fs::exists(path) || fs::exists(path.parent_path() / kDroppedWal)))
+      failed(done.error());
+    if (!done) return false;
+  }
+  std::error_code failure;
+  fs::remove(path, failure);
+  return !failure;
+}
+
+void Archiver::failed(const model::Error& error) {
+  const auto& clock = context_.deadline.clock();
+  again_ = clock.now() + kAfterFailure;
+  if (failing_since_.empty()) failing_since_ = ports::timestamp(clock);
+  note_waiting_wal(context_, failing_since_, error.what, measure_queue(context_));
+  if (error.what == failure_) return;
+  failure_ = error.what;
+  context_.log.error("cannot send WAL to the backups, it is queued on this node: {}",
+                     to_string(error));
+}
+
+void Archiver::works() {
+  if (!failure_.empty()) context_.log.info("WAL reaches the backups again");
+  failure_.clear();
+  failing_since_.clear();
+  note_waiting_wal(context_, "", "", {});
+}
+
+// A survey finds the gap only after later WAL has been pushed.
+void Archiver::tell_dropped() {
+  const fs::path file = fs::path(waiting_directory(context_)) / kDroppedWal;
+  std::error_code failure;
+  if (!fs::exists(file, failure)) return;
+  context_.log.error("the backups lack WAL that this node had no room to keep: a backup is due");
+  if (survey_own(context_, backups_)) fs::remove(file, failure);
+}
+
+}  // namespace pgmahout::act

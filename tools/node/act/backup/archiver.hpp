@@ -1,0 +1,43 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/node_state.hpp"
+#include "node/act/context.hpp"
+#include "ports/backups.hpp"
+
+namespace pgmahout::act {
+
+/// Pushes finished WAL files to the backup repository, one at a time. PostgreSQL itself only
+/// archives locally: a hanging repository would block its shutdown, and so delay a failover.
+class Archiver {
+ public:
+  Archiver(const Context& context, ports::Backups& backups)
+      : context_(context), backups_(backups) {}
+
+  /// Pushes the files that are queued now.
+  void look();
+
+ private:
+  struct Server;
+  [[nodiscard]] std::optional<Server> ask_server() const;
+  [[nodiscard]] bool is_accepted(const model::ServerState& state) const;
+  [[nodiscard]] bool prepared(const Server& server);
+  [[nodiscard]] bool bring_history(const Server& server);
+  void fetch_what_the_last_primary_left(const Server& server);
+  [[nodiscard]] bool bring(const std::string& file, const Server& server);
+  void failed(const model::Error& error);
+  void works();
+  void tell_dropped();
+
+  const Context& context_;
+  ports::Backups& backups_;
+  bool is_prepared_ = false;
+  std::string failure_;        // the last error, so that it is logged once
+  std::string failing_since_;  // a timestamp; empty while pushing works
+  ports::TimePoint again_;     // earliest time of the next attempt
+};
+
+}  // namespace pgmahout::act

@@ -1,0 +1,117 @@
+#include "node/act/backup/note.hpp"
+
+#include "model/json.hpp"
+#include "model/moment.hpp"
+#include "ports/clock.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+// Separate records, because different programs write them.
+constexpr const char* kWaitingRecord = "waiting_wal.json";
+constexpr const char* kWindowRecord = "backup_window.json";
+
+nlohmann::json read_record(const Context& context, const char* name) {
+  const auto text = context.store.read(name);
+  const auto json = model::parse_json(text ? text->value_or("{}") : "{}");
+  return json.is_object() ? json : nlohmann::json::object();
+}
+
+void write_record(const Context& context, const char* name, const nlohmann::json& record) {
+  if (read_record(context, name) == record) return;
+  if (const auto done = context.store.write(name, model::to_line(record)); !done)
+    context.log.warn("{}", to_string(done.error()));
+}
+
+std::string text_in(const nlohmann::json& record, const char* name) {
+  return model::field<std::string>(record, name, "");
+}
+
+}  // namespace
+
+model::BackupNote noted_backups(const Context& context) {
+  const auto backup = read_record(context, model::kBackupRecord);
+  const auto waiting = read_record(context, kWaitingRecord);
+  const auto window = read_record(context, kWindowRecord);
+  return {.kind = text_in(backup, "kind"),
+          .ended = text_in(backup, "ended"),
+          .failing_since = text_in(backup, "failing_since"),
+          .why = text_in(backup, "why"),
+          .wal_waits_since = text_in(waiting, "since"),
+          .why_it_waits = text_in(waiting, "why"),
+          .waiting_bytes = model::field<std::int64_t>(waiting, "bytes", 0),
+          .room_ends = text_in(waiting, "room_ends"),
+          .dropped = model::field(waiting, "dropped", false),
+          .surveyed = text_in(window, "at"),
+          .since = text_in(window, "since"),
+          .hole_from = text_in(window, "hole_from"),
+          .hole_to = text_in(window, "hole_to"),
+          .now = ports::timestamp(context.deadline.clock())};
+}
+
+void note_last_backup(const Context& context, const model::StoredBackups& there) {
+  nlohmann::json record = nlohmann::json::object();
+  if (!there.empty()) {
+    const auto& last = there.back();
+    record["kind"] = model::kBackupKinds.at(static_cast<std::size_t>(last.kind));
+    record["ended"] = ports::timestamp(std::chrono::system_clock::from_time_t(last.ended));
+  }
+  write_record(context, model::kBackupRecord, record);
+}
+
+void note_missing_backup(const Context& context, const std::string& why) {
+  auto record = read_record(context, model::kBackupRecord);
+  if (text_in(record, "failing_since").empty())
+    record["failing_since"] = ports::timestamp(context.deadline.clock());
+  record["why"] = why;
+  write_record(context, model::kBackupRecord, record);
+}
+
+void note_no_backup_here(const Context& context) {
+  auto record = read_record(context, model::kBackupRecord);
+  record.erase("failing_since");
+  record.erase("why");
+  write_record(context, model::kBackupRecord, record);
+}
+
+std::optional<model::TestRestoreNote> noted_trial(const Context& context) {
+  const auto record = read_record(context, model::kTrialRecord);
+  if (text_in(record, "at").empty()) return std::nullopt;
+  return model::TestRestoreNote{.at = text_in(record, "at"),
+                                .moment = text_in(record, "moment"),
+                                .seconds = model::field(record, "seconds", 0),
+                                .wrong = text_in(record, "wrong")};
+}
+
+void note_trial(const Context& context, const model::TestRestoreNote& trial) {
+  write_record(context, model::kTrialRecord,
+               {{"at", trial.at},
+                {"moment", trial.moment},
+                {"seconds", trial.seconds},
+                {"wrong", trial.wrong}});
+}
+
+void note_window(const Context& context, const model::BackupSurvey& survey) {
+  nlohmann::json record{{"at", ports::timestamp(context.deadline.clock())}};
+  if (!survey.backups.empty())
+    record["since"] = model::moment_in_words(survey.backups.front().ended);
+  if (!survey.holes.empty()) {
+    const auto& hole = survey.holes.back();
+    record["hole_from"] = model::moment_in_words(hole.from);
+    record["hole_to"] = hole.is_open() ? "" : model::moment_in_words(hole.to);
+  }
+  write_record(context, kWindowRecord, record);
+}
+
+void note_waiting_wal(const Context& context, const std::string& since, const std::string& why,
+                      const WalQueue& queue) {
+  write_record(context, kWaitingRecord,
+               {{"since", since},
+                {"why", why},
+                {"bytes", queue.bytes},
+                {"room_ends", queue.room_ends ? model::moment_in_words(*queue.room_ends) : ""},
+                {"dropped", queue.dropped}});
+}
+
+}  // namespace pgmahout::act

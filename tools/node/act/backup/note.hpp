@@ -1,0 +1,37 @@
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "model/backup.hpp"
+#include "model/node_report.hpp"
+#include "node/act/backup/queue.hpp"
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// Reads the records that the functions below write, for the status.
+[[nodiscard]] model::BackupNote noted_backups(const Context& context);
+
+/// Records the latest backup and clears any failure.
+void note_last_backup(const Context& context, const model::StoredBackups& there);
+
+/// Records why the due backup failed. Keeps the time of the first failure.
+void note_missing_backup(const Context& context, const std::string& why);
+
+/// Clears any failure, because another node makes the backups now.
+void note_no_backup_here(const Context& context);
+
+/// This node's last test restore, if any.
+[[nodiscard]] std::optional<model::TestRestoreNote> noted_trial(const Context& context);
+
+void note_trial(const Context& context, const model::TestRestoreNote& trial);
+
+/// Records the earliest restorable moment and the latest WAL gap.
+void note_window(const Context& context, const model::BackupSurvey& survey);
+
+/// Records since when and why pushing WAL fails. Both are empty while it works.
+void note_waiting_wal(const Context& context, const std::string& since, const std::string& why,
+                      const WalQueue& queue);
+
+}  // namespace pgmahout::act

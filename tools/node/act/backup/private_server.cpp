@@ -1,0 +1,201 @@
+#include "node/act/backup/private_server.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <filesystem>
+
+#include "node/act/clone/standby_files.hpp"
+#include "ports/files.hpp"
+#include "ports/local/pgbackrest.hpp"
+#include "render/quote.hpp"
+#include "render/template.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToAnswer{60000};
+constexpr ports::Duration kBetweenLooks{200};
+constexpr const char* kLog = "/log";
+constexpr const char* kPidFile = "/postmaster.pid";
+constexpr const char* kWalCheckScript = "pgmahout_judge_wal";
+constexpr const char* kWalCheckMark = "the restore ends: ";
+
+// The text after the last `mark` up to the end of its line; empty if the mark is absent.
+std::string behind(std::string_view mark, const std::string& log) {
+  const auto at = log.rfind(mark);
+  if (at == std::string::npos) return "";
+  return log.substr(at + mark.size(), log.find('\n', at) - at - mark.size());
+}
+
+std::string last_commit_in(const std::string& log) {
+  return behind("last completed transaction was at log time ", log);
+}
+
+}  // namespace
+
+// The node's configuration, minus the parameters that make a server part of the cluster. The
+// restored postgresql.auto.conf needs overrides too, because PostgreSQL reads it last.
+model::Result<void> PrivateServer::write_configuration() const {
+  const std::array<std::pair<const char*, std::string>, 11> own{
+      {{"data_directory", data_},
+       {"hba_file", home_ + "/pg_hba.conf"},
+       {"external_pid_file", ""},
+       {"listen_addresses", ""},
+       {"unix_socket_directories", home_},
+       {"unix_socket_permissions", "0700"},
+       {"shared_buffers", "128MB"},
+       // No query runs during replay. With hot_standby off, the server also accepts data from a
+       // time when the primary had a higher max_connections.
+       {"hot_standby", "off"},
+       // pg_rewind would copy each recycled file to the other nodes.
+       {"wal_recycle", "off"},
+       // log() reads the file given to pg_ctl.
+       {"logging_collector", "off"},
+       {"cluster_name", "restored"}}};
+  std::string text;
+  const auto included =
+      render::quote_postgresql(context_.layout.postgresql_conf + "/postgresql.conf");
+  if (!included) return std::unexpected(included.error());
+  text += "include " + *included + "\n";
+  for (const auto& [name, value] : own) {
+    const auto quoted = render::quote_postgresql(value);
+    if (!quoted) return std::unexpected(quoted.error());
+    text += fmt::format("{} = {}\n", name, value.empty() ? "''" : *quoted);
+  }
+  const auto restored = ports::read_file(data_ + "/postgresql.auto.conf");
+  const std::string alone =
+      restored.value_or("") +
+      "synchronous_standby_names = ''\nprimary_conninfo = ''\nprimary_slot_name = ''\n";
+  return ports::replace_files({{home_ + "/postgresql.conf", text},
+                               {data_ + "/postgresql.auto.conf", alone},
+                               // Only postgres and root can use the socket.
+                               {home_ + "/pg_hba.conf", "local all all trust\n"}});
+}
+
+model::Result<void> PrivateServer::write_judge() const {
+  constexpr std::string_view kEndOfFetch = R"(archive-get %f "%p")";
+  const std::string conf = data_ + "/postgresql.auto.conf";
+  auto text = ports::read_file(conf).value_or("");
+  const auto at = text.rfind(kEndOfFetch);
+  if (at == std::string::npos)
+    return std::unexpected(model::Error{.what = "pgBackRest's restore_command is not in " + conf,
+                                        .node = context_.self.name});
+  text.insert(at + kEndOfFetch.size(), fmt::format("; sh ./{} $? %f %p", kWalCheckScript));
+  const auto word = [](const std::string& value) { return ports::quote(std::array{value}); };
+  render::TemplateData data;
+  data.set("aside", data_ != context_.cluster.postgresql.data_directory);
+  data.set("mark", word(kWalCheckMark));
+  data.set("new_tablespace", word(kNewTablespace));
+  data.set("pg_waldump", word(context_.layout.postgresql_bin + "/pg_waldump"));
+  return ports::replace_files(
+      {{conf, text}, {data_ + "/" + kWalCheckScript, render::fill("judge_wal", data)}});
+}
+
+model::Result<void> PrivateServer::order(std::vector<std::string> words,
+                                         const ports::Deadline& deadline) const {
+  ports::Command command{.argv = {context_.layout.postgresql_bin + "/pg_ctl", "--pgdata=" + home_,
+                                  "--log=" + home_ + kLog, "--wait"}};
+  const auto seconds =
+      std::chrono::duration_cast<std::chrono::seconds>(deadline.remaining()).count();
+  command.argv.push_back("--timeout=" + std::to_string(seconds));
+  command.argv.insert(command.argv.end(), words.begin(), words.end());
+  const ports::Target here{.node = context_.self.name};
+  const auto done =
+      ports::expect_success(context_.shell.run(here, command, deadline), here, command);
+  if (!done) return std::unexpected(done.error());
+  return {};
+}
+
+// After a reboot the PID in the file may belong to another process.
+bool PrivateServer::runs() const {
+  const std::string text = ports::read_file(data_ + kPidFile).value_or("");
+  std::error_code failure;
+  return std::filesystem::equivalent("/proc/" + text.substr(0, text.find('\n')) + "/cwd", data_,
+                                     failure);
+}
+
+std::string PrivateServer::log() const { return ports::read_file(home_ + kLog).value_or(""); }
+
+// If the target is past the end of the WAL, the server starts, replays everything and exits.
+model::Error PrivateServer::why_it_ended() const {
+  const std::string text = log();
+  const std::string judged = behind(kWalCheckMark, text);
+  if (judged == kNewTablespace)
+    return {.kind = model::ErrorKind::refused,
+            .what = judged,
+            .node = context_.self.name,
+            .hint = "name a moment before the tablespace was created, or after the next backup"};
+  if (!judged.empty())
+    return {.what = judged + ": " + ports::local::explain_failure(text).what,
+            .node = context_.self.name};
+  const std::string fatal = behind("FATAL:  ", text);
+  const std::string last = last_commit_in(text);
+  return {.what = "the server with the restored data exited: " +
+                  (fatal.empty() ? "its log does not say why" : fatal),
+          .node = context_.self.name,
+          .hint = last.empty() ? "" : "the last transaction in the backups is from " + last};
+}
+
+model::Result<void> PrivateServer::start_and_replay() {
+  // An earlier run's log lines would be mistaken for this run's.
+  if (auto done = ports::remove_tree(home_ + kLog); !done) return done;
+  if (auto done = order({"start"}, context_.deadline); !done)
+    return std::unexpected(why_it_ended());
+  auto server = local_superuser(context_);
+  server.host = home_;
+  bool is_there = false;
+  const auto settled = [&] {
+    const auto rows = ports::query(context_.sql, server, {.text = "SELECT pg_is_in_recovery()"},
+                                   context_.deadline.within(kToAnswer));
+    is_there = rows && rows->rows.front().front() == "f";
+    return is_there || (!rows && !runs());
+  };
+  (void)ports::wait_until(settled, context_.deadline, kBetweenLooks);
+  if (is_there) return {};
+  return std::unexpected(why_it_ended());
+}
+
+model::Result<void> PrivateServer::forget_target() const {
+  const std::string conf = data_ + "/postgresql.auto.conf";
+  const auto text = ports::read_file(conf);
+  if (!text) return std::unexpected(text.error());
+  const auto names_target = [](const std::string& name) {
+    return name.starts_with("recovery_target") && name != "recovery_target_timeline";
+  };
+  return ports::write_file(conf, clone::without_parameters(*text, names_target));
+}
+
+// New WAL may reach the backups between the two starts, with commits past the target.
+model::Result<void> PrivateServer::replay_to_the_end() {
+  const std::string before = last_commit_in(log());
+  if (auto done = forget_target(); !done) return done;
+  if (auto done = start_and_replay(); !done) return done;
+  const std::string after = last_commit_in(log());
+  if (after.empty() || after == before) return {};
+  return std::unexpected(
+      model::Error{.what = "later commits reached the backups during the restore",
+                   .node = context_.self.name,
+                   .hint = "run it again"});
+}
+
+model::Result<std::string> PrivateServer::replay(bool has_all) {
+  if (auto done = ports::make_directories(home_); !done) return std::unexpected(done.error());
+  if (auto done = write_configuration(); !done) return std::unexpected(done.error());
+  if (auto done = write_judge(); !done) return std::unexpected(done.error());
+  auto done = start_and_replay();
+  if (!done && log().contains("recovery ended before configured recovery target") && has_all)
+    done = replay_to_the_end();
+  if (done) done = ports::remove_tree(data_ + "/" + kWalCheckScript);
+  if (!done) return std::unexpected(done.error());
+  return last_commit_in(log());
+}
+
+model::Result<void> PrivateServer::stop(ports::StopMode mode, const ports::Deadline& deadline) {
+  if (!runs()) return {};
+  const bool in_order = mode == ports::StopMode::orderly;
+  return order({in_order ? "--mode=fast" : "--mode=immediate", "stop"}, deadline);
+}
+
+}  // namespace pgmahout::act

@@ -1,0 +1,50 @@
+#pragma once
+
+#include <string>
+
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// The error of a private server that stops before its target to protect the node's tablespaces.
+inline constexpr const char* kNewTablespace =
+    "a tablespace was made since that backup, and its files would replace those of the node";
+
+/// A server for restored data. It does not listen on the network and does not archive WAL.
+class PrivateServer {
+ public:
+  /// `home`: the directory for its configuration, log and socket.
+  PrivateServer(const Context& context, std::string home, std::string data)
+      : context_(context), home_(std::move(home)), data_(std::move(data)) {}
+
+  /// A server next to the node's own, with its data under `home` too.
+  PrivateServer(const Context& context, const std::string& home)
+      : PrivateServer(context, home, home + "/data") {}
+
+  [[nodiscard]] const std::string& data() const { return data_; }
+
+  /// Starts the server and waits until it has reached its target and accepts writes. Returns the
+  /// time of the last commit from its log, or "" if it replayed none. `has_all`: no WAL is missing,
+  /// so WAL that ends before the target only means that nothing was committed later.
+  [[nodiscard]] model::Result<std::string> replay(bool has_all);
+  /// Does nothing if the server is not running.
+  [[nodiscard]] model::Result<void> stop(ports::StopMode mode, const ports::Deadline& deadline);
+
+ private:
+  [[nodiscard]] model::Result<void> write_configuration() const;
+  [[nodiscard]] model::Result<void> write_judge() const;
+  [[nodiscard]] model::Result<void> replay_to_the_end();
+  [[nodiscard]] model::Result<void> order(std::vector<std::string> words,
+                                          const ports::Deadline& deadline) const;
+  [[nodiscard]] model::Result<void> start_and_replay();
+  [[nodiscard]] model::Result<void> forget_target() const;
+  [[nodiscard]] bool runs() const;
+  [[nodiscard]] std::string log() const;
+  [[nodiscard]] model::Error why_it_ended() const;
+
+  const Context& context_;
+  std::string home_;
+  std::string data_;
+};
+
+}  // namespace pgmahout::act

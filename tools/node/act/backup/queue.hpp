@@ -1,0 +1,33 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// The directory of the WAL that is queued for the backups.
+[[nodiscard]] std::string waiting_directory(const Context& context);
+
+/// The WAL, history and backup label files in that directory, sorted by name. A history file thus
+/// precedes the WAL of its timeline, and older WAL precedes newer.
+[[nodiscard]] std::vector<std::string> archived_in(const std::filesystem::path& directory);
+
+/// The file in the queue directory where archive_wal lists the WAL dropped for lack of space.
+inline constexpr const char* kDroppedWal = "dropped";
+
+/// The WAL queued on this node.
+struct WalQueue {
+  std::int64_t bytes = 0;
+  /// When archive_wal will start dropping WAL at the current growth rate, in seconds since 1970.
+  std::optional<std::int64_t> room_ends;
+  bool dropped = false;  ///< WAL has already been dropped
+};
+
+[[nodiscard]] WalQueue measure_queue(const Context& context);
+
+}  // namespace pgmahout::act

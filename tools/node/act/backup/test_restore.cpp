@@ -1,0 +1,211 @@
+#include "node/act/backup/test_restore.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <random>
+
+#include "decide/backup/backup_node.hpp"
+#include "decide/backup/due.hpp"
+#include "model/json.hpp"
+#include "model/moment.hpp"
+#include "node/act/backup/aside.hpp"
+#include "node/act/backup/make.hpp"
+#include "node/act/backup/note.hpp"
+#include "node/act/backup/private_server.hpp"
+#include "node/act/backup/repository.hpp"
+#include "node/act/poll_servers.hpp"
+#include "ports/agent/client.hpp"
+#include "ports/clock.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToAskPeer{10000};
+constexpr ports::Duration kToStopTried{120000};
+constexpr int kFirstWithAmcheck = 14;
+
+std::int64_t seconds_now(const Context& context) {
+  return std::chrono::system_clock::to_time_t(context.deadline.clock().wall_time());
+}
+
+model::Result<void> run_here(const Context& context, std::vector<std::string> argv) {
+  const ports::Target here{.node = context.self.name};
+  const ports::Command command{.argv = std::move(argv)};
+  const auto done =
+      ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
+  if (!done) return std::unexpected(done.error());
+  return {};
+}
+
+// On some systems the amcheck extension is in a separate package.
+bool can_check_tables(const Context& context, const Aside& aside) {
+  if (context.cluster.postgresql.version.major_number < kFirstWithAmcheck) return false;
+  const auto rows =
+      ports::query(context.sql, superuser_of(context, aside),
+                   {.text = "SELECT FROM pg_available_extensions WHERE name = 'amcheck'"},
+                   context.deadline.within(kToAskPeer));
+  return rows && !rows->rows.empty();
+}
+
+// Checks every table and index, then the page checksums, which needs the server stopped.
+model::Result<void> check_all(const Context& context, const Aside& aside) {
+  const auto& postgresql = context.cluster.postgresql;
+  const std::string& programs = context.layout.postgresql_bin;
+  if (can_check_tables(context, aside))
+    if (auto done = run_here(
+            context, {programs + "/pg_amcheck", "--all", "--install-missing",
+                      "--host=" + aside.directory, "--port=" + std::to_string(postgresql.port),
+                      "--username=" + postgresql.superuser, "--no-password"});
+        !done)
+      return done;
+  PrivateServer server(context, aside.directory);
+  if (auto done = server.stop(ports::StopMode::orderly, context.deadline.within(kToStopTried));
+      !done)
+    return done;
+  const auto control = context.server.control_data(context.deadline);
+  if (!control) return std::unexpected(control.error());
+  if (!control->checksums) return {};
+  return run_here(context, {programs + "/pg_checksums", "--check", "--pgdata=" + server.data()});
+}
+
+model::Result<void> try_some_moment(const Context& context, ports::Backups& backups,
+                                    AsideOrder& order) {
+  const auto there = survey_own(context, backups);
+  if (!there) return std::unexpected(there.error());
+  const auto try_moment = [&](std::int64_t moment) {
+    order.target = {model::RestoreTarget::By::time, model::moment_in_words(moment)};
+    return with_restored_data(context, backups, order, [&](const Aside& aside) {
+      order.on_step("checking every table, index and page");
+      const auto agrees = check_ledger(context, superuser_of(context, aside), moment);
+      return agrees ? check_all(context, aside) : agrees;
+    });
+  };
+  auto done =
+      try_moment(decide::moment_to_try(*there, seconds_now(context), std::random_device()()));
+  // A new tablespace is not a defect of the backups. Try just after the last backup instead.
+  if (!done && done.error().what == kNewTablespace)
+    return try_moment(decide::backups_on_history(there->backups, there->way).back().ended + 1);
+  return done;
+}
+
+// Another node may have run the last test restore.
+std::string last_trial_of_all(const Context& context) {
+  const auto own = noted_trial(context);
+  const auto others = ports::at_once(context.runner, peers(context), [&](const model::Node* node) {
+    agent::Client client(context.shell, {context.layout.libexec + "/node"});
+    const auto report = client.call(agent_of(context, *node), {{"operation", "status"}},
+                                    context.deadline.within(kToAskPeer));
+    if (!report || !report->contains("trial")) return std::string();
+    return model::field<std::string>((*report)["trial"], "at", "");
+  });
+  return std::max(own ? own->at : "",
+                  std::ranges::max(others.empty() ? std::vector{std::string()} : others));
+}
+
+bool trial_is_due(const Context& context) {
+  const auto last = model::parse_moment(last_trial_of_all(context));
+  return decide::is_due(context.cluster.backup.trial,
+                        last ? std::optional(local_minutes(*last)) : std::nullopt,
+                        local_minutes(seconds_now(context)));
+}
+
+constexpr ports::Duration kForLedger{30000};
+
+// An idle cluster gets no row, because each row would cost a WAL file. The commit is local: with
+// the standbys down, a synchronous commit would leave one hanging session a minute.
+constexpr const char* kEnterMoment = R"(DO $$ BEGIN
+  IF current_setting('transaction_read_only')::bool THEN RETURN; END IF;
+  SET LOCAL synchronous_commit = local;
+  SET LOCAL lock_timeout = '5s';
+  IF to_regclass('pgmahout_backup.ledger') IS NULL THEN
+    CREATE SCHEMA IF NOT EXISTS pgmahout_backup;
+    CREATE TABLE pgmahout_backup.ledger (txid bigint PRIMARY KEY, at timestamptz NOT NULL);
+  END IF;
+  IF EXISTS (SELECT FROM pgmahout_backup.ledger
+              WHERE txid = txid_snapshot_xmax(txid_current_snapshot()) - 1) THEN RETURN; END IF;
+  DELETE FROM pgmahout_backup.ledger WHERE at < now() - interval '{} days';
+  INSERT INTO pgmahout_backup.ledger VALUES (txid_current(), clock_timestamp())
+    ON CONFLICT DO NOTHING;
+END $$)";
+
+// Time of the last row up to `until`, in seconds since 1970; 0 if there is none.
+model::Result<std::int64_t> last_entry(const Context& context, const ports::SqlTarget& server,
+                                       const std::string& until) {
+  const auto deadline = context.deadline.within(kForLedger);
+  auto rows = ports::query(context.sql, server,
+                           {.text = "SELECT to_regclass('pgmahout_backup.ledger')"}, deadline);
+  if (rows && rows->rows.at(0).at(0))
+    rows = ports::query(context.sql, server,
+                        {.text = "SELECT floor(extract(epoch FROM max(at)))::bigint"
+                                 "  FROM pgmahout_backup.ledger WHERE at <= $1::timestamptz",
+                         .parameters = {until}},
+                        deadline);
+  if (!rows) return std::unexpected(rows.error());
+  return std::stoll(rows->rows.at(0).at(0).value_or("0"));
+}
+
+}  // namespace
+
+model::Result<model::TestRestoreNote> try_restore(
+    const Context& context, ports::Backups& backups, const model::Node& primary,
+    const std::function<void(const std::string&)>& on_step) {
+  const auto alone = take_scratch(context);
+  if (!alone) return std::unexpected(alone.error());
+  const auto begun = context.deadline.clock().now();
+  AsideOrder order{.primary = &primary, .on_step = on_step};
+  const auto done = try_some_moment(context, backups, order);
+  model::TestRestoreNote trial{.moment = order.target.text};
+  // Ctrl-C or a shutdown is not a failed test.
+  if (!done && context.deadline.stopped()) return std::unexpected(done.error());
+  if (!done) trial.wrong = done.error().what;
+  trial.seconds = static_cast<int>(
+      std::chrono::duration_cast<std::chrono::seconds>(context.deadline.clock().now() - begun)
+          .count());
+  trial.at = ports::timestamp(context.deadline.clock());
+  note_trial(context, trial);
+  return trial;
+}
+
+void make_due_trial(const Context& context, ports::Backups& backups) {
+  const auto pair = decide::choose_for_backup(poll_servers(context), context.cluster.replication);
+  if (!pair || pair->maker != context.self.name || !trial_is_due(context)) return;
+  const auto trial = try_restore(context, backups, *context.cluster.find(pair->primary),
+                                 [&](const std::string& step) { context.log.info("{}", step); });
+  if (!trial)
+    context.log.warn("the test restore did not run: {}", to_string(trial.error()));
+  else if (trial->wrong.empty())
+    context.log.info("the test restore to {} succeeded", trial->moment);
+  else
+    context.log.error("the test restore to {} failed: {}", trial->moment, trial->wrong);
+}
+
+model::Result<void> write_ledger(const Context& context) {
+  // The oldest backup can be up to a week older than keep_days.
+  const int days = context.cluster.backup.keep_days + 8;
+  const auto done =
+      ports::query(context.sql, local_superuser(context), {.text = fmt::format(kEnterMoment, days)},
+                   context.deadline.within(kForLedger));
+  if (!done) return std::unexpected(done.error());
+  return {};
+}
+
+model::Result<void> check_ledger(const Context& context, const ports::SqlTarget& restored,
+                                 std::int64_t moment) {
+  // A row commits slightly later than its timestamp.
+  constexpr std::int64_t kToCommit = 5;
+  const auto due =
+      last_entry(context, local_superuser(context), model::moment_in_words(moment - kToCommit));
+  if (!due) return std::unexpected(due.error());
+  const auto found = last_entry(context, restored, "infinity");
+  if (!found) return std::unexpected(found.error());
+  if (*due <= *found && *found <= moment) return {};
+  return std::unexpected(model::Error{
+      .what = *found > moment
+                  ? "the restored data hold a later commit, of " + model::moment_in_words(*found)
+                  : "the restored data lack the commit of " + model::moment_in_words(*due),
+      .node = context.self.name});
+}
+
+}  // namespace pgmahout::act

@@ -1,0 +1,24 @@
+#pragma once
+
+#include <string>
+
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// A value of a libpq connection string: in single quotes, quotes and backslashes escaped.
+[[nodiscard]] std::string conninfo_value(const std::string& text);
+
+/// The primary_conninfo for streaming from that primary. It uses a passfile, so it holds no secret.
+/// It sets application_name, which synchronous_standby_names must match, and keepalives, so that a
+/// vanished primary is noticed within seconds.
+[[nodiscard]] std::string primary_conninfo(const Context& context, const model::Node& primary);
+
+/// The same for another node's configuration; every node has the same passfile path.
+[[nodiscard]] std::string primary_conninfo_of(const Context& context, const model::Node& standby,
+                                              const model::Node& primary);
+
+/// The connection string for pg_rewind: superuser, passfile, no statement timeout.
+[[nodiscard]] std::string superuser_conninfo(const Context& context, const model::Node& primary);
+
+}  // namespace pgmahout::act

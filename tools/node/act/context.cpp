@@ -1,0 +1,65 @@
+#include "node/act/context.hpp"
+
+#include "ports/agent/client.hpp"
+
+namespace pgmahout::act {
+
+Context within(const Context& context, ports::Duration cap) {
+  Context part = context;
+  part.deadline = context.deadline.within(cap);
+  return part;
+}
+
+Context with_sql_port(const Context& context, ports::Sql& sql) {
+  return {.cluster = context.cluster,
+          .self = context.self,
+          .layout = context.layout,
+          .shell = context.shell,
+          .sql = sql,
+          .server = context.server,
+          .pgpool = context.pgpool,
+          .watchdog = context.watchdog,
+          .addresses = context.addresses,
+          .store = context.store,
+          .runner = context.runner,
+          .deadline = context.deadline,
+          .log = context.log,
+          .on_primary = context.on_primary,
+          .http = context.http};
+}
+
+ports::SqlTarget superuser_at(const Context& context, const model::Node& node) {
+  return {.node = node.name,
+          .host = node.address,
+          .port = context.cluster.postgresql.port,
+          .user = context.cluster.postgresql.superuser,
+          .passfile = passfile(context),
+          .authorities_file = authorities_file(context)};
+}
+
+ports::SqlTarget local_superuser(const Context& context) {
+  return {.node = context.self.name,
+          .host = context.layout.postgresql_socket,
+          .port = context.cluster.postgresql.port,
+          .user = context.cluster.postgresql.superuser,
+          .passfile = passfile(context)};
+}
+
+ports::Target agent_of(const Context& context, const model::Node& node) {
+  return agent::peer_target(context.layout, node);
+}
+
+std::vector<const model::Node*> peers(const Context& context) {
+  std::vector<const model::Node*> others;
+  for (const auto& node : context.cluster.nodes)
+    if (node.name != context.self.name) others.push_back(&node);
+  return others;
+}
+
+std::string passfile(const Context& context) { return context.layout.postgres_home + "/.pgpass"; }
+
+std::string authorities_file(const Context& context) {
+  return model::authorities_file(context.cluster, context.layout);
+}
+
+}  // namespace pgmahout::act

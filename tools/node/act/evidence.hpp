@@ -1,0 +1,20 @@
+#pragma once
+
+#include "model/node_evidence.hpp"
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// Collects diagnostic data of this node: disk space, log tails, how its units exited, and the
+/// server's WAL receiver and archiver state; with `files` also its configuration. Changes nothing.
+/// A part that is not available in time holds the error instead. Known secrets, and anything that
+/// looks like a secret, are removed from all text before it leaves the node.
+[[nodiscard]] model::NodeEvidence gather_evidence(const Context& context, bool files);
+
+/// Usage of the disks that hold the database and pgmahout's state.
+[[nodiscard]] std::vector<model::DiskSpace> disks_of(const Context& context);
+
+/// The passwords in the text of a .pgpass or .pcppass: the last fields, unescaped.
+[[nodiscard]] std::vector<model::Secret> passwords_in(const std::string& passfile);
+
+}  // namespace pgmahout::act

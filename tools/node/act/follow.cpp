@@ -1,0 +1,91 @@
+#include "node/act/follow.hpp"
+
+#include <algorithm>
+
+#include "model/json.hpp"
+#include "node/act/pcp.hpp"
+#include "node/act/repoint.hpp"
+#include "node/act/streaming.hpp"
+#include "node/observe/server.hpp"
+#include "ports/agent/client.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToBeReached{1000};
+constexpr ports::Duration kToRejoin{5000};
+constexpr ports::Duration kPrimaryQueryTimeout{3000};
+
+const model::Node* find(const Context& context, int id) {
+  const auto found = std::ranges::find(context.cluster.nodes, id, &model::Node::id);
+  return found == context.cluster.nodes.end() ? nullptr : &*found;
+}
+
+model::Result<nlohmann::json> ask_agent(const Context& context, const model::Node& node,
+                                        nlohmann::json request, const ports::Deadline& deadline) {
+  agent::Client client(context.shell, {context.layout.libexec + "/node"});
+  return client.call(agent_of(context, node), std::move(request), deadline);
+}
+
+model::Result<void> check_primary(const Context& context, const model::Node& primary) {
+  const auto state = observe::ask_server(context.sql, superuser_at(context, primary),
+                                         context.deadline.within(kPrimaryQueryTimeout));
+  if (!state) return std::unexpected(state.error());
+  if (!state->in_recovery) return {};
+  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                      .what = "the node to follow is in recovery",
+                                      .node = primary.name});
+}
+
+// Only quick cases are handled here. Pgpool-II holds a lock while the command runs, and a leader
+// that dies meanwhile leaves the other nodes locked forever (pool_acquire_follow_primary_lock).
+bool is_running_standby(const Context& context, const model::Node& node) {
+  const auto state = observe::ask_server(context.sql, superuser_at(context, node),
+                                         context.deadline.within(kToBeReached));
+  return state && state->in_recovery;
+}
+
+model::Result<void> let_it_follow(const Context& context, const model::Node& node,
+                                  const model::Node& primary) {
+  auto answer = ask_agent(context, node, {{"operation", "rejoin"}, {"primary", primary.name}},
+                          context.deadline.within(kToRejoin));
+  if (answer) {
+    context.log.info("node={} rejoined: {}", node.name, model::to_line(*answer));
+    return {};
+  }
+  auto& error = answer.error();
+  if (error.kind == model::ErrorKind::no_answer) error.kind = model::ErrorKind::incomplete;
+  error.what = "the node stays detached until its guard has repaired it: " + error.what;
+  return std::unexpected(error);
+}
+
+}  // namespace
+
+model::Result<void> follow_primary(const Context& context, const decide::PgpoolCall& call) {
+  const model::Node* node = find(context, call.node_id);
+  const model::Node* primary = find(context, call.new_main_id);
+  if (node == nullptr || primary == nullptr)
+    return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
+                                        .what = "Pgpool-II names a node that is not in the "
+                                                "cluster's description"});
+  if (auto checked = check_primary(context, *primary); !checked) return checked;
+  if (!is_running_standby(context, *node)) {
+    context.log.info("node={} is not a running standby: its guard will rejoin and attach it",
+                     node->name);
+    return {};
+  }
+  // Usually the failover has repointed it already.
+  if (!streams_to(context, *node, *primary)) {
+    if (auto slots = make_peer_slots(context, *primary); !slots)
+      context.log.warn("node={} slots: {}", primary->name, to_string(slots.error()));
+    if (auto done = let_it_follow(context, *node, *primary); !done) return done;
+    if (auto done = wait_until_streaming(context, *node, *primary); !done) return done;
+  }
+  context.log.info("node={} streams from {}", node->name, primary->name);
+  // Checked again before each attempt: after a crash or another failover, clients would read stale
+  // data.
+  return attach(context, *node, [&] { return streams_to(context, *node, *primary); });
+}
+
+}  // namespace pgmahout::act

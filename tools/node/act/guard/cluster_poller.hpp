@@ -1,0 +1,39 @@
+#pragma once
+
+#include <mutex>
+#include <optional>
+
+#include "model/node_state.hpp"
+#include "node/act/context.hpp"
+#include "ports/session_pool.hpp"
+
+namespace pgmahout::act {
+
+/// Polls the servers of all nodes on behalf of all tasks of a guard. A task that asks shortly after
+/// another gets the cached result.
+class ClusterPoller {
+ public:
+  struct Look {
+    model::Observation seen;
+    ports::TimePoint begun;
+  };
+
+  explicit ClusterPoller(const Context& context)
+      : sessions_(context.sql), asking_(with_sql_port(context, sessions_)) {}
+
+  /// Polls all servers now. Waits the full `patience` for a server that does not answer.
+  [[nodiscard]] Look anew(ports::Duration patience = ports::Duration{2000});
+  /// The last result if its poll began a moment ago; otherwise polls again.
+  [[nodiscard]] Look recent(ports::Duration patience = ports::Duration{2000});
+
+  /// A context for further queries over the same sessions.
+  [[nodiscard]] const Context& asking() const { return asking_; }
+
+ private:
+  ports::SessionPool sessions_;
+  const Context asking_;
+  std::mutex mutex_;
+  std::optional<Look> last_;
+};
+
+}  // namespace pgmahout::act

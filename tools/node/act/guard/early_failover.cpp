@@ -1,0 +1,67 @@
+#include "node/act/guard/early_failover.hpp"
+
+#include <algorithm>
+
+#include "decide/retry.hpp"
+#include "node/act/escalation.hpp"
+#include "node/act/failover/failover.hpp"
+#include "node/act/lost_hosts.hpp"
+#include "node/act/poll_servers.hpp"
+#include "node/act/watchdog.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToFailOver{60000};
+constexpr ports::Duration kToFindOut{1000};
+
+// A host counts as unreachable after the watchdog's deadtime, but the failover profile may tolerate
+// a longer pause.
+ports::Duration left_to_tolerate(const settings::Timers& timers) {
+  const ports::Duration tolerated = settings::tolerated_pause(timers);
+  return std::max(tolerated - timers.wd_heartbeat_deadtime + timers.wd_heartbeat_keepalive / 2,
+                  ports::Duration::zero());
+}
+
+}  // namespace
+
+EarlyFailover::EarlyFailover(const Context& context, const settings::Timers& timers)
+    : context_(context), patience_(left_to_tolerate(timers)) {}
+
+void EarlyFailover::look() {
+  const auto gone = lost_hosts(context_);
+  if (gone.empty()) {
+    next_.reset();
+    settled_.clear();
+  }
+  if (silent_.look(!gone.empty(), now()) < patience_ || gone.empty() || gone == settled_) return;
+  if (next_.is_due(now()) && is_next_leader(context_, gone) && is_leader_gone(gone))
+    replace_one_of(gone);
+}
+
+bool EarlyFailover::is_leader_gone(const std::set<int>& gone) const {
+  const auto watchdog = ask_watchdog(context_);
+  if (!watchdog) return false;
+  const auto* leader = leader_of(*watchdog, context_.cluster);
+  return leader == nullptr || gone.contains(leader->id);
+}
+
+void EarlyFailover::replace_one_of(const std::set<int>& gone) {
+  const auto seen = poll_servers(context_, kToFindOut, gone);
+  const bool nobody =
+      std::ranges::none_of(seen.nodes, [](const auto& node) { return node.accepts_writes(); });
+  if (!nobody) {
+    settled_ = gone;
+    return;
+  }
+  const auto call = decide::failover_to_retry({.seen = seen, .self = context_.self.id});
+  next_.failed(now());
+  if (!call || !gone.contains(call->node_id)) return;
+  context_.log.warn("{} and the watchdog leader are unreachable: this node starts the failover",
+                    context_.cluster.nodes.at(static_cast<std::size_t>(call->node_id)).name);
+  const auto done = automatic_failover(within(context_, kToFailOver), *call);
+  if (!done) context_.log.error("{}", to_string(done.error()));
+}
+
+}  // namespace pgmahout::act

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <set>
+
+#include "node/act/context.hpp"
+#include "node/act/guard/back_off.hpp"
+#include "node/act/stopwatch.hpp"
+#include "settings/timers.hpp"
+
+namespace pgmahout::act {
+
+/// Starts the failover early when the primary and the watchdog leader become unreachable together.
+/// The guard of the next leader does what its Pgpool-II would do after the election, which takes
+/// three times as long. It is the same failover with the same locks and proofs, so the second
+/// caller finds it done.
+class EarlyFailover {
+ public:
+  EarlyFailover(const Context& context, const settings::Timers& timers);
+
+  /// One poll. Blocks for the duration of a failover, if it starts one.
+  void look();
+
+ private:
+  [[nodiscard]] bool is_leader_gone(const std::set<int>& gone) const;
+  void replace_one_of(const std::set<int>& gone);
+  [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
+
+  const Context& context_;
+  ports::Duration patience_;  ///< from marking a host unreachable until a failover is due
+  Stopwatch silent_;
+  std::set<int> settled_;  ///< unreachable nodes that need no failover
+  BackOff next_{ports::Duration{1000}, ports::Duration{30000}};
+};
+
+}  // namespace pgmahout::act

@@ -1,0 +1,157 @@
+#include "node/act/guard/gate.hpp"
+
+#include <optional>
+
+#include "node/act/fence.hpp"
+#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/standby_limits.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/stopped_server.hpp"
+#include "node/decide/gate.hpp"
+#include "node/observe/server.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToSay{1500};
+constexpr ports::Duration kAskAgain{500};
+// Longer than a standby with complete WAL needs. Other standbys come up only beside a primary.
+constexpr ports::Duration kToStart{10000};
+
+bool is_starting(const model::NodeState& node) {
+  return !node.stopped && node.silence && observe::turns_away(*node.silence);
+}
+
+// Asks the server, and the agent if the server does not run. A server that starts between the two
+// questions answers neither, so it is asked again.
+model::NodeState ask_peer(const Context& context, const model::Node& node) {
+  const auto ask_server = [&] {
+    return observe::node_state(context.cluster, node,
+                               observe::ask_server(context.sql, superuser_at(context, node),
+                                                   context.deadline.within(kToSay)));
+  };
+  auto state = ask_server();
+  if (state.silence && observe::is_refused(*state.silence)) {
+    state.stopped = ask_stopped_server(context, node, 2 * kToSay);
+    if (state.stopped) return state;
+    state = ask_server();
+  }
+  if (state.silence && !is_starting(state))
+    state.stopped = ask_stopped_server(context, node, 2 * kToSay);
+  return state;
+}
+
+// A node may be promoted while the gate waits for the slowest answer. So the nodes that answered
+// are asked a second time.
+void ask_peers(const Context& context, decide::GateQuestion& question) {
+  const auto ask_all = [&](const std::vector<const model::Node*>& nodes) {
+    return ports::at_once(context.runner, nodes,
+                          [&](const model::Node* node) { return ask_peer(context, *node); });
+  };
+  std::vector<const model::Node*> answering;
+  for (const auto& peer : ask_all(peers(context)))
+    if (peer.server || peer.stopped || is_starting(peer))
+      answering.push_back(context.cluster.find(peer.name));
+  question.seen = {};
+  for (const auto& node : context.cluster.nodes)
+    question.seen.nodes.push_back({.name = node.name, .id = node.id});
+  question.starting.clear();
+  for (const auto& peer : ask_all(answering)) {
+    question.seen.nodes.at(static_cast<std::size_t>(peer.id)) = peer;
+    if (is_starting(peer)) question.starting = peer.name;
+  }
+}
+
+// Timeline 1 has no history file. A missing file means an unknown history.
+model::TimelineHistory read_history(const Context& context, model::Timeline timeline) {
+  const auto text = context.server.data_file("pg_wal/" + history_file_name(timeline));
+  const auto history = model::parse_history(timeline, text);
+  return history ? *history : model::TimelineHistory{.timeline = timeline};
+}
+
+// A server without a primary record and without standby.signal would come up as primary too. It is
+// new, or it died right after its promotion.
+model::Result<decide::GateQuestion> what_is_here(const Context& context,
+                                                 const model::ControlData& control) {
+  decide::GateQuestion question{.self = context.self.id,
+                                .replication = context.cluster.replication,
+                                .system_identifier = control.system_identifier};
+  const auto fence = read_fence(context);
+  if (!fence) return std::unexpected(fence.error());
+  question.released = *fence && (*fence)->released;
+  if (*fence && (*fence)->keeps_down()) question.fence = (*fence)->reason;
+  const auto record = read_primary_record(context);
+  if (!record) return std::unexpected(record.error());
+  const bool armed = *record && was_primary(**record, control, context.server.is_fresh_copy());
+  question.as_standby = context.server.has_standby_signal() && !armed;
+  question.has_led = armed;
+  question.history = read_history(
+      context, std::max(control.timeline(), armed ? (*record)->timeline : model::Timeline{}));
+  return question;
+}
+
+model::Error closed(const Context& context, const decide::GateDecision& decision) {
+  const bool waits = decision.action == decide::GateAction::wait;
+  return {.kind = waits ? model::ErrorKind::no_answer : model::ErrorKind::refused,
+          .what = "PostgreSQL may not start: " + decision.reason,
+          .node = context.self.name,
+          .hint = waits ? "it is tried again; bring another node back"
+                        : "the guard makes it a standby of the present primary; by hand: "
+                          "pgmahout clone " +
+                              context.self.name + " --replace"};
+}
+
+// A failover may fence this node while the gate asks the others. The fence writes its record and
+// then standby.signal. The gate removes the signal and then reads the record, so one of them holds.
+model::Result<void> open_gate(const Context& context, const decide::GateQuestion& question) {
+  const bool as_primary = !question.as_standby && context.server.has_standby_signal();
+  if (as_primary)
+    if (auto done = context.server.set_standby_signal(false); !done) return done;
+  const auto lifted = lift_answered_fence(context);
+  if (lifted && *lifted) return {};
+  if (as_primary)
+    if (auto done = context.server.set_standby_signal(true); !done) return done;
+  if (!lifted) return std::unexpected(lifted.error());
+  const auto fence = read_fence(context);
+  const std::string reason = fence && *fence ? ": " + (*fence)->reason : "";
+  return std::unexpected(
+      closed(context, {decide::GateAction::stay, "it was fenced meanwhile" + reason}));
+}
+
+model::Result<void> fence_for(const Context& context, const std::string& reason) {
+  const Journal journal(context, "gate");
+  journal.note({{"fenced", reason}});
+  const auto done =
+      fence(context, {.reason = reason, .operation = journal.id()}, ports::StopMode::immediate);
+  if (!done) return std::unexpected(done.error());
+  return {};
+}
+
+}  // namespace
+
+model::Result<void> pass_gate(const Context& context) {
+  const auto control = context.server.control_data(context.deadline);
+  if (!control) return std::unexpected(control.error());
+  auto question = what_is_here(context, *control);
+  if (!question) return std::unexpected(question.error());
+  decide::GateDecision decision;
+  const auto patience = context.deadline.within(kToStart);
+  const auto settled = [&] {
+    if (!question->fence && !question->as_standby) ask_peers(context, *question);
+    if (patience.over()) question->starting.clear();
+    decision = decide::decide_gate(*question);
+    context.log.info("gate: {}", decision.reason);
+    return decision.action != decide::GateAction::wait;
+  };
+  (void)ports::wait_until(settled, context.deadline, kAskAgain);
+  if (decision.action == decide::GateAction::open) {
+    keep_standby_limits(context, *control, question->as_standby);
+    return open_gate(context, *question);
+  }
+  if (decision.action == decide::GateAction::fence)
+    if (auto done = fence_for(context, decision.reason); !done) return done;
+  return std::unexpected(closed(context, decision));
+}
+
+}  // namespace pgmahout::act

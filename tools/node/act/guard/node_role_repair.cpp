@@ -1,0 +1,294 @@
+#include "node/act/guard/node_role_repair.hpp"
+
+#include <algorithm>
+
+#include "node/act/fence.hpp"
+#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/standby_limits.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/pcp.hpp"
+#include "node/act/rejoin/rejoin.hpp"
+#include "node/act/repoint.hpp"
+#include "node/act/synchronous.hpp"
+#include "node/act/watchdog.hpp"
+#include "node/observe/server.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+using decide::NamesAction;
+using decide::RepairAction;
+
+constexpr ports::Duration kForItsServer{10000};
+
+constexpr std::chrono::hours kLongestRejoin{24};
+// After a failover clients reconnect first: this host's Pgpool-II may be the one that serves them.
+constexpr ports::Duration kBeforeRejoining{2000};
+constexpr ports::Duration kToSetNames{5000};
+constexpr ports::Duration kBetweenNamesOfStandby{10000};
+constexpr ports::Duration kToAttach{6000};
+constexpr ports::Duration kToRestart{60000};
+constexpr ports::Duration kToFence{10000};
+constexpr ports::Duration kToAskItself{2000};
+constexpr ports::Duration kBetweenAskingService{5000};
+// How long the answer "running" stays valid for the same postmaster.
+constexpr ports::Duration kGoodOfService{30000};
+// A primary that Pgpool-II shows as down may be about to be replaced on purpose. This leaves time
+// for that.
+constexpr ports::Duration kBeforeAttaching{4000};
+// Shorter, because clients wait while a healthy primary is shown as down. A failover that replaces
+// it on purpose has fenced it by then.
+constexpr ports::Duration kBeforeAttachingPrimary{2000};
+constexpr ports::Duration kToCalmDown{30000};
+
+const model::Node* node_of(const model::Cluster& cluster, int id) {
+  const auto found = std::ranges::find(cluster.nodes, id, &model::Node::id);
+  return found == cluster.nodes.end() ? nullptr : &*found;
+}
+
+bool is_at_home(const decide::RepairDecision& decision) {
+  return decision.action == RepairAction::lead || decision.action == RepairAction::follow;
+}
+
+// A fence that cannot be read counts as one.
+void add_fence(const Context& context, decide::RepairQuestion& question) {
+  const auto fence = read_fence(context);
+  question.fenced = !fence || fence->has_value();
+  question.held = fence && *fence && (*fence)->held;
+}
+
+// Such a node rejoins without delay: the restored primary has no standby, and every commit waits
+// for the first.
+bool gave_way_to_restore(const Context& context) {
+  const auto fence = read_fence(context);
+  return fence && *fence && (*fence)->gives_way;
+}
+
+int streaming_nodes(const model::Cluster& cluster, const ports::Rows& rows) {
+  return static_cast<int>(std::ranges::count_if(rows.rows, [&](const ports::Row& row) {
+    return cluster.find(row.at(0).value_or("")) != nullptr;
+  }));
+}
+
+}  // namespace
+
+std::string UnheardNodeTracker::look(const model::Observation& seen, int self,
+                                     ports::TimePoint now) {
+  auto silent = observe::out_of_reach(seen);
+  const auto answered_for = all_hosts_answer_.look(silent.empty(), now);
+  if (!silent.empty() || answered_for >= kForItsServer) return silent;
+  const auto starting = std::ranges::find_if(
+      seen.nodes, [&](const model::NodeState& node) { return !node.server && node.id != self; });
+  return starting == seen.nodes.end() ? "" : starting->name;
+}
+
+void NodeRoleRepair::look() {
+  auto decision = decide_now();
+  // The answers of one round can be seconds apart. Ask again before fencing, or the real primary,
+  // which has the standbys and the rows, may be stopped.
+  if (decision.action == RepairAction::fence) decision = decide_now();
+  // Cancelled queries look like unreachable nodes.
+  if (context_.deadline.stopped()) return;
+  tell(decision);
+  const bool at_home = is_at_home(decision);
+  const auto settled = settled_.look(at_home, now());
+  if (at_home) see_to_names(decision.action == RepairAction::lead);
+  if (at_home) attach_self(settled, decision.primary);
+  if (decision.action == RepairAction::follow) {
+    drop_orphan_slots(settled);
+    release_limits(settled);
+  }
+  // Failures while there was no primary say nothing about the next primary.
+  if (decision.primary < 0) rejoin_.reset();
+  const model::Node* primary = node_of(context_.cluster, decision.primary);
+  if (decision.action == RepairAction::fence) fence_self(decision.reason);
+  const bool is_to_rejoin = decision.action == RepairAction::rejoin && primary != nullptr;
+  const auto astray = astray_beside_primary_.look(is_to_rejoin, now());
+  if (is_to_rejoin && (astray >= kBeforeRejoining || gave_way_to_restore(context_)))
+    rejoin(*primary, decision);
+  const bool leads = decision.primary == context_.self.id;
+  if (decision.action == RepairAction::restart && (leads || stays_in_recovery()))
+    restart(decision.reason);
+}
+
+decide::RepairDecision NodeRoleRepair::decide_now() {
+  decide::RepairQuestion question{.seen = around_.anew().seen,
+                                  .replication = context_.cluster.replication,
+                                  .self = context_.self.id};
+  add_fence(context_, question);
+  question.unheard = unheard_.look(question.seen, context_.self.id, now());
+  auto decision = decide::decide_repair(question);
+  const auto& self = question.seen.nodes.at(static_cast<std::size_t>(context_.self.id)).server;
+  question.led = self && has_led(context_, *self);
+  question.leaderless_ms = leaderless_.look(decision.primary < 0, now()).count();
+  look_at_service();
+  question.outside_ms = outside_.look(is_outside_, now()).count();
+  question.not_streaming_ms =
+      astray_.look(!is_at_home(decision) && decision.primary >= 0, now()).count();
+  return decide::decide_repair(question);
+}
+
+// After two simultaneous starts the server may run while its service counts as failed: systemd does
+// not adopt a process that it did not start.
+void NodeRoleRepair::look_at_service() {
+  const auto postmaster = context_.server.postmaster();
+  if (now() < next_look_at_service_ && postmaster == postmaster_) return;
+  postmaster_ = postmaster;
+  const auto state = context_.server.service_state(context_.deadline.within(kToAskItself));
+  is_outside_ = postmaster && state &&
+                (*state == model::ServiceState::failed || *state == model::ServiceState::stopped);
+  const bool is_good = postmaster && state == model::ServiceState::running;
+  next_look_at_service_ = now() + (is_good ? kGoodOfService : kBetweenAskingService);
+}
+
+void NodeRoleRepair::tell(const decide::RepairDecision& decision) {
+  if (decision.reason == told_) return;
+  told_ = decision.reason;
+  context_.log.info("{}", decision.reason);
+}
+
+// Also on a standby: its synchronous_standby_names takes effect at promotion.
+void NodeRoleRepair::see_to_names(bool leads) {
+  if (!leads && now() < next_look_at_names_) return;
+  next_look_at_names_ = now() + kBetweenNamesOfStandby;
+  const auto done = put_names_right(leads);
+  if (!done) context_.log.warn("synchronous names: {}", to_string(done.error()));
+}
+
+model::Result<decide::NamesQuestion> NodeRoleRepair::ask_names(bool leads) {
+  const Context bounded = within(around_.asking(), kToSetNames);
+  const auto server = bounded.sql.connect(local_superuser(bounded), bounded.deadline);
+  if (!server) return std::unexpected(server.error());
+  const auto names = (*server)->run({"SHOW synchronous_standby_names", {}}, bounded.deadline);
+  if (!names) return std::unexpected(names.error());
+  const auto streaming = (*server)->run(
+      {"SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'", {}},
+      bounded.deadline);
+  if (!streaming) return std::unexpected(streaming.error());
+  const std::string live = names->rows.at(0).at(0).value_or("");
+  decide::NamesQuestion question{
+      .replication = context_.cluster.replication,
+      .leads = leads,
+      .set = live == model::synchronous_names(context_.cluster, context_.self),
+      .empty = live.empty(),
+      .streaming = streaming_nodes(context_.cluster, *streaming)};
+  const bool is_short = leads && question.streaming < question.replication.confirmations;
+  question.short_of_standbys_ms = short_of_standbys_.look(is_short, now()).count();
+  return question;
+}
+
+model::Result<void> NodeRoleRepair::put_names_right(bool leads) {
+  const auto question = ask_names(leads);
+  if (!question) return std::unexpected(question.error());
+  const auto action = decide::decide_names(*question);
+  if (action == NamesAction::keep) return {};
+  const Context bounded = within(context_, kToSetNames);
+  const auto server = bounded.sql.connect(local_superuser(bounded), bounded.deadline);
+  if (!server) return std::unexpected(server.error());
+  const bool wait = action == NamesAction::set;
+  const auto done = wait ? set_synchronous_names(bounded, **server, context_.self)
+                         : clear_synchronous_names(bounded, **server);
+  if (!done) return done;
+  if (!leads) return {};
+  const char* event = wait ? "commits wait for standbys" : "commits wait for no standby any more";
+  context_.log.warn("{} ({} stream)", event, question->streaming);
+  const Journal journal(context_, "guard");
+  journal.note({{"synchronous", event}, {"streaming", question->streaming}});
+  return {};
+}
+
+// An immediate stop: whatever directly connected clients still write will be discarded.
+void NodeRoleRepair::fence_self(const std::string& reason) {
+  const Journal journal(context_, "guard");
+  journal.note({{"fenced", reason}});
+  const auto done = fence(within(context_, kToFence), {.reason = reason, .operation = ""},
+                          ports::StopMode::immediate);
+  if (!done) context_.log.error("not fenced yet: {}", to_string(done.error()));
+}
+
+void NodeRoleRepair::rejoin(const model::Node& primary, const decide::RepairDecision& decision) {
+  if (context_.cluster.rejoin == model::Rejoin::manual || !rejoin_.is_due(now())) return;
+  const Context patient = within(context_, kLongestRejoin);
+  const auto outcome =
+      rejoin::run(patient, {.primary = primary,
+                            .it_keeps_its_standbys = decision.it_keeps_its_standbys,
+                            .on_progress = [](const clone::Progress&) {}});
+  if (outcome) {
+    rejoin_.reset();
+    return;
+  }
+  context_.log.error("not a standby of {} yet, retrying in {} ms: {}", primary.name,
+                     rejoin_.failed(now()).count(), to_string(outcome.error()));
+}
+
+// Once a promotion has begun, no file shows it any more. But pg_wal_replay_resume(), otherwise a
+// no-op here, fails during a promotion (xlogfuncs.c). It also fails if the promotion has finished
+// since the last poll, when a restart would stop the new primary.
+bool NodeRoleRepair::stays_in_recovery() const {
+  return ports::query(context_.sql, local_superuser(context_),
+                      {"SELECT pg_wal_replay_resume()", {}}, context_.deadline.within(kToAskItself))
+      .has_value();
+}
+
+void NodeRoleRepair::restart(const std::string& reason) {
+  if (!restart_.is_due(now())) return;
+  context_.log.warn("{}: restarting the server", reason);
+  const Journal journal(context_, "guard");
+  journal.note({{"restarted", reason}});
+  const Context bounded = within(context_, kToRestart);
+  auto done = bounded.server.stop(ports::StopMode::orderly, bounded.deadline);
+  if (done) done = bounded.server.start(bounded.deadline);
+  const auto pause = restart_.failed(now());
+  if (!done)
+    context_.log.error("the server did not start, retrying in {} ms: {}", pause.count(),
+                       to_string(done.error()));
+}
+
+// A former standby of this node may still have held its slot when this node became a standby.
+void NodeRoleRepair::drop_orphan_slots(ports::Duration settled) {
+  if (settled < kBeforeAttaching) return slots_.reset();
+  if (!slots_.is_due(now())) return;
+  slots_.failed(now());
+  if (const auto done = drop_peer_slots(within(context_, kToSetNames)); !done)
+    context_.log.warn("cannot drop the slots of other nodes: {}", to_string(done.error()));
+}
+
+void NodeRoleRepair::release_limits(ports::Duration settled) {
+  if (settled < kBeforeAttaching) return;
+  if (const auto done = release_standby_limits(within(context_, kToSetNames)); !done)
+    context_.log.warn("cannot reset the limits taken over from the primary: {}",
+                      to_string(done.error()));
+}
+
+// The primary must be attached first. After each attach Pgpool-II searches for the primary; if that
+// is shown as down, the search lasts search_primary_node_timeout and blocks all other attaches.
+bool NodeRoleRepair::pgpool_calls_down(int primary) const {
+  const model::Node* node = node_of(context_.cluster, primary);
+  const auto belief = node == nullptr ? std::unexpected(model::Error{})
+                                      : ask_backend_view(within(context_, kToAttach), *node);
+  return belief && !belief->up;
+}
+
+void NodeRoleRepair::attach_self(ports::Duration settled, int primary) {
+  const bool leads = primary == context_.self.id;
+  const auto patience = leads ? kBeforeAttachingPrimary : kBeforeAttaching;
+  if (settled < patience) return left_out_.restart();
+  const Context bounded = within(context_, kToAttach);
+  const bool calm = settled > kToCalmDown && belief_.last() && belief_.last()->up;
+  const auto good_for = calm ? kStableCacheLifetime : ports::Duration{0};
+  const auto belief = belief_.get(context_.pgpool, now(), good_for,
+                                  [&] { return ask_backend_view(bounded, context_.self); });
+  if (!belief) return;
+  const auto left_out = left_out_.look(!belief->up, now());
+  if (belief->up) return attach_.reset();
+  if (leads && left_out < patience) return;
+  if (!attach_.is_due(now()) || !has_quorum(bounded)) return;
+  if (!leads && pgpool_calls_down(primary)) return;
+  const auto done = attach(within(context_, kToAttach), context_.self);
+  if (!done)
+    context_.log.warn("not attached, retrying in {} ms: {}", attach_.failed(now()).count(),
+                      to_string(done.error()));
+}
+
+}  // namespace pgmahout::act

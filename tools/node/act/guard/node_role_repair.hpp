@@ -1,0 +1,79 @@
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "model/node_state.hpp"
+#include "model/pgpool_view.hpp"
+#include "node/act/context.hpp"
+#include "node/act/guard/back_off.hpp"
+#include "node/act/guard/cached_answer.hpp"
+#include "node/act/guard/cluster_poller.hpp"
+#include "node/act/stopwatch.hpp"
+#include "node/decide/repair.hpp"
+#include "node/decide/synchronous_names.hpp"
+
+namespace pgmahout::act {
+
+/// Finds a node that may have confirmed commits unknown to all others: a node whose host is
+/// unreachable, or, for ten seconds after the hosts answer again, a node whose server is not up
+/// yet.
+class UnheardNodeTracker {
+ public:
+  /// Call at every poll. Returns the name of such a node other than `self`, or an empty string.
+  [[nodiscard]] std::string look(const model::Observation& seen, int self, ports::TimePoint now);
+
+ private:
+  Stopwatch all_hosts_answer_;
+};
+
+/// Brings this node into its proper role and keeps it there: fences, rejoins, restarts or attaches
+/// it.
+class NodeRoleRepair {
+ public:
+  NodeRoleRepair(const Context& context, ClusterPoller& around)
+      : context_(context), around_(around) {}
+
+  /// One poll and the resulting repair. A clone blocks until it is complete.
+  void look();
+
+ private:
+  [[nodiscard]] decide::RepairDecision decide_now();
+  void look_at_service();
+  void tell(const decide::RepairDecision& decision);
+  void see_to_names(bool leads);
+  [[nodiscard]] model::Result<decide::NamesQuestion> ask_names(bool leads);
+  [[nodiscard]] model::Result<void> put_names_right(bool leads);
+  void fence_self(const std::string& reason);
+  void rejoin(const model::Node& primary, const decide::RepairDecision& decision);
+  [[nodiscard]] bool stays_in_recovery() const;
+  void restart(const std::string& reason);
+  void attach_self(ports::Duration settled, int primary);
+  [[nodiscard]] bool pgpool_calls_down(int primary) const;
+  void drop_orphan_slots(ports::Duration settled);
+  void release_limits(ports::Duration settled);
+  [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
+
+  const Context& context_;
+  ClusterPoller& around_;
+  std::string told_;
+  Stopwatch astray_;
+  Stopwatch leaderless_;
+  Stopwatch outside_;
+  UnheardNodeTracker unheard_;
+  bool is_outside_ = false;
+  ports::TimePoint next_look_at_service_;
+  std::optional<int> postmaster_;  ///< at the last check of the service
+  Stopwatch settled_;
+  Stopwatch left_out_;  ///< shown as down by Pgpool-II although it is in its proper role
+  CachedPgpoolView<model::BackendView> belief_;
+  Stopwatch short_of_standbys_;
+  ports::TimePoint next_look_at_names_;
+  Stopwatch astray_beside_primary_;
+  BackOff rejoin_{ports::Duration{2000}, ports::Duration{60000}};
+  BackOff restart_{ports::Duration{10000}, ports::Duration{60000}};
+  BackOff slots_{ports::Duration{5000}, ports::Duration{60000}};
+  BackOff attach_{ports::Duration{2000}, ports::Duration{30000}};
+};
+
+}  // namespace pgmahout::act

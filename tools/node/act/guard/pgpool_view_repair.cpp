@@ -1,0 +1,44 @@
+#include "node/act/guard/pgpool_view_repair.hpp"
+
+#include <algorithm>
+
+#include "node/act/guard/pgpool_remedies.hpp"
+#include "node/act/pcp.hpp"
+#include "node/act/watchdog.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToAskBoth{6000};
+constexpr ports::Duration kGoodWhileAgreeing{120000};
+// Longer than a failover, after which the leader updates the other nodes.
+constexpr ports::Duration kBeforeStartingAnew{15000};
+
+}  // namespace
+
+void PgpoolViewRepair::look() {
+  if (now() < next_look_) return;
+  const bool disagrees = disagrees_with_leader();
+  if (!disagrees) next_look_ = now() + kGoodWhileAgreeing;
+  if (disagreeing_.look(disagrees, now()) < kBeforeStartingAnew) return;
+  disagreeing_.restart();
+  if (!restart_.is_due(now())) return;
+  if (kill_and_restart_pgpool(context_, "Pgpool-II's view of the nodes differs from the leader's"))
+    restart_.failed(now());
+}
+
+// No answer is not a disagreement: either Pgpool-II may be in the middle of a failover.
+bool PgpoolViewRepair::disagrees_with_leader() const {
+  const Context bounded = within(context_, kToAskBoth);
+  const auto watchdog = ask_watchdog(bounded);
+  if (!watchdog || watchdog->leader || !watchdog->quorum) return false;
+  const auto others = peers(bounded);
+  const auto leader = std::ranges::find(others, watchdog->leader_host, &model::Node::address);
+  if (leader == others.end()) return false;
+  const auto here = ask_pgpool_view(bounded);
+  const auto there = ask_pgpool_view_of(bounded, **leader);
+  return here && there && *here != *there;
+}
+
+}  // namespace pgmahout::act

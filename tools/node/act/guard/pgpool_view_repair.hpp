@@ -1,0 +1,28 @@
+#pragma once
+
+#include "node/act/context.hpp"
+#include "node/act/guard/back_off.hpp"
+#include "node/act/stopwatch.hpp"
+
+namespace pgmahout::act {
+
+/// Restarts a Pgpool-II whose view of the nodes keeps differing from the leader's. Pgpool-II copies
+/// the leader's view after a failover and when it joins, and this one has missed that. It is not
+/// the leader, so it holds no virtual IP.
+class PgpoolViewRepair {
+ public:
+  explicit PgpoolViewRepair(const Context& context) : context_(context) {}
+
+  void look();
+
+ private:
+  [[nodiscard]] bool disagrees_with_leader() const;
+  [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
+
+  const Context& context_;
+  Stopwatch disagreeing_;
+  ports::TimePoint next_look_;
+  BackOff restart_{ports::Duration{60000}, ports::Duration{600000}};
+};
+
+}  // namespace pgmahout::act

@@ -1,0 +1,30 @@
+#pragma once
+
+#include <vector>
+
+#include "model/way.hpp"
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// Tests continuously whether this node can reach every node by SSH and SQL, and records the
+/// results for its status report. A failover would find out too late that sshd rejects it.
+class ReachabilityWatch {
+ public:
+  explicit ReachabilityWatch(const Context& context) : context_(context) {}
+
+  /// Runs the tests that are due, with new logins over `shell`: one working node every 40 seconds,
+  /// and every failing route, less often if sshd rejected the login. A new failure counts only if
+  /// it persists a moment later.
+  void look(ports::Shell& shell) const;
+
+ private:
+  [[nodiscard]] std::vector<model::Way> try_all(ports::Shell& shell,
+                                                const std::vector<model::Way>& noted) const;
+  [[nodiscard]] bool has_turn(const model::Node& node) const;
+  [[nodiscard]] bool is_due(const model::Way* noted, const model::Node& node) const;
+
+  const Context& context_;
+};
+
+}  // namespace pgmahout::act

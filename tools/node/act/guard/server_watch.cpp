@@ -1,0 +1,217 @@
+#include "node/act/guard/server_watch.hpp"
+
+#include <algorithm>
+
+#include "model/heard.hpp"
+#include "model/stack.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/guard/primary_record.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/watchdog.hpp"
+#include "node/observe/server.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToAnswer{1000};
+constexpr ports::Duration kBetweenLogins{30000};
+// While the postmaster is frozen or waits for a disk.
+constexpr ports::Duration kBetweenLoginsInVain{1000};
+// Shorter than the standby's note of its last contact stays valid (model::silence_by).
+constexpr ports::Duration kRestOfStandby{900};
+// A standby reports its position every second (wal_receiver_status_interval).
+constexpr ports::Duration kHeard{2000};
+// A standby reconnects every second (wal_retrieve_retry_interval), but its host may still be
+// booting.
+constexpr ports::Duration kToBeFound{15000};
+
+ports::Duration since(ports::TimePoint then, ports::TimePoint now) {
+  return std::chrono::duration_cast<ports::Duration>(now - then);
+}
+
+}  // namespace
+
+/// The server's answer. It has no state if the server answered with an error.
+struct ServerWatch::Answer {
+  std::optional<model::ServerState> state;
+  std::map<std::string, std::string> replies;  ///< of its standbys
+  bool commits_alone = true;                   ///< it waits for no standby
+};
+
+ServerWatch::ServerWatch(const Context& context, const settings::Timers& timers,
+                         LastObservation& last_look, HasQuorum quorum)
+    : context_(context),
+      last_look_(last_look),
+      has_quorum_(std::move(quorum)),
+      has_own_gate_(!model::traits_of(context.cluster).runs_server),
+      sessions_(context.sql),
+      patience_{.silence_ms = ports::Duration(settings::tolerated_pause(timers)).count(),
+                .isolation_ms = timers.fence_after.count(),
+                .to_be_found_ms = (timers.fence_after + kToBeFound).count()},
+      stop_bound_(timers.stop_bound) {
+  forget();
+  // If the server hangs when the guard starts, only the record can tell whether it is primary.
+  const auto control = context.server.postmaster()
+                           ? context.server.control_data(context.deadline.within(kToAnswer))
+                           : std::unexpected(model::Error{});
+  was_primary_ = control && is_noted_as_primary(context, *control);
+}
+
+void ServerWatch::forget() {
+  answered_ = safe_ = now();
+  was_primary_ = is_accepted_ = receives_ = false;
+  replies_.clear();
+}
+
+void ServerWatch::look() {
+  const auto postmaster = context_.server.postmaster();
+  if (!postmaster) {
+    is_found_ = false;
+    return forget();
+  }
+  postmaster_ = *postmaster;
+  if (is_at_rest()) return;
+  const Context bounded = within(context_, kToAnswer);
+  if (const auto answer = ask(bounded)) take_in(bounded, *answer);
+  if (!was_primary_) return;
+  if (!decide::may_be_replaced(contact(bounded), context_.cluster.replication)) safe_ = now();
+  act_on(decide::decide_vital(signs(), patience_));
+}
+
+// A streaming standby is polled less often: nothing changes until it loses its primary or is
+// promoted.
+bool ServerWatch::is_at_rest() const {
+  return receives_ && since(answered_, now()) < kRestOfStandby &&
+         context_.server.has_standby_signal();
+}
+
+// An open session keeps working when the postmaster hangs, so a new login is needed. Each costs the
+// server a process, so it happens only periodically, promptly when the kernel shows the postmaster
+// as blocked, and at every poll while logins fail. "Starting up" and "too many clients" count as
+// signs of life.
+std::optional<ServerWatch::Answer> ServerWatch::ask(const Context& bounded) {
+  Answer answer;
+  const auto pause = context_.server.is_held() ? kBetweenLoginsInVain : kBetweenLogins;
+  if (since(last_login_, now()) >= pause) {
+    sessions_.end();
+    last_login_ = now();
+  }
+  const auto session = sessions_.connect(local_superuser(bounded), bounded.deadline);
+  const auto unless_silent = [&](const model::Error& error) {
+    return error.kind == model::ErrorKind::no_answer ? std::nullopt : std::optional(answer);
+  };
+  if (!session) return unless_silent(session.error());
+  const auto state = observe::ask_server(**session, bounded.deadline);
+  if (!state) return unless_silent(state.error());
+  if (state->in_recovery) return Answer{.state = *state, .replies = {}};
+  const auto rows = (*session)->run({"SELECT application_name, reply_time::text"
+                                     "  FROM pg_stat_replication WHERE state = 'streaming'",
+                                     {}},
+                                    bounded.deadline);
+  const auto names = (*session)->run({"SHOW synchronous_standby_names", {}}, bounded.deadline);
+  if (!rows) return unless_silent(rows.error());
+  if (!names) return unless_silent(names.error());
+  answer.state = *state;
+  answer.commits_alone = names->rows.at(0).at(0).value_or("").empty();
+  for (const auto& row : rows->rows)
+    answer.replies[row.at(0).value_or("")] = row.at(1).value_or("");
+  return answer;
+}
+
+void ServerWatch::take_in(const Context& bounded, const Answer& answer) {
+  answered_ = now();
+  if (!answer.state) return;
+  const auto& state = *answer.state;
+  if (was_primary_ == state.in_recovery) safe_ = now();
+  was_primary_ = !state.in_recovery;
+  receives_ = state.in_recovery && state.receiving;
+  if (!was_primary_) {
+    is_accepted_ = false;
+    note_heard(state);
+    return last_look_.set(
+        {.postmaster = postmaster_,
+         .behind = static_cast<std::int64_t>(state.position().lsn.bytes - state.replay.bytes),
+         .without_primary_ms = (context_.deadline.clock().uptime() - heard_).count(),
+         .when = answered_});
+  }
+  hear(answer);
+  // A primary stays accepted when it loses its standbys: its commits then wait, and so may its
+  // clients.
+  is_accepted_ = is_accepted_ || state.elected || answer.commits_alone ||
+                 standbys_heard() >= context_.cluster.replication.confirmations;
+  last_look_.set({.postmaster = postmaster_,
+                  .is_primary = true,
+                  .standbys_heard = standbys_heard(),
+                  .is_accepted = is_accepted_,
+                  .when = answered_});
+  if (!has_own_gate_) return;
+  const auto armed = arm_primary(bounded, {state.system_identifier, state.timeline});
+  if (!armed)
+    context_.log.error("cannot record this node as primary: {}", to_string(armed.error()));
+}
+
+// The time never moves backwards: a clock adjustment makes the last message look older than it is.
+void ServerWatch::note_heard(const model::ServerState& standby) {
+  const auto uptime = context_.deadline.clock().uptime();
+  if (standby.heard_ms_ago)
+    heard_ = std::max(heard_, uptime - ports::Duration{*standby.heard_ms_ago});
+  const model::Heard heard{.written = uptime.count(),
+                           .last = heard_.count(),
+                           .receiving = standby.heard_ms_ago.has_value()};
+  const auto done = context_.server.leave_note(model::kHeardRecord, to_text(heard));
+  if (!done) context_.log.debug("{}", to_string(done.error()));
+}
+
+void ServerWatch::hear(const Answer& answer) {
+  is_found_ = is_found_ || answer.commits_alone || !answer.replies.empty();
+  std::erase_if(replies_, [&](const auto& old) { return !answer.replies.contains(old.first); });
+  for (const auto& [name, time] : answer.replies) {
+    auto& reply = replies_[name];
+    if (reply.time != time) reply = {time, now()};
+  }
+}
+
+int ServerWatch::standbys_heard() const {
+  return static_cast<int>(std::ranges::count_if(peers(context_), [&](const model::Node* node) {
+    const auto reply = replies_.find(node->name);
+    return reply != replies_.end() && since(reply->second.heard, now()) < kHeard;
+  }));
+}
+
+// Asks the watchdog only if the standbys' replies do not suffice, because that costs a process each
+// time.
+decide::Contact ServerWatch::contact(const Context& bounded) const {
+  decide::Contact contact{.standbys_heard = standbys_heard(),
+                          .other_nodes = static_cast<int>(peers(bounded).size())};
+  if (!decide::standbys_suffice(contact, context_.cluster.replication))
+    contact.quorum = has_quorum_(within(context_, kToAnswer));
+  return contact;
+}
+
+decide::VitalSigns ServerWatch::signs() const {
+  return {.silent_ms = since(answered_, now()).count(),
+          .isolated_ms = since(safe_, now()).count(),
+          .was_primary = was_primary_,
+          .found = is_found_};
+}
+
+void ServerWatch::act_on(const decide::VitalDecision& decision) {
+  if (decision.action == decide::VitalAction::nothing) return;
+  const Context bounded = within(context_, stop_bound_);
+  const Journal journal(context_, "guard");
+  context_.log.error("{}: stopping the server immediately", decision.reason);
+  model::Result<void> done;
+  if (decision.action == decide::VitalAction::end || !has_own_gate_) {
+    done = bounded.server.stop(ports::StopMode::immediate, bounded.deadline);
+  } else {
+    const auto fenced =
+        fence(bounded, {.reason = decision.reason, .operation = journal.id(), .isolated = true},
+              ports::StopMode::immediate);
+    if (!fenced) done = std::unexpected(fenced.error());
+  }
+  if (!done) context_.log.critical("the server may still be running: {}", to_string(done.error()));
+  journal.note({{"stopped", decision.reason}, {"done", done.has_value()}});
+}
+
+}  // namespace pgmahout::act

@@ -1,0 +1,69 @@
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+
+#include "model/node_state.hpp"
+#include "node/act/context.hpp"
+#include "node/act/guard/last_observation.hpp"
+#include "node/act/watchdog.hpp"
+#include "node/decide/isolation.hpp"
+#include "ports/session_pool.hpp"
+#include "settings/timers.hpp"
+
+namespace pgmahout::act {
+
+/// Watches the running local server and records when it is primary. Stops a primary that is cut off
+/// and may be replaced, or whose postmaster is alive but does not answer.
+class ServerWatch {
+ public:
+  /// Whether the cluster manager still backs this node.
+  using HasQuorum = std::function<bool(const Context&)>;
+
+  ServerWatch(const Context& context, const settings::Timers& timers, LastObservation& last_look,
+              HasQuorum quorum = has_quorum);
+
+  /// One poll. Takes a second at most, unless it stops the server.
+  void look();
+
+ private:
+  struct Answer;
+  void forget();
+  [[nodiscard]] bool is_at_rest() const;
+  [[nodiscard]] std::optional<Answer> ask(const Context& bounded);
+  void take_in(const Context& bounded, const Answer& answer);
+  void hear(const Answer& answer);
+  void note_heard(const model::ServerState& standby);
+  [[nodiscard]] int standbys_heard() const;
+  [[nodiscard]] decide::Contact contact(const Context& bounded) const;
+  [[nodiscard]] decide::VitalSigns signs() const;
+  void act_on(const decide::VitalDecision& decision);
+  [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
+
+  struct Reply {
+    std::string time;  ///< by the standby's clock; only a change matters
+    ports::TimePoint heard;
+  };
+
+  const Context& context_;
+  LastObservation& last_look_;
+  HasQuorum has_quorum_;
+  /// False: the manager decides how a stopped server starts, and needs no record.
+  bool has_own_gate_;
+  ports::SessionPool sessions_;
+  ports::TimePoint last_login_;
+  decide::Patience patience_;
+  ports::Duration stop_bound_;
+  ports::TimePoint answered_;
+  ports::TimePoint safe_;
+  bool was_primary_ = false;
+  bool is_accepted_ = false;  ///< as published in the last observation
+  bool receives_ = false;     ///< it is a standby that receives WAL
+  int postmaster_ = 0;
+  bool is_found_ = true;  ///< a standby has connected since the start, or the start was not seen
+  std::map<std::string, Reply> replies_;
+  ports::Duration heard_{0};  ///< uptime at which, as a standby, it last heard its primary
+};
+
+}  // namespace pgmahout::act

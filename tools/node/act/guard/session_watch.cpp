@@ -1,0 +1,92 @@
+#include "node/act/guard/session_watch.hpp"
+
+#include "decide/present_primary.hpp"
+#include "node/act/guard/pgpool_remedies.hpp"
+#include "node/act/pcp.hpp"
+#include "node/act/poll_servers.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToOpen{4000};
+constexpr ports::Duration kToAskIt{6000};
+// A running failover may fix the count by itself.
+constexpr ports::Duration kBeforeCounting{3000};
+constexpr ports::Duration kWhileCalm{120000};
+constexpr ports::Duration kSinceLastChange{60000};
+// During a failover Pgpool-II does not replace children that exit.
+constexpr ports::Duration kToEndFailover{1000};
+
+ports::SqlTarget through_pgpool(const Context& context) {
+  const auto& pgpool = context.cluster.pgpool;
+  auto target = local_superuser(context);
+  target.host = kHere;
+  target.port = pgpool.port;
+  target.user = pgpool.user;
+  return target;
+}
+
+}  // namespace
+
+void SessionWatch::look() {
+  const bool calm = is_calm();
+  if (calm && now() < next_look_) return;
+  const bool wrong = miscounts();
+  next_look_ = wrong ? now() : now() + kWhileCalm;
+  const auto since = miscounting_.look(wrong, now());
+  if (!wrong) {
+    next_.reset();
+    was_told_ = false;
+  }
+  if (!wrong || since < kBeforeCounting || !next_.is_due(now())) return;
+  next_.failed(now());
+  count_anew();
+}
+
+// Test sessions are rare while the cluster is stable, since each costs every server a process. A
+// miscount happens only when a node is attached or detached, or returns while shown as down.
+bool SessionWatch::is_calm() {
+  const auto nodes = context_.pgpool.noted_nodes();
+  if (!nodes) return false;
+  if (nodes->age > kToEndFailover) wake_idle_ones(nodes->when);
+  return nodes->all_up && nodes->age > kSinceLastChange;
+}
+
+// On every attach or detach Pgpool-II flags its idle children to restart "when it is convenient",
+// which they notice only with their next session. A failover replaces them, and the replacements
+// still obey the flag: they exit immediately, and clients wait a second or more for new ones. So
+// the idle children are woken now, half at a time.
+void SessionWatch::wake_idle_ones(std::filesystem::file_time_type changed) {
+  if (changed != last_change_) {
+    last_change_ = changed;
+    halves_to_wake_ = 3;
+  }
+  if (halves_to_wake_ > 0 && context_.pgpool.wake_idle_half() > 0) --halves_to_wake_;
+}
+
+// Only this error counts: the repair would not help against others, such as a wrong password.
+bool SessionWatch::miscounts() const {
+  const auto done = ports::query(context_.sql, through_pgpool(context_), {"SELECT 1", {}},
+                                 context_.deadline.within(kToOpen));
+  return !done && done.error().what.contains("unable to read message kind");
+}
+
+void SessionWatch::count_anew() {
+  const auto seen = poll_servers(context_);
+  const auto* primary = decide::present_primary(seen, context_.cluster.replication);
+  const auto beliefs = ask_pgpool_view(within(context_, kToAskIt));
+  if (primary == nullptr || !beliefs) return;
+  if (was_told_) {
+    (void)kill_and_restart_pgpool(context_,
+                                  "Pgpool-II terminates every session, and attaching did not help");
+    return;
+  }
+  was_told_ = true;
+  context_.log.error(
+      "Pgpool-II terminates every session because it has miscounted its nodes: reattaching a "
+      "standby to make it recount");
+  force_pgpool_rescan(context_, primary->id, *beliefs);
+}
+
+}  // namespace pgmahout::act

@@ -1,0 +1,57 @@
+#include "node/act/guard/vip_watch.hpp"
+
+#include "node/act/vip.hpp"
+#include "node/act/watchdog.hpp"
+#include "node/decide/vip.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToAskWatchdog{1000};
+constexpr ports::Duration kToChange{3000};
+// After 1, 3, 7 and 15 seconds. A host that misses all of these is not on the network.
+constexpr int kAnnouncements = 4;
+constexpr ports::Duration kFirstPause{1000};
+
+}  // namespace
+
+void VipWatch::look() {
+  const bool here = vip_is_here(context_);
+  auto question = ask(here);
+  const bool left_behind = decide::vip_was_left_behind(question);
+  question.ms = left_behind_.look(left_behind, now()).count();
+  if (decide::vip_is_taken_away(question)) {
+    context_.log.error("{} is on this node, but no watchdog leads here: removing it",
+                       context_.cluster.vip);
+    const auto dropped = drop_vip(within(context_, kToChange));
+    if (!dropped) context_.log.error("{}", to_string(dropped.error()));
+    left_behind_.restart();
+  }
+  if (here && !was_here_) {
+    announcements_ = kAnnouncements;
+    next_ = now() + kFirstPause;
+  }
+  was_here_ = here;
+  // Never announce an address that was left behind: all clients would send to the wrong host.
+  if (here && !left_behind && announcements_ > 0 && now() >= next_) announce_again();
+}
+
+decide::VipQuestion VipWatch::ask(bool here) const {
+  if (!here) return {};
+  const auto watchdog = ask_watchdog(within(context_, kToAskWatchdog));
+  return {.here = true,
+          .pgpool_runs = context_.pgpool.runs(),
+          .leads = watchdog ? std::optional(watchdog->leader) : std::nullopt,
+          .is_led = !watchdog || leader_of(*watchdog, context_.cluster) != nullptr};
+}
+
+void VipWatch::announce_again() {
+  const auto pause = kFirstPause * (2 << (kAnnouncements - announcements_));
+  --announcements_;
+  const auto done = announce_vip(within(context_, kToChange));
+  if (!done) context_.log.warn("{}", to_string(done.error()));
+  next_ = now() + pause;
+}
+
+}  // namespace pgmahout::act

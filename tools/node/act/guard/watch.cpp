@@ -1,0 +1,61 @@
+#include "node/act/guard/watch.hpp"
+
+#include "node/act/guard/crash_watch.hpp"
+#include "node/act/guard/early_vip_takeover.hpp"
+#include "node/act/guard/host_watch.hpp"
+#include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/guard/server_watch.hpp"
+#include "node/act/guard/vip_watch.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kLookForLife{50};
+constexpr ports::Duration kLookForContact{250};
+constexpr ports::Duration kLookForVip{1000};
+constexpr ports::Duration kCallOthers{150};
+
+// Before 4.2 each watchdog numbers the nodes in its own order, unknown to other programs.
+bool numbers_nodes(const model::Cluster& cluster) {
+  return cluster.pgpool.version >= model::Version{4, 2, 0};
+}
+
+void watch_others(const Context& context, const settings::Timers& timers, ports::Echo& echo) {
+  struct {
+    HostWatch host_watch;
+    EarlyVipTakeover heir;
+    LostHostDetacher hand_over;
+    ports::Duration tolerated;
+    void look() {
+      host_watch.look();
+      heir.look(host_watch.silent_for(ports::Duration{0}));
+      hand_over.look(host_watch.silent_for(tolerated));
+    }
+  } others{.host_watch = HostWatch(context, timers, echo),
+           .heir = EarlyVipTakeover(context),
+           .hand_over = LostHostDetacher(context),
+           .tolerated = settings::tolerated_pause(timers)};
+  poll_until_stopped(others, context.deadline, kCallOthers);
+}
+
+}  // namespace
+
+// One thread per task: a query to a hung server must not delay noticing its exit.
+model::Result<void> watch(const Context& context, ports::Echo& echo, LastObservation& last_look) {
+  const auto timers = settings::effective_timers(context.cluster);
+  if (!timers) return std::unexpected(timers.error());
+  CrashWatch crash_watch(context, last_look);
+  ServerWatch vital(context, *timers, last_look);
+  VipWatch vip(context);
+  context.log.info("watching {}", context.layout.postgresql_service);
+  context.runner.run({[&] { poll_until_stopped(crash_watch, context.deadline, kLookForLife); },
+                      [&] { poll_until_stopped(vital, context.deadline, kLookForContact); },
+                      [&] { poll_until_stopped(vip, context.deadline, kLookForVip); },
+                      [&] {
+                        if (numbers_nodes(context.cluster)) watch_others(context, *timers, echo);
+                      }});
+  return {};
+}
+
+}  // namespace pgmahout::act

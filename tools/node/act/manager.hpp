@@ -1,0 +1,50 @@
+#pragma once
+
+#include "model/inspection.hpp"
+#include "model/pgpool_view.hpp"
+#include "node/act/context.hpp"
+#include "node/act/failover/failover.hpp"
+#include "node/act/guard/heal.hpp"
+#include "node/act/guard/last_observation.hpp"
+#include "node/act/switchover.hpp"
+#include "ports/echo.hpp"
+
+namespace pgmahout::act {
+
+/// The interface of common code to this node's cluster manager. Each stack provides one.
+struct Manager {
+  using Done = model::Result<void>;
+
+  /// The gate: called by the server's unit before it starts.
+  Done (*pass_gate)(const Context&);
+  /// The services pgmahout-guard and pgmahout-heal.
+  Done (*watch)(const Context&, ports::Echo&, LastObservation&);
+  Done (*heal)(const Context&, const NewShell&);
+  /// Whether there is a quorum, and which node leads it.
+  model::Result<model::WatchdogView> (*leadership)(const Context&);
+  /// The manager's view of which nodes are up and which is primary.
+  model::Result<model::BackendViews> (*members)(const Context&);
+  /// Replaces a healthy primary with `to` (null: the best standby). Runs on the leader.
+  Done (*hand_over)(const Context&, const model::Node& from, const model::Node* to, const OnStep&);
+  model::Result<ByHandOutcome> (*fail_over)(const Context&, const ByHand&);
+  /// Returns once the manager uses that node again.
+  Done (*attach)(const Context&, const model::Node&);
+  /// Pauses or resumes the manager itself, in addition to the node's own pause record.
+  Done (*set_paused)(const Context&, bool);
+  /// Called before a restore promotes older data, while the manager is paused and all servers are
+  /// down.
+  Done (*forget_leaders)(const Context&);
+  /// Makes the manager reload its configuration.
+  Done (*reload)(const Context&);
+  /// Adds the manager's state to a node's inspection for verify.
+  void (*inspect)(const Context&, model::NodeInspection&);
+};
+
+[[nodiscard]] const Manager& pgpool_manager();
+[[nodiscard]] const Manager& patroni_manager();
+
+[[nodiscard]] inline const Manager& manager_of(const Context& context) {
+  return context.cluster.stack == model::Stack::patroni ? patroni_manager() : pgpool_manager();
+}
+
+}  // namespace pgmahout::act

@@ -1,0 +1,86 @@
+#include "node/act/metrics_source.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "decide/status/status.hpp"
+#include "node/act/evidence.hpp"
+#include "node/act/manager.hpp"
+#include "node/act/report_self.hpp"
+#include "node/decide/failover_now.hpp"
+#include "node/observe/vitals.hpp"
+#include "observe/report_json.hpp"
+#include "ports/agent/client.hpp"
+#include "settings/derived.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kBetweenReports{15000};
+constexpr ports::Duration kForOwnNode{2000};
+constexpr ports::Duration kForAllNodes{5000};
+
+bool is_running(const model::NodeReport& report, const std::string& name) {
+  const auto found = std::ranges::find(report.units, name, &model::UnitState::name);
+  return found != report.units.end() && found->active == "active";
+}
+
+model::Result<model::NodeReport> ask_report(const Context& context, const model::Node& node) {
+  if (node.id == context.self.id) return report_self(context);
+  agent::Client client(context.shell, {context.layout.libexec + "/node"});
+  const auto answer =
+      client.call(agent_of(context, node), {{"operation", "status"}}, context.deadline);
+  if (!answer) return std::unexpected(answer.error());
+  return observe::report_from_json(*answer);
+}
+
+}  // namespace
+
+void MetricsSource::refresh(const Context& context) {
+  const auto now = context.deadline.clock().now();
+  if (reported_ && now - *reported_ < kBetweenReports) return renew_report(context, report_);
+  // Log in again: an open session keeps working when the server rejects new connections.
+  sessions_.end();
+  report_ = report_own_side(context);
+  reported_ = now;
+}
+
+model::NodeMetrics MetricsSource::gather() {
+  const Context context = within(asking_, kForOwnNode);
+  refresh(context);
+  const auto& [cluster, layout] = std::tie(context.cluster, context.layout);
+  const bool confirms = cluster.replication.synchronous != model::Synchronous::off;
+  model::NodeMetrics told{.cluster = cluster.name,
+                          .node = context.self.name,
+                          .report = report_,
+                          .guarded = is_running(report_, layout.guard_service) &&
+                                     is_running(report_, layout.heal_service),
+                          .synchronous_needed = confirms ? cluster.replication.confirmations : 0,
+                          .pool_size = settings::pool_size(cluster),
+                          .disks = disks_of(context)};
+  if (report_.server) {
+    told.vitals = observe::ask_vitals(context.sql, local_superuser(context), context.deadline);
+    if (!report_.server->state.in_recovery)
+      told.failover = decide::failover_now(cluster, *report_.server);
+  }
+  const std::lock_guard lock(mutex_);
+  told.all = all_;
+  return told;
+}
+
+void MetricsSource::look_at_all() {
+  const Context context = within(asking_, kForAllNodes);
+  const auto watchdog = manager_of(context).leadership(context);
+  std::optional<model::ClusterStatus> status;
+  if (watchdog && watchdog->leader) {
+    const model::Reports reports{
+        ports::at_once(context.runner, context.cluster.nodes,
+                       [&](const model::Node& node) { return ask_report(context, node); })};
+    status = decide::judge_status(context.cluster, reports);
+  }
+  const std::lock_guard lock(mutex_);
+  all_ = std::move(status);
+}
+
+}  // namespace pgmahout::act

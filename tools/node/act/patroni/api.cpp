@@ -1,0 +1,192 @@
+#include "node/act/patroni/api.hpp"
+
+#include <openssl/evp.h>
+
+#include <charconv>
+
+#include "model/json.hpp"
+#include "model/stack.hpp"
+#include "render/patroni.hpp"
+#include "render/subject.hpp"
+
+namespace pgmahout::act::patroni {
+
+namespace {
+
+using nlohmann::json;
+
+constexpr ports::Duration kForOneMember{700};
+
+// libcrypto's base64 encoder and decoder share this signature, and pad their output with zeros.
+std::string recoded(const std::string& text,
+                    int (*code)(unsigned char*, const unsigned char*, int)) {
+  std::string result(2 * text.size() + 4, '\0');
+  code(reinterpret_cast<unsigned char*>(result.data()),
+       reinterpret_cast<const unsigned char*>(text.data()), static_cast<int>(text.size()));
+  return result.substr(0, result.find('\0'));
+}
+
+std::string path_of(const Context& context, const std::string& name) {
+  return recoded(render::kEtcdNamespace + context.cluster.name + "/" + name, EVP_EncodeBlock);
+}
+
+std::string url_of(const model::Node& node, std::uint16_t port, const std::string& path) {
+  return "https://" + render::place(node.address, port) + path;
+}
+
+// Patroni describes a server that is down with the status 503, so that counts as an answer.
+model::Result<json> exchange_json(const Context& context, const ports::HttpRequest& request) {
+  constexpr long kFirstFailure = 300;
+  const auto answer = context.http->send(request, context.deadline);
+  if (!answer) return std::unexpected(answer.error());
+  auto document = model::parse_json(answer->body);
+  if (answer->status < kFirstFailure || document.contains("patroni"))
+    return document.is_discarded() ? json(answer->body) : document;
+  return std::unexpected(model::Error{
+      .what = fmt::format(
+          "{} answers {}: {}", request.url, answer->status,
+          answer->body.substr(0, std::min<std::size_t>(answer->body.find('\n'), 200)))});
+}
+
+model::Result<json> ask_member(const Context& context, const model::Node& node,
+                               const std::string& path, const json& request) {
+  return exchange_json(
+      context,
+      {"POST", url_of(node, context.cluster.patroni.etcd_port, "/v3/" + path), request.dump()});
+}
+
+json part_of_answer(const json& object, const char* name) {
+  return object.contains(name) ? object[name] : json();
+}
+
+std::int64_t metric(const std::string& page, const std::string& name) {
+  const auto found = page.find("\n" + name + " ");
+  double value = 0;
+  if (found != std::string::npos)
+    std::from_chars(page.data() + found + name.size() + 2, page.data() + page.size(), value);
+  return static_cast<std::int64_t>(value);
+}
+
+}  // namespace
+
+model::Result<json> ask_etcd(const Context& context, const std::string& path, const json& request) {
+  const auto members = model::traits_of(context.cluster).arbiters;
+  std::optional<model::Error> first;
+  for (std::size_t step = 0; step < members.size(); ++step) {
+    const auto& member =
+        members[(static_cast<std::size_t>(context.self.id) + step) % members.size()];
+    auto answer = ask_member(within(context, kForOneMember), member, path, request);
+    if (answer) return answer;
+    if (!first) first = answer.error();
+    if (context.deadline.over()) break;
+  }
+  return std::unexpected(first.value_or(model::Error{}));
+}
+
+model::Result<Key> read_key(const Context& context, const std::string& name) {
+  const auto answer = ask_etcd(context, "kv/range", {{"key", path_of(context, name)}});
+  if (!answer) return std::unexpected(answer.error());
+  Key key{.term = model::field<std::string>(part_of_answer(*answer, "header"), "raft_term", "")};
+  for (const auto& entry : part_of_answer(*answer, "kvs")) {
+    key.value = recoded(model::field<std::string>(entry, "value", ""), EVP_DecodeBlock);
+    key.revision = model::field<std::string>(entry, "mod_revision", "");
+    key.lease = model::field<std::string>(entry, "lease", "");
+  }
+  return key;
+}
+
+model::Result<void> replace_key(const Context& context, const std::string& name, const Key& read,
+                                const std::string& value) {
+  const json unchanged{
+      {"key", path_of(context, name)}, {"target", "MOD"}, {"mod_revision", read.revision}};
+  const json put{{"request_put",
+                  {{"key", path_of(context, name)}, {"value", recoded(value, EVP_EncodeBlock)}}}};
+  const auto answer = ask_etcd(
+      context, "kv/txn", {{"compare", json::array({unchanged})}, {"success", json::array({put})}});
+  if (!answer) return std::unexpected(answer.error());
+  if (model::field(*answer, "succeeded", false)) return {};
+  return std::unexpected(
+      model::Error{.what = "another client has just changed the key " + name + " in etcd"});
+}
+
+model::Result<void> write_key(const Context& context, const std::string& name,
+                              const std::string& value) {
+  const auto answer =
+      ask_etcd(context, "kv/put",
+               {{"key", path_of(context, name)}, {"value", recoded(value, EVP_EncodeBlock)}});
+  if (!answer) return std::unexpected(answer.error());
+  return {};
+}
+
+model::Result<void> delete_key(const Context& context, const std::string& name) {
+  const auto answer = ask_etcd(context, "kv/deleterange", {{"key", path_of(context, name)}});
+  if (!answer) return std::unexpected(answer.error());
+  return {};
+}
+
+std::int64_t etcd_number(const json& object, const char* name) {
+  const auto text = model::field<std::string>(object, name, "");
+  std::int64_t number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return number;
+}
+
+model::Result<json> ask_patroni(const Context& context, const std::string& method,
+                                const std::string& path, const json& request) {
+  auto answer =
+      exchange_json(context, {method, url_of(context.self, context.cluster.patroni.port, path),
+                              request.is_null() ? "" : request.dump()});
+  if (!answer)
+    answer.error().hint =
+        "see journalctl -u " + context.layout.postgresql_service + " on " + context.self.name;
+  return answer;
+}
+
+model::Result<model::WatchdogView> ask_leadership(const Context& context) {
+  const auto key = read_key(context, "leader");
+  const auto* leader = key ? context.cluster.find(key->value) : nullptr;
+  return model::WatchdogView{.quorum = key.has_value(),
+                             .leader = leader != nullptr && leader->id == context.self.id,
+                             .leader_host = leader == nullptr ? "" : leader->address};
+}
+
+model::Result<model::BackendViews> ask_members(const Context& context) {
+  const auto cluster = ask_patroni(context, "GET", "/cluster");
+  if (!cluster) return std::unexpected(cluster.error());
+  model::BackendViews beliefs;
+  for (const auto& node : context.cluster.nodes) beliefs.push_back({.id = node.id});
+  for (const auto& member : part_of_answer(*cluster, "members")) {
+    const auto* node = context.cluster.find(model::field<std::string>(member, "name", ""));
+    if (node == nullptr) continue;
+    const bool leads = part_of_answer(member, "role") == "leader";
+    beliefs.at(static_cast<std::size_t>(node->id)) = {
+        .id = node->id,
+        .up = part_of_answer(member, "state") == (leads ? "running" : "streaming"),
+        .primary = leads};
+  }
+  return beliefs;
+}
+
+model::Result<model::EtcdState> inspect_etcd(const Context& context) {
+  const auto status = ask_member(context, context.self, "maintenance/status", json::object());
+  if (!status) return std::unexpected(status.error());
+  const auto list = ask_member(context, context.self, "cluster/member/list", json::object());
+  if (!list) return std::unexpected(list.error());
+  const auto page = context.http->send(
+      {.url = url_of(context.self, context.cluster.patroni.etcd_port, "/metrics")},
+      context.deadline);
+  if (!page) return std::unexpected(page.error());
+  model::EtcdState state{.leader = model::field<std::string>(*status, "leader", ""),
+                         .bytes = etcd_number(*status, "dbSize"),
+                         .syncs = metric(page->body, "etcd_disk_wal_fsync_duration_seconds_count")};
+  state.slow_syncs =
+      state.syncs - metric(page->body, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.016\"}");
+  for (const auto& alarm : part_of_answer(*status, "errors"))
+    state.alarms.push_back(model::exactly<std::string>(alarm).value_or(""));
+  for (const auto& member : part_of_answer(*list, "members"))
+    if (member.contains("clientURLs") && !model::field(member, "isLearner", false))
+      state.voters.push_back(model::field<std::string>(member, "name", ""));
+  return state;
+}
+
+}  // namespace pgmahout::act::patroni

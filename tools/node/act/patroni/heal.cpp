@@ -1,0 +1,192 @@
+#include "node/act/patroni/heal.hpp"
+
+#include <set>
+
+#include "model/json.hpp"
+#include "model/synchronous.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/guard/back_off.hpp"
+#include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/patroni/api.hpp"
+#include "node/act/patroni/line.hpp"
+#include "node/act/patroni/promotion.hpp"
+#include "node/act/patroni/service.hpp"
+#include "node/act/pause.hpp"
+#include "node/act/poll_servers.hpp"
+#include "node/act/rejoin/rejoin.hpp"
+#include "node/act/stopwatch.hpp"
+#include "ports/session_pool.hpp"
+#include "render/patroni.hpp"
+#include "render/quote.hpp"
+
+namespace pgmahout::act::patroni {
+
+namespace {
+
+constexpr ports::Duration kBetweenUpkeep{1000};
+constexpr ports::Duration kForUpkeep{10000};
+// Patroni gets this long to make a standby follow, and to start a stopped one.
+constexpr ports::Duration kLeftToFollow{5000};
+constexpr ports::Duration kLeftToStart{15000};
+
+class Upkeep {
+ public:
+  explicit Upkeep(const Context& context) : context_(context), sessions_(context.sql) {}
+
+  void look() {
+    const Context bounded = within(context_, kForUpkeep);
+    const auto key = read_key(bounded, "leader");
+    if (!key) return astray_.restart();
+    if (const auto config = read_key(bounded, "config"); config && !config->value.empty()) {
+      const auto settings = model::parse_json(config->value);
+      report(mirror_pause(model::field(settings, "pause", false)));
+      const bool strict = model::field(settings, kStrictSetting, false);
+      const auto named = name_standbys(strict);
+      is_as_strict_as_wanted_ =
+          named && render::patroni_settings(context_.cluster).at(kStrictSetting) == strict;
+      report(named);
+    }
+    const auto* leader = context_.cluster.find(key->value);
+    const auto seen = poll_servers(with_sql_port(bounded, sessions_), kBetweenUpkeep);
+    if (leader == nullptr || !seen.nodes.at(static_cast<std::size_t>(leader->id)).accepts_writes())
+      return astray_.restart();
+    const auto streams = [&](const model::NodeState& node) {
+      return node.is_standby() && node.server->receiving && node.server->sender == leader->name;
+    };
+    const auto& self = seen.nodes.at(static_cast<std::size_t>(context_.self.id));
+    const bool leads = leader->id == self.id;
+    const auto astray = astray_.look(!leads && !streams(self), now());
+    if (self.server) report(leave_names_to_patroni());
+    const bool keeps_removed = drop_slots_of_removed(bounded);
+    if (leads) {
+      report(keep_line(bounded, *self.server));
+      report(certify_promotion(bounded));
+      report(keeps_removed
+                 ? expire_absent_members(bounded)
+                 : write_settings_to_etcd(bounded, std::ranges::count_if(seen.nodes, streams) >=
+                                                       context_.cluster.replication.confirmations));
+    } else if (needs_rejoin(self, astray)) {
+      rejoin(*leader);
+    }
+  }
+
+ private:
+  [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
+
+  template <typename Value>
+  void report(const model::Result<Value>& done) {
+    if (!done && std::exchange(reported_, done.error().what) != done.error().what)
+      context_.log.warn("{}", to_string(done.error()));
+  }
+
+  // Copies Patroni's pause to the local record, for a pause by patronictl or a node that was away.
+  // The delay lets pgmahout's own command write both.
+  [[nodiscard]] model::Result<bool> mirror_pause(bool paused) {
+    if (pause_differs_.look(paused != is_paused(context_), now()) < kLeftToFollow) return false;
+    return paused ? pause(context_, "Patroni is paused") : resume(context_);
+  }
+
+  [[nodiscard]] model::Result<void> name_standbys(bool strict) const {
+    const auto names = render::quote_postgresql(
+        strict ? model::synchronous_names(context_.cluster, context_.self) : "");
+    if (!names) return std::unexpected(names.error());
+    const std::string line = "synchronous_standby_names = " + *names + "\n";
+    if (const auto there = context_.store.read(render::kStandbyNamesRecord);
+        there && *there == line)
+      return {};
+    if (auto done = context_.store.write(render::kStandbyNamesRecord, line); !done) return done;
+    // A server that does not answer reads the file when it starts.
+    const auto told =
+        ports::query(context_.sql, local_superuser(context_), {.text = "SELECT pg_reload_conf()"},
+                     context_.deadline.within(kForUpkeep));
+    if (!told) context_.log.debug("{}", told.error().what);
+    return {};
+  }
+
+  // A conversion or restore sets synchronous_standby_names by ALTER SYSTEM, which would override
+  // Patroni's value. A server started before the conversion needs that setting until it restarts.
+  [[nodiscard]] model::Result<void> leave_names_to_patroni() const {
+    if (!is_as_strict_as_wanted_ ||
+        !context_.server.data_file("postgresql.auto.conf").contains("synchronous_standby_names") ||
+        !context_.server.data_file("postmaster.opts").contains("patroni.conf"))
+      return {};
+    const std::array<ports::Query, 2> queries{
+        {{.text = "ALTER SYSTEM RESET synchronous_standby_names"},
+         {.text = "SELECT pg_reload_conf()"}}};
+    const auto done =
+        context_.sql.run(local_superuser(context_), queries, context_.deadline.within(kForUpkeep));
+    if (!done) return std::unexpected(done.error());
+    return {};
+  }
+
+  // Patroni creates each member's slot on every node and never drops one. Returns whether it still
+  // retains the slot of a node that has left the inventory.
+  bool drop_slots_of_removed(const Context& bounded) {
+    const auto status = read_key(bounded, "status");
+    if (!status) return false;
+    std::set<std::string> retained;
+    auto said = model::parse_json(status->value);
+    if (said.is_object())
+      for (const auto& name : said["retain_slots"])
+        if (name.is_string()) retained.insert(name.get<std::string>());
+    for (const auto& node : context_.cluster.nodes) retained.erase(node.slot_name);
+    std::erase_if(removed_, [&](const std::string& slot) {
+      return !retained.contains(slot) &&
+             ports::query(context_.sql, local_superuser(context_),
+                          {"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots "
+                           "WHERE slot_name = $1",
+                           {slot}},
+                          bounded.deadline);
+    });
+    removed_.insert(retained.begin(), retained.end());
+    return !retained.empty();
+  }
+
+  // A node that was stopped on purpose stays down. A node that is starting or being cloned is given
+  // time.
+  [[nodiscard]] bool needs_rejoin(const model::NodeState& self, ports::Duration astray) const {
+    const auto fence = read_fence(context_);
+    if (!fence || context_.cluster.rejoin == model::Rejoin::manual || !retry_.is_due(now()))
+      return false;
+    if (*fence) return !(*fence)->held;
+    if (self.server) return astray >= kLeftToFollow;
+    if (astray < kLeftToStart || context_.server.postmaster() || is_paused(context_)) return false;
+    const Context bounded = within(context_, kForUpkeep);
+    const auto own = ask_patroni(bounded, "GET", "/patroni");
+    if (own) return model::field<std::string>(*own, "state", "") != "creating replica";
+    return context_.server.service_state(bounded.deadline) == model::ServiceState::changing;
+  }
+
+  // etcd decides which node leads: a newer timeline here comes from a manual promotion.
+  void rejoin(const model::Node& leader) {
+    const auto outcome = rejoin::run(within(context_, std::chrono::hours{24}),
+                                     {.primary = leader,
+                                      .it_keeps_its_standbys = true,
+                                      .on_progress = [](const clone::Progress&) {}});
+    astray_.restart();
+    if (outcome) return retry_.reset();
+    context_.log.error("not a standby of {} yet, retrying in {} ms: {}", leader.name,
+                       retry_.failed(now()).count(), to_string(outcome.error()));
+  }
+
+  const Context& context_;
+  ports::SessionPool sessions_;
+  Stopwatch astray_;
+  Stopwatch pause_differs_;
+  BackOff retry_{ports::Duration{2000}, ports::Duration{60000}};
+  std::set<std::string> removed_;
+  std::string reported_;
+  bool is_as_strict_as_wanted_ = false;
+};
+
+}  // namespace
+
+model::Result<void> heal(const Context& context, const NewShell& new_shell) {
+  Upkeep upkeep(context);
+  context.log.info("looking after {}", context.self.name);
+  context.runner.run({[&] { poll_until_stopped(upkeep, context.deadline, kBetweenUpkeep); },
+                      [&] { watch_reachability(context, new_shell); }});
+  return {};
+}
+
+}  // namespace pgmahout::act::patroni

@@ -1,0 +1,224 @@
+#include "node/act/patroni/promotion.hpp"
+
+#include <sstream>
+
+#include "model/json.hpp"
+#include "node/act/failover/certificate.hpp"
+#include "node/act/failover/promote.hpp"
+#include "node/act/failover/silence.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/lost_hosts.hpp"
+#include "node/act/patroni/api.hpp"
+#include "node/act/patroni/line.hpp"
+#include "node/act/poll_servers.hpp"
+#include "node/act/repoint.hpp"
+#include "node/act/stopped_server.hpp"
+#include "node/decide/patroni.hpp"
+#include "node/observe/server.hpp"
+#include "settings/timers.hpp"
+
+namespace pgmahout::act::patroni {
+
+namespace {
+
+constexpr const char* kPromotionRecord = "promotion.json";
+constexpr const char* kLossNote = ".pgmahout-may-lose";
+constexpr ports::Duration kForOneRound{1000};
+constexpr ports::Duration kReplayQuiet{250};
+constexpr ports::Duration kBetweenRounds{20};
+constexpr ports::Duration kForAnAgent{5000};
+
+bool loss_is_allowed(const Context& context) {
+  if (context.cluster.replication.durability == model::Durability::preferred) return true;
+  std::int64_t until = 0;
+  std::istringstream(context.server.note(kLossNote)) >> until;
+  return context.deadline.clock().uptime().count() < until;
+}
+
+// If etcd has lost Patroni's list of synchronous standbys, any standby may have confirmed commits.
+std::optional<decide::Voters> voters_of(const Context& context, const nlohmann::json& sync) {
+  const auto& replication = context.cluster.replication;
+  if (replication.synchronous == model::Synchronous::off) return std::nullopt;
+  decide::Voters voters{.names = {model::field<std::string>(sync, "leader", "")},
+                        .needed = model::field(sync, "quorum", 0) + 1};
+  std::istringstream names(model::field<std::string>(sync, "sync_standby", ""));
+  for (std::string name; std::getline(names, name, ',');) voters.names.push_back(name);
+  if (!voters.names.front().empty()) return voters;
+  for (const auto& node : context.cluster.nodes) voters.names.push_back(node.name);
+  const bool always_confirmed = replication.standbys_lost == model::StandbysLost::block;
+  voters.needed = static_cast<int>(context.cluster.nodes.size()) -
+                  (always_confirmed ? replication.confirmations : 0);
+  return voters;
+}
+
+bool others_have_no_data(const Context& context) {
+  return std::ranges::all_of(peers(context), [&](const model::Node* node) {
+    const auto server = ask_stopped_server(context, *node, kForAnAgent);
+    return server && !server->has_data;
+  });
+}
+
+class PromotionGate {
+ public:
+  PromotionGate(const Context& context, const settings::Timers& timers, const nlohmann::json& sync,
+                std::optional<decide::Line> line)
+      : context_(context),
+        timers_(timers),
+        voters_(voters_of(context, sync)),
+        line_(std::move(line)),
+        certificate_{.from = model::field<std::string>(sync, "leader", ""),
+                     .to = context.self.name,
+                     .why = "Patroni elected it",
+                     .began = now()},
+        silent_(lost_hosts(context)),
+        fed_(now()) {}
+
+  [[nodiscard]] model::Result<void> pass() {
+    for (; !context_.deadline.over(); context_.deadline.sleep(
+             now() - certificate_.began < timers_.promotion_wait ? kBetweenRounds : kForOneRound)) {
+      look();
+      if (is_first_start()) return {};
+      const auto decision = decide_now();
+      if (decision.verdict != certificate_.verdict)
+        context_.log.info("promotion: {}", decision.verdict.reason);
+      certificate_.verdict = decision.verdict;
+      if (!decision.better.empty()) recommend(decision.better);
+      if (decision.action == decide::Promotion::give_way) break;
+      if (decision.action == decide::Promotion::open && open_line(context_, *self().server))
+        return leave_certificate();
+      call_standbys();
+    }
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::refused,
+                     .what = "it may not be promoted: " + certificate_.verdict.reason,
+                     .hint = "Patroni elects again; see pgmahout status"});
+  }
+
+ private:
+  [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
+  [[nodiscard]] const model::NodeState& self() const {
+    return seen_.nodes.at(static_cast<std::size_t>(context_.self.id));
+  }
+
+  void look() {
+    const bool is_first = seen_.nodes.empty();
+    const bool moves_on = now() - kept_at_ >= kReplayQuiet;
+    seen_ = poll_servers(context_, kForOneRound, silent_);
+    if (is_first || moves_on) {
+      before_ = std::exchange(kept_, seen_);
+      kept_at_ = now();
+    }
+    if (!self().server) return;
+    // A primary does not stop itself while a standby answers it, so the wait counts from the last
+    // contact.
+    if (self().server->receiving && !anybody_writes())
+      fed_ = std::max(fed_, now() - ports::Duration{self().server->heard_ms_ago.value_or(0)});
+    if (!is_first) return;
+    if (!self().server->follows.empty()) certificate_.from = self().server->follows;
+    Silence silence(timers_.wal_receiver_timeout);
+    silence.take_in(seen_, certificate_.began);
+    certificate_.heard = silence.told();
+  }
+
+  [[nodiscard]] bool anybody_writes() const {
+    return std::ranges::any_of(seen_.nodes, &model::NodeState::accepts_writes);
+  }
+
+  // Patroni starts even a new cluster's first server as a standby. It has no passwords yet.
+  [[nodiscard]] bool is_first_start() const {
+    return certificate_.from.empty() && others_have_no_data(context_);
+  }
+
+  [[nodiscard]] decide::PromotionDecision decide_now() const {
+    const auto is_known = [](const model::NodeState& node) {
+      return node.server || (node.silence && observe::is_refused(*node.silence));
+    };
+    return decide::decide_promotion({.seen = seen_,
+                                     .before = before_,
+                                     .self = context_.self.id,
+                                     .voters = voters_,
+                                     .may_lose = !voters_ || loss_is_allowed(context_),
+                                     .all_known = std::ranges::all_of(seen_.nodes, is_known),
+                                     .waited = now() - fed_ >= timers_.promotion_wait,
+                                     .line = line_});
+  }
+
+  // Repoints the other standbys to this node. Their own Patroni would do that up to two seconds
+  // later, or never if it hangs. Patroni removes these lines from postgresql.auto.conf again.
+  void call_standbys() const {
+    if (anybody_writes()) return;
+    for (const auto* node : peers(context_)) {
+      const auto& server = seen_.nodes.at(static_cast<std::size_t>(node->id)).server;
+      if (!server || server->follows == context_.self.name) continue;
+      if (const auto done = repoint(within(context_, kForOneRound), *node, context_.self); !done)
+        context_.log.warn("{} does not follow yet: {}", node->name, done.error().what);
+    }
+  }
+
+  // Names the better candidate. Patroni compares bare LSNs, so longer WAL on an abandoned timeline
+  // would win every leader race.
+  void recommend(const std::string& better) const {
+    if (const auto done = write_key(context_, "failover", model::to_line({{"member", better}}));
+        !done)
+      context_.log.warn("{}", to_string(done.error()));
+  }
+
+  // A full disk must not stop a failover.
+  [[nodiscard]] model::Result<void> leave_certificate() {
+    call_standbys();
+    certificate_.ended = now();
+    if (const auto done =
+            context_.store.write(kPromotionRecord, model::to_line(to_json(certificate_)));
+        !done)
+      context_.log.error("the journal will lack this promotion: {}", done.error().what);
+    return {};
+  }
+
+  const Context& context_;
+  settings::Timers timers_;
+  std::optional<decide::Voters> voters_;
+  std::optional<decide::Line> line_;
+  Certificate certificate_;
+  std::set<int> silent_;
+  ports::TimePoint fed_;  ///< the old primary may have had contact with a standby until then
+  model::Observation seen_;
+  model::Observation kept_;  ///< becomes before_ when it is old enough
+  model::Observation before_;
+  ports::TimePoint kept_at_;
+};
+
+}  // namespace
+
+model::Result<void> pass_promotion_gate(const Context& context) {
+  const auto timers = settings::effective_timers(context.cluster);
+  if (!timers) return std::unexpected(timers.error());
+  model::Result<Key> sync;
+  model::Result<std::optional<decide::Line>> line;
+  const auto has_read = [&] {
+    return (sync = read_key(context, "sync")) && (line = read_line(context));
+  };
+  if (!ports::wait_until(has_read, context.deadline, kReplayQuiet))
+    return std::unexpected(sync ? line.error() : sync.error());
+  return PromotionGate(context, *timers, model::parse_json(sync->value), *line).pass();
+}
+
+model::Result<void> allow_loss(const Context& context) {
+  const auto until = context.deadline.clock().uptime() + context.deadline.remaining();
+  return context.server.leave_note(kLossNote, std::to_string(until.count()));
+}
+
+model::Result<void> certify_promotion(const Context& context) {
+  const auto record = context.store.read(kPromotionRecord);
+  if (!record) return std::unexpected(record.error());
+  if (!*record) return {};
+  const auto way = settle_as_primary(context, context.self);
+  if (!way) return std::unexpected(way.error());
+  auto certificate = to_json(Certificate{.way = *way});
+  if (const auto left = model::parse_json(**record); left.is_object()) certificate.update(left);
+  Journal(context, "failover").note(certificate);
+  if (const auto done = context.server.leave_note(kLossNote, ""); !done)
+    context.log.warn("{}", to_string(done.error()));
+  return context.store.remove(kPromotionRecord);
+}
+
+}  // namespace pgmahout::act::patroni

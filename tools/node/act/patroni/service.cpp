@@ -1,0 +1,184 @@
+#include "node/act/patroni/service.hpp"
+
+#include "model/json.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/patroni/api.hpp"
+#include "node/observe/server.hpp"
+#include "ports/files.hpp"
+#include "render/patroni.hpp"
+
+namespace pgmahout::act::patroni {
+
+namespace {
+
+using nlohmann::json;
+
+constexpr ports::Duration kToComeUp{60000};
+constexpr ports::Duration kToReadFiles{30000};
+constexpr ports::Duration kForOneQuestion{3000};
+constexpr ports::Duration kBeforeNextQuestion{200};
+
+// Settings that pgmahout does not render belong to the user and are ignored.
+std::vector<std::string> differing_settings(const json& wanted, const json& live) {
+  const json there = live.flatten();
+  const json ours = wanted.flatten();
+  std::vector<std::string> names;
+  for (const auto& [path, value] : ours.items())
+    if (!there.contains(path) || there[path] != value) names.push_back(path.substr(1));
+  return names;
+}
+
+// Writes directly to etcd, as patronictl does: Patroni is stopped on a fenced node.
+model::Result<json> patch_once(const Context& context, const json& patch) {
+  const auto key = read_key(context, "config");
+  if (!key) return std::unexpected(key.error());
+  auto live = model::parse_json(key->value);
+  if (!live.is_object())
+    return std::unexpected(model::Error{.what = "etcd has no settings of this cluster yet"});
+  json patched = live;
+  patched.merge_patch(patch);
+  if (patched == live) return live;
+  if (auto done = replace_key(context, "config", *key, model::to_line(patched)); !done)
+    return std::unexpected(done.error());
+  return patched;
+}
+
+// Several nodes may patch at once, and etcd refuses all but one of them.
+model::Result<json> patch_settings(const Context& context, const json& patch) {
+  model::Result<json> live;
+  const auto is_patched = [&] { return (live = patch_once(context, patch)).has_value(); };
+  (void)ports::wait_until(is_patched, context.deadline.within(kForOneQuestion),
+                          kBeforeNextQuestion);
+  return live;
+}
+
+bool server_answers(const Context& context) {
+  return observe::ask_server(context.sql, local_superuser(context),
+                             context.deadline.within(kForOneQuestion))
+      .has_value();
+}
+
+std::optional<std::string> files_read_at(const Context& context) {
+  const auto rows =
+      ports::query(context.sql, local_superuser(context), {.text = "SELECT pg_conf_load_time()"},
+                   context.deadline.within(kForOneQuestion));
+  return rows ? rows->rows.at(0).at(0) : std::nullopt;
+}
+
+model::Result<model::PatroniState> inspect_patroni(const Context& context) {
+  const auto own = ask_patroni(context, "GET", "/patroni");
+  if (!own) return std::unexpected(own.error());
+  const auto members = ask_members(context);
+  if (!members) return std::unexpected(members.error());
+  const auto live = patch_once(context, json::object());
+  if (!live) return std::unexpected(live.error());
+  model::PatroniState state{
+      .version = model::field<std::string>(own->flatten(), "/patroni/version", ""),
+      .differing = differing_settings(render::patroni_settings(context.cluster), *live),
+      .paused = model::field(*live, "pause", false)};
+  for (const auto& member : *members) {
+    const auto& name = context.cluster.nodes.at(static_cast<std::size_t>(member.id)).name;
+    if (member.up) state.members.push_back(name);
+    if (member.primary) state.leader = name;
+  }
+  return state;
+}
+
+}  // namespace
+
+// Without data and without keys in etcd, Patroni would create a new, empty cluster.
+model::Result<void> pass_start_gate(const Context& context) {
+  const auto fence = read_fence(context);
+  if (!fence) return std::unexpected(fence.error());
+  if (*fence)
+    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                        .what = "Patroni may not start: " + (*fence)->reason,
+                                        .hint = "see pgmahout status"});
+  const auto control = context.server.control_data(context.deadline);
+  if (!control) return std::unexpected(control.error());
+  return {};
+}
+
+// A paused Patroni starts no server by itself. Only a standby is started explicitly: a primary may
+// have been replaced.
+model::Result<void> await_server(const Context& context) {
+  const Context bounded = within(context, kToComeUp);
+  const auto is_up = [&] {
+    const auto own = ask_patroni(within(bounded, kForOneQuestion), "GET", "/patroni");
+    if (!own) return false;
+    if (context.server.postmaster()) return server_answers(bounded);
+    if (!model::field(*own, "pause", false)) return false;
+    return !context.server.has_standby_signal() || restart_server(bounded).has_value();
+  };
+  if (ports::wait_until(is_up, bounded.deadline, kBeforeNextQuestion)) return {};
+  return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
+                                      .what = "PostgreSQL does not answer yet",
+                                      .hint = "Patroni keeps trying; it needs an etcd quorum"});
+}
+
+model::Result<void> restart_server(const Context& context) {
+  const auto done = ask_patroni(within(context, std::chrono::hours{1}), "POST", "/restart",
+                                json{{"timeout", "1h"}});
+  if (!done) return std::unexpected(done.error());
+  return {};
+}
+
+// Patroni applies both in its next loop, and keeps the applied settings in patroni.dynamic.json.
+model::Result<void> reload_service(const Context& context) {
+  const Context bounded = within(context, kToReadFiles);
+  const auto live = write_settings_to_etcd(bounded, false);
+  if (!live) return std::unexpected(live.error());
+  const auto before = files_read_at(bounded);
+  if (const auto asked = ask_patroni(bounded, "POST", "/reload", json::object()); !asked)
+    return std::unexpected(asked.error());
+  const json parameters{{"postgresql", render::patroni_settings(context.cluster).at("postgresql")}};
+  const auto has_read = [&] {
+    return differing_settings(parameters,
+                              model::parse_json(context.server.data_file("patroni.dynamic.json")))
+               .empty() &&
+           files_read_at(bounded) != before;
+  };
+  if (!before || ports::wait_until(has_read, bounded.deadline, kBeforeNextQuestion)) return {};
+  return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
+                                      .what = "Patroni has not reloaded its configuration yet",
+                                      .hint = "run it again"});
+}
+
+model::Result<json> write_settings_to_etcd(const Context& context, bool standbys_stream) {
+  json wanted = render::patroni_settings(context.cluster);
+  if (!standbys_stream && wanted[kStrictSetting] == true) wanted.erase(kStrictSetting);
+  return patch_settings(context, wanted);
+}
+
+model::Result<json> expire_absent_members(const Context& context) {
+  return patch_settings(context, {{"member_slots_ttl", 1}});
+}
+
+model::Result<void> set_paused(const Context& context, bool paused) {
+  const auto live = patch_settings(context, {{"pause", paused}});
+  if (!live) return std::unexpected(live.error());
+  // Patroni learns of the pause in its next loop. Do not wait for a Patroni that does not answer.
+  const auto has_heard = [&] {
+    const auto own = ask_patroni(within(context, kForOneQuestion / 3), "GET", "/patroni");
+    return !own || !own->contains("role") ||
+           model::field(model::parse_json(context.server.data_file("patroni.dynamic.json")),
+                        "pause", false) == paused;
+  };
+  (void)ports::wait_until(has_heard, context.deadline.within(kForOneQuestion), kBeforeNextQuestion);
+  return {};
+}
+
+model::Result<void> forget_leaders(const Context& context) {
+  for (const char* name :
+       {"leader", "failover", "sync", "history", "status", "initialize", kLineKey})
+    if (auto done = delete_key(context, name); !done) return done;
+  return {};
+}
+
+void inspect(const Context& context, model::NodeInspection& node) {
+  node.patroni = inspect_patroni(within(context, kForOneQuestion));
+  if (!context.layout.arbiter_service.empty())
+    node.etcd = inspect_etcd(within(context, kForOneQuestion));
+}
+
+}  // namespace pgmahout::act::patroni

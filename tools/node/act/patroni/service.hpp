@@ -1,0 +1,45 @@
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+#include "model/inspection.hpp"
+#include "node/act/context.hpp"
+
+namespace pgmahout::act::patroni {
+
+// These functions make Patroni's unit start, restart and reload as PostgreSQL's own unit does.
+
+inline constexpr const char* kStrictSetting = "synchronous_mode_strict";
+
+/// Runs before Patroni starts. Error refused: the node is fenced. Other errors: it has no data.
+[[nodiscard]] model::Result<void> pass_start_gate(const Context& context);
+
+/// After Patroni has started: waits until the server answers.
+[[nodiscard]] model::Result<void> await_server(const Context& context);
+
+/// Restarts the server in place. A primary keeps the leader's key.
+[[nodiscard]] model::Result<void> restart_server(const Context& context);
+
+/// Writes the inventory's settings to etcd, and has Patroni and the server reload their
+/// configuration.
+[[nodiscard]] model::Result<void> reload_service(const Context& context);
+
+/// Writes the inventory's settings to etcd and returns the resulting configuration. Strict
+/// synchronous mode is enabled only once `standbys_stream`: a new cluster's primary must commit
+/// without standbys.
+[[nodiscard]] model::Result<nlohmann::json> write_settings_to_etcd(const Context& context,
+                                                                   bool standbys_stream);
+
+/// Pauses or resumes Patroni on all nodes.
+[[nodiscard]] model::Result<void> set_paused(const Context& context, bool paused);
+
+/// Stops Patroni from creating slots for absent members, until the next write_settings_to_etcd().
+[[nodiscard]] model::Result<nlohmann::json> expire_absent_members(const Context& context);
+
+/// Deletes etcd's keys about earlier primaries. Every Patroni is stopped meanwhile.
+[[nodiscard]] model::Result<void> forget_leaders(const Context& context);
+
+/// Adds what Patroni and etcd report, for verify.
+void inspect(const Context& context, model::NodeInspection& node);
+
+}  // namespace pgmahout::act::patroni

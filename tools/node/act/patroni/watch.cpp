@@ -1,0 +1,271 @@
+#include "node/act/patroni/watch.hpp"
+
+#include <map>
+
+#include "node/act/connections.hpp"
+#include "node/act/guard/back_off.hpp"
+#include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/guard/server_watch.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/lost_hosts.hpp"
+#include "node/act/patroni/api.hpp"
+#include "node/act/pause.hpp"
+#include "node/act/poll_servers.hpp"
+#include "node/act/stopwatch.hpp"
+#include "node/act/vip.hpp"
+#include "node/decide/patroni.hpp"
+#include "node/observe/server.hpp"
+
+namespace pgmahout::act::patroni {
+
+namespace {
+
+constexpr ports::Duration kBetweenReads{250};
+constexpr ports::Duration kBetweenCalls{100};
+constexpr ports::Duration kToMoveAddress{3000};
+constexpr ports::Duration kOverlap{1200};
+constexpr ports::Duration kToAskEtcd{1500};
+// Patroni's leader race queries the lost leader once more, and would wait this long.
+constexpr ports::Duration kRace{2000};
+
+// Polls the leader key for the other watchers, and stops a primary if another node holds it.
+class LeaderKeyWatch {
+ public:
+  struct Reading {
+    Key key;
+    ports::TimePoint asked;
+  };
+
+  LeaderKeyWatch(const Context& context, const settings::Timers& timers,
+                 const LastObservation& last_look)
+      : context_(context),
+        timers_(timers),
+        last_look_(last_look),
+        reading_{{}, now()},
+        held_(now()) {}
+
+  // The server must have been primary before the key was read, or a promotion in between would look
+  // like a second primary.
+  void look() {
+    const bool wrote = writes();
+    const auto asked = now();
+    const auto key = read_key(context_, "leader");
+    if (!key) return;
+    {
+      const std::scoped_lock lock(mutex_);
+      reading_ = {*key, asked};
+      if (key->value == context_.self.name) held_ = asked;
+    }
+    if (wrote && writes() && !key->value.empty() && key->value != context_.self.name)
+      stop_beside(key->value);
+  }
+
+  [[nodiscard]] Reading reading() const {
+    const std::scoped_lock lock(mutex_);
+    return reading_;
+  }
+
+  // The equivalent of the watchdog's quorum, with the same timing: see settings::slowest_fence().
+  [[nodiscard]] bool holds_key() const {
+    const std::scoped_lock lock(mutex_);
+    return is_fresh(held_);
+  }
+
+  [[nodiscard]] bool is_fresh(ports::TimePoint asked) const {
+    return now() - asked < settings::quorum_loss_noticed(timers_);
+  }
+
+  [[nodiscard]] bool writes() const {
+    const auto look = last_look_.get();
+    return look.is_primary && context_.server.postmaster() == look.postmaster;
+  }
+
+ private:
+  [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
+
+  void stop_beside(const std::string& leader) const {
+    const std::string reason = "it accepts writes, and " + leader + " holds the leader's key";
+    context_.log.error("{}: stopping the server immediately", reason);
+    const auto done = context_.server.stop(ports::StopMode::immediate,
+                                           context_.deadline.within(timers_.stop_bound));
+    if (!done)
+      context_.log.critical("the server may still be running: {}", to_string(done.error()));
+    Journal(context_, "guard").note({{"stopped", reason}, {"done", done.has_value()}});
+  }
+
+  const Context& context_;
+  const settings::Timers& timers_;
+  const LastObservation& last_look_;
+  mutable std::mutex mutex_;
+  Reading reading_;
+  ports::TimePoint held_;
+};
+
+// Pings the other hosts, and revokes the lease of an unreachable leader.
+class LeaseWatch {
+ public:
+  LeaseWatch(const Context& context, const settings::Timers& timers, const LeaderKeyWatch& keys,
+             ports::Echo& echo)
+      : context_(context), timers_(timers), keys_(keys), echo_(echo), lost_(lost_hosts(context)) {}
+
+  void look() {
+    const auto reading = keys_.reading();
+    const auto before = lost_;
+    for (const auto* node : peers(context_)) call(*node, reading.key);
+    if (lost_ != before)
+      if (const auto done = note_lost_hosts(context_, lost_); !done)
+        context_.log.warn("{}", to_string(done.error()));
+    const auto* leader = context_.cluster.find(reading.key.value);
+    if (leader == nullptr || !lost_.contains(leader->id) || !keys_.is_fresh(reading.asked) ||
+        now() < next_try_)
+      return;
+    next_try_ = now() + kLostHostTimeout;
+    if (is_gone(*leader, reading.key)) end_lease(*leader, reading.key);
+  }
+
+ private:
+  struct Heard {
+    ports::TimePoint when;
+    std::string term;  // etcd's Raft term at that time
+  };
+
+  [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
+
+  // A host that has never answered does not count as lost: a firewall may drop the pings.
+  void call(const model::Node& node, const Key& key) {
+    if (echo_.heard(node.address)) heard_[node.id] = {now(), key.term};
+    if (const auto sent = echo_.call(node.address); !sent)
+      context_.log.debug("{}", sent.error().what);
+    const auto heard = heard_.find(node.id);
+    if (heard == heard_.end() ||
+        now() - heard->second.when < settings::tolerated_pause(timers_) - 2 * kLostHostTimeout) {
+      lost_.erase(node.id);
+    } else if (!lost_.contains(node.id)) {
+      if (echo_.answers(node.address, context_.cluster.patroni.port,
+                        context_.deadline.within(kLostHostTimeout))) {
+        heard->second.when = now();
+        return;
+      }
+      context_.log.warn("{} does not answer", node.name);
+      lost_.insert(node.id);
+      // Patroni may be waiting on a connection to that host's etcd.
+      hang_up(node);
+    }
+  }
+
+  [[nodiscard]] bool is_gone(const model::Node& leader, const Key& key) const {
+    const auto seen = poll_servers(context_, kToAskEtcd, lost_);
+    const auto& silence = seen.nodes.at(static_cast<std::size_t>(leader.id)).silence;
+    const auto lease =
+        ask_etcd(within(context_, kToAskEtcd), "lease/timetolive", {{"ID", key.lease}});
+    if (!lease) return false;
+    // etcd rounds the age up, and each etcd election resets all leases to their full TTL.
+    const auto age = etcd_number(*lease, "grantedTTL") - etcd_number(*lease, "TTL");
+    const bool renewed =
+        etcd_number(*lease, "TTL") > 0 && key.term == heard_.at(leader.id).term &&
+        age <= settings::patroni_timers(context_.cluster.failover_profile).loop_wait + 1;
+    return decide::lease_ends_early(
+        {.seen = seen,
+         .leader = leader.name,
+         .host_answers = !silence || !observe::is_out_of_reach(*silence),
+         .paused = is_paused(context_),
+         .renewed = renewed,
+         .witness_ms = settings::witness_age(timers_).count()});
+  }
+
+  // Revokes the lease by its id and never deletes the key: a leader whose lease is alive would not
+  // notice that.
+  void end_lease(const model::Node& leader, const Key& key) const {
+    if (ask_etcd(within(context_, kToAskEtcd), "lease/revoke", {{"ID", key.lease}})) {
+      context_.log.warn("the host of the leader {} is gone: its lease was revoked", leader.name);
+      Journal(context_, "guard").note({{"lease_ended", leader.name}});
+    }
+    const auto has_successor = [&] {
+      hang_up(leader);
+      const auto holder = keys_.reading().key.value;
+      return !holder.empty() && holder != leader.name;
+    };
+    (void)ports::wait_until(has_successor, context_.deadline.within(kRace), kBetweenCalls / 2);
+  }
+
+  void hang_up(const model::Node& node) const {
+    if (const auto done = end_connections(within(context_, kToAskEtcd), node); !done)
+      context_.log.warn("{}", to_string(done.error()));
+  }
+
+  const Context& context_;
+  const settings::Timers& timers_;
+  const LeaderKeyWatch& keys_;
+  ports::Echo& echo_;
+  std::map<int, Heard> heard_;
+  std::set<int> lost_;
+  ports::TimePoint next_try_;
+};
+
+// Keeps the virtual IP on the holder of the leader key. Without a holder the address stays where it
+// is, so that reads continue.
+class AddressKeeper {
+ public:
+  AddressKeeper(const Context& context, const LeaderKeyWatch& keys)
+      : context_(context), keys_(keys) {}
+
+  void look() {
+    const auto [key, asked] = keys_.reading();
+    const auto now = context_.deadline.clock().now();
+    const bool here = vip_is_here(context_);
+    bool wanted = here && keys_.writes();
+    if (keys_.is_fresh(asked)) wanted = key.value.empty() ? here : key.value == context_.self.name;
+    // Keep the address briefly: until the successor has announced it, clients' packets would be
+    // lost, costing them a second.
+    const bool lingers = unwanted_.look(here && !wanted, now) < kOverlap && !wanted;
+    if (wanted != here && !lingers && retry_.is_due(now)) move(wanted, now);
+    // Repeat the announcement with growing pauses: a switch may miss one, and the old holder may
+    // wake up.
+    if (!wanted || !keys_.holds_key() || !announcement_.is_due(now) || !vip_is_here(context_))
+      return;
+    announcement_.failed(now);
+    if (const auto told = announce_vip(within(context_, kToMoveAddress)); !told)
+      context_.log.warn("{}", to_string(told.error()));
+  }
+
+ private:
+  void move(bool wanted, ports::TimePoint now) {
+    const Context bounded = within(context_, kToMoveAddress);
+    model::Result<void> done = wanted ? take_vip(bounded) : model::Result<void>{};
+    if (!wanted)
+      if (const auto dropped = drop_vip(bounded); !dropped) done = std::unexpected(dropped.error());
+    if (!done) {
+      retry_.failed(now);
+      return context_.log.error("{}", to_string(done.error()));
+    }
+    context_.log.info("{} {}", context_.cluster.vip, wanted ? "is here" : "is given up");
+    retry_.reset();
+    announcement_.reset();
+  }
+
+  const Context& context_;
+  const LeaderKeyWatch& keys_;
+  Stopwatch unwanted_;
+  BackOff retry_{ports::Duration{500}, ports::Duration{10000}};
+  BackOff announcement_{ports::Duration{1000}, ports::Duration{300000}};
+};
+
+}  // namespace
+
+model::Result<void> watch(const Context& context, ports::Echo& echo, LastObservation& last_look) {
+  const auto timers = settings::effective_timers(context.cluster);
+  if (!timers) return std::unexpected(timers.error());
+  LeaderKeyWatch keys(context, *timers, last_look);
+  ServerWatch vital(context, *timers, last_look,
+                    [&](const Context& /*bounded*/) { return keys.holds_key(); });
+  LeaseWatch lease(context, *timers, keys, echo);
+  AddressKeeper address(context, keys);
+  context.log.info("watching {}", context.layout.postgresql_service);
+  context.runner.run({[&] { poll_until_stopped(keys, context.deadline, kBetweenReads); },
+                      [&] { poll_until_stopped(vital, context.deadline, kBetweenReads); },
+                      [&] { poll_until_stopped(lease, context.deadline, kBetweenCalls); },
+                      [&] { poll_until_stopped(address, context.deadline, kBetweenCalls); }});
+  return {};
+}
+
+}  // namespace pgmahout::act::patroni

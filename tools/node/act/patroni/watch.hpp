@@ -1,0 +1,16 @@
+#pragma once
+
+#include "node/act/context.hpp"
+#include "node/act/guard/last_observation.hpp"
+#include "ports/echo.hpp"
+
+namespace pgmahout::act::patroni {
+
+/// The service pgmahout-guard with Patroni. It never promotes. Until it is stopped, it
+/// - stops a primary that hangs, is cut off, or writes while another node holds the leader key;
+/// - revokes the lease of a leader whose host is gone;
+/// - keeps the virtual IP on the node that holds the key.
+[[nodiscard]] model::Result<void> watch(const Context& context, ports::Echo& echo,
+                                        LastObservation& last_look);
+
+}  // namespace pgmahout::act::patroni

@@ -1,0 +1,23 @@
+#pragma once
+
+#include <optional>
+
+#include "model/pause.hpp"
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// Pauses automatic failover on this node; the pause survives reboots. If already paused, keeps the
+/// earlier reason and returns false.
+[[nodiscard]] model::Result<bool> pause(const Context& context, const std::string& reason);
+
+/// Ends the pause. Returns whether there was one.
+[[nodiscard]] model::Result<bool> resume(const Context& context);
+
+/// The pause of this node, or nothing.
+[[nodiscard]] model::Result<std::optional<model::Pause>> read_pause(const Context& context);
+
+/// Whether this node is paused. An unreadable record counts as not paused.
+[[nodiscard]] bool is_paused(const Context& context);
+
+}  // namespace pgmahout::act

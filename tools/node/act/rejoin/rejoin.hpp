@@ -1,0 +1,35 @@
+#pragma once
+
+#include "node/act/clone/base_backup.hpp"
+#include "node/act/rejoin/facts.hpp"
+#include "node/decide/rejoin.hpp"
+
+namespace pgmahout::act::rejoin {
+
+/// Names the primary that this node is to follow.
+struct Request {
+  const model::Node& primary;
+  bool it_keeps_its_standbys = false;  ///< decide::keeps_its_standbys()
+  bool by_hand = false;  ///< requested by the user, which overrides pgmahout_rejoin: manual
+  clone::OnProgress on_progress;  ///< of a clone
+};
+
+/// What was done.
+struct Outcome {
+  decide::RejoinAction action = decide::RejoinAction::nothing;
+  std::string reason;
+  Lost lost;
+};
+
+/// Makes this node a standby of that primary, whatever state it is in, and removes its fence. Uses
+/// the cheapest method that works: a reload, a start, pg_rewind or a clone. WAL that the primary
+/// does not have is saved first. Runs on the node itself as the OS user postgres. Can be rerun
+/// after an interruption at any point. Errors: refused (the node and its fence are unchanged),
+/// failed, incomplete.
+[[nodiscard]] model::Result<Outcome> run(const Context& context, const Request& request);
+
+/// What a rejoin would do first, and why; changes nothing.
+[[nodiscard]] model::Result<decide::RejoinDecision> preview(const Context& context,
+                                                            const Request& request);
+
+}  // namespace pgmahout::act::rejoin

@@ -1,0 +1,151 @@
+#include "node/act/rejoin/rewind.hpp"
+
+#include "node/act/conninfo.hpp"
+#include "node/act/rejoin/missing_wal.hpp"
+
+namespace pgmahout::act::rejoin {
+
+namespace {
+
+constexpr ports::Duration kToCheckpoint{600000};
+
+model::Result<bool> checkpoint_is_done(const Context& context, const ports::SqlTarget& primary) {
+  const auto rows = ports::query(
+      context.sql, primary,
+      {"SELECT timeline_id ="
+       "       ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int"
+       "  FROM pg_control_checkpoint()",
+       {}},
+      context.deadline);
+  if (!rows) return std::unexpected(rows.error());
+  return !rows->rows.empty() && rows->rows.front().front() == "t";
+}
+
+model::Result<ports::ShellResult> run_here(
+    const Context& context, std::vector<std::string> argv,
+    std::function<void(std::string_view)> on_error_line = {}) {
+  const ports::Target here{.node = context.self.name};
+  const ports::Command command{.argv = std::move(argv),
+                               .environment = {{"LC_ALL", "C"}},
+                               .on_error_line = std::move(on_error_line)};
+  return ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
+}
+
+// The crash recovery that pg_rewind would run itself, with two differences. It is a direct child,
+// so it dies with this process. Its checkpoints remove no WAL, which pg_rewind needs back to the
+// last common checkpoint.
+std::vector<std::string> recovery_argv(const Context& context) {
+  return {context.layout.postgresql_bin + "/postgres",
+          "--single",
+          "-D",
+          context.cluster.postgresql.data_directory,
+          "-c",
+          "config_file=" + context.layout.postgresql_conf + "/postgresql.conf",
+          "-c",
+          "wal_keep_size=1TB",
+          "template1"};
+}
+
+// Single-user mode refuses standby mode. The fence record prevents any other start while
+// standby.signal is removed.
+model::Result<void> recover(const Context& context) {
+  context.log.info("the server was not shut down cleanly: running crash recovery first");
+  if (auto done = context.server.set_standby_signal(false); !done) return done;
+  const auto done = run_here(context, recovery_argv(context));
+  if (auto back = context.server.set_standby_signal(true); !back) return back;
+  if (!done) return std::unexpected(done.error());
+  return {};
+}
+
+std::vector<std::string> rewind_argv(const Context& context, const model::Node& primary) {
+  return {context.layout.postgresql_bin + "/pg_rewind",
+          "--target-pgdata=" + context.cluster.postgresql.data_directory,
+          "--source-server=" + superuser_conninfo(context, primary), "--no-ensure-shutdown"};
+}
+
+// A dry run fetches everything that the real run will. That reveals files that the primary cannot
+// read, but takes just as long. After a restore, commits wait for this node and the backups have
+// its data. So then, if a clone may follow a failure, the dry run stops as soon as pg_rewind has
+// made its plan.
+model::Result<ports::ShellResult> run_dry(const Context& context, const model::Node& primary,
+                                          const Sight& sight) {
+  auto argv = rewind_argv(context, primary);
+  argv.emplace_back("--dry-run");
+  if (!sight.facts.gives_way || sight.facts.policy != model::Rejoin::clone)
+    return run_here(context, argv);
+  argv.emplace_back("--progress");
+  std::stop_source planned;
+  Context until_planned = context;
+  until_planned.deadline =
+      ports::Deadline(context.deadline.clock(), context.deadline.remaining(), planned.get_token());
+  auto done = run_here(until_planned, argv, [&](std::string_view line) {
+    if (line.contains("need to copy")) planned.request_stop();
+  });
+  if (planned.stop_requested()) return ports::ShellResult{};
+  return done;
+}
+
+// The dry run: a failure here has changed nothing. Returns false if no rewind is needed.
+model::Result<bool> rehearse(const Context& context, const model::Node& primary,
+                             const Sight& sight) {
+  auto done = run_dry(context, primary, sight);
+  // How far back pg_rewind reads is unknown, so fetch twice as far each time.
+  for (std::uint64_t older = 1;
+       !done && fetch_wal_to_rewind(context, primary, sight, done.error().what, older); older *= 2)
+    done = run_dry(context, primary, sight);
+  if (!done) return std::unexpected(done.error());
+  return (done->errors + done->output).find("no rewind required") == std::string::npos;
+}
+
+model::Result<void> rewind_for_good(const Context& context, const model::Node& primary,
+                                    const Lost& lost) {
+  if (auto done = mark_rewind(context, lost); !done) return done;
+  auto done = run_here(context, rewind_argv(context, primary));
+  if (done) return unmark_rewind(context);
+  done.error().kind = model::ErrorKind::incomplete;
+  done.error().hint = "the data directory is unusable now: the node must be cloned again";
+  return std::unexpected(done.error());
+}
+
+model::Error nothing_to_rewind(const Sight& sight) {
+  return {.kind = model::ErrorKind::failed,
+          .what = "pg_rewind finds nothing to do, although this node's WAL ends at " +
+                  to_string(sight.diverged.end.lsn) + ", after the fork at " +
+                  to_string(sight.diverged.fork.lsn),
+          .hint = "the node must be cloned again"};
+}
+
+}  // namespace
+
+model::Result<void> await_checkpoint(const Context& context, const model::Node& primary) {
+  const auto target = superuser_at(context, primary);
+  Context patient = context;
+  patient.deadline = context.deadline.within(kToCheckpoint);
+  auto known = checkpoint_is_done(patient, target);
+  if (known && !*known) {
+    const auto done = ports::query(patient.sql, target, {"CHECKPOINT", {}}, patient.deadline);
+    if (!done) return std::unexpected(done.error());
+    known = checkpoint_is_done(patient, target);
+  }
+  if (!known) return std::unexpected(known.error());
+  if (*known) return {};
+  return std::unexpected(
+      model::Error{.what = "the primary's control file does not have its new timeline yet",
+                   .node = primary.name,
+                   .hint = "run it again when a checkpoint is done there"});
+}
+
+model::Result<void> rewind(const Context& context, const model::Node& primary, const Sight& sight,
+                           const Lost& lost) {
+  if (auto done = await_checkpoint(context, primary); !done) return done;
+  if (!sight.facts.control->consistent)
+    if (auto done = recover(context); !done) return done;
+  const auto needed = rehearse(context, primary, sight);
+  if (!needed) return std::unexpected(needed.error());
+  if (*needed) return rewind_for_good(context, primary, lost);
+  if (sight.diverged.bytes > 0) return std::unexpected(nothing_to_rewind(sight));
+  context.log.info("nothing had to be rewound: this node's WAL ends at the fork");
+  return {};
+}
+
+}  // namespace pgmahout::act::rejoin

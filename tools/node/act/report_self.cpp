@@ -1,0 +1,143 @@
+#include "node/act/report_self.hpp"
+
+#include <algorithm>
+#include <ctime>
+#include <functional>
+#include <string_view>
+
+#include "model/deployed.hpp"
+#include "model/json.hpp"
+#include "model/server_certificate.hpp"
+#include "node/act/backup/note.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/go_back/prepare.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/manager.hpp"
+#include "node/act/pause.hpp"
+#include "node/act/reachability.hpp"
+#include "node/act/vip.hpp"
+#include "node/observe/inspect_parts.hpp"
+#include "node/observe/server.hpp"
+#include "node/observe/server_report.hpp"
+#include "node/observe/sshd_config.hpp"
+#include "ports/files.hpp"
+#include "settings/derived.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+// The user is waiting for the whole table, so slower parts are reported as not answering.
+constexpr ports::Duration kToSay{1500};
+constexpr const char* kSshdConfig = "/etc/ssh/sshd_config";
+
+model::Result<model::ServerReport> report_server(const Context& context) {
+  auto report = observe::ask_server_report(context.sql, local_superuser(context), context.deadline);
+  if (!report) return report;
+  report->state =
+      *observe::node_state(context.cluster, context.self, std::move(report->state)).server;
+  return report;
+}
+
+std::optional<model::Fence> fence_if_known(const Context& context) {
+  const auto fence = read_fence(context);
+  return fence ? *fence : std::nullopt;
+}
+
+std::optional<model::Pause> pause_if_known(const Context& context) {
+  const auto pause = read_pause(context);
+  return pause ? *pause : std::nullopt;
+}
+
+std::optional<std::int64_t> certificate_days(const Context& context) {
+  constexpr std::int64_t kDay = 86400;
+  const auto text = ports::read_file(context.layout.tls + model::kPostgresqlCertificateFile);
+  const auto valid = text ? model::validity_of(*text) : std::unexpected(text.error());
+  if (!valid) return std::nullopt;
+  return (valid->until - std::time(nullptr)) / kDay;
+}
+
+// Pgpool-II refuses a client that would get one of the reserved sessions.
+std::optional<int> sessions_left(const Context& context) {
+  const auto free = context.pgpool.free_sessions();
+  if (!free) return std::nullopt;
+  return std::max(0, *free - static_cast<int>(settings::reserved_sessions(context.cluster)));
+}
+
+std::optional<model::BackupNote> backup_if_wanted(const Context& context) {
+  if (!context.cluster.backup.wanted()) return std::nullopt;
+  return noted_backups(context);
+}
+
+}  // namespace
+
+std::optional<model::ChangeNote> last_change_in(std::string_view journal) {
+  while (!journal.empty()) {
+    const auto end = journal.find_last_of('\n', journal.size() - 2);
+    const auto begin = journal.size() < 2 || end == std::string_view::npos ? 0 : end + 1;
+    const auto line = model::parse_json(journal.substr(begin));
+    journal = journal.substr(0, begin);
+    if (!line.is_object() || !line.contains("certificate")) continue;
+    return model::ChangeNote{.at = model::field<std::string>(line, "at", ""),
+                             .from = model::field<std::string>(line, "from", ""),
+                             .to = model::field<std::string>(line, "to", ""),
+                             .loss = model::field<std::string>(line, "loss", ""),
+                             .gap_ms = line.contains("gap_ms")
+                                           ? model::exactly<std::int64_t>(line["gap_ms"])
+                                           : std::nullopt};
+  }
+  return std::nullopt;
+}
+
+// The journal may have been rotated since.
+std::optional<model::ChangeNote> last_change(const Context& context) {
+  for (const std::string part : {"", ".1"}) {
+    const auto journal = context.store.read(kJournalRecord + part);
+    const auto change = journal && *journal ? last_change_in(**journal) : std::nullopt;
+    if (change) return change;
+  }
+  return std::nullopt;
+}
+
+void renew_report(const Context& context, model::NodeReport& report) {
+  const Context bounded = within(context, kToSay);
+  report.postmaster = context.server.postmaster().has_value();
+  report.fence = fence_if_known(context);
+  report.pause = pause_if_known(context);
+  report.holds_vip = vip_is_here(context);
+  report.pool_free = sessions_left(context);
+  context.runner.run({[&] { report.server = report_server(bounded); },
+                      [&] { report.watchdog = manager_of(context).leadership(bounded); }});
+}
+
+model::NodeReport report_own_side(const Context& context) {
+  const Context bounded = within(context, kToSay);
+  model::NodeReport report{
+      .agent_version = PGMAHOUT_VERSION,
+      .last_change = last_change(context),
+      .ways = noted_ways(context),
+      .certificate_days = certificate_days(context),
+      .backup = backup_if_wanted(context),
+      .trial = noted_trial(context),
+      .going_back = go_back::prepared(context),
+      .keeps_out = observe::sshd_login_obstacles(observe::this_user(), kSshdConfig),
+      .settings = model::deployed_settings(context.cluster)};
+  context.runner.run({[&] { renew_report(context, report); },
+                      [&] {
+                        report.units =
+                            observe::inspect_units(context.layout, context.shell, bounded.deadline);
+                      }});
+  return report;
+}
+
+model::NodeReport report_self(const Context& context) {
+  const Context bounded = within(context, kToSay);
+  model::NodeReport report;
+  model::Result<model::BackendViews> beliefs = std::unexpected(model::not_asked());
+  context.runner.run({[&] { report = report_own_side(context); },
+                      [&] { beliefs = manager_of(context).members(bounded); }});
+  report.beliefs = std::move(beliefs);
+  return report;
+}
+
+}  // namespace pgmahout::act

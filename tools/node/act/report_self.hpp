@@ -1,0 +1,26 @@
+#pragma once
+
+#include "model/node_report.hpp"
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// The status of this node: server, fence, services and Pgpool-II's view. The parts are queried in
+/// parallel and nothing is changed. A part that does not answer in time holds the error, so there
+/// is always a report.
+[[nodiscard]] model::NodeReport report_self(const Context& context);
+
+/// The same without Pgpool-II's view, which costs a process per node.
+[[nodiscard]] model::NodeReport report_own_side(const Context& context);
+
+/// Refreshes the parts that change quickly and cost no process: the server, the fence, the virtual
+/// IP, the watchdog.
+void renew_report(const Context& context, model::NodeReport& report);
+
+/// The last change of primary that this node certified, or nothing.
+[[nodiscard]] std::optional<model::ChangeNote> last_change(const Context& context);
+
+/// The last change of primary in a journal's text. Skips torn lines and those of another version.
+[[nodiscard]] std::optional<model::ChangeNote> last_change_in(std::string_view journal);
+
+}  // namespace pgmahout::act

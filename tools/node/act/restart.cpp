@@ -1,0 +1,127 @@
+#include "node/act/restart.hpp"
+
+#include <algorithm>
+
+#include "node/act/fence.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/streaming.hpp"
+#include "node/observe/server.hpp"
+#include "node/observe/standby_limits.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToAsk{3000};
+constexpr ports::Duration kToStop{60000};
+constexpr ports::Duration kToStart{120000};
+
+// The key is "restart" in ASCII: unique, and distinct from the failover lock.
+constexpr const char* kTryLock = "SELECT pg_try_advisory_lock(x'72657374617274'::bigint)";
+constexpr const char* kWhoStreams =
+    "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'";
+
+model::Result<void> check_not_fenced(const Context& context) {
+  const auto fence = read_fence(context);
+  if (!fence) return std::unexpected(fence.error());
+  if (!*fence) return {};
+  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                      .what = "it is fenced: " + (*fence)->reason,
+                                      .node = context.self.name,
+                                      .hint = "see pgmahout status"});
+}
+
+// Restarting a primary interrupts every session for longer than a switchover does.
+model::Result<void> check_is_standby(const Context& context) {
+  if (!context.server.postmaster() && context.server.has_standby_signal()) return {};
+  const auto state =
+      observe::ask_server(context.sql, local_superuser(context), context.deadline.within(kToAsk));
+  if (!state) return std::unexpected(state.error());
+  if (state->in_recovery) return {};
+  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                      .what = "it accepts writes",
+                                      .node = context.self.name,
+                                      .hint = "a switchover restarts the old primary"});
+}
+
+// A standby with lower limits than its primary's would stay down until the primary's are lowered
+// too.
+model::Result<void> check_it_would_start(const Context& context, const model::Node& primary) {
+  if (!context.server.postmaster()) return {};
+  const auto lower = observe::lower_than_the_primarys(context.sql, local_superuser(context),
+                                                      superuser_at(context, primary),
+                                                      context.deadline.within(kToAsk));
+  if (!lower) return std::unexpected(lower.error());
+  if (lower->empty()) return {};
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::refused,
+                   .what = "it would not start again: " + lower->front(),
+                   .node = context.self.name,
+                   .hint = "lower the value on the primary first: ansible-playbook site.yml -e "
+                           "pgmahout_restart_primary=true"});
+}
+
+// Keeps two users from restarting different standbys at once. The lock is on the primary and lasts
+// as long as the session.
+model::Result<std::unique_ptr<ports::SqlSession>> take_turn(const Context& context,
+                                                            const model::Node& primary) {
+  const auto deadline = context.deadline.within(kToAsk);
+  auto session = context.sql.connect(superuser_at(context, primary), deadline);
+  if (!session) return session;
+  const auto locked = (*session)->run({kTryLock, {}}, deadline);
+  if (!locked) return std::unexpected(locked.error());
+  if (!locked->rows.empty() && locked->rows.front().front() == "t") return session;
+  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                      .what = "another standby is being restarted",
+                                      .node = context.self.name,
+                                      .hint = "wait until it streams: pgmahout status --watch"});
+}
+
+// Another standby may have failed since the user checked. The only standby of a two-node cluster is
+// restarted regardless, and so is a standby that is not streaming: it confirms no commits.
+model::Result<void> check_others_stream(const Context& context, ports::SqlSession& primary) {
+  const auto rows = primary.run({kWhoStreams, {}}, context.deadline.within(kToAsk));
+  if (!rows) return std::unexpected(rows.error());
+  const auto streams = [&](const model::Node& node) {
+    return std::ranges::any_of(rows->rows,
+                               [&](const auto& row) { return row.front() == node.name; });
+  };
+  const auto streaming = std::ranges::count_if(context.cluster.nodes, streams);
+  const auto other_standbys = std::ssize(context.cluster.nodes) - 2;
+  const auto needed =
+      std::min<std::ptrdiff_t>(context.cluster.replication.confirmations, other_standbys);
+  if (!streams(context.self) || streaming - 1 >= needed) return {};
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::refused,
+                   .what = "too few other standbys stream: commits would wait for this one",
+                   .node = context.self.name,
+                   .hint = "see pgmahout status"});
+}
+
+model::Result<void> start_and_follow(const Context& context, const model::Node& primary) {
+  if (auto done = context.server.start(context.deadline); !done) return done;
+  return wait_until_streaming(context, context.self, primary);
+}
+
+}  // namespace
+
+model::Result<void> restart_standby(const Context& context, const model::Node& primary) {
+  if (auto may = check_not_fenced(context); !may) return may;
+  if (auto may = check_is_standby(context); !may) return may;
+  if (auto may = check_it_would_start(context, primary); !may) return may;
+  const auto turn = take_turn(context, primary);
+  if (!turn) return std::unexpected(turn.error());
+  if (auto may = check_others_stream(context, **turn); !may) return may;
+  Journal(context, "restart").note({{"primary", primary.name}});
+  Context steady = context;
+  steady.deadline = ports::Deadline(context.deadline.clock(), kToStop + kToStart);
+  if (auto done = context.server.stop(ports::StopMode::orderly, steady.deadline.within(kToStop));
+      !done)
+    return done;
+  auto done = start_and_follow(steady, primary);
+  if (!done && done.error().kind == model::ErrorKind::failed)
+    done.error().kind = model::ErrorKind::incomplete;
+  return done;
+}
+
+}  // namespace pgmahout::act

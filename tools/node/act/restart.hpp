@@ -1,0 +1,18 @@
+#pragma once
+
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// Restarts this node's PostgreSQL, which must be a standby or stopped, and waits until it streams
+/// from the primary. Once the server is stopped, only a timeout aborts the start; losing the caller
+/// does not.
+///
+/// Error refused:
+/// - the node accepts writes, is fenced, or would not start with its current configuration;
+/// - another standby is being restarted, or too few others are streaming.
+/// Error incomplete: the server was stopped and is not streaming yet.
+[[nodiscard]] model::Result<void> restart_standby(const Context& context,
+                                                  const model::Node& primary);
+
+}  // namespace pgmahout::act

@@ -1,0 +1,159 @@
+#include "node/act/switchover.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "decide/present_primary.hpp"
+#include "decide/switchover.hpp"
+#include "model/stack.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/manager.hpp"
+#include "node/act/pause.hpp"
+#include "node/act/poll_servers.hpp"
+#include "ports/process.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToLookAround{1000};
+// Each poll costs every server a session, just when clients are reconnecting.
+constexpr ports::Duration kBetweenLooks{500};
+constexpr ports::Duration kToWriteOut{600000};
+constexpr ports::Duration kSoon{1000};
+constexpr int kMostCheckpoints = 3;
+constexpr ports::Duration kToReplace{60000};
+// For the old primary to start as a standby and be attached.
+constexpr ports::Duration kOldPrimaryRejoinTimeout{90000};
+
+// Runs the steps and reports each of them.
+class Switchover {
+ public:
+  Switchover(const Context& context, const model::Node& from, const OnStep& on_step)
+      : context_(context), from_(from), on_step_(on_step) {}
+
+  [[nodiscard]] model::Result<void> shorten_stop() const;
+  [[nodiscard]] model::Result<const model::Node*> replace(const model::Node* to) const;
+  [[nodiscard]] model::Result<void> wait_until_home(const model::Node& primary) const;
+
+ private:
+  [[nodiscard]] bool is_home(const model::Node& node, const model::Node& primary,
+                             const model::Observation& seen,
+                             const model::BackendViews& beliefs) const;
+  [[nodiscard]] std::string who_is_missing(const model::Node& primary) const;
+  void tell(const std::string& step) const {
+    context_.log.info("{}", step);
+    on_step_(step);
+  }
+
+  const Context& context_;
+  const model::Node& from_;
+  const OnStep& on_step_;
+  std::string manager_ = model::traits_of(context_.cluster).manager;
+};
+
+// Clients cannot write during the shutdown checkpoint, so checkpoint beforehand while they still
+// can. A long checkpoint leaves enough dirty pages to be worth another.
+model::Result<void> Switchover::shorten_stop() const {
+  const auto deadline = context_.deadline.within(kToWriteOut);
+  for (int round = 0; round < kMostCheckpoints; ++round) {
+    const auto begun = deadline.clock().now();
+    const auto done =
+        ports::query(context_.sql, superuser_at(context_, from_), {"CHECKPOINT", {}}, deadline);
+    if (!done)
+      return std::unexpected(model::Error{
+          .kind = model::ErrorKind::refused,
+          .what = from_.name + " cannot complete a checkpoint first: " + done.error().what,
+          .node = from_.name,
+          .hint = "nothing was changed; its shutdown would block writes for just as long: try "
+                  "again under a lighter write load, and check its disk"});
+    if (deadline.clock().now() - begun < kSoon) break;
+  }
+  tell(from_.name + " has completed a checkpoint");
+  return {};
+}
+
+model::Result<const model::Node*> Switchover::replace(const model::Node* to) const {
+  const auto done = manager_of(context_).hand_over(within(context_, kToReplace), from_, to,
+                                                   [&](const std::string& step) { tell(step); });
+  if (!done) return std::unexpected(done.error());
+  const auto seen = poll_servers(context_, kToLookAround);
+  const auto* found = decide::present_primary(seen, context_.cluster.replication, from_.id);
+  if (found == nullptr || found->id == from_.id)
+    return std::unexpected(model::Error{.kind = model::ErrorKind::failed,
+                                        .what = "no node replaced " + from_.name,
+                                        .hint = "see pgmahout status"});
+  tell(found->name + " is primary");
+  return context_.cluster.find(found->name);
+}
+
+bool Switchover::is_home(const model::Node& node, const model::Node& primary,
+                         const model::Observation& seen, const model::BackendViews& beliefs) const {
+  const auto& server = seen.nodes.at(static_cast<std::size_t>(node.id)).server;
+  const auto belief = std::ranges::find(beliefs, node.id, &model::BackendView::id);
+  if (belief == beliefs.end() || !belief->up) return false;
+  if (node.id == primary.id) return belief->primary;
+  return server && server->receiving && server->sender == primary.name;
+}
+
+std::string Switchover::who_is_missing(const model::Node& primary) const {
+  const auto seen = poll_servers(context_, kToLookAround);
+  const auto beliefs = manager_of(context_).members(context_);
+  if (!beliefs) return manager_;
+  for (const auto& node : context_.cluster.nodes)
+    if (!is_home(node, primary, seen, *beliefs)) return node.name;
+  return "";
+}
+
+model::Result<void> Switchover::wait_until_home(const model::Node& primary) const {
+  std::string missing;
+  const auto all_home = [&] { return (missing = who_is_missing(primary)).empty(); };
+  if (ports::wait_until(all_home, context_.deadline.within(kOldPrimaryRejoinTimeout),
+                        kBetweenLooks)) {
+    tell("all nodes stream from " + primary.name + ", and " + manager_ + " knows it");
+    return {};
+  }
+  return std::unexpected(model::Error{
+      .kind = model::ErrorKind::incomplete,
+      .what = primary.name + " is primary, but " + missing + " is not back in the cluster yet",
+      .hint = "pgmahout-heal on that node keeps trying; see pgmahout status"});
+}
+
+model::Result<void> may_begin(const Context& context, const model::Node& from) {
+  if (const auto view = manager_of(context).leadership(context);
+      !view || !view->quorum || !view->leader)
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::refused,
+        .what = "the " + model::traits_of(context.cluster).manager + " here does not lead a quorum",
+        .hint = "run it again: another node may be the leader now"});
+  if (is_paused(context))
+    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                        .what = "automatic failover is paused",
+                                        .hint = "run pgmahout resume first"});
+  return decide::gives_up_its_place(from.name, poll_servers(context), context.cluster.replication);
+}
+
+}  // namespace
+
+model::Result<const model::Node*> switch_over(const Context& context, const model::Node& from,
+                                              const model::Node* to, const OnStep& on_step) {
+  // Two users may ask at once, or a prompt may be answered hours later, and a second order would
+  // move the primary again. The lock is held until the first switchover has finished.
+  const auto alone =
+      ports::lock_file(context.layout.postgres_home + "/.pgmahout-switchover.lock", "switchover");
+  if (!alone) return std::unexpected(alone.error());
+  if (const auto ready = may_begin(context, from); !ready) return std::unexpected(ready.error());
+  const Switchover switchover(context, from, on_step);
+  if (auto done = switchover.shorten_stop(); !done) return std::unexpected(done.error());
+  // Check again: the checkpoints may have taken minutes.
+  if (const auto ready = may_begin(context, from); !ready) return std::unexpected(ready.error());
+  Journal journal(context, "switchover");
+  journal.note({{"from", from.name}, {"to", to == nullptr ? "" : to->name}});
+  const auto primary = switchover.replace(to);
+  if (!primary) return primary;
+  if (auto done = switchover.wait_until_home(**primary); !done)
+    return std::unexpected(done.error());
+  return primary;
+}
+
+}  // namespace pgmahout::act

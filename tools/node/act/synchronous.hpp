@@ -1,0 +1,18 @@
+#pragma once
+
+#include "model/synchronous.hpp"
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// Sets synchronous_standby_names to model::synchronous_names(), by ALTER SYSTEM and a reload. On a
+/// standby it takes effect at promotion.
+[[nodiscard]] model::Result<void> set_synchronous_names(const Context& context,
+                                                        ports::SqlSession& server,
+                                                        const model::Node& node);
+
+/// Empties synchronous_standby_names, so that commits stop waiting for standbys.
+[[nodiscard]] model::Result<void> clear_synchronous_names(const Context& context,
+                                                          ports::SqlSession& server);
+
+}  // namespace pgmahout::act

@@ -1,0 +1,118 @@
+#include "node/decide/repair.hpp"
+
+#include <algorithm>
+
+#include "decide/present_primary.hpp"
+
+namespace pgmahout::decide {
+
+namespace {
+
+// A WAL receiver reconnects every wal_retrieve_retry_interval, which is one second.
+constexpr std::int64_t kToFindItAgainMs = 5000;
+
+// Longer than a failover keeps standbys frozen.
+constexpr std::int64_t kToBeReplacedMs = 10000;
+
+// Leaves time to an administrator who has just started the server by hand.
+constexpr std::int64_t kOutsideUnitMs = 10000;
+
+bool several_lead(const RepairQuestion& question) {
+  return std::ranges::count_if(question.seen.nodes, [&](const auto& node) {
+           return is_present_primary(node, question.seen, question.replication);
+         }) > 1;
+}
+
+RepairDecision because_of(const model::NodeState& primary, const RepairQuestion& question,
+                          RepairAction action, const std::string& why) {
+  return {action, why + "; " + primary.name + " is primary", primary.id,
+          keeps_its_standbys(primary, question.seen, question.replication)};
+}
+
+bool is_rejoined_at_once(const model::NodeState& primary, const RepairQuestion& question) {
+  return !question.replication.is_strict() || primary.server->elected ||
+         keeps_its_standbys(primary, question.seen, question.replication);
+}
+
+// A promotion by hand has no proof that nothing is missing. So this node is not rewound to such a
+// primary before every node has answered.
+RepairDecision rejoin(const model::NodeState& primary, const RepairQuestion& question,
+                      const std::string& why) {
+  if (question.unheard.empty() || is_rejoined_at_once(primary, question))
+    return because_of(primary, question, RepairAction::rejoin, why);
+  return {RepairAction::nothing,
+          why + "; " + primary.name + " was promoted by hand: waiting for " + question.unheard +
+              ", which may have confirmed commits that the primary lacks",
+          primary.id};
+}
+
+RepairDecision decide_running(const model::ServerState& self, const model::NodeState& primary,
+                              const RepairQuestion& question) {
+  if (self.system_identifier != primary.server->system_identifier)
+    return {RepairAction::nothing, primary.name + " is a server of another cluster", primary.id};
+  if (!self.in_recovery)
+    return because_of(primary, question, RepairAction::fence,
+                      "it accepts writes that nobody else will have");
+  if (self.promoting) return {RepairAction::nothing, "it is promoting itself", primary.id};
+  if (self.receiving && self.sender == primary.name)
+    return {RepairAction::follow, "it streams from " + primary.name, primary.id};
+  if (self.in_turn && self.frozen)
+    return {RepairAction::nothing, "it is frozen: a failover is at work", primary.id};
+  if (question.not_streaming_ms < kToFindItAgainMs)
+    return {RepairAction::nothing, "it may find " + primary.name + " by itself", primary.id};
+  return rejoin(primary, question, "it does not stream");
+}
+
+// A primary that is started outside systemd comes up in recovery, because the guard keeps a
+// standby.signal in its directory. Only its own guard can notice that.
+RepairDecision decide_leaderless(const model::NodeState& self, const RepairQuestion& question) {
+  const bool waits_for_nobody = self.server && self.server->frozen && !self.server->promoting;
+  if (waits_for_nobody && question.led && question.leaderless_ms >= kToBeReplacedMs)
+    return {RepairAction::restart,
+            "it was primary, runs in recovery and follows nobody, and no node is primary", -1};
+  // While this node accepts writes, the rightful primary's gate stays shut.
+  if (self.accepts_writes() && lacks_what_was_confirmed(self, question.seen, question.replication))
+    return {RepairAction::fence,
+            "it was promoted by hand, and lacks what standbys have confirmed: their primary is "
+            "waited for",
+            -1};
+  // This node acknowledges commits alone, and its successor is only out of sight.
+  if (self.accepts_writes() && is_left_behind(self, question.seen, question.replication))
+    return {RepairAction::fence, "it was left behind: another node is on a newer timeline", -1};
+  return {RepairAction::nothing, "no node is primary", -1};
+}
+
+RepairDecision decide_place(const RepairQuestion& question) {
+  const auto& seen = question.seen;
+  const auto self = std::ranges::find(seen.nodes, question.self, &model::NodeState::id);
+  if (self == seen.nodes.end()) return {RepairAction::nothing, "it is not part of the cluster", -1};
+  const auto* primary = present_primary(seen, question.replication);
+  if (primary == nullptr) return decide_leaderless(*self, question);
+  if (several_lead(question))
+    return {RepairAction::nothing,
+            "two nodes are primary on one timeline: nobody can tell which "
+            "is right",
+            -1};
+  if (primary->id == question.self)
+    return {RepairAction::lead, "it is the present primary", primary->id};
+  if (self->server) return decide_running(*self->server, *primary, question);
+  if (question.held)
+    return {RepairAction::nothing, "it is held down by hand: pgmahout unfence lets it go",
+            primary->id};
+  if (question.fenced) return rejoin(*primary, question, "it is fenced");
+  return {RepairAction::nothing, "its server does not run", primary->id};
+}
+
+}  // namespace
+
+// A server outside its systemd unit gets no clean shutdown with the machine, and makes a start of
+// the unit fail.
+RepairDecision decide_repair(const RepairQuestion& question) {
+  auto decision = decide_place(question);
+  const bool at_home =
+      decision.action == RepairAction::lead || decision.action == RepairAction::follow;
+  if (!at_home || question.outside_ms < kOutsideUnitMs) return decision;
+  return {RepairAction::restart, "it was started outside its systemd unit", decision.primary};
+}
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,76 @@
+#include <set>
+
+#include "node/observe/inspect_parts.hpp"
+
+namespace pgmahout::observe {
+
+namespace {
+
+// Time limit per login: long enough for a slow start of a Pgpool-II child, and short enough that a
+// target that drops packets does not use up the whole deadline.
+constexpr std::chrono::seconds kCap{4};
+
+constexpr const char* kWho =
+    "SELECT coalesce(current_setting('pgmahout.node', true), current_setting('cluster_name')), "
+    "pg_is_in_recovery()";
+
+}  // namespace
+
+std::vector<model::LoginState> inspect_logins(const InspectRequest& request, ports::Login& login,
+                                              const ports::Deadline& deadline) {
+  std::vector<model::LoginState> states;
+  std::set<std::string> silent;  // targets that timed out once are not tried again
+  for (const LoginRequest& one : request.logins) {
+    if (deadline.over()) break;
+    model::LoginState state{.kind = one.kind, .user = one.user, .target = one.target};
+    if (silent.contains(one.target)) {
+      state.failure = "not tried: " + one.target + " did not answer an earlier login";
+      states.push_back(std::move(state));
+      continue;
+    }
+    const ports::SqlTarget target{.node = request.node,
+                                  .host = one.target,
+                                  .port = one.port,
+                                  .user = one.user,
+                                  .passfile = "",
+                                  .password = one.password,
+                                  .authorities_file = request.authorities_file};
+    const auto capped = deadline.within(kCap);
+    const bool replication = one.kind == model::LoginKind::replication;
+    const ports::LoginAnswer answer = login.attempt(target, replication, capped);
+    if (!answer.accepted && deadline.over()) break;
+    if (!answer.accepted && capped.over()) silent.insert(one.target);
+    state.accepted = answer.accepted;
+    state.password_asked = answer.password_asked;
+    state.failure = answer.failure;
+    states.push_back(std::move(state));
+  }
+  return states;
+}
+
+// The certificate is not verified, because the server behind a port may be another node's.
+std::vector<model::PortState> inspect_ports(const InspectRequest& request, ports::Sql& sql,
+                                            const ports::Deadline& deadline) {
+  constexpr ports::Duration kToAnswer{4000};
+  std::vector<model::PortState> states;
+  for (const std::uint16_t port : request.proxy_ports) {
+    const ports::SqlTarget target{.node = request.node,
+                                  .host = request.address,
+                                  .port = port,
+                                  .user = request.pgpool_user,
+                                  .passfile = "/dev/null",
+                                  .password = request.pgpool_password};
+    const auto rows = ports::query(sql, target, {.text = kWho}, deadline.within(kToAnswer));
+    model::PortState state{.port = port};
+    if (!rows)
+      state.failure = rows.error().what;
+    else
+      state = {.port = port,
+               .server = rows->rows.at(0).at(0).value_or(""),
+               .writes = rows->rows.at(0).at(1) == "f"};
+    states.push_back(std::move(state));
+  }
+  return states;
+}
+
+}  // namespace pgmahout::observe

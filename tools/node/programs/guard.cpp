@@ -1,0 +1,78 @@
+#include <array>
+#include <atomic>
+#include <string_view>
+
+#include "health_port.hpp"
+#include "node/act/manager.hpp"
+#include "node/act/patroni/promotion.hpp"
+#include "node/act/patroni/service.hpp"
+#include "node/act/tool.hpp"
+#include "ports/local/icmp_echo.hpp"
+#include "ports/machine_shell.hpp"
+#include "programs.hpp"
+
+namespace pgmahout {
+
+namespace {
+
+constexpr ports::Duration kGate{20000};
+constexpr ports::Duration kBetweenTries{1000};
+
+model::Result<void> watch(const act::Context& context) {
+  ports::local::IcmpEcho echo;
+  act::LastObservation last_look;
+  HealthPort health(context, last_look);
+  model::Result<void> ended;
+  std::atomic<bool> over = !context.cluster.proxy.wanted;
+  context.runner.run({[&] {
+                        ended = act::manager_of(context).watch(context, echo, last_look);
+                        over = true;
+                      },
+                      [&] {
+                        for (; !over && !context.deadline.over();
+                             context.deadline.sleep(kBetweenTries))
+                          health.look();
+                      }});
+  return ended;
+}
+
+struct Verb {
+  std::string_view name;
+  model::Result<void> (*body)(const act::Context& context);
+};
+
+// "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services. The others are
+// for Patroni and its unit.
+constexpr std::array<Verb, 7> kVerbs{
+    {{"gate",
+      [](const act::Context& context) {
+        return act::manager_of(context).pass_gate(act::within(context, kGate));
+      }},
+     {"promotion", act::patroni::pass_promotion_gate},
+     {"started", act::patroni::await_server},
+     {"restart", act::patroni::restart_server},
+     {"reload", act::patroni::reload_service},
+     {"watch", watch},
+     {"heal", [](const act::Context& context) {
+        return act::manager_of(context).heal(
+            context, [] { return std::make_unique<ports::MachineShell>(); });
+      }}}};
+
+model::Result<void> run(const act::Context& context, const std::vector<std::string>& arguments) {
+  for (const auto& verb : kVerbs)
+    if (verb.name == arguments.front()) return verb.body(context);
+  return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
+                                      .what = "unknown command: " + arguments.front(),
+                                      .hint = "the commands are gate, watch and heal; with Patroni "
+                                              "also promotion, started, restart and reload"});
+}
+
+}  // namespace
+
+int run_guard(int argc, char** argv) {
+  constexpr std::chrono::hours kYears{24 * 365 * 20};
+  return act::run_tool({.name = "guard", .arguments = 1, .deadline = kYears, .body = run}, argc,
+                       argv);
+}
+
+}  // namespace pgmahout

@@ -1,0 +1,86 @@
+#include "health_port.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <string_view>
+
+#include "node/act/guard/health_answer.hpp"
+#include "settings/address.hpp"
+#include "settings/parameter_value.hpp"
+
+namespace pgmahout {
+
+namespace {
+
+constexpr unsigned kSecondsOfSilence = 5;
+constexpr unsigned kConnections = 200;
+constexpr double kMostBytes = 0x1p60;
+
+constexpr std::array<std::string_view, 3> kMethods{"GET", "HEAD", "OPTIONS"};
+
+// The lag limit in bytes, as in "?lag=10MB". Without the parameter there is no limit.
+std::int64_t most_behind(MHD_Connection* connection) {
+  const char* lag = MHD_lookup_connection_value(connection, MHD_GET_ARGUMENT_KIND, "lag");
+  const auto bytes = lag == nullptr
+                         ? std::nullopt
+                         : settings::read_number(settings::real("B", 0, kMostBytes), lag);
+  return static_cast<std::int64_t>(std::min(bytes.value_or(kMostBytes), kMostBytes));
+}
+
+unsigned status_of(decide::Offer offer) {
+  switch (offer) {
+    case decide::Offer::yes:
+      return MHD_HTTP_OK;
+    case decide::Offer::no:
+      return MHD_HTTP_NOT_FOUND;
+    case decide::Offer::unknown:
+      break;
+  }
+  return MHD_HTTP_SERVICE_UNAVAILABLE;
+}
+
+}  // namespace
+
+void HealthPort::look() {
+  if (daemon_) return;
+  const auto address = settings::parse_address(context_.self.address);
+  const unsigned families = address && address->v6 ? MHD_USE_DUAL_STACK : MHD_NO_FLAG;
+  const std::uint16_t port = context_.cluster.proxy.health_port;
+  daemon_.reset(MHD_start_daemon(MHD_USE_AUTO_INTERNAL_THREAD | families, port, nullptr, nullptr,
+                                 answer, this, MHD_OPTION_CONNECTION_TIMEOUT, kSecondsOfSilence,
+                                 MHD_OPTION_CONNECTION_LIMIT, kConnections, MHD_OPTION_END));
+  if (!daemon_ && !was_told_)
+    context_.log.error(
+        "cannot open port {}, so HAProxy sends no clients to this node: another program uses it "
+        "(ss -ltnp); set pgmahout_health_port to a free port",
+        port);
+  was_told_ = !daemon_;
+}
+
+// libmicrohttpd calls this once for the request's headers and again when the request is complete.
+// The library dictates the parameters. NOLINTNEXTLINE(readability-function-size)
+MHD_Result HealthPort::answer(void* self, MHD_Connection* connection, const char* path,
+                              const char* method, const char* /*version*/, const char* /*upload*/,
+                              std::size_t* upload_size, void** state) {
+  static char seen;
+  if (*state == nullptr) {
+    *state = &seen;
+    return MHD_YES;
+  }
+  *upload_size = 0;
+  const bool asks = std::ranges::find(kMethods, std::string_view(method)) != kMethods.end();
+  const unsigned status = asks ? static_cast<HealthPort*>(self)->status_of(connection, path)
+                               : MHD_HTTP_METHOD_NOT_ALLOWED;
+  MHD_Response* response = MHD_create_response_from_buffer(0, nullptr, MHD_RESPMEM_PERSISTENT);
+  const auto queued = MHD_queue_response(connection, status, response);
+  MHD_destroy_response(response);
+  return queued;
+}
+
+unsigned HealthPort::status_of(MHD_Connection* connection, const char* path) const {
+  const auto offer = act::answer_health_check(context_, last_look_, path, most_behind(connection));
+  return offer ? pgmahout::status_of(*offer) : MHD_HTTP_BAD_REQUEST;
+}
+
+}  // namespace pgmahout

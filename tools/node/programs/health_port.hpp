@@ -1,0 +1,37 @@
+#pragma once
+
+#include <microhttpd.h>
+
+#include <memory>
+
+#include "node/act/context.hpp"
+#include "node/act/guard/last_observation.hpp"
+
+namespace pgmahout {
+
+/// Reports the role of the local server over HTTP, as Patroni's REST API does: 200 yes, 404 no, 503
+/// unknown. HAProxy on every node polls it.
+class HealthPort {
+ public:
+  HealthPort(const act::Context& context, const act::LastObservation& last_look)
+      : context_(context), last_look_(last_look) {}
+
+  /// Opens the port if it is not open yet. Call it repeatedly: another program may hold the port.
+  void look();
+
+ private:
+  struct Close {
+    void operator()(MHD_Daemon* daemon) const { MHD_stop_daemon(daemon); }
+  };
+  static MHD_Result answer(void* self, MHD_Connection* connection, const char* path,
+                           const char* method, const char* version, const char* upload,
+                           std::size_t* upload_size, void** state);
+  [[nodiscard]] unsigned status_of(MHD_Connection* connection, const char* path) const;
+
+  const act::Context& context_;
+  const act::LastObservation& last_look_;
+  bool was_told_ = false;
+  std::unique_ptr<MHD_Daemon, Close> daemon_;
+};
+
+}  // namespace pgmahout

@@ -1,0 +1,51 @@
+#include "pgbackrest_login.hpp"
+
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdlib>
+#include <cstring>
+
+#include "node/act/backup/repository.hpp"
+
+namespace pgmahout {
+
+namespace {
+
+std::optional<ports::local::RemoteBackupRequest> question_of_login() {
+  const char* wanted = std::getenv("SSH_ORIGINAL_COMMAND");
+  return ports::local::question_in(wanted == nullptr ? "" : wanted);
+}
+
+}  // namespace
+
+bool pgbackrest_asks() { return question_of_login().has_value(); }
+
+model::Result<void> answer_pgbackrest(const act::LocalNodeOptions& options, spdlog::logger& log) {
+  const auto question = question_of_login();
+  if (!question)
+    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                        .what = "this key may only be used for backups"});
+  constexpr ports::Duration kToFindOut{10000};
+  const auto here = act::LocalNode::open(options, log);
+  if (!here) return std::unexpected(here.error());
+  const auto context = (*here)->context(ports::Deadline((*here)->clock(), kToFindOut));
+  if (!context.cluster.backup.wanted())
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::refused,
+                     .what = "the cluster has no backups, so pgBackRest may not read this node",
+                     .node = context.self.name});
+  const auto cluster = act::data_identifier(context);
+  if (!cluster) return std::unexpected(cluster.error());
+  auto words = act::backups_of(context).serving(*cluster, *question);
+  std::vector<char*> argv;
+  for (auto& word : words) argv.push_back(word.data());
+  argv.push_back(nullptr);
+  execvp(argv.front(), argv.data());
+  return std::unexpected(
+      model::Error{.what = "cannot run pgbackrest: " + std::string(std::strerror(errno)),
+                   .node = context.self.name,
+                   .hint = "run site.yml again, which installs it"});
+}
+
+}  // namespace pgmahout
