@@ -14,7 +14,7 @@ namespace pgmahout::simulate {
 
 namespace {
 
-/// Something that the code says when it happens, and which program says it.
+/// A log message that shows that a code path was reached, and the program that logs it.
 struct Sight {
   std::string_view process;
   std::string text;
@@ -76,14 +76,14 @@ void add_watch(std::vector<Sight>& sights) {
                                         {"watch", "the primary has crashed and is to be replaced"},
                                         {"watch", "neither the watchdog's quorum nor enough"},
                                         {"watch", "though its postmaster lives"},
-                                        {"watch", "answers again: the watchdog is told"},
-                                        {"watch", " ms: the watchdog is told"},
-                                        {"watch", "is silent: Pgpool-II is told at once"}})
+                                        {"watch", "answers again: reported to the watchdog"},
+                                        {"watch", " ms: reported to the watchdog"},
+                                        {"watch", "is unreachable: detaching it from Pgpool-II now"}})
     sights.push_back(std::move(sight));
 }
 
 void add_heal(std::vector<Sight>& sights) {
-  constexpr const char* kStandsFor = "act/rejoin is stood for by the model";
+  constexpr const char* kStandsFor = "the model replaces act/rejoin";
   for (auto& sight : std::vector<Sight>{
            {"heal", "it accepts writes that nobody else will have"},
            {"heal", "it is promoting itself", "a primary beside it would be a broken promise"},
@@ -99,26 +99,26 @@ void add_heal(std::vector<Sight>& sights) {
            {"heal", "rejoin: nothing", kStandsFor},
            {"heal", "rejoin: repoint"},
            {"heal", "rejoin: start"},
-           {"heal", "rejoin: fence", "one that is left behind has been fenced by then"},
+           {"heal", "rejoin: fence", "a node that is left behind is fenced by then"},
            {"heal", "rejoin: rewind"},
            {"heal", "rejoin: clone", "the model rewinds whatever diverged"},
-           {"heal", "trying the failover of node "},
-           {"heal", "it is not known whose place is to be filled",
-            "a standby that answers says whom it followed"},
-           {"heal", "and so is the leader of the watchdog"},
+           {"heal", "retrying the failover of node "},
+           {"heal", "it is unknown which node must be replaced",
+            "a standby that answers reports which node it followed"},
+           {"heal", "and the watchdog leader are unreachable"},
            {"heal", "Pgpool-II does not know that "},
-           {"heal", "to be started anew"},
-           {"heal", "commits wait for standbys", "a failover has seen to that before it promotes"},
+           {"heal", "so that systemd restarts it"},
+           {"heal", "commits wait for standbys", "a failover handles that before it promotes"},
            {"heal", "is attached"}})
     sights.push_back(std::move(sight));
 }
 
 void add_follow(std::vector<Sight>& sights) {
-  for (auto& sight : std::vector<Sight>{{"follow_primary", "is no running standby"},
+  for (auto& sight : std::vector<Sight>{{"follow_primary", "is not a running standby"},
                                         {"follow_primary", " rejoined: "},
                                         {"follow_primary", " streams from "},
                                         {"follow_primary", "is attached"},
-                                        {"follow_primary", "it stays detached until"},
+                                        {"follow_primary", "the node stays detached until"},
                                         {"follow_primary", "the node to follow is in recovery",
                                          "Pgpool-II has seen it as primary a moment before"}})
     sights.push_back(std::move(sight));
@@ -127,17 +127,17 @@ void add_follow(std::vector<Sight>& sights) {
 void add_address(std::vector<Sight>& sights) {
   for (auto& sight : std::vector<Sight>{{"escalation", " did not hold "},
                                         {"escalation", " held "},
-                                        {"escalation", "not known whether it holds"},
+                                        {"escalation", "unknown whether it holds"},
                                         {"escalation", "is held by the machine"},
                                         {"de_escalation", "taken down"},
                                         {"de_escalation", "is not here"},
-                                        {"watch", "and no watchdog that leads"},
-                                        {"heal", "Pgpool-II is killed, to be started anew"},
-                                        {"heal", "does not believe what its leader does"}})
+                                        {"watch", "but no watchdog leads here"},
+                                        {"heal", "killing Pgpool-II so that systemd restarts it"},
+                                        {"heal", "view of the nodes differs from the leader's"}})
     sights.push_back(std::move(sight));
 }
 
-// What the model itself notes.
+// Messages of the model itself.
 void add_world(std::vector<Sight>& sights) {
   for (auto& sight : std::vector<Sight>{{"PostgreSQL", "a standby streams from a standby"}})
     sights.push_back(std::move(sight));
