@@ -69,16 +69,17 @@ void add_gate(std::vector<Sight>& sights) {
 }
 
 void add_watch(std::vector<Sight>& sights) {
-  for (auto& sight : std::vector<Sight>{{"watch", "it was cut off and may be primary still"},
-                                        {"watch", "a standby has crashed: "},
-                                        {"watch", "the primary has crashed: "},
-                                        {"watch", "nobody has replaced the crashed primary"},
-                                        {"watch", "the primary has crashed and is to be replaced"},
-                                        {"watch", "neither the watchdog's quorum nor enough"},
-                                        {"watch", "though its postmaster lives"},
-                                        {"watch", "answers again: reported to the watchdog"},
-                                        {"watch", " ms: reported to the watchdog"},
-                                        {"watch", "is unreachable: detaching it from Pgpool-II now"}})
+  for (auto& sight :
+       std::vector<Sight>{{"watch", "it was cut off and may be primary still"},
+                          {"watch", "a standby has crashed: "},
+                          {"watch", "the primary has crashed: "},
+                          {"watch", "nobody has replaced the crashed primary"},
+                          {"watch", "the primary has crashed and is to be replaced"},
+                          {"watch", "neither the watchdog's quorum nor enough"},
+                          {"watch", "though its postmaster lives"},
+                          {"watch", "answers again: reported to the watchdog"},
+                          {"watch", " ms: reported to the watchdog"},
+                          {"watch", "is unreachable: detaching it from Pgpool-II now"}})
     sights.push_back(std::move(sight));
 }
 
