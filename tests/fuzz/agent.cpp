@@ -56,7 +56,7 @@ void check_facts(const nlohmann::json& answer) {
   require(again && observe::facts_to_json(*again) == written);
 }
 
-// As one node of three of which another says the same, whatever that is.
+// Reads the answer as that of two nodes out of three.
 void check_history(const nlohmann::json& answer) {
   const auto history = observe::history_from_json(answer, "n1");
   if (!history) return only_read(to_string(history.error()));
@@ -69,7 +69,7 @@ void check_history(const nlohmann::json& answer) {
   require(nlohmann::json::accept(report::history_json(merged)));
 }
 
-// As what each of three nodes knows that say nothing of how they are.
+// Reads the answer as the knowledge of each of three nodes that report no status.
 void check_evidence(const nlohmann::json& answer) {
   const auto evidence = observe::evidence_from_json(answer);
   if (!evidence) return only_read(to_string(evidence.error()));
@@ -85,7 +85,7 @@ void check_evidence(const nlohmann::json& answer) {
   require(nlohmann::json::accept(report::diagnosis_json(diagnoses)));
 }
 
-// As one node of three of which another says the same, and the third nothing.
+// Reads the answer as that of two nodes out of three; the third does not answer.
 void check_report(const nlohmann::json& answer) {
   const auto report = observe::report_from_json(answer);
   if (!report) return only_read(to_string(report.error()));

@@ -1,5 +1,5 @@
-// Feeds arbitrary bytes to everything that reads what other nodes, programs and files say. The
-// first line names the reader. Where something is written back, it must read the same again.
+// Feeds arbitrary bytes to every parser of input from other nodes, programs and files. The first
+// line names the parser. A value that is written back must parse to the same value.
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -121,7 +121,7 @@ void read_inspected(const std::string& text) {
   only_read(observe::parse_udp_sockets(text, 9694));
 }
 
-// What bare machines, Ansible and our callback plugin say: each line has to be survived.
+// Output of bare machines, Ansible and our callback plugin: no line may crash the parser.
 void read_fresh(const std::string& text) {
   only_read(observe::read_machine_probe(text));
   only_read(observe::read_ansible_version(text));

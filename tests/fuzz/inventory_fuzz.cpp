@@ -1,4 +1,4 @@
-// Feeds arbitrary bytes to the whole way from a hosts file to a checked cluster, files aside.
+// Feeds arbitrary bytes to every step from a hosts file to a checked cluster, except file access.
 #include <cstddef>
 #include <cstdint>
 #include <string>

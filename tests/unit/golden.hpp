@@ -28,8 +28,7 @@ inline std::string first_difference(const std::string& file, const std::string& 
   return file + ":" + std::to_string(line) + ": was " + was + ", is " + is;
 }
 
-/// Holds a text to a file that was reviewed; with PGMAHOUT_UPDATE_GOLDEN=1 the file is written
-/// anew.
+/// Compares a text with a reviewed file. PGMAHOUT_UPDATE_GOLDEN=1 rewrites the file.
 inline void check_golden(const std::string& text, const std::string& file) {
   const std::string path = source_directory() + "/" + file;
   if (std::getenv("PGMAHOUT_UPDATE_GOLDEN") != nullptr) std::ofstream(path) << text;

@@ -1,5 +1,5 @@
-// docs/security.md says who can do what: it is held to what is rendered and to what the agent
-// takes.
+// Compares the permissions that docs/security.md lists with the rendered files and the agent's
+// operations.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -31,7 +31,7 @@ std::vector<std::string> matches(const std::string& text, const std::string& pat
   return found;
 }
 
-/// The rows of the page's table under that head, each as its cells.
+/// The rows of the page's table with that heading, each as its cells.
 std::vector<std::vector<std::string>> table(const std::string& head) {
   const std::string page = source_file("docs/security.md");
   const auto begin = page.find("\n| " + head + " |");
@@ -88,7 +88,7 @@ TEST_CASE("the security page has every port, and where it listens") {
   for (const auto& row : table("port"))
     told[matches(row.at(0), "`(.*)`").at(0)] = matches(row.at(2), "`(.*)`").at(0);
   CHECK(told == ports);
-  // A parameter that opens another port is to be entered above.
+  // A parameter that opens another port must be added above.
   const std::set<std::string> known{"port",    "pcp_port",    "backend_port",
                                     "wd_port", "pgpool_port", "heartbeat_port"};
   for (const auto& name : matches(pgpool, "\\n([a-z_]*port)[0-9]* = "))

@@ -2,6 +2,6 @@
 
 #include <string>
 
-/// The top of the checkout. One source alone is told where that is, for whatever else was told
-/// would have to be compiled anew in every checkout.
+/// The top of the checkout. Only one source file is compiled with that path, because every such
+/// file must be recompiled in each checkout.
 std::string source_directory();

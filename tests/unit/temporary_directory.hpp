@@ -10,7 +10,7 @@
 
 namespace pgmahout::test {
 
-/// A directory that is gone when the test ends.
+/// A directory that is removed when the test ends.
 class TemporaryDirectory {
  public:
   TemporaryDirectory() {
@@ -29,7 +29,7 @@ class TemporaryDirectory {
   [[nodiscard]] std::filesystem::path operator/(const std::string& name) const {
     return path_ / name;
   }
-  /// Writes a file below it; the directories on the way are made.
+  /// Writes a file below it, and creates the parent directories.
   std::filesystem::path write(const std::string& name, const std::string& content) const {
     const auto path = path_ / name;
     std::filesystem::create_directories(path.parent_path());

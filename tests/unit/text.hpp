@@ -6,13 +6,13 @@
 #include <iterator>
 #include <string>
 
-/// All of a file; the empty text when it cannot be read.
+/// The content of a file; empty if it cannot be read.
 inline std::string content_of(const std::filesystem::path& path) {
   std::ifstream file(path);
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
-/// How wide a text is whose lines are all ended.
+/// The width of a text in which every line ends with a newline.
 inline std::size_t longest_line(const std::string& text) {
   std::size_t longest = 0;
   for (std::size_t at = 0; at < text.size();) {

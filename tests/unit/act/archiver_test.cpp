@@ -18,7 +18,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// Backups that write down what comes, or take nothing.
+/// A repository that records the files it receives, or refuses all of them.
 struct FakeBackups : ports::Backups {
   std::vector<std::string> came;
   std::string refuses;  ///< why
@@ -109,7 +109,7 @@ using Names = std::set<std::string>;
 
 }  // namespace
 
-TEST_CASE("what PostgreSQL has archived comes to the backups in its order, and waits no more") {
+TEST_CASE("archived WAL is pushed to the repository in order and leaves the queue") {
   Archiving at;
   at.archive_files({"000000010000000000000005", "000000010000000000000004"});
   const auto context = at.node.context();
@@ -121,7 +121,7 @@ TEST_CASE("what PostgreSQL has archived comes to the backups in its order, and w
   CHECK(at.backups.prepared == 1);
 }
 
-TEST_CASE("what does not get there waits, is noted, and comes later") {
+TEST_CASE("WAL that cannot be pushed stays queued, is recorded, and is pushed later") {
   Archiving at;
   at.archive_files({"000000010000000000000004"});
   at.backups.refuses = "the place is dark";
@@ -139,7 +139,7 @@ TEST_CASE("what does not get there waits, is noted, and comes later") {
   CHECK(act::noted_backups(context).wal_waits_since.empty());
 }
 
-TEST_CASE("a file that is dropped while the place is asked does not count as brought") {
+TEST_CASE("a file that is dropped during a push does not count as pushed") {
   Archiving at;
   at.archive_files({"000000010000000000000004"});
   at.backups.on_push = [&](const std::string& file) {
@@ -152,7 +152,7 @@ TEST_CASE("a file that is dropped while the place is asked does not count as bro
   CHECK(act::noted_backups(context).dropped);
 }
 
-TEST_CASE("WAL of a server that does not answer waits, for nobody knows whose it is") {
+TEST_CASE("WAL of a server that does not answer stays queued, because its origin is unknown") {
   Archiving at;
   at.archive_files({"000000010000000000000004"});
   at.node.sql.silent = true;
@@ -162,7 +162,7 @@ TEST_CASE("WAL of a server that does not answer waits, for nobody knows whose it
   CHECK(at.backups.came.empty());
 }
 
-TEST_CASE("WAL of a server that somebody has promoted beside the cluster waits") {
+TEST_CASE("WAL of a server that was promoted outside the cluster stays queued") {
   Archiving at;
   at.archive_files({"000000010000000000000004"});
   at.node.sql.elected = false;
@@ -172,7 +172,7 @@ TEST_CASE("WAL of a server that somebody has promoted beside the cluster waits")
   CHECK(at.backups.prepared == 0);
 }
 
-TEST_CASE("WAL of a promotion that is undone is thrown away") {
+TEST_CASE("WAL of an undone promotion is discarded") {
   Archiving at;
   at.archive_files({"000000070000000000000004", "00000007.history"});
   const auto context = at.node.context();
@@ -181,7 +181,7 @@ TEST_CASE("WAL of a promotion that is undone is thrown away") {
   CHECK(at.backups.came.empty());
 }
 
-TEST_CASE("a node tells until when it has room for the WAL that waits") {
+TEST_CASE("a node reports until when it has room for queued WAL") {
   Archiving at;
   at.node.cluster.postgresql.archive_size = "3MB";
   at.archive_files({"000000010000000000000004"});
@@ -197,7 +197,7 @@ TEST_CASE("a node tells until when it has room for the WAL that waits") {
   CHECK(act::measure_queue(at.node.context()).dropped);
 }
 
-TEST_CASE("old WAL comes back along one way, whole or not at all") {
+TEST_CASE("old WAL is fetched along one timeline history, completely or not at all") {
   Archiving at;
   const auto wal = at.archive.path() / "data/pg_wal";
   fs::create_directories(wal);
@@ -209,17 +209,17 @@ TEST_CASE("old WAL comes back along one way, whole or not at all") {
   act::OldWal old(context, at.backups, wal.parent_path(), {7}, kFile, 3 * kFile);
   const model::TimelineHistory way{.timeline = {2}, .ancestors = {{{1}, {(5 * kFile) + 9}}}};
   const auto first = [&] { return ports::read_file(wal / "000000010000000000000004").value(); };
-  SUBCASE("in the place of what was there") {
+  SUBCASE("it replaces existing files") {
     REQUIRE(old.fetch(way, 4, 6).has_value());
     CHECK(act::archived_in(wal) ==
           std::vector<std::string>{"000000010000000000000004", "000000020000000000000005"});
     CHECK(first() == "kept");
   }
-  SUBCASE("beside a node's own") {
+  SUBCASE("it keeps the node's own files") {
     REQUIRE(old.fetch_absent(way, 4, 6).has_value());
     CHECK(first() == "half");
   }
-  SUBCASE("not from a place that is away, nor through a hole, nor more than is worth it") {
+  SUBCASE("it fails if the repository is unreachable, a file is missing, or a copy is smaller") {
     CHECK(old.fetch(way, 1, 6).error().what.contains("more than a copy"));
     CHECK(old.fetch(way, 3, 4).error().what == "the backups lack 000000010000000000000003");
     at.backups.refuses = "dark";

@@ -35,7 +35,7 @@ struct Packer {
 
 }  // namespace
 
-TEST_CASE("a bundle has every file, is its owner's alone, and nothing else is left") {
+TEST_CASE("a bundle has every file, is readable only by its owner, and leaves no temporary files") {
   Packer packer;
   REQUIRE(packer.pack({{"status.json", "{}"}, {"nodes/n0/files/etc/x", "y"}}));
   const auto list = packer.tar({"--list", "--gzip"});
@@ -66,14 +66,14 @@ TEST_CASE("a bundle is never written over another file") {
   CHECK(packer.count_of_entries() == 1);
 }
 
-TEST_CASE("no path of a node leads out of a bundle") {
+TEST_CASE("no path from a node can escape the bundle") {
   Packer packer;
   REQUIRE(packer.pack({{"../evil", "x"}, {"/evil", "x"}, {"a/../../evil", "x"}, {"good", "x"}}));
   CHECK_FALSE(contains(packer.tar({"--list", "--gzip"}), "evil"));
   CHECK(packer.count_of_entries() == 1);
 }
 
-TEST_CASE("a bundle that was not finished in time is not there at all") {
+TEST_CASE("a bundle that is not finished in time is not created") {
   Packer packer;
   const ports::Deadline over(packer.clock, ports::Duration{0});
   CHECK_FALSE(

@@ -24,7 +24,7 @@ act::Certificate whole_certificate() {
 
 }  // namespace
 
-TEST_CASE("a certificate says why, which timeline left which where, and how long the gap was") {
+TEST_CASE("a certificate has the reason, the timeline fork and the length of the gap") {
   const auto json = act::to_json(whole_certificate());
   CHECK(json == nlohmann::json{{"certificate", "failover"},
                                {"from", "n1"},
@@ -40,7 +40,7 @@ TEST_CASE("a certificate says why, which timeline left which where, and how long
                                {"gap_ms", 2000}});
 }
 
-TEST_CASE("what is not known when a failover ends is left out of its certificate") {
+TEST_CASE("values that are unknown when a failover ends are left out of its certificate") {
   auto certificate = whole_certificate();
   certificate.way.reset();
   certificate.heard.reset();
@@ -49,7 +49,7 @@ TEST_CASE("what is not known when a failover ends is left out of its certificate
     CHECK_FALSE(json.contains(field));
 }
 
-TEST_CASE("a primary that was heard while the failover ran was heard just now") {
+TEST_CASE("a primary that was heard during the failover counts as heard 0 ms ago") {
   auto certificate = whole_certificate();
   certificate.heard = kBegan + ports::Duration{300};
   const auto json = act::to_json(certificate);
@@ -57,7 +57,7 @@ TEST_CASE("a primary that was heard while the failover ran was heard just now") 
   CHECK(json.at("gap_ms") == 500);
 }
 
-TEST_CASE("what a failover certifies is understood by who asks for the history") {
+TEST_CASE("the history reader understands a failover's certificate") {
   auto line = act::to_json(whole_certificate());
   line.update({{"at", "2026-03-01T12:00:05.000Z"}, {"operation", "failover"}, {"id", "i"}});
   CHECK(observe::is_primary_change(line));

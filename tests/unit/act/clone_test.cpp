@@ -47,7 +47,7 @@ TEST_CASE("rates that pg_basebackup takes") {
     CHECK_MESSAGE(!decide::is_valid_rate(bad), bad);
 }
 
-TEST_CASE("the state of a standby replaces what was copied, once") {
+TEST_CASE("the standby settings replace the copied ones, without duplicates") {
   const auto text = act::clone::standby_auto_conf(
       "# Do not edit\nwork_mem = '7MB'\nPRIMARY_conninfo = 'host=old'\n  primary_slot_name='x'\n"
       "recovery_target_lsn = '0/1'\nprimary_conninfo_like.mine = 'stays'",
@@ -62,7 +62,7 @@ TEST_CASE("values of a connection string") {
   CHECK(act::conninfo_value("it's a\\b") == "'it\\'s a\\\\b'");
 }
 
-TEST_CASE("where a tablespace goes") {
+TEST_CASE("a tablespace is copied to a free location") {
   const test::TemporaryDirectory scratch;
   const auto base = (scratch / "ts").string();
   CHECK(*act::clone::free_location(base) == base);
@@ -75,7 +75,7 @@ TEST_CASE("where a tablespace goes") {
   CHECK_FALSE(act::clone::free_location(base).has_value());
 }
 
-TEST_CASE("clearing a location takes only what is PostgreSQL's of that version") {
+TEST_CASE("clearing a location removes only the files of that PostgreSQL version") {
   const test::TemporaryDirectory scratch;
   put(scratch / "ts/PG_15_1/file");
   put(scratch / "ts/PG_14_1/file");
@@ -87,7 +87,7 @@ TEST_CASE("clearing a location takes only what is PostgreSQL's of that version")
   CHECK(act::clone::clear_location((scratch / "nowhere").string(), 15).has_value());
 }
 
-TEST_CASE("a finished copy takes the place of the data directory") {
+TEST_CASE("a finished copy replaces the data directory") {
   const test::TemporaryDirectory scratch;
   const act::clone::Workplace place((scratch / "data").string(), 15);
   put(scratch / "data/old");
@@ -156,7 +156,7 @@ TEST_CASE("pg_controldata's values") {
   CHECK(model::control_value(output, "Last").empty());
 }
 
-TEST_CASE("a postmaster.pid whose process is another program counts for nothing") {
+TEST_CASE("a postmaster.pid whose process is another program is ignored") {
   const test::TemporaryDirectory scratch;
   fs::create_directories(scratch / "data");
   std::ofstream(scratch / "data/postmaster.pid") << getpid() << "\n";
@@ -165,7 +165,7 @@ TEST_CASE("a postmaster.pid whose process is another program counts for nothing"
   CHECK_FALSE(ports::local::find_postmaster((scratch / "data").string()).has_value());
 }
 
-TEST_CASE("what Pgpool-II calls with") {
+TEST_CASE("the arguments of a call from Pgpool-II are parsed") {
   const auto call = act::parse_pgpool_call(
       {" 0", "192.0.2.1", " 5432", "", " 1", "192.0.2.2", "0", "0", "5432", "/data", "", ""});
   REQUIRE(call.has_value());
@@ -178,7 +178,7 @@ TEST_CASE("what Pgpool-II calls with") {
   CHECK_FALSE(act::parse_pgpool_call({"x", "", "", "", "1", "", "", "0", "", ""}).has_value());
 }
 
-TEST_CASE("what Pgpool-II believes of a node, by pcp_node_info") {
+TEST_CASE("Pgpool-II's view of a node is read from pcp_node_info") {
   const auto belief = [](const char* line) { return act::parse_node_info(1, line).value(); };
   CHECK(belief("192.0.2.1 5432 2 0.333333 up up primary primary 0\n") ==
         model::BackendView{.id = 1, .up = true, .primary = true});
@@ -190,7 +190,7 @@ TEST_CASE("what Pgpool-II believes of a node, by pcp_node_info") {
   CHECK_FALSE(act::parse_node_info(1, "").has_value());
 }
 
-TEST_CASE("what Pgpool-II believes of a node, by pcp_health_check_stats") {
+TEST_CASE("Pgpool-II's view of a node is read from pcp_health_check_stats") {
   const auto belief = [](const char* line) { return act::parse_health_check_stats(1, line); };
   CHECK(belief("1 192.0.2.1 5432 up primary 2026-01-02 03:04:05 9 9 0 0 0 0.000000 0 3 1 1.5\n") ==
         model::BackendView{.id = 1, .up = true, .primary = true});

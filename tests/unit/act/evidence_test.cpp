@@ -48,7 +48,7 @@ std::string everything_in(const model::NodeEvidence& evidence) {
 
 }  // namespace
 
-TEST_CASE("no secret leaves the node, wherever it stands there") {
+TEST_CASE("no secret leaves the node, whichever file contains it") {
   NodeWithFiles node;
   const auto evidence = act::gather_evidence(node.context(), true);
   const auto text = everything_in(evidence);
@@ -65,7 +65,7 @@ TEST_CASE("no secret leaves the node, wherever it stands there") {
   }
 }
 
-TEST_CASE("a node whose parts do not answer has evidence all the same") {
+TEST_CASE("a node whose services do not answer still returns evidence") {
   FakeNode node;
   node.sql.silent = true;
   node.shell.hangs = true;
@@ -76,10 +76,10 @@ TEST_CASE("a node whose parts do not answer has evidence all the same") {
   CHECK_FALSE(evidence.journal);
   CHECK(evidence.files.empty());
   CHECK(evidence.config_errors.empty());
-  CHECK(contains(evidence.control, "stopped in order"));
+  CHECK(contains(evidence.control, "shut down cleanly"));
 }
 
-TEST_CASE("why the last failover was refused, unless one was done since") {
+TEST_CASE("evidence says why the last failover was refused, unless a later one succeeded") {
   FakeNode node;
   const std::string refused =
       R"({"at":"2026-03-01T12:00:00.000Z","operation":"failover","refused":"n2 is silent"})";

@@ -16,8 +16,8 @@
 #include "ports/local/network_devices.hpp"
 #include "ports/local/pgpool_process.hpp"
 
-/// One node of three with nothing real behind its ports, for faults that real servers do not show
-/// on demand. Time passes only when somebody sleeps; what was done is written down.
+/// One node of three with fake ports, for faults that real servers do not show on demand. Time
+/// passes only during a sleep; all actions are recorded.
 class FakeNode {
  public:
   FakeNode() {
@@ -33,7 +33,7 @@ class FakeNode {
     layout.ss_command = "/bin/ss";
   }
 
-  /// What an operation of this node works with.
+  /// The context for an operation on this node.
   [[nodiscard]] pgmahout::act::Context context() {
     return {.cluster = cluster,
             .self = cluster.nodes.at(self),
@@ -60,7 +60,7 @@ class FakeNode {
     pgmahout::model::ServiceState service = pgmahout::model::ServiceState::running;
     pgmahout::model::ControlData control;
     std::optional<std::uint64_t> free;
-    std::string wal_file;  ///< that was written last
+    std::string wal_file;  ///< the last one written
     std::optional<pgmahout::ports::Duration> took_to_start;
     std::vector<std::string> done;
     std::map<std::string, std::string> notes;
@@ -158,7 +158,7 @@ class FakeNode {
     }
   };
 
-  /// The watchdog of this node, which writes down what it is told.
+  /// This node's watchdog; records the reports that it receives.
   struct Watchdog : pgmahout::ports::Watchdog {
     std::string quorum = "QUORUM EXIST";
     std::string status = "STANDBY";     ///< of this node's watchdog
@@ -166,7 +166,7 @@ class FakeNode {
     std::string leader;                 ///< address of the watchdog's leader
     bool hangs = false;
     std::vector<std::string> told;
-    std::optional<pgmahout::model::ErrorKind> fails;  ///< how, when it is told something
+    std::optional<pgmahout::model::ErrorKind> fails;  ///< how a report fails
 
     pgmahout::model::Result<void> report(const pgmahout::ports::LifeReport& report,
                                          const pgmahout::ports::Deadline& /*deadline*/) override {
@@ -185,11 +185,11 @@ class FakeNode {
     }
   };
 
-  /// Answers PCP programs here, and what other nodes' agents are asked of their Pgpool-II; every
-  /// other program just succeeds.
+  /// Answers local PCP programs, and requests to other nodes' agents for their Pgpool-II's view.
+  /// Every other program succeeds.
   struct Shell : pgmahout::ports::Shell {
     std::map<std::string, std::string>
-        down_at;                     ///< the node that the Pgpool-II at a host calls down
+        down_at;                     ///< by host: the node that its Pgpool-II sees as down
     bool hangs = false;              ///< Pgpool-II answers nothing
     std::vector<std::string> ran;    ///< programs and their last arguments
     std::vector<std::string> lines;  ///< whole command lines
@@ -222,16 +222,16 @@ class FakeNode {
 
   static constexpr std::uint16_t kPgpoolPort = 9999;
 
-  /// The local server: a primary or a standby, or one that takes connections and says nothing.
+  /// The local server: a primary, a standby, or a server that accepts connections and hangs.
   struct Sql : pgmahout::ports::Sql {
     bool silent = false;
     bool in_recovery = false;
-    bool frozen = false;                         ///< it follows nobody
-    bool elected = false;                        ///< a failover began its timeline
-    std::string resume_refused;                  ///< why replay cannot be told to go on
-    std::set<std::string> standbys;              ///< nodes that are in recovery anyway
-    std::string sessions_end;                    ///< how Pgpool-II ends each session, if it does
-    std::string names;                           ///< synchronous_standby_names
+    bool frozen = false;             ///< it follows no primary
+    bool elected = false;            ///< a failover began its timeline
+    std::string resume_refused;      ///< why resuming replay fails
+    std::set<std::string> standbys;  ///< nodes that are in recovery anyway
+    std::string sessions_end;        ///< the error with which Pgpool-II ends each session
+    std::string names;               ///< synchronous_standby_names
     std::map<std::string, std::string> replies;  ///< of the standbys: their reply_time
     bool locked_elsewhere = false;               ///< another node has the advisory lock
     std::string uptime_ms = "1000";              ///< since the postmaster started

@@ -32,7 +32,7 @@ struct Agents : ports::Shell {
       return std::unexpected(
           model::Error{.kind = model::ErrorKind::no_answer, .what = "it did not answer"});
     nlohmann::json result{{"changed", true}, {"was_running", true}, {"was_fenced", false}};
-    if (target.node == "n1")  // as only a primary ends
+    if (target.node == "n1")  // only a primary reports an end position
       result.update({{"end_timeline", 1}, {"end_lsn", "0/3000000"}, {"system_identifier", "77"}});
     const nlohmann::json answer{{"result", result}};
     command.on_output_line(answer.dump());
@@ -79,7 +79,7 @@ struct Ready {
 
 }  // namespace
 
-TEST_CASE("the primary is stopped first, and its last WAL kept, before a node leads from before") {
+TEST_CASE("the primary is stopped and its last WAL is saved before the restored node is promoted") {
   Ready ready;
   const auto done = ready.lead();
   REQUIRE_MESSAGE(done.has_value(), done.error().what);
@@ -93,7 +93,7 @@ TEST_CASE("the primary is stopped first, and its last WAL kept, before a node le
   CHECK(!ready.node.store.records.contains("paused.json"));
 }
 
-TEST_CASE("a node that does not stop ends it, and all goes on as before") {
+TEST_CASE("a node that does not stop aborts the restore, and the cluster runs as before") {
   Ready ready;
   ready.agents.silent_at = "fence n0";
   CHECK(!ready.lead().has_value());
@@ -105,7 +105,7 @@ TEST_CASE("a node that does not stop ends it, and all goes on as before") {
   CHECK(model::parse_fence(ready.node.store.records["fence.json"]).held);
 }
 
-TEST_CASE("a dark standby is left out, a dark primary is not") {
+TEST_CASE("an unreachable standby is skipped, an unreachable primary is not") {
   Ready ready;
   ready.agents.silent_at = "pause n0";
   REQUIRE(ready.lead().has_value());
@@ -117,18 +117,18 @@ TEST_CASE("a dark standby is left out, a dark primary is not") {
   CHECK(worse.node.server.done.empty());
 }
 
-TEST_CASE("the others stay down beside a node that may lead") {
+TEST_CASE("the other nodes stay down while the restored node may be primary") {
   Ready ready;
   ready.agents.on_order = [&](const std::string& order) {
     if (order != "fence n0") return;
-    ready.node.sql.silent = true;  // it starts, and does not say that it is primary
-    ready.node.store.full = true;  // and cannot be fenced for good
+    ready.node.sql.silent = true;  // it starts, but does not report that it is primary
+    ready.node.store.full = true;  // and its fence cannot be stored
   };
   CHECK(!ready.lead().has_value());
   CHECK(std::ranges::find(ready.agents.orders, "start n1") == ready.agents.orders.end());
 }
 
-TEST_CASE("who was cut off in the middle leads when it is asked again, and ends its own pause") {
+TEST_CASE("an interrupted restore completes when it is repeated, and lifts its own pause") {
   Ready ready;
   ready.node.store.records["paused.json"] =
       R"({"reason":"the cluster goes back to yesterday","since":"2026-12-21"})";
@@ -140,7 +140,7 @@ TEST_CASE("who was cut off in the middle leads when it is asked again, and ends 
   CHECK(paused.node.store.records.contains("paused.json"));
 }
 
-TEST_CASE("nobody leads with data that are not ready, or after another was promoted") {
+TEST_CASE("a node is not promoted if its data are not ready or another node was promoted") {
   Ready ready;
   ready.node.store.records["going_back.json"] = R"({"moment":"yesterday","ready":false})";
   CHECK(ready.lead().error().kind == model::ErrorKind::refused);
@@ -150,13 +150,13 @@ TEST_CASE("nobody leads with data that are not ready, or after another was promo
   CHECK(late.agents.orders.empty());
 }
 
-TEST_CASE("nobody leads with data that another person has prepared meanwhile") {
+TEST_CASE("a node is not promoted with data that another user has prepared meanwhile") {
   Ready ready;
   CHECK(ready.lead("this morning").error().kind == model::ErrorKind::refused);
   CHECK(ready.agents.orders.empty());
 }
 
-TEST_CASE("a node that was cut off behind its promotion stops nobody, and keeps the way back") {
+TEST_CASE("a restore interrupted after the promotion stops no node, and can still be undone") {
   Ready ready;
   ready.node.server.runs = true;
   ready.node.store.records["going_back.json"] =

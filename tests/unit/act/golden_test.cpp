@@ -13,8 +13,8 @@
 #include "source_directory.hpp"
 #include "text.hpp"
 
-// Whole trees for several clusters. After a change that is meant: PGMAHOUT_UPDATE_GOLDEN=1
-// unit_tests -tc='golden*', then read the difference before committing it.
+// Whole trees for several clusters. After an intended change, run PGMAHOUT_UPDATE_GOLDEN=1
+// unit_tests -tc='golden*' and read the difference before committing it.
 
 using namespace pgmahout;
 

@@ -1,4 +1,4 @@
-// The guard's watch, against a node whose faults are made on demand.
+// The guard's server watch, against a node with faults on demand.
 #include <doctest/doctest.h>
 
 #include "fake_node.hpp"
@@ -24,7 +24,7 @@ void crash(FakeNode& node) {
   node.server.service = ServiceState::failed;
 }
 
-// The server of this node has been primary, and says so.
+// Records that this node's server has been primary.
 void make_primary(FakeNode& node) {
   const auto identifier = model::parse_system_identifier("7000000000000000001").value();
   node.server.control.system_identifier = identifier;
@@ -41,7 +41,7 @@ void look_for(Watcher& watcher, FakeNode& node, Duration time, Duration pause) {
   }
 }
 
-// A standby that goes on replying, as long as the test calls this between two looks.
+// A standby that keeps replying, as long as the test calls this between two checks.
 void reply(FakeNode& node) {
   node.sql.replies["n1"] = std::to_string(node.clock.now().time_since_epoch().count());
 }
@@ -50,7 +50,7 @@ settings::Timers fast() { return settings::timers_of(model::FailoverProfile::fas
 
 }  // namespace
 
-TEST_CASE("a crashed server is started at the first look, a stopped one never") {
+TEST_CASE("a crashed server is started at the first check, a stopped server never") {
   FakeNode node;
   const auto context = node.context();
   act::CrashWatch crash_watch(context, *node.last_look);
@@ -65,7 +65,7 @@ TEST_CASE("a crashed server is started at the first look, a stopped one never") 
   CHECK(node.server.done == Done{"start"});
 }
 
-TEST_CASE("a server that does not come up is started again, ever more seldom") {
+TEST_CASE("a server that does not come up is started again at growing intervals") {
   FakeNode node;
   const auto context = node.context();
   act::CrashWatch crash_watch(context, *node.last_look);
@@ -77,7 +77,7 @@ TEST_CASE("a server that does not come up is started again, ever more seldom") {
   CHECK(tries <= 8);
 }
 
-TEST_CASE("a fenced server stays down, one that fenced itself asks the gate") {
+TEST_CASE("a fenced server stays down, a self-fenced server is started through the gate") {
   FakeNode node;
   const auto context = node.context();
   act::CrashWatch crash_watch(context, *node.last_look);
@@ -121,7 +121,7 @@ void crash_with_backlog(FakeNode& node, std::uint64_t segments) {
 
 }  // namespace
 
-TEST_CASE("a primary that would replay for long is handed over, one with little to do is started") {
+TEST_CASE("a primary with much WAL to replay is handed over, a primary with little is started") {
   for (const bool much : {true, false}) {
     CAPTURE(much);
     FakeNode node;
@@ -134,7 +134,8 @@ TEST_CASE("a primary that would replay for long is handed over, one with little 
   }
 }
 
-TEST_CASE("a primary that was well a moment ago is handed over by what was heard until then") {
+TEST_CASE(
+    "a primary that has just crashed is handed over based on the last replies of its standbys") {
   for (const int standbys : {2, 1}) {
     CAPTURE(standbys);
     FakeNode node;
@@ -146,7 +147,7 @@ TEST_CASE("a primary that was well a moment ago is handed over by what was heard
     crash_watch.look();
     node.last_look->set({.is_primary = true, .standbys_heard = standbys, .when = node.clock.now()});
     crash(node);
-    // Nobody would answer now.
+    // No standby would answer now.
     node.sql.silent = true;
     crash_watch.look();
     CHECK((node.shell.ran == Done{"pcp_detach_node 0"}) == (standbys == 2));
@@ -181,7 +182,7 @@ TEST_CASE("a primary is started, however much it replays, where a takeover could
   }
 }
 
-TEST_CASE("a primary that was handed over to save time is started soon when nobody replaced it") {
+TEST_CASE("a primary that was handed over to save time is started soon if no standby replaced it") {
   FakeNode node;
   crash_with_backlog(node, 64);
   const auto context = node.context();
@@ -192,7 +193,7 @@ TEST_CASE("a primary that was handed over to save time is started soon when nobo
   CHECK(node.server.done == Done{"start"});
 }
 
-TEST_CASE("what a machine replayed after one crash tells how long it will replay after the next") {
+TEST_CASE("the replay speed after one crash predicts the replay time after the next") {
   FakeNode node;
   const auto context = node.context();
   const std::uint64_t bytes = 1U << 30U;
@@ -219,7 +220,7 @@ TEST_CASE("a crashed primary without room for a WAL segment is handed over") {
   CHECK(node.server.done.empty());
 }
 
-TEST_CASE("a crashed primary with room, or nobody knows how much, is started") {
+TEST_CASE("a crashed primary with enough or unknown free space is started") {
   for (const auto free : {std::optional<std::uint64_t>{16U << 20U}, {}}) {
     FakeNode node;
     make_primary(node);
@@ -233,7 +234,7 @@ TEST_CASE("a crashed primary with room, or nobody knows how much, is started") {
   }
 }
 
-TEST_CASE("a running primary notes that it is one, and is left alone while a standby replies") {
+TEST_CASE("a running primary records its role, and is left alone while a standby replies") {
   FakeNode node;
   const auto context = node.context();
   act::ServerWatch watch(context, fast(), *node.last_look);
@@ -249,7 +250,7 @@ TEST_CASE("a running primary notes that it is one, and is left alone while a sta
   CHECK(act::read_primary_record(context)->has_value());
 }
 
-TEST_CASE("a node says what its server is, from what its guard saw last") {
+TEST_CASE("a node reports its server's role from the guard's last check") {
   FakeNode node;
   const auto context = node.context();
   const auto told = [&](const char* path) {
@@ -260,7 +261,7 @@ TEST_CASE("a node says what its server is, from what its guard saw last") {
   node.sql.names = "ANY 1 (n1, n2)";
   node.sql.elected = false;
   watch.look();
-  CHECK(told("/primary") == decide::Offer::no);  // somebody's hand has promoted it
+  CHECK(told("/primary") == decide::Offer::no);  // it was promoted by hand
   reply(node);
   watch.look();
   CHECK(told("/primary") == decide::Offer::yes);
@@ -286,7 +287,7 @@ TEST_CASE("a primary without quorum and standbys fences itself, one with a quoru
   CHECK(model::parse_fence(node.store.records.at(model::kFenceRecord)).isolated);
 }
 
-TEST_CASE("a primary that waits for standbys is given time until one has found it") {
+TEST_CASE("a primary that waits for standbys gets a grace period until the first one connects") {
   FakeNode node;
   const auto context = node.context();
   act::ServerWatch watch(context, fast(), *node.last_look);
@@ -304,7 +305,7 @@ TEST_CASE("a primary that waits for standbys is given time until one has found i
   CHECK(node.server.done == Done{"stop at once"});
 }
 
-TEST_CASE("a guard that was started anew knows of no reason for patience") {
+TEST_CASE("a restarted guard grants no grace period") {
   FakeNode node;
   const auto context = node.context();
   act::ServerWatch watch(context, fast(), *node.last_look);
@@ -325,7 +326,7 @@ TEST_CASE("a primary that is cut off is stopped also when its disk is full") {
   CHECK(node.server.done == Done{"stop at once"});
 }
 
-TEST_CASE("who is cut off while somebody fences it for good stays fenced") {
+TEST_CASE("a self-fence does not replace a permanent fence") {
   FakeNode node;
   const auto context = node.context();
   REQUIRE(act::fence(context, {.reason = "replaced"}, ports::StopMode::immediate).has_value());
@@ -336,7 +337,7 @@ TEST_CASE("who is cut off while somebody fences it for good stays fenced") {
   CHECK(model::parse_fence(node.store.records.at(model::kFenceRecord)).keeps_down());
 }
 
-TEST_CASE("who became primary meanwhile is not held down") {
+TEST_CASE("a node that has become primary meanwhile is not held down") {
   FakeNode node;
   const auto held = act::hold(node.context(), "a new disk", nullptr);
   REQUIRE_FALSE(held.has_value());
@@ -358,7 +359,7 @@ TEST_CASE("one of two writers is held down at once, as long as the other writes"
   CHECK(node.server.done == Done{"stop at once"});
 }
 
-TEST_CASE("what a person holds stays down until a person lets it go") {
+TEST_CASE("a node that a user holds down stays down until a user releases it") {
   FakeNode node;
   auto context = node.context();
   node.server.standby_signal = true;
@@ -377,7 +378,7 @@ TEST_CASE("what a person holds stays down until a person lets it go") {
     CHECK(record().keeps_down());
     CHECK_FALSE(act::lift_answered_fence(context).value());
   }
-  SUBCASE("nobody makes it a standby meanwhile") {
+  SUBCASE("it cannot rejoin meanwhile") {
     const auto rejoined = act::rejoin::preview(context, {.primary = node.cluster.nodes.at(1)});
     REQUIRE_FALSE(rejoined.has_value());
     CHECK(rejoined.error().hint.contains("unfence n0"));
@@ -388,7 +389,7 @@ TEST_CASE("what a person holds stays down until a person lets it go") {
   CHECK_FALSE(act::let_go(context).value());
 }
 
-TEST_CASE("a primary on a full disk is not stopped in order: nobody could tell that it is fenced") {
+TEST_CASE("a primary on a full disk is not shut down cleanly, because its fence cannot be stored") {
   FakeNode node;
   const auto context = node.context();
   node.store.full = true;
@@ -399,13 +400,13 @@ TEST_CASE("a primary on a full disk is not stopped in order: nobody could tell t
   CHECK(node.server.standby_signal);
 }
 
-TEST_CASE("a primary that hangs is ended without a fence, a standby that hangs is not") {
+TEST_CASE("a hanging primary is stopped without a fence, a hanging standby is not stopped") {
   FakeNode node;
   const auto context = node.context();
   act::ServerWatch watch(context, fast(), *node.last_look);
   reply(node);
   watch.look();
-  // Its open session is served on, but the kernel shows that the postmaster is held.
+  // Its open session still works, but the kernel shows that the postmaster is blocked.
   node.sql.silent = node.server.held = true;
   look_for(watch, node, Duration{2900}, Duration{250});
   CHECK(node.server.done.empty());
@@ -438,7 +439,8 @@ TEST_CASE("a primary that runs outside of its service is brought back into it") 
   CHECK(node.server.done == Done{"stop", "start"});
 }
 
-TEST_CASE("who led, comes up in recovery and follows nobody is started through the gate") {
+TEST_CASE(
+    "a former primary that is in recovery and follows no node is restarted through the gate") {
   FakeNode node;
   make_primary(node);
   node.sql.in_recovery = true;
@@ -477,7 +479,7 @@ TEST_CASE(
 }
 
 TEST_CASE(
-    "a host that answers again speaks for its server only when that has had time to come up") {
+    "a host that answers again counts as evidence only after its server has had time to start") {
   const auto seen = [](const char* silence) {
     model::NodeState other{.name = "n1", .id = 1};
     other.silence = model::Error{.what = silence};

@@ -1,4 +1,4 @@
-// When a server that is silent has its health checked.
+// When a health check is triggered for a silent server.
 #include <doctest/doctest.h>
 
 #include "fake_node.hpp"
@@ -56,8 +56,8 @@ TEST_CASE("servers that answer are left alone, silent ones are checked after two
   silent.node.sql.silent = true;
   CHECK(silent.called_within(Duration{2000}).empty());
   CHECK(silent.called_within(Duration{1000}) == std::vector{0, 1, 2});
-  // The check takes 9 seconds, and is not disturbed; who stays silent is checked more and more
-  // seldom.
+  // The check takes 9 seconds and is not disturbed. A server that stays silent is checked at
+  // growing intervals.
   CHECK(silent.called_within(Duration{10000}).empty());
   CHECK(silent.called_within(Duration{2000}) == std::vector{0, 1, 2});
   CHECK(silent.called_within(Duration{20000}).empty());

@@ -67,7 +67,7 @@ const char* const kSecond = "192.0.2.3";
 
 }  // namespace
 
-TEST_CASE("a host that falls silent is told of after the deadtime, and again when it is back") {
+TEST_CASE("a silent host is reported after the deadtime, and again when it is back") {
   World world;
   world.look_for(Duration{10000});
   CHECK(world.watchdog.told.empty());
@@ -90,7 +90,7 @@ TEST_CASE("a host that falls silent is told of after the deadtime, and again whe
   CHECK(world.node.shell.lines.size() == 6);
 }
 
-TEST_CASE("who leads next notices first, the others within a second") {
+TEST_CASE("the next leader notices first, the others within a second") {
   const auto noticed_after = [](std::size_t self) {
     World world(self);
     world.look_for(Duration{1000});
@@ -105,7 +105,7 @@ TEST_CASE("who leads next notices first, the others within a second") {
   CHECK(other - next_leader < Duration{1000});
 }
 
-TEST_CASE("a node that is cut off gives up all the others") {
+TEST_CASE("an isolated node reports all other hosts as lost") {
   World world;
   world.look_for(Duration{1000});
   world.echo.dark = {kFirst, kSecond};
@@ -113,7 +113,8 @@ TEST_CASE("a node that is cut off gives up all the others") {
   CHECK(world.watchdog.told == Told{"1 lost", "2 lost"});
 }
 
-TEST_CASE("nobody is given up who was never heard, or who still takes connections") {
+TEST_CASE(
+    "a host that was never heard, or that still accepts connections, is not reported as lost") {
   World world;
   world.echo.dark = {kFirst};
   world.look_for(Duration{20000});
@@ -124,7 +125,7 @@ TEST_CASE("nobody is given up who was never heard, or who still takes connection
   CHECK(world.echo.connections > 0);
 }
 
-TEST_CASE("a machine that was paused gives up nobody who answers") {
+TEST_CASE("a machine that was paused does not report answering hosts as lost") {
   World world;
   world.look_for(Duration{1000});
   world.echo.deaf = {kFirst, kSecond};
@@ -135,14 +136,14 @@ TEST_CASE("a machine that was paused gives up nobody who answers") {
   CHECK(world.watchdog.told.empty());
 }
 
-TEST_CASE("a machine on which nobody may call leaves it to Pgpool-II") {
+TEST_CASE("a machine that may not send pings leaves the life check to Pgpool-II") {
   World world;
   world.echo.forbidden = true;
   world.look_for(Duration{20000});
   CHECK(world.watchdog.told.empty());
 }
 
-TEST_CASE("a watchdog that may not have heard is told again, one that does not run is not") {
+TEST_CASE("a report is repeated if the watchdog may have missed it, but not if it is not running") {
   World world;
   world.look_for(Duration{1000});
   world.echo.dark = {kFirst};
@@ -156,7 +157,7 @@ TEST_CASE("a watchdog that may not have heard is told again, one that does not r
   CHECK(world.watchdog.told.empty());
 }
 
-TEST_CASE("a guard that starts anew takes back what the one before it said") {
+TEST_CASE("a restarted guard withdraws the reports of the previous guard") {
   World world;
   REQUIRE(act::note_lost_hosts(world.context, {2}).has_value());
   act::HostWatch later(world.context, settings::timers_of(model::FailoverProfile::fast),
@@ -166,7 +167,7 @@ TEST_CASE("a guard that starts anew takes back what the one before it said") {
   CHECK(act::lost_hosts(world.context).empty());
 }
 
-TEST_CASE("the leader's guard tells Pgpool-II of silent nodes, once, and nobody else does") {
+TEST_CASE("only the leader's guard detaches silent nodes, and only once") {
   FakeNode node = node_of(2);
   const auto context = node.context();
   act::LostHostDetacher hand_over(context);
@@ -196,7 +197,7 @@ TEST_CASE("the leader's guard tells Pgpool-II of silent nodes, once, and nobody 
   CHECK(look_at({0}).empty());
 }
 
-TEST_CASE("a Pgpool-II that does not answer is told again of a silent node") {
+TEST_CASE("detaching a silent node is repeated if Pgpool-II does not answer") {
   FakeNode node = node_of(2);
   const auto context = node.context();
   act::LostHostDetacher hand_over(context);

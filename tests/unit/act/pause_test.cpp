@@ -10,7 +10,7 @@
 
 using namespace pgmahout;
 
-TEST_CASE("a pause is kept until somebody ends it") {
+TEST_CASE("a pause lasts until it is lifted") {
   FakeNode node;
   const auto context = node.context();
   CHECK_FALSE(act::is_paused(context));
@@ -24,21 +24,21 @@ TEST_CASE("a pause is kept until somebody ends it") {
   CHECK_FALSE(*act::resume(context));
 }
 
-TEST_CASE("a pause that cannot be written is no pause") {
+TEST_CASE("a pause fails if its record cannot be written") {
   FakeNode node;
   node.store.full = true;
   CHECK_FALSE(act::pause(node.context(), "why"));
   CHECK_FALSE(act::is_paused(node.context()));
 }
 
-TEST_CASE("a pause that cannot be read is one all the same") {
+TEST_CASE("an unreadable pause record still counts as a pause") {
   FakeNode node;
   node.store.records[model::kPauseRecord] = "torn";
   CHECK(act::is_paused(node.context()));
   CHECK(*act::resume(node.context()));
 }
 
-TEST_CASE("nobody is promoted while it is paused") {
+TEST_CASE("no standby is promoted during a pause") {
   FakeNode node;
   REQUIRE(act::pause(node.context(), ""));
   const auto done = act::automatic_failover(node.context(), {.node_id = 1, .new_main_id = 0});
@@ -47,7 +47,7 @@ TEST_CASE("nobody is promoted while it is paused") {
   CHECK(done.error().hint.contains("resume"));
 }
 
-TEST_CASE("Pgpool-II is told of no silent host while it is paused") {
+TEST_CASE("no silent host is detached during a pause") {
   const auto told = [](bool paused) {
     FakeNode node;
     node.watchdog.status = "LEADER";
@@ -61,7 +61,7 @@ TEST_CASE("Pgpool-II is told of no silent host while it is paused") {
   CHECK_FALSE(told(true));
 }
 
-TEST_CASE("only the Pgpool-II that leads is told of a switchover") {
+TEST_CASE("a switchover is sent only to the leading Pgpool-II") {
   FakeNode node;
   const auto context = node.context();
   const auto& nodes = context.cluster.nodes;

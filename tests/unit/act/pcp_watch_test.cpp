@@ -1,4 +1,4 @@
-// What is done about a Pgpool-II that answers nobody by PCP any more.
+// What the guard does when Pgpool-II stops answering PCP.
 #include <doctest/doctest.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -19,8 +19,8 @@ using test::TemporaryDirectory;
 
 namespace {
 
-// A process of Pgpool-II's name, with a child of the title of the one that takes PCP connections,
-// which waits, as that does, for the one of a client that says nothing.
+// A process named like Pgpool-II, with a child titled like the PCP listener. Like the real
+// listener, the child waits for the process of a silent client.
 class Pgpool {
  public:
   explicit Pgpool(FakeNode& node) {
@@ -47,7 +47,7 @@ class Pgpool {
   Pgpool(const Pgpool&) = delete;
   Pgpool& operator=(const Pgpool&) = delete;
 
-  /// Whether it came to its end.
+  /// Whether the process has exited.
   bool goes_on() {
     for (int i = 0; i < 1000; ++i, pause()) {
       if (waitpid(pid_, nullptr, WNOHANG) != pid_) continue;
@@ -75,7 +75,7 @@ void look(FakeNode& node, act::PcpWatch& watch, const std::vector<bool>& answers
 
 }  // namespace
 
-TEST_CASE("conversations that hold up a Pgpool-II are ended") {
+TEST_CASE("PCP sessions that block Pgpool-II are killed") {
   FakeNode node;
   const auto context = node.context();
   Pgpool pgpool(node);
@@ -87,7 +87,7 @@ TEST_CASE("conversations that hold up a Pgpool-II are ended") {
   CHECK(node.store.records[act::kJournalRecord].contains("PCP conversations"));
 }
 
-TEST_CASE("a Pgpool-II that answers now and then is left alone, and one that does not run") {
+TEST_CASE("a Pgpool-II that answers now and then, or is not running, is left alone") {
   FakeNode node;
   const auto context = node.context();
   act::PcpWatch watch(context);

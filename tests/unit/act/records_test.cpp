@@ -18,7 +18,7 @@ constexpr const char* kLatin1 = "f\xfcr immer";
 
 }  // namespace
 
-TEST_CASE("a primary's record that cannot be understood counts as none") {
+TEST_CASE("an unparsable primary record counts as missing") {
   FakeNode node;
   const auto context = node.context();
   for (const char* text :
@@ -36,7 +36,7 @@ TEST_CASE("a primary's record that cannot be understood counts as none") {
   }
 }
 
-TEST_CASE("a mark of a rewind that cannot be understood is a rewind that was cut off") {
+TEST_CASE("an unparsable rewind marker counts as an interrupted rewind") {
   FakeNode node;
   const auto context = node.context();
   for (const char* text : {"", "{\"directory\":", "7", R"({"directory":"0","bytes":5})",
@@ -54,7 +54,7 @@ TEST_CASE("a mark of a rewind that cannot be understood is a rewind that was cut
   CHECK_FALSE(act::rejoin::find_cut_off_rewind(context)->has_value());
 }
 
-TEST_CASE("lost hosts are those before the first that is none") {
+TEST_CASE("the list of lost hosts is read up to the first invalid entry") {
   FakeNode node;
   node.store.records["lost_hosts"] = "2 0 99999999999 1";
   CHECK(act::lost_hosts(node.context()) == std::set<int>{0, 2});
@@ -62,7 +62,7 @@ TEST_CASE("lost hosts are those before the first that is none") {
   CHECK(act::lost_hosts(node.context()).empty());
 }
 
-TEST_CASE("a clone's journal of other types is damaged, not an exception") {
+TEST_CASE("a clone journal with wrong types counts as damaged and throws no exception") {
   const act::clone::Journal journal{
       .slot = "postgres2", .slot_node = "postgres1", .tablespaces = {"/a b"}};
   const auto again = act::clone::parse_journal(act::clone::to_text(journal));
@@ -74,7 +74,7 @@ TEST_CASE("a clone's journal of other types is damaged, not an exception") {
     CHECK_FALSE(act::clone::parse_journal(text));
 }
 
-TEST_CASE("words of a server in any encoding are noted") {
+TEST_CASE("server messages in any encoding can be journaled") {
   FakeNode node;
   const auto context = node.context();
   act::Journal(context, "failover").note({{"why", kLatin1}});
@@ -101,7 +101,7 @@ TEST_CASE("an answer to a fence that is not understood proves nothing") {
   CHECK_FALSE(act::outcome_from_json({{"end_timeline", 3}, {"end_lsn", 3}}).end);
 }
 
-TEST_CASE("the word of a stopped server counts as a whole or not at all") {
+TEST_CASE("the answer about a stopped server is accepted whole or not at all") {
   const nlohmann::json answer{{"running", false},
                               {"has_data", true},
                               {"fenced", true},

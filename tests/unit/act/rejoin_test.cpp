@@ -8,7 +8,7 @@
 using namespace pgmahout;
 namespace rejoin = act::rejoin;
 
-TEST_CASE("commits behind a position, in pg_waldump's lines") {
+TEST_CASE("commits after a position are recognised in pg_waldump's output") {
   const std::string line =
       "rmgr: Transaction len (rec/tot):     34/    34, tx:        735, lsn: 0/01561A98, "
       "prev 0/01561A60, desc: COMMIT 2026-03-01 12:00:00.000000 UTC";
@@ -31,7 +31,7 @@ TEST_CASE("where pg_waldump says that WAL ends") {
           .has_value());
 }
 
-TEST_CASE("the parts of a way behind a fork") {
+TEST_CASE("the ranges of a timeline history after a fork") {
   const auto way = observed::history(3, {{1, 400}, {2, 600}});
   using Stretches = std::vector<rejoin::TimelineRange>;
   CHECK(rejoin::ranges_after_fork({{3}, {700}}, way) == Stretches{{{3}, {700}, std::nullopt}});

@@ -35,7 +35,7 @@ std::vector<act::OutputFile> sample() {
 
 }  // namespace
 
-TEST_CASE("output: what is written is there, for its owner alone, and is not written twice") {
+TEST_CASE("output: files are readable only by their owner, and are not written twice") {
   const TemporaryDirectory top;
   const auto files = sample();
   const auto written = act::write_output(top.path() / "deep/er", files);
@@ -52,13 +52,13 @@ TEST_CASE("output: what is written is there, for its owner alone, and is not wri
   CHECK(again->empty());
 }
 
-TEST_CASE("output: only what differs is written again") {
+TEST_CASE("output: only changed files are written again") {
   const TemporaryDirectory top;
   auto files = sample();
   REQUIRE(act::write_output(top.path(), files).has_value());
   const auto untouched = fs::last_write_time(top.path() / files[1].path);
   files[0].content += "more\n";
-  // A killed run's temporary file is in nobody's way.
+  // A temporary file left by a killed run does no harm.
   std::ofstream(top.path() / ".cluster.json.new") << "half";
   const auto written = act::write_output(top.path(), files);
   REQUIRE(written.has_value());
@@ -69,13 +69,13 @@ TEST_CASE("output: only what differs is written again") {
     CHECK(entry.path().extension() != ".new");
 }
 
-TEST_CASE("output: a failure leaves every old file as it was and no remains") {
+TEST_CASE("output: a failure leaves the old files unchanged and no temporary files") {
   const TemporaryDirectory top;
   auto files = sample();
   REQUIRE(act::write_output(top.path(), files).has_value());
   const std::string before = content_of(top.path() / files[0].path);
   files[0].content += "more\n";
-  // A directory where the last file shall be: its temporary file can be made, the read fails.
+  // A directory at the last file's path: its temporary file can be created, but reading fails.
   fs::remove(top.path() / files.back().path);
   fs::create_directory(top.path() / files.back().path);
   const auto written = act::write_output(top.path(), files);
@@ -131,7 +131,7 @@ TEST_CASE("output: a difference is printed, a secret is not") {
     CHECK(text.find(secret) == text.npos);
 }
 
-TEST_CASE("output: a host that could leave the directory is refused") {
+TEST_CASE("output: a host name that could escape the directory is refused") {
   for (const char* name : {"..", ".", "a/b", ""}) {
     auto cluster = test::sample_cluster();
     cluster.nodes[0].name = name;

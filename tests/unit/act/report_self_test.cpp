@@ -7,7 +7,7 @@
 
 using namespace pgmahout;
 
-TEST_CASE("the last change that a journal tells of") {
+TEST_CASE("the last primary change is read from the journal") {
   const std::string one =
       R"({"at":"2026-03-01T12:00:00.000Z","certificate":"failover","from":"n0","to":"n1","loss":"none"})";
   const std::string other = R"({"at":"2026-03-01T13:00:00.000Z","step":"fence","node":"n1"})";
@@ -24,7 +24,7 @@ TEST_CASE("the last change that a journal tells of") {
   }
 }
 
-TEST_CASE("a node whose parts do not answer has a report all the same") {
+TEST_CASE("a node whose services do not answer still returns a report") {
   FakeNode node;
   node.sql.silent = true;
   node.shell.hangs = node.watchdog.hangs = true;
@@ -39,7 +39,7 @@ TEST_CASE("a node whose parts do not answer has a report all the same") {
   CHECK(report.fence->reason == "replaced");
 }
 
-TEST_CASE("what Pgpool-II believes of each node") {
+TEST_CASE("a report has Pgpool-II's view of each node") {
   FakeNode node;
   node.shell.down_at[act::kHere] = "2";
   node.sql.silent = true;

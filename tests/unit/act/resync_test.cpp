@@ -1,4 +1,4 @@
-// The guard's comparison of what Pgpool-II believes here and at its leader.
+// The guard compares the local Pgpool-II's view with the leader's.
 #include <doctest/doctest.h>
 
 #include "fake_node.hpp"
@@ -10,7 +10,7 @@ using ports::Duration;
 
 namespace {
 
-// Whether Pgpool-II was to be killed within that time; the journal says so.
+// Whether the journal shows that Pgpool-II was to be killed within that time.
 bool killed_within(FakeNode& node, Duration time) {
   const auto context = node.context();
   act::PgpoolViewRepair resync(context);
@@ -19,7 +19,7 @@ bool killed_within(FakeNode& node, Duration time) {
     resync.look();
     node.clock.sleep_for(Duration{5000});
   }
-  return node.store.records[act::kJournalRecord].contains("does not believe");
+  return node.store.records[act::kJournalRecord].contains("differs from the leader's");
 }
 
 FakeNode disagreeing() {
@@ -31,13 +31,13 @@ FakeNode disagreeing() {
 
 }  // namespace
 
-TEST_CASE("a Pgpool-II that goes on disagreeing with its leader is started anew") {
+TEST_CASE("a Pgpool-II that keeps disagreeing with its leader is restarted") {
   auto node = disagreeing();
   CHECK_FALSE(killed_within(node, Duration{15000}));
   CHECK(killed_within(node, Duration{30000}));
 }
 
-TEST_CASE("no two Pgpool-II are started anew at a time") {
+TEST_CASE("only one Pgpool-II is restarted at a time") {
   auto node = disagreeing();
   node.sql.standbys = {"n1", "n2"};
   node.sql.locked_elsewhere = true;
@@ -46,7 +46,7 @@ TEST_CASE("no two Pgpool-II are started anew at a time") {
   CHECK(killed_within(node, Duration{60000}));
 }
 
-TEST_CASE("one that agrees, leads, has no quorum or does not answer is left alone") {
+TEST_CASE("a Pgpool-II that agrees, leads, has no quorum or does not answer is left alone") {
   auto agreeing = disagreeing();
   agreeing.shell.down_at["192.0.2.2"] = "2";
   CHECK_FALSE(killed_within(agreeing, Duration{60000}));

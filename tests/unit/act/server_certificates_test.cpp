@@ -20,7 +20,7 @@ std::vector<std::string> renewed(const model::Cluster& cluster, std::int64_t now
   return destinations;
 }
 
-// Its first node has certificates that serve.
+// Its first node has valid certificates.
 model::Cluster certified() {
   auto cluster = test::sample_cluster();
   const auto authority = model::new_authority("mine", kNow).value();
@@ -39,7 +39,7 @@ const std::vector<std::string> kBoth{kOfPostgresql, kOfPgpool};
 
 }  // namespace
 
-TEST_CASE("a certificate that serves is left alone") { CHECK(renewed(certified()).empty()); }
+TEST_CASE("a valid certificate is left alone") { CHECK(renewed(certified()).empty()); }
 
 TEST_CASE("a server without a certificate gets one") {
   auto cluster = certified();
@@ -53,7 +53,7 @@ TEST_CASE("a certificate is renewed when a third of its time is left") {
   CHECK(renewed(certified(), kNow + 7 * kOneYear) == kBoth);
 }
 
-TEST_CASE("another virtual address or name wants another certificate") {
+TEST_CASE("a changed virtual IP or name requires a new certificate") {
   auto cluster = certified();
   cluster.vip = "10.0.0.179";
   CHECK(renewed(cluster) == kBoth);
@@ -62,7 +62,7 @@ TEST_CASE("another virtual address or name wants another certificate") {
   CHECK(renewed(cluster) == kBoth);
 }
 
-TEST_CASE("a new authority signs anew, while the old one is still trusted") {
+TEST_CASE("a new authority signs new certificates while the old one is still trusted") {
   auto cluster = certified();
   const auto next = model::new_authority("next", kNow).value();
   cluster.tls.authorities = next.certificate + cluster.tls.authorities;
@@ -70,7 +70,7 @@ TEST_CASE("a new authority signs anew, while the old one is still trusted") {
   CHECK(renewed(cluster) == kBoth);
 }
 
-TEST_CASE("what the user gives or has switched off is not replaced") {
+TEST_CASE("a certificate that the user supplies or has disabled is not replaced") {
   auto cluster = test::sample_cluster();
   cluster.postgresql.settings = {{"SSL_cert_file", "/etc/ssl/mine.pem"}};
   CHECK(renewed(cluster) == std::vector{kOfPgpool});

@@ -1,4 +1,4 @@
-// What is done about a Pgpool-II that ends every session.
+// What the guard does when Pgpool-II terminates every session.
 #include "node/act/guard/session_watch.hpp"
 
 #include <doctest/doctest.h>
@@ -38,12 +38,12 @@ auto detached(const FakeNode& node) {
 }
 
 bool is_killed(FakeNode& node) {
-  return node.store.records[act::kJournalRecord].contains("ends every session");
+  return node.store.records[act::kJournalRecord].contains("terminates every session");
 }
 
 }  // namespace
 
-TEST_CASE("a Pgpool-II that ends every session has a standby attached anew, then is killed") {
+TEST_CASE("a Pgpool-II that terminates every session has a standby reattached, then is killed") {
   auto node = with_sessions_that_end(kMiscounted);
   look_for(node, Duration{3000});
   CHECK(detached(node) == 0);
@@ -56,7 +56,7 @@ TEST_CASE("a Pgpool-II that ends every session has a standby attached anew, then
   CHECK(is_killed(node));
 }
 
-TEST_CASE("what attaching does not mend, and who works, is left alone") {
+TEST_CASE("a Pgpool-II that works, or has an error that attaching cannot repair, is left alone") {
   for (const auto* how :
        {"", "Sorry, too many clients already", "password authentication failed"}) {
     CAPTURE(how);

@@ -21,21 +21,21 @@ model::NodeState silent_standby(int id) {
   return node;
 }
 
-// Its receiver runs still.
+// Its WAL receiver is still running.
 model::NodeState hearing(int id, std::int64_t ms_ago) {
   auto node = silent_standby(id);
   node.server->heard_ms_ago = ms_ago;
   return node;
 }
 
-// Its receiver has ended, and its guard knows when it heard something last.
+// Its WAL receiver has exited, and its guard knows when it last heard the primary.
 model::NodeState noted(int id, std::int64_t ms_ago) {
   auto node = silent_standby(id);
   node.server->silent_ms = ms_ago;
   return node;
 }
 
-// Two standbys without their primary, whose port says what it is told to.
+// Two standbys without their primary, whose port returns a configurable error.
 struct Orphans : FakeNode {
   struct WithoutPrimary : Sql {
     model::Error word;
@@ -47,7 +47,7 @@ struct Orphans : FakeNode {
     }
   } orphans;
 
-  // What a failover says that has no more time than that.
+  // The error of a failover with that time limit.
   model::Error fail_over_within(Duration time) {
     orphans.in_recovery = true;
     self = 1;
@@ -78,15 +78,15 @@ act::Silence after(std::vector<model::NodeState> nodes) {
 
 }  // namespace
 
-TEST_CASE("who heard the old primary last tells since when it is silent") {
+TEST_CASE("the old primary's silence counts from when any standby last heard it") {
   CHECK(after({hearing(0, 1200), noted(1, 2500)}).since() == kNow - Duration{1200});
   CHECK(after({noted(1, 2500)}).since() == kNow - Duration{2500});
-  // A primary is no witness of itself, and without any nothing is known.
+  // A primary is no witness of itself; without a witness nothing is known.
   model::NodeState primary{.id = 0};
   primary.server = model::ServerState{};
   CHECK(after({primary, noted(1, 2500)}).since() == kNow - Duration{2500});
   CHECK(after({}).since() == kNow);
-  // Clocks that were set.
+  // Clocks that were changed.
   CHECK(after({hearing(0, 90000)}).since() == kNow - kTimeout);
   CHECK(after({hearing(0, -90000)}).since() == kNow);
 }
@@ -98,20 +98,21 @@ TEST_CASE("a standby that cannot tell yet is asked again") {
   const auto later = kNow + Duration{1000};
   silence.fill_in({{silent_standby(0)}}, later);
   CHECK(silence.since() == kNow);
-  // We have ended the receiver of the second: what its guard says of that is not taken in.
+  // We stopped the second standby's WAL receiver, so its guard's report is ignored.
   silence.fill_in({{noted(0, 4100), noted(1, 4200)}}, later);
   CHECK_FALSE(silence.is_doubtful());
   CHECK(silence.since() == kNow - Duration{2900});
 }
 
-TEST_CASE("what standbys told of the old primary is no guess of when it was heard") {
+TEST_CASE("the time when the old primary was last heard is reported only if a standby knows it") {
   CHECK(after({hearing(0, 1200), noted(1, 2500)}).told() == kNow - Duration{1200});
   CHECK(after({silent_standby(0), noted(1, 2500)}).told() == kNow - Duration{2500});
   CHECK_FALSE(after({silent_standby(0)}).told());
   CHECK_FALSE(after({}).told());
 }
 
-TEST_CASE("a failover whose time ends before the old primary must be silent promotes nobody") {
+TEST_CASE(
+    "a failover that times out before the old primary must have stopped promotes no standby") {
   Orphans orphans;
   orphans.cluster.replication.standbys_lost = model::StandbysLost::degrade;
   orphans.orphans.word = {.kind = model::ErrorKind::no_answer, .what = "no answer"};
@@ -120,7 +121,7 @@ TEST_CASE("a failover whose time ends before the old primary must be silent prom
   CHECK(error.what.contains("before the old primary is known to have stopped itself"));
 }
 
-TEST_CASE("a failover whose time ends before it has elected anybody promotes nobody") {
+TEST_CASE("a failover that times out before the election promotes no standby") {
   Orphans orphans;
   orphans.cluster.replication.standbys_lost = model::StandbysLost::degrade;
   orphans.orphans.word = {.what = "Connection refused"};

@@ -35,7 +35,7 @@ const std::string kAsItWas = "primary_slot_name = 'n1'\nwork_mem = '9MB'\n";
 
 }  // namespace
 
-TEST_CASE("a standby starts with what its primary had, until it needs no more") {
+TEST_CASE("a standby starts with its primary's limits for as long as it needs them") {
   Stopped stopped("max_connections = 100\n");
   CHECK(stopped.start(true) == kAsItWas + "max_connections = '350'\n");
   CHECK(stopped.start(true) == kAsItWas + "max_connections = '350'\n");
@@ -44,13 +44,13 @@ TEST_CASE("a standby starts with what its primary had, until it needs no more") 
   CHECK(stopped.node.store.records.empty());
 }
 
-TEST_CASE("a server that becomes primary has what the inventory says") {
+TEST_CASE("a server that becomes primary uses the inventory's limits") {
   Stopped stopped("max_connections = 100\n");
   CHECK(stopped.start(true) != kAsItWas);
   CHECK(stopped.start(false) == kAsItWas);
 }
 
-TEST_CASE("what is enough stays, and so does what somebody has set by hand") {
+TEST_CASE("limits that are sufficient or were set by hand are kept") {
   Stopped enough("max_connections = 400\n");
   CHECK(enough.start(true) == kAsItWas);
   Stopped by_default("port = 5432\n");  // max_connections is 100 then
@@ -62,7 +62,7 @@ TEST_CASE("what is enough stays, and so does what somebody has set by hand") {
   CHECK(by_hand.start(false) == own);
 }
 
-TEST_CASE("a standby that runs gives them back, and waits for a restart") {
+TEST_CASE("a running standby resets the raised limits, and waits for a restart") {
   Stopped stopped("max_connections = 100\nmax_wal_senders = 5\n");
   stopped.node.server.auto_conf = stopped.start(true);
   REQUIRE(act::release_standby_limits(stopped.node.context()));
@@ -71,7 +71,7 @@ TEST_CASE("a standby that runs gives them back, and waits for a restart") {
   CHECK(stopped.node.store.records.empty());
 }
 
-TEST_CASE("what somebody has set meanwhile stays his") {
+TEST_CASE("a limit that a user has set meanwhile is kept") {
   Stopped stopped("max_connections = 100\n");
   REQUIRE(stopped.start(true) != kAsItWas);
   stopped.node.server.auto_conf = kAsItWas + "max_connections = '500'\n";

@@ -21,7 +21,7 @@ struct Leading : FakeNode {
     watchdog.status = "LEADER";
     sql.standbys = {"n1", "n2"};
   }
-  // The place of n0 for n1.
+  // Switches over from n0 to n1.
   [[nodiscard]] model::Result<const model::Node*> switch_over() {
     return act::switch_over(context(), cluster.nodes[0], &cluster.nodes[1], [](const auto&) {});
   }
@@ -43,7 +43,7 @@ TEST_CASE("Pgpool-II goes on serving a primary that cannot be stopped") {
   CHECK_FALSE(node.told_pgpool());
 }
 
-TEST_CASE("who is not primary any more is not replaced once more") {
+TEST_CASE("a switchover from a node that is no longer primary is refused") {
   Leading node;
   node.sql.standbys = {"n0", "n2"};
   const auto done = node.switch_over();
@@ -53,14 +53,14 @@ TEST_CASE("who is not primary any more is not replaced once more") {
   CHECK_FALSE(node.told_pgpool());
 }
 
-TEST_CASE("the old primary writes its memory to disk before clients have to wait") {
+TEST_CASE("the old primary makes a checkpoint before clients have to wait") {
   Leading node;
   CHECK_FALSE(node.switch_over());
   REQUIRE(!node.sql.ordered.empty());
   CHECK(node.sql.ordered.front() == "CHECKPOINT");
 }
 
-TEST_CASE("who cannot write its memory to disk stays primary") {
+TEST_CASE("a primary whose checkpoint fails stays primary") {
   Leading node;
   node.sql.disk_fails = "No space left on device";
   const auto done = node.switch_over();
@@ -78,6 +78,6 @@ TEST_CASE("of two switchovers at once the second is refused") {
   const auto done = node.switch_over();
   REQUIRE_FALSE(done);
   CHECK(done.error().kind == model::ErrorKind::refused);
-  CHECK(done.error().what.starts_with("another switchover is at work"));
+  CHECK(done.error().what.starts_with("another switchover is running"));
   CHECK_FALSE(node.told_pgpool());
 }

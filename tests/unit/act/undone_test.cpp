@@ -19,7 +19,7 @@ void fill(const fs::path& directory, std::initializer_list<const char*> names) {
   for (const auto* name : names) std::ofstream(directory / name) << name;
 }
 
-// What is left under its own name; what was renamed, with a plus in front.
+// The file names; renamed files have a plus in front.
 std::set<std::string> names_in(const fs::path& directory) {
   std::set<std::string> names;
   for (const auto& entry : fs::directory_iterator(directory)) {
@@ -40,7 +40,7 @@ using Names = std::set<std::string>;
 
 }  // namespace
 
-TEST_CASE("what is archived of an undone promotion is renamed, the common way is left alone") {
+TEST_CASE("archived files of an undone promotion are renamed, the common history is left alone") {
   const pgmahout::test::TemporaryDirectory archive;
   fill(archive.path(), {"000000010000000000000004", "00000002.history", "000000020000000000000005",
                         "00000003.history", "000000030000000000000005.partial"});
@@ -74,7 +74,7 @@ TEST_CASE("an old primary has archived nothing that is to be undone") {
   CHECK(names_in(archive.path()) == Names{"000000010000000000000004", "00000002.history"});
 }
 
-TEST_CASE("an archive that is not there holds nothing") {
+TEST_CASE("a missing archive counts as empty") {
   const pgmahout::test::TemporaryDirectory place;
   FakeNode node;
   node.cluster.postgresql.archive_directory = place.path() / "missing";

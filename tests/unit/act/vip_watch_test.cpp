@@ -1,5 +1,5 @@
-// The guard's watch over the virtual IP. An address of the loopback device stands for one that is
-// here; unless a test says so, no Pgpool-II runs.
+// The guard's watch over the virtual IP. A loopback address stands for a virtual IP on this node.
+// Pgpool-II is not running unless a test says so.
 #include "node/act/guard/vip_watch.hpp"
 
 #include <doctest/doctest.h>
@@ -76,13 +76,13 @@ const char* const kAnnounce = "sudo -n /sbin/arping -U 127.0.0.1 -w 1 -I lo";
 
 }  // namespace
 
-TEST_CASE("an address that is not here is nobody's business") {
+TEST_CASE("an address that is not on this node is left alone") {
   VipNode world(kAway);
   world.look_for(Duration{10000});
   CHECK(world.node.shell.lines.empty());
 }
 
-TEST_CASE("an address that a dead Pgpool-II left behind is taken away, after a moment") {
+TEST_CASE("an address that a dead Pgpool-II left behind is removed after a moment") {
   VipNode world(kHere);
   world.look_for(Duration{2000});
   CHECK(world.count(kDrop) == 0);
@@ -91,7 +91,7 @@ TEST_CASE("an address that a dead Pgpool-II left behind is taken away, after a m
   CHECK(world.count(kAnnounce) == 0);
 }
 
-TEST_CASE("an address that came is announced four times, then no more; a wrong one never") {
+TEST_CASE("a new address is announced exactly four times, a wrong address never") {
   VipNode wrong(kAway);
   wrong.look_for(Duration{1000});
   wrong.node.cluster.vip = kHere;

@@ -1,4 +1,4 @@
-// Whether a node can be ordered, and can order others, without an order.
+// Checks that a node can receive and send orders, without a real order.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -18,7 +18,7 @@ using ports::Duration;
 
 namespace {
 
-// sudo as it answers to -l: what it lists, and what it allows besides without saying so.
+// Fakes sudo -l: the commands that it lists, and those that it allows without listing them.
 struct Sudo : ports::Shell {
   std::string listed;
   std::string allowed;
@@ -40,7 +40,7 @@ struct Sudo : ports::Shell {
 // The agents of other nodes, by their address: what each answers to a rehearsal.
 struct Agents : ports::Shell {
   std::map<std::string, model::Error> refusals;
-  std::map<std::string, int> only_so_often;  // then it answers well
+  std::map<std::string, int> only_so_often;  // then it succeeds
   int asked = 0;
 
   model::Result<ports::ShellResult> run(const ports::Target& target, const ports::Command& command,
@@ -75,7 +75,7 @@ act::Context with(FakeNode& node, ports::Store& store, ports::Shell& shell) {
           .log = node.log};
 }
 
-// What the sudoers file allows that is rendered for it.
+// What the node's rendered sudoers file allows.
 std::string rights_of(const FakeNode& node) {
   std::string listed = "User postgres may run the following commands on n0:\n";
   for (const auto& unit : {node.layout.postgresql_service, node.layout.pgpool_service})
@@ -126,7 +126,7 @@ TEST_CASE("a rehearsal leaves everything as it was, and asks sudo once") {
   CHECK(std::filesystem::is_empty(directory.path()));
 }
 
-TEST_CASE("what would keep a node from being ordered is told, all of it") {
+TEST_CASE("a rehearsal reports every obstacle to receiving orders") {
   auto node = a_node();
   node.layout.state = "/var/lib/pgmahout";
   ports::FileStore store("/nonexistent/state");
@@ -139,7 +139,8 @@ TEST_CASE("what would keep a node from being ordered is told, all of it") {
   CHECK(done.error().hint.contains("sudoers.d/pgmahout"));
 }
 
-TEST_CASE("one command that sudo does not allow is enough, and other words may allow it") {
+TEST_CASE(
+    "one command that sudo refuses fails the rehearsal, but an unlisted command may be allowed") {
   auto node = a_node();
   Sudo sudo;
   sudo.listed = rights_of(node);
@@ -153,7 +154,7 @@ TEST_CASE("one command that sudo does not allow is enough, and other words may a
   CHECK(act::rehearse(with(node, node.store, sudo)));
 }
 
-TEST_CASE("a node can order whoever lets it in, also one of before that cannot rehearse") {
+TEST_CASE("a node can send orders to every node that accepts its login, even with an older agent") {
   auto node = a_node();
   Agents agents;
   agents.refusals["192.0.2.2"] = kTurnedAway;
@@ -170,10 +171,10 @@ TEST_CASE("a node can order whoever lets it in, also one of before that cannot r
   const auto ready = act::check_agents_reachable(context);
   REQUIRE_FALSE(ready);
   CHECK(ready.error().kind == model::ErrorKind::refused);
-  CHECK(ready.error().what == "n0 cannot order n1: the key is not accepted");
+  CHECK(ready.error().what == "n0 cannot send orders to n1: the key is not accepted");
 }
 
-TEST_CASE("a password that is not accepted any more is in the way, a server that is down is not") {
+TEST_CASE("a rejected password is an obstacle, a server that is down is not") {
   auto node = a_node();
   node.sql.sessions_end = "FATAL:  password authentication failed for user \"postgres\"";
   node.cluster.postgresql.port = FakeNode::kPgpoolPort;
@@ -185,7 +186,7 @@ TEST_CASE("a password that is not accepted any more is in the way, a server that
   CHECK(act::test_sql_login(context, node.cluster.nodes[1]).is_open());
 }
 
-TEST_CASE("what is in the way is noted with its time, and gone when it is") {
+TEST_CASE("an obstacle is recorded with its time, and cleared when it is gone") {
   auto node = a_node();
   Agents agents;
   const auto context = with(node, node.store, agents);
@@ -214,16 +215,16 @@ TEST_CASE("what is in the way is noted with its time, and gone when it is") {
   CHECK(way_to(noted(), "n1").since == closed.since);
   agents.refusals.clear();
   watch.look(agents);
-  // It was turned away: fail2ban counts how often it knocks.
+  // A rejected login is retried less often, because fail2ban counts the attempts.
   CHECK_FALSE(way_to(noted(), "n1").is_open());
   look_for(3);
   CHECK(way_to(noted(), "n1").is_open());
-  // Of a service that stands still nobody knows any more.
+  // The results expire when the service stops checking.
   node.clock.sleep_for(Duration{91000});
   CHECK(noted().empty());
 }
 
-TEST_CASE("a moment in which a machine is busy is no fault") {
+TEST_CASE("a machine that is briefly busy is not reported") {
   auto node = a_node();
   Agents agents;
   const auto context = with(node, node.store, agents);

@@ -14,7 +14,7 @@ using test::NoSql;
 using ShellSaid = test::ShellAnswer;
 using Stage = test::DrillStage;
 
-// What was run up to the break, and after it.
+// The commands run up to the fault, and after it.
 struct Broken {
   model::Result<void> result;
   std::size_t before = 0;
@@ -29,7 +29,7 @@ Broken breaking(Stage& world, DrillScenario scenario) {
 
 }  // namespace
 
-TEST_CASE("a crash and a dead leader are a signal to every process of a service") {
+TEST_CASE("a crash and a dead leader kill every process of a service") {
   Stage world;
   CHECK(breaking(world, DrillScenario::crash).result);
   CHECK(breaking(world, DrillScenario::leader).result);
@@ -38,7 +38,7 @@ TEST_CASE("a crash and a dead leader are a signal to every process of a service"
                                  "n0: sudo -n systemctl kill --signal=KILL pgpool2"});
 }
 
-TEST_CASE("a machine that loses power gives no answer, and that is none of an error") {
+TEST_CASE("a machine that loses power gives no answer, which is not an error") {
   Stage world;
   world.shell.answer = [](const auto&) -> ShellSaid {
     return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer});
@@ -52,7 +52,7 @@ TEST_CASE("a machine that loses power gives no answer, and that is none of an er
   CHECK_FALSE(breaking(world, DrillScenario::power).result);
 }
 
-TEST_CASE("the timer that ends a cut is armed before the cut is made") {
+TEST_CASE("the timer that ends a partition is armed before the partition starts") {
   Stage world;
   world.shell.answer = [](const ports::Command& command) -> ShellSaid {
     const bool asked = command.argv.front() == "printenv";
@@ -69,7 +69,7 @@ TEST_CASE("the timer that ends a cut is armed before the cut is made") {
   CHECK(contains(world.shell.inputs[2], "ip saddr 192.0.2.7 tcp dport 22 accept"));
 }
 
-TEST_CASE("without its timer, or without a way back, nothing is cut") {
+TEST_CASE("no partition starts without its timer or a connection to undo it") {
   for (const char* fails : {"printenv", "sudo"}) {
     Stage world;
     world.shell.answer = [&](const ports::Command& command) -> ShellSaid {
@@ -83,7 +83,7 @@ TEST_CASE("without its timer, or without a way back, nothing is cut") {
   }
 }
 
-TEST_CASE("a cut is taken away also when the drill was told to stop") {
+TEST_CASE("a partition is removed even if the drill was interrupted") {
   Stage world;
   NoSql sql;
   world.stop.request_stop();
@@ -98,7 +98,7 @@ TEST_CASE("a cut is taken away also when the drill was told to stop") {
   CHECK(world.shell.lines.empty());
 }
 
-TEST_CASE("what cannot be done there is known before anything is hurt") {
+TEST_CASE("a missing tool is detected before any fault is injected") {
   Stage world;
   NoSql sql;
   world.shell.answer = [](const auto&) -> ShellSaid {

@@ -38,13 +38,13 @@ model::Result<nlohmann::json> answer_of(const std::vector<std::string>& lines) {
 
 }  // namespace
 
-TEST_CASE("what is printed before the answer is not heard") {
+TEST_CASE("output before the answer is ignored") {
   const auto answer = answer_of({"Last login: Sun", "{", "[1]", "{}", R"({"result":{"a":1}})"});
   REQUIRE(answer);
   CHECK(answer->at("a") == 1);
 }
 
-TEST_CASE("no answer, or none that is understood, is an error that names the node") {
+TEST_CASE("a missing or unparsable answer is an error that names the node") {
   for (const char* line : {"motd", "{\"result\":{\"a\":", R"({"result":7})", R"({"result":null})",
                            R"({"result":[]})", R"({"error":"text"})"}) {
     CAPTURE(line);
@@ -54,13 +54,13 @@ TEST_CASE("no answer, or none that is understood, is an error that names the nod
   }
 }
 
-TEST_CASE("an answer that is nested without end is not heard") {
+TEST_CASE("an answer that is nested too deeply is rejected") {
   const std::size_t depth = 500'000;
   const auto deep = std::string(depth, '[') + std::string(depth, ']');
   CHECK_FALSE(answer_of({R"({"result":{"a":)" + deep + "}}"}));
 }
 
-TEST_CASE("a request with words in another encoding is sent") {
+TEST_CASE("a request with text in another encoding is sent") {
   PrintingShell shell({R"({"result":{}})"});
   FakeClock clock;
   const auto answer = agent::Client(shell, {"node"})

@@ -14,7 +14,7 @@ using model::ErrorKind;
 
 namespace {
 
-/// Three nodes of which each says that all is well, and watches until it is told to stop.
+/// Three nodes that report a healthy state, and watch until they are stopped.
 struct WellStage : test::DrillStage {
   Reported told;
 
@@ -40,7 +40,7 @@ struct WellStage : test::DrillStage {
   }
 };
 
-/// A front door behind which there is a ledger. No new one can be made.
+/// A client endpoint with an existing ledger. Creating a new ledger fails.
 class OldLedger : public ports::Sql {
  public:
   explicit OldLedger(bool grows) : grows_(grows) {}
@@ -73,7 +73,7 @@ class OldLedger : public ports::Sql {
   std::vector<std::string> said_;
 };
 
-/// Twenty times as fast as the machine's, and for several threads.
+/// A thread-safe clock that runs twenty times as fast as real time.
 class QuickClock : public ports::SystemClock {
  public:
   [[nodiscard]] ports::TimePoint now() const override {
@@ -90,7 +90,7 @@ class QuickClock : public ports::SystemClock {
 
 }  // namespace
 
-TEST_CASE("a cluster that does not say how it is gets a minute, and then is not broken") {
+TEST_CASE("a drill waits a minute for the cluster's status, then gives up without a fault") {
   test::DrillStage stage;
   test::NoSql sql;
   stage.shell.answer = [](const auto&) -> test::ShellAnswer {
@@ -106,7 +106,7 @@ TEST_CASE("a cluster that does not say how it is gets a minute, and then is not 
   for (const auto& line : stage.shell.lines) CHECK(line.ends_with(": agent"));
 }
 
-TEST_CASE("a drill that is told to stop before it begins breaks nothing") {
+TEST_CASE("a drill that is interrupted before it begins injects no fault") {
   test::DrillStage stage;
   test::NoSql sql;
   stage.stop.request_stop();
@@ -117,7 +117,7 @@ TEST_CASE("a drill that is told to stop before it begins breaks nothing") {
   for (const auto& line : stage.shell.lines) CHECK(line.ends_with(": agent"));
 }
 
-TEST_CASE("the ledger of another drill that is at work is left alone") {
+TEST_CASE("the ledger of another running drill is left alone") {
   WellStage stage;
   OldLedger sql(true);
   const auto report = agent::drill(stage.drill(sql), {.patience = {}});
@@ -127,7 +127,7 @@ TEST_CASE("the ledger of another drill that is at work is left alone") {
   CHECK_FALSE(sql.was_dropped());
 }
 
-TEST_CASE("the ledger of a drill that was killed is cleared away") {
+TEST_CASE("the ledger of a killed drill is removed") {
   WellStage stage;
   OldLedger sql(false);
   const auto report = agent::drill(stage.drill(sql), {.patience = {}});
@@ -136,7 +136,7 @@ TEST_CASE("the ledger of a drill that was killed is cleared away") {
   CHECK(sql.was_dropped());
 }
 
-TEST_CASE("nothing is broken while writes do not flow") {
+TEST_CASE("no fault is injected while writes fail") {
   WellStage stage;
   test::NoSql sql;
   QuickClock clock;

@@ -12,7 +12,7 @@ namespace pgmahout::test {
 
 using ShellAnswer = model::Result<ports::ShellResult>;
 
-/// A shell that writes down what it is to run, and answers as it is told to.
+/// A shell that records its commands and returns prepared answers.
 class RecordingShell : public ports::Shell {
  public:
   [[nodiscard]] ShellAnswer run(const ports::Target& target, const ports::Command& command,
@@ -33,7 +33,7 @@ class RecordingShell : public ports::Shell {
   std::vector<std::string> inputs;
   std::vector<bool> stoppable;
   std::function<ShellAnswer(const ports::Command&)> answer;
-  /// Answers instead, as that node, and may take its time.
+  /// Overrides the answer of that node; may block.
   std::function<ShellAnswer(const ports::Target&, const ports::Command&, const ports::Deadline&)>
       node;
 
@@ -41,7 +41,7 @@ class RecordingShell : public ports::Shell {
   std::mutex mutex_;
 };
 
-/// Two nodes behind it, with time that passes only when somebody sleeps.
+/// Two nodes behind that shell. Time passes only during a sleep.
 struct DrillStage {
   model::Cluster cluster;
   FakeClock clock;
@@ -74,7 +74,7 @@ struct DrillStage {
   }
 };
 
-/// Nobody lets in.
+/// Refuses every connection.
 class NoSql : public ports::Sql {
  public:
   [[nodiscard]] model::Result<std::unique_ptr<ports::SqlSession>> connect(

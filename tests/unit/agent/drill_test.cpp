@@ -8,7 +8,7 @@
 
 using namespace pgmahout;
 
-TEST_CASE("every way to break a cluster stands in the table once, with its steps") {
+TEST_CASE("every drill scenario is in the table once, with its steps") {
   std::set<model::DrillScenario> seen;
   for (const auto& row : agent::break_table()) {
     CHECK(seen.insert(row.scenario).second);
@@ -20,7 +20,7 @@ TEST_CASE("every way to break a cluster stands in the table once, with its steps
         "again, 3 times in all");
 }
 
-TEST_CASE("a cut leaves the machine its loopback and that one connection") {
+TEST_CASE("a partition keeps the loopback device and the drill's own connection open") {
   const auto rules = agent::partition_rules("192.0.2.7 50022 192.0.2.1 2222\n");
   REQUIRE(rules);
   CHECK(contains(*rules, "ip saddr 192.0.2.7 tcp dport 2222 accept"));
@@ -30,13 +30,13 @@ TEST_CASE("a cut leaves the machine its loopback and that one connection") {
                  "ip6 saddr 2001:db8::7 tcp dport 22 accept"));
 }
 
-TEST_CASE("what sshd does not say as it should becomes no rule") {
+TEST_CASE("a malformed SSH_CONNECTION produces no rule") {
   for (const auto* said : {"", "192.0.2.7", "192.0.2.7 1 192.0.2.1", "192.0.2.7 1 192.0.2.1 0",
                            "192.0.2.7 1 192.0.2.1 22x", "a;drop 1 192.0.2.1 22"})
     CHECK_FALSE(agent::partition_rules(said));
 }
 
-TEST_CASE("what a watching agent says is a sample or a commit, timed by its arrival") {
+TEST_CASE("a watching agent's message is a sample or a commit, timed by its arrival") {
   agent::Seen seen;
   agent::take_sample(seen, {{"role", "standby"}, {"streams", true}, {"vip", true}}, 2, 1000);
   agent::take_sample(seen, {{"committed", {{"took_us", 7400}, {"timeline", 3}}}}, 1, 2000);
@@ -46,7 +46,7 @@ TEST_CASE("what a watching agent says is a sample or a commit, timed by its arri
   CHECK(seen.commits[0] == model::NodeCommit{1, 1993, 2000, 3});
 }
 
-TEST_CASE("what another version says is left out") {
+TEST_CASE("messages of another version are ignored") {
   agent::Seen seen;
   for (const char* said : {"[]", "3", R"({"role":"king"})", R"({"role":4})",
                            R"({"committed":true})", R"({"step":"x"})"})

@@ -22,7 +22,7 @@ model::NodeHistory answered_by(FakeNode& node) {
 
 }  // namespace
 
-TEST_CASE("a node tells its history, and whoever asked understands it") {
+TEST_CASE("the caller can read the history that a node reports") {
   const test::TemporaryDirectory directory;
   directory.write("pg_wal/00000002.history", "1\t0/3000000\tno recovery target specified\n");
   FakeNode node;
@@ -40,7 +40,7 @@ TEST_CASE("a node tells its history, and whoever asked understands it") {
   CHECK(history.server->timeline.number == 1);
 }
 
-TEST_CASE("a server that does not answer keeps nothing else back") {
+TEST_CASE("the rest of the history is reported when the server does not answer") {
   FakeNode node;
   node.sql.silent = true;
   const auto history = answered_by(node);

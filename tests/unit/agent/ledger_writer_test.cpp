@@ -13,7 +13,7 @@ namespace {
 
 using SqlAnswer = model::Result<ports::Rows>;
 
-// A front door that gives these answers and then asks the writer to stop.
+// A client endpoint that gives these answers and then asks the writer to stop.
 class ScriptedDoor : public ports::Sql {
  public:
   ScriptedDoor(std::deque<SqlAnswer> answers, int refused_first)
@@ -73,7 +73,7 @@ TEST_CASE("numbers are sent once, one every 20 ms, over one connection") {
   CHECK(script.said.at(1) == "INSERT INTO pgmahout_drill.ledger (id) VALUES (2)");
 }
 
-TEST_CASE("after anything but an acknowledgement it connects anew, and no number comes again") {
+TEST_CASE("the writer reconnects after anything but an acknowledgement, and repeats no number") {
   ScriptedDoor script(
       {failing(model::ErrorKind::failed), failing(model::ErrorKind::no_answer),
        ports::Rows{.warnings = {"the commit may not be replicated"}}, ports::Rows{}},
@@ -86,7 +86,7 @@ TEST_CASE("after anything but an acknowledgement it connects anew, and no number
   CHECK(script.connections == 4);
 }
 
-TEST_CASE("a connection that is not had costs no number") {
+TEST_CASE("a failed connection attempt uses up no number") {
   ScriptedDoor script({ports::Rows{}}, 2);
   const auto entries = written(script);
   CHECK(entries == std::vector<model::LedgerEntry>{{0, 0, 0, WriteOutcome::refused},

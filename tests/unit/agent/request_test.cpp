@@ -68,7 +68,7 @@ TEST_CASE("fields of another type are refused, not guessed") {
   CHECK(request->text("max_rate")->empty());
 }
 
-TEST_CASE("an error survives the wire") {
+TEST_CASE("an error survives a JSON round trip") {
   const model::Error error{
       .kind = model::ErrorKind::no_answer, .what = "w", .node = "n", .command = "c", .hint = "h"};
   CHECK(agent::error_from_json(agent::to_json(error), "other") == error);
@@ -84,7 +84,7 @@ TEST_CASE("every operation has a name of its own and a bounded time") {
   }
 }
 
-// Who may order what. docs/security.md has the same table, and a test holds it to this one.
+// Which caller may order which operation. A test compares docs/security.md with this table.
 TEST_CASE("a node's key may order only what nodes need of each other") {
   const std::map<std::string_view, Asker> askers{{"attach", Asker::node},
                                                  {"backup", Asker::node},

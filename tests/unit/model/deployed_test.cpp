@@ -23,7 +23,7 @@ TEST_CASE("commands take the settings that the nodes run with") {
     CHECK(model::take_deployed_settings(written, reports).size() == 3);
     CHECK(written.vip == "10.0.0.180");
   }
-  SUBCASE("an unknown word changes nothing") {
+  SUBCASE("an unknown value changes nothing") {
     reports.nodes[0]->settings = {{"pgmahout_failover_profile", "later"}};
     CHECK(model::take_deployed_settings(written, reports).empty());
   }

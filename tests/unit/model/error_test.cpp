@@ -8,7 +8,7 @@
 
 using namespace pgmahout::model;
 
-TEST_CASE("an error says where, who, what, while doing what and what next") {
+TEST_CASE("an error shows its position, node, message, command and hint") {
   const Error error{.kind = ErrorKind::invalid,
                     .what = "the port is taken",
                     .node = "postgres2",
@@ -21,7 +21,7 @@ TEST_CASE("an error says where, who, what, while doing what and what next") {
   CHECK(to_string(Error{.what = "no"}) == "no");
 }
 
-TEST_CASE("every exit code stands once in the table, in ascending order") {
+TEST_CASE("every exit code is in the table once, in ascending order") {
   int last = -1;
   for (const auto& row : exit_code_table()) {
     CHECK(to_int(row.code) > last);
@@ -29,7 +29,7 @@ TEST_CASE("every exit code stands once in the table, in ascending order") {
   }
 }
 
-TEST_CASE("no kind of error ends with success") {
+TEST_CASE("no kind of error exits with success") {
   std::set<int> codes;
   for (int kind = 0; kind <= static_cast<int>(ErrorKind::internal); ++kind) {
     const auto code = exit_code(static_cast<ErrorKind>(kind));

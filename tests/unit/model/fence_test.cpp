@@ -11,7 +11,7 @@ TEST_CASE("a fence is read as it was written") {
   CHECK(fence.since == "today");
 }
 
-TEST_CASE("a record that cannot be read is a fence all the same") {
+TEST_CASE("an unreadable record still counts as a fence") {
   for (const char* text : {"", "{", "[]", "null", R"({"reason": 7})"}) {
     CAPTURE(text);
     CHECK(model::parse_fence(text).reason == "its record cannot be read");

@@ -10,7 +10,7 @@ TEST_CASE("a silence counts from when the primary was last heard") {
   CHECK(model::silence_by(record, 10500) == 5500);
 }
 
-TEST_CASE("a record that is old, of another boot, or of a receiver that runs says nothing") {
+TEST_CASE("a record is ignored if it is old, from another boot, or of a running WAL receiver") {
   const auto record = to_text(model::Heard{.written = 9000, .last = 5000, .receiving = false});
   CHECK_FALSE(model::silence_by(record, 10501).has_value());
   CHECK_FALSE(model::silence_by(record, 8999).has_value());

@@ -7,7 +7,7 @@
 using namespace pgmahout;
 using nlohmann::json;
 
-TEST_CASE("a field is what it should be, or what is said otherwise") {
+TEST_CASE("a field that is missing or has the wrong type gives the fallback") {
   const json object{{"flag", true}, {"count", 7},          {"below", -1},
                     {"word", "x"},  {"fraction", 1e300},   {"nothing", nullptr},
                     {"list", {1}},  {"large", 1ULL << 63U}};
@@ -35,7 +35,7 @@ TEST_CASE("a number that does not fit refuses the whole document") {
   CHECK_THROWS_AS((void)model::enumerator(object, "kind", Kind::two), std::out_of_range);
 }
 
-TEST_CASE("what is nested deeper than anything of ours is not read") {
+TEST_CASE("JSON that is nested deeper than any of our documents is rejected") {
   const auto nested = [](std::size_t depth) {
     return std::string(depth, '[') + std::string(depth, ']');
   };
@@ -46,6 +46,6 @@ TEST_CASE("what is nested deeper than anything of ours is not read") {
   CHECK(model::parse_json(R"({"a":1})").is_object());
 }
 
-TEST_CASE("bytes that are no UTF-8 do not stop a line") {
+TEST_CASE("bytes that are not UTF-8 are replaced when a line is written") {
   CHECK(model::to_line({{"what", "f\xfcr"}}) == "{\"what\":\"f\xef\xbf\xbdr\"}");
 }

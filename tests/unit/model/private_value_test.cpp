@@ -18,7 +18,7 @@ namespace {
 
 constexpr const char* kKey = "s3cr3tKey";
 
-// Wherever a person may write a key into settings of the two servers.
+// Puts a key into every setting of the two servers where a user might write one.
 model::Cluster with_keys() {
   auto cluster = pgmahout::test::sample_cluster();
   const std::string key(kKey);
@@ -43,7 +43,7 @@ model::Cluster with_keys() {
 
 }  // namespace
 
-TEST_CASE("private values: free text is not shown, numbers and words of the servers are") {
+TEST_CASE("private values: free text is hidden, numbers and the servers' keywords are shown") {
   for (const auto& [name, value] : std::array<std::pair<const char*, const char*>, 8>{
            {{"archive_command", "cp %p x"},
             {"RESTORE_COMMAND", "cp x %p"},
@@ -69,7 +69,7 @@ TEST_CASE("private values: free text is not shown, numbers and words of the serv
         "map=pgmahout clientcert=verify-full");
 }
 
-TEST_CASE("private values: nothing that describes a cluster has them") {
+TEST_CASE("private values: no description of a cluster contains them") {
   const auto cluster = with_keys();
   const auto json = model::to_json(cluster);
   CHECK_FALSE(contains(json.dump(), kKey));
@@ -81,7 +81,7 @@ TEST_CASE("private values: nothing that describes a cluster has them") {
   CHECK(model::to_json(*again) == json);
 }
 
-TEST_CASE("private values: only the servers' own files have them, which not everybody may read") {
+TEST_CASE("private values: only the servers' own files contain them, and are not world-readable") {
   const auto hosts = render::render_hosts(with_keys(), "postgres1");
   REQUIRE_MESSAGE(hosts.has_value(), to_string(hosts.error()));
   int found = 0;
@@ -96,7 +96,7 @@ TEST_CASE("private values: only the servers' own files have them, which not ever
   CHECK(found == 3);
 }
 
-TEST_CASE("private values: what changes in them is seen, and nothing else") {
+TEST_CASE("private values: a diff shows that they changed, but not their content") {
   const auto shown = model::shown_texts("/etc/x/postgresql.conf",
                                         "port = 1\narchive_command = 'a'\nrestore_command = 'c'\n",
                                         "port = 2\narchive_command = 'b'\nrestore_command = 'c'");

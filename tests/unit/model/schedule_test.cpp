@@ -24,13 +24,13 @@ TEST_CASE("a schedule is read as people write it, and written the same way") {
   CHECK(to_string(model::parse_schedule("Fri..Mon 00:05").value()) == "Sun,Mon,Fri,Sat 00:05");
 }
 
-TEST_CASE("what is no schedule is none") {
+TEST_CASE("an invalid schedule is rejected") {
   for (const char* text : {"", "01:00", "Sun", "Sun 1:00", "Sun 24:00", "Sun 01:60", "Sun  01:00",
                            "Sunday 01:00", "Mon.. 01:00", "Mon, 01:00", "Sun 01:00 ", "Sun -1:00"})
     CHECK_MESSAGE(!model::parse_schedule(text).has_value(), text);
 }
 
-TEST_CASE("the last moment of a schedule is the nearest one that is over") {
+TEST_CASE("the last moment of a schedule is the nearest one in the past") {
   // 2026-12-20 was a Sunday.
   CHECK(last("Sun 01:00", "2026-12-20 01:00Z") == minutes("2026-12-20 01:00Z"));
   CHECK(last("Sun 01:00", "2026-12-20 00:59Z") == minutes("2026-12-13 01:00Z"));
@@ -40,7 +40,7 @@ TEST_CASE("the last moment of a schedule is the nearest one that is over") {
   CHECK(!model::last_moment(model::Schedule{}, minutes("2026-12-20 12:00Z")).has_value());
 }
 
-TEST_CASE("a moment has a zone") {
+TEST_CASE("a point in time needs a time zone") {
   CHECK(model::parse_moment("1970-01-01 00:00:00Z") == 0);
   CHECK(model::parse_moment("2026-12-21T12:00:00.123+00") == 1797854400);
   CHECK(model::parse_moment("2026-12-21 13:00+01:00") == 1797854400);

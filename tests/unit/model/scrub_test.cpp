@@ -20,7 +20,7 @@ bool survives(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("what looks like a secret does not stay, wherever it stands") {
+TEST_CASE("text that looks like a secret is removed wherever it occurs") {
   for (const char* text :
        {"primary_conninfo = 'host=10.0.0.1 user=repl password=c4n4ry port=5432'",
         "primary_conninfo = 'host=10.0.0.1 password=''c4n4ry'' port=5432'",
@@ -87,9 +87,9 @@ TEST_CASE("what looks like a secret does not stay, wherever it stands") {
         "[removed]next: 1\n");
 }
 
-// Each way in which commands, connection strings, headers and logs carry a secret, with whatever
-// may stand around it, by itself and within JSON.
-TEST_CASE("no random secret stays, whatever carries it") {
+// Every form in which commands, connection strings, headers and logs carry a secret, with various
+// surrounding text, both plain and within JSON.
+TEST_CASE("a random secret is removed from every form that carries it") {
   constexpr std::array<const char*, 22> kCarriers{"--password=@",
                                                   "--secret-key @",
                                                   "--s3-key=@",
@@ -130,14 +130,14 @@ TEST_CASE("no random secret stays, whatever carries it") {
   }
 }
 
-TEST_CASE("what stands around a secret stays") {
+TEST_CASE("the text around a secret is kept") {
   CHECK(model::without_secret_shapes("host=a password=b port=5432") ==
         "host=a password=[removed] port=5432");
   CHECK(model::without_secret_shapes("PASSWORD 'b' VALID") == "PASSWORD [removed] VALID");
   CHECK(model::without_secret_shapes("postgres://u:p@h/db") == "postgres://[removed]@h/db");
 }
 
-TEST_CASE("a document of JSON stays one") {
+TEST_CASE("a JSON document stays valid") {
   const auto document = nlohmann::json::parse(
       R"({"password": "a,\"b", "wd_authkey": 5, "secrets": ["a", {"b": "]"}], "x_key": null,
           "ssl_passphrase_command": "echo a", "nodes": [{"line": "password=\"a\" b"}],
@@ -151,7 +151,7 @@ TEST_CASE("a document of JSON stays one") {
   CHECK(model::document_without_secret_shapes(clean) == clean);
 }
 
-TEST_CASE("what merely speaks of passwords stays as it is") {
+TEST_CASE("text that only mentions passwords is unchanged") {
   for (const char* text : {"FATAL:  password authentication failed for user \"repl\"",
                            "fe_sendauth: no password supplied",
                            "password_encryption = 'scram-sha-256'",
@@ -175,7 +175,7 @@ TEST_CASE("what merely speaks of passwords stays as it is") {
     CHECK(model::without_secret_shapes(text) == text);
 }
 
-TEST_CASE("a known secret does not stay in any spelling") {
+TEST_CASE("a known secret is removed however it is escaped") {
   const std::vector<model::Secret> secrets{model::Secret("it's \"a\\b\":c"), model::Secret("it's"),
                                            model::Secret("")};
   for (const char* text : {"x it's \"a\\b\":c y", R"(x it's \"a\\b\":c y)", "x it''s \"a\\b\":c y",

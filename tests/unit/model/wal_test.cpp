@@ -22,7 +22,7 @@ TEST_CASE("timelines and system identifiers") {
   CHECK(history_file_name({0x1A}) == "0000001A.history");
 }
 
-TEST_CASE("a history file, and who can follow it") {
+TEST_CASE("a history file is parsed and shows which servers can follow it") {
   const auto history = parse_history(
       {3}, "# comment\n1\t0/5000000\tno recovery target specified\n\n2\t0/7000000\twhy\n");
   REQUIRE(history.has_value());
@@ -38,7 +38,7 @@ TEST_CASE("a history file, and who can follow it") {
   CHECK(lineage(4, 0) == Lineage::unknown);
 }
 
-TEST_CASE("two timelines of one number may be strangers") {
+TEST_CASE("two timelines with the same number may be unrelated") {
   const auto two_at = [](std::uint64_t at) {
     return TimelineHistory{.timeline = {2}, .ancestors = {{{1}, {at}}}};
   };
@@ -52,7 +52,7 @@ TEST_CASE("two timelines of one number may be strangers") {
   CHECK(lineage_of({{1}, {501}}, {.timeline = {1}}, three) == Lineage::diverged);
 }
 
-TEST_CASE("histories that cannot be") {
+TEST_CASE("impossible histories are rejected") {
   CHECK_FALSE(parse_history({3}, "2\t0/1\tx\n1\t0/2\tx\n").has_value());
   CHECK_FALSE(parse_history({3}, "3\t0/1\tx\n").has_value());
   CHECK_FALSE(parse_history({3}, "one two three\n").has_value());

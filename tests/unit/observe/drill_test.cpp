@@ -9,19 +9,19 @@
 
 using namespace pgmahout;
 
-TEST_CASE("the rows of a ledger go over the wire and come back") {
+TEST_CASE("the rows of a ledger survive a JSON round trip") {
   const model::LedgerRows rows{.numbers = {{1, 40}, {42, 42}}, .doubled = {7}};
   CHECK(observe::ledger_from_json(observe::to_json(rows)) == rows);
   CHECK(observe::to_json(rows).dump() == R"({"doubled":[7],"numbers":[[1,40],[42,42]]})");
 }
 
-TEST_CASE("an answer of another form is told, not guessed") {
+TEST_CASE("an answer of another form is an error") {
   for (const char* said : {"{}", R"({"numbers":[[1]],"doubled":[]})", R"({"numbers":3})",
                            R"({"numbers":[["a",2]],"doubled":[]})"})
     CHECK_FALSE(observe::ledger_from_json(nlohmann::json::parse(said)));
 }
 
-TEST_CASE("what is compared is read from the report that was printed") {
+TEST_CASE("the figures to compare are read from a printed report") {
   const auto report = test::sample_drill();
   const auto read = observe::figures_in(report::drill_json(report), "a.json");
   REQUIRE(read);
@@ -36,7 +36,7 @@ TEST_CASE("what is compared is read from the report that was printed") {
   CHECK(read->statistics == figures.statistics);
 }
 
-TEST_CASE("what is no report of a drill is refused, with the file") {
+TEST_CASE("a file that is not a drill report is refused, and named") {
   for (const char* text : {"", "[]", "{}", R"({"cluster":"zoo","scenario":"crash","rounds":4})"}) {
     const auto read = observe::figures_in(text, "a.json");
     REQUIRE_FALSE(read);

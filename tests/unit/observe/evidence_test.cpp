@@ -42,7 +42,7 @@ TEST_CASE("where PostgreSQL's log is") {
   CHECK(observe::postgresql_log(directory / "data", directory / "log", "15-main") == collected);
 }
 
-TEST_CASE("what the machine says") {
+TEST_CASE("the machine's counters and unit results are parsed") {
   CHECK(observe::oom_kills_in("nr_free_pages 12\noom_kill 3\n") == 3);
   CHECK_FALSE(observe::oom_kills_in("nr_free_pages 12\n"));
   CHECK(observe::load_percent_in("1.50 0.10 0.00 1/100 5\n") == 150);
@@ -56,7 +56,7 @@ TEST_CASE("what the machine says") {
   CHECK(observe::parse_unit_ends("").empty());
 }
 
-TEST_CASE("who may not read the journal is told so, whichever way journalctl says it") {
+TEST_CASE("missing permission for the journal is reported, however journalctl signals it") {
   struct Journal : ports::Shell {
     ports::ShellResult answer;
     model::Result<ports::ShellResult> run(const ports::Target&, const ports::Command&,
@@ -81,7 +81,7 @@ TEST_CASE("who may not read the journal is told so, whichever way journalctl say
   CHECK(tail->lines == Lines{"a", "b"});
 }
 
-TEST_CASE("evidence survives the way to who asks, and that of another version is an error") {
+TEST_CASE("evidence survives a JSON round trip, and evidence of another version is an error") {
   model::NodeEvidence evidence{.at = "2026-03-01T12:00:00.000Z", .oom_kills = 2};
   evidence.disks = {{"data", "/data1", 10, 5}};
   evidence.unit_ends = {{"pgpool2", "exit-code"}};

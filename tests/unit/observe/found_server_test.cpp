@@ -4,7 +4,7 @@
 
 using namespace pgmahout;
 
-TEST_CASE("what a machine says of its PostgreSQL") {
+TEST_CASE("a machine's report of its PostgreSQL is parsed") {
   const auto found = observe::read_found_server(
       "instance=15 main 5433 online postgres /data /log\n"
       "instance=13 old 5432 down postgres /old /log\n"
@@ -48,7 +48,7 @@ TEST_CASE("a server's extensions and custom parameters are read") {
   CHECK(observe::read_found_server(R"(server={"custom": null})").parameters.empty());
 }
 
-TEST_CASE("a machine that says nothing has no server") {
+TEST_CASE("an empty report means no server") {
   CHECK(observe::read_found_server("").data_directory.empty());
   CHECK(observe::read_found_server("server=[1]\nserver={\"rules\": 3}\n").rules.empty());
   CHECK(observe::read_found_server("sudo_error=\n").sudo_error == "sudo refuses");

@@ -25,7 +25,7 @@ TEST_CASE("the .history files of all directories are found, the newest timeline 
   CHECK(files[2].written.time_since_epoch().count() > 0);
 }
 
-TEST_CASE("other names are no .history files") {
+TEST_CASE("files with other names are not taken for .history files") {
   const test::TemporaryDirectory directory;
   for (const char* name :
        {"2.history", "00000000.history", "0000000G.history", "00000002.history.x",

@@ -73,7 +73,7 @@ TEST_CASE("an agent's answer is read as a whole") {
   CHECK(history->not_understood == 3);
 }
 
-TEST_CASE("what a certificate did not know is left out, and so is a server that is down") {
+TEST_CASE("values missing from a certificate are left out, and so is a server that is down") {
   auto answer = whole_answer();
   for (const char* field : {"why", "timeline", "parent", "fork", "heard_ms_ago", "gap_ms"})
     answer["journal"][0].erase(field);

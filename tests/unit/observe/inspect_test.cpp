@@ -17,8 +17,7 @@ using ports::Rows;
 
 namespace {
 
-/// Answers each query with the next of the given rows, again and again the last; keeps the
-/// statements.
+/// Answers each query with the next of the given rows, repeating the last. Records the statements.
 class FakeSql : public ports::Sql {
  public:
   explicit FakeSql(std::vector<model::Result<Rows>> answers) : answers_(std::move(answers)) {}
@@ -49,7 +48,7 @@ class FakeSql : public ports::Sql {
   std::size_t next_ = 0;
 };
 
-/// Accepts whoever has the password "right"; the host "silent" lets every try run into its cap.
+/// Accepts the password "right". Every attempt at the host "silent" times out.
 class FakeLogin : public ports::Login {
  public:
   explicit FakeLogin(ports::Clock& clock) : clock_(clock) {}
@@ -187,7 +186,7 @@ TEST_CASE("logins are tried once each, and a silent target only once") {
   CHECK(deadline.remaining() > std::chrono::seconds(20));
 }
 
-TEST_CASE("a login that the time was too short for says nothing") {
+TEST_CASE("a login that had too little time is not reported") {
   FakeClock clock;
   FakeLogin login(clock);
   const ports::Deadline deadline(clock, std::chrono::seconds(3));
@@ -197,7 +196,8 @@ TEST_CASE("a login that the time was too short for says nothing") {
   CHECK(inspect_logins(sample_request(), login, deadline).empty());
 }
 
-TEST_CASE("a pause of automatic failover is told with its reason, whatever its record says") {
+TEST_CASE(
+    "a pause of automatic failover is reported with its reason, whatever its record contains") {
   const test::TemporaryDirectory directory;
   const model::Layout layout{.state = directory.path().string()};
   CHECK(inspect_pause(layout).empty());
@@ -221,7 +221,7 @@ TEST_CASE("the guard's timers are those of the node's description, the profile's
                                                            .promotion_wait_ms = 16000});
 }
 
-TEST_CASE("where no Pgpool-II runs nothing is heard, also not at the second try") {
+TEST_CASE("without a running Pgpool-II no heartbeat is heard, even at the second try") {
   FakeClock clock;
   const ports::Deadline deadline(clock, std::chrono::seconds(30));
   const auto state = inspect_heartbeat(sample_request(), deadline);
@@ -241,7 +241,7 @@ TEST_CASE("a request goes to the agent whole") {
   CHECK(layout_for(*back).postgresql_service == "postgresql@15-main");
 }
 
-TEST_CASE("a request without a field is refused, and no password is told") {
+TEST_CASE("a request with a missing field is refused without revealing a password") {
   auto document = request_to_json(sample_request());
   document["logins"][0]["password"] = "hush";
   document["logins"][0].erase("user");
@@ -264,7 +264,7 @@ TEST_CASE("a request with a number that does not fit is refused") {
   }
 }
 
-TEST_CASE("the write tells its transaction") {
+TEST_CASE("the test write returns its transaction id") {
   FakeClock clock;
   FakeSql sql({Rows{{}, {Row{"742", "0/3000060"}}}});
   const ports::Deadline deadline(clock, std::chrono::seconds(5));
@@ -288,7 +288,7 @@ TEST_CASE("a standby is asked until it has seen the transaction") {
   CHECK_FALSE(saw_transaction(dead, {}, "742", deadline));
 }
 
-TEST_CASE("a node inspects the server of the name that it is told") {
+TEST_CASE("a node inspects the instance that the request names") {
   auto request = sample_request();
   request.instance = "crm";
   const auto received = observe::request_from_json(observe::request_to_json(request));

@@ -6,7 +6,7 @@
 
 using namespace pgmahout;
 
-TEST_CASE("what a node says survives the way to the controller") {
+TEST_CASE("a node's inspection survives a JSON round trip") {
   test::World world;
   world.node(1).watchdog = std::unexpected(model::Error{
       .kind = model::ErrorKind::no_answer, .what = "silent", .node = "postgres2", .hint = "ask"});
@@ -24,7 +24,7 @@ TEST_CASE("what a node says survives the way to the controller") {
     CHECK(test::check(world, rule).verdict == model::Verdict::ok);
 }
 
-TEST_CASE("an agent of before says nothing of internal ports, and neither do we") {
+TEST_CASE("internal ports are not judged if an older agent does not report them") {
   auto document = observe::node_to_json(test::World().node(0));
   CHECK(observe::node_from_json(document)->internal_ports_closed == true);
   document.erase("internal_ports_closed");
@@ -43,7 +43,7 @@ TEST_CASE("an answer of another version is an error, not a crash") {
   CHECK_FALSE(observe::node_from_json("text"));
 }
 
-TEST_CASE("numbers that no node has are an error") {
+TEST_CASE("numbers out of range are an error") {
   const auto document = observe::node_to_json(test::World().node(0));
   for (const auto& wild : {nlohmann::json(1e300), nlohmann::json(-1.5), nlohmann::json(7)}) {
     auto other = document;

@@ -8,7 +8,7 @@ using namespace pgmahout;
 
 namespace {
 
-/// Ends as nft would, and keeps what it was asked.
+/// Returns a prepared result of nft, and records the command.
 class FakeNft : public ports::Shell {
  public:
   model::Result<ports::ShellResult> run(const ports::Target& /*target*/,
@@ -24,7 +24,7 @@ class FakeNft : public ports::Shell {
 
 }  // namespace
 
-TEST_CASE("where the playbooks have left rules, a node tells whether they are loaded") {
+TEST_CASE("a node reports whether the rules that the playbooks installed are loaded") {
   const test::TemporaryDirectory directory;
   model::Layout layout;
   layout.internal_ports = (directory / "internal_ports.nft").string();

@@ -56,7 +56,7 @@ TEST_CASE("torn lines, and those of another version, are counted and the others 
   CHECK(journal.not_understood == 5);
 }
 
-TEST_CASE("a line that is longer than any of ours is none") {
+TEST_CASE("a line that is longer than any of ours is ignored") {
   const auto journal = read({{"j", refused_at("01") + "{\"at\":\"" + std::string(100'000, 'x')}});
   CHECK(journal.lines.size() == 1);
   CHECK(journal.not_understood == 1);
@@ -82,7 +82,7 @@ TEST_CASE("many refusals do not push out the certificates before them") {
   CHECK(journal.lines.back().contains("certificate"));
 }
 
-TEST_CASE("what is read has an end") {
+TEST_CASE("the amount of journal that is read is limited") {
   std::string lost;
   for (int number = 0; number < 30; ++number)
     lost += R"({"at":"2026-03-01T11:00:00.000Z","operation":"rejoin","lost":")" +
@@ -93,7 +93,7 @@ TEST_CASE("what is read has an end") {
   CHECK_FALSE(journal.complete);
 }
 
-TEST_CASE("lines that tell of no change are left out") {
+TEST_CASE("lines that record no primary change are left out") {
   using nlohmann::json;
   CHECK(observe::is_primary_change({{"operation", "failover"}, {"certificate", "failover"}}));
   CHECK(observe::is_primary_change(

@@ -38,7 +38,7 @@ constexpr std::string_view kAnswer =
 
 }  // namespace
 
-TEST_CASE("what a machine says of itself") {
+TEST_CASE("a machine's report of itself is parsed") {
   const auto probe = observe::read_machine_probe(kAnswer);
   CHECK(probe.user == "debian");
   CHECK(probe.privilege == model::Privilege::sudo);
@@ -64,7 +64,7 @@ TEST_CASE("what a machine says of itself") {
   CHECK(probe.vip_answered_by.empty());
 }
 
-TEST_CASE("what cannot be read counts for nothing") {
+TEST_CASE("unparsable lines are ignored") {
   const auto probe = observe::read_machine_probe(
       "=\nno equals sign\nunknown=1\nmemory_kb=many\nmemory_kb=\nclock_ms=99999999999999999999\n"
       "socket=tcp\nsocket=tcp LISTEN 0 0 nowhere x\nsocket=tcp L 0 0 *:70000 x\nfree_kb= /a\n"
@@ -79,13 +79,13 @@ TEST_CASE("what cannot be read counts for nothing") {
   CHECK(probe.user == "first");
 }
 
-TEST_CASE("a machine that never stops talking does not fill our memory") {
+TEST_CASE("endless output from a machine does not fill our memory") {
   std::string much;
   for (int line = 0; line < 20000; ++line) much += "half=package" + std::to_string(line) + "\n";
   CHECK(observe::read_machine_probe(much).packages.half_installed.size() == 1000);
 }
 
-TEST_CASE("the question holds the script on standard input only, and each peer") {
+TEST_CASE("the probe passes its script on standard input only, and names each peer") {
   model::Cluster cluster{.vip = "10.0.0.9"};
   for (const char* number : {"1", "2"})
     cluster.nodes.push_back(
@@ -97,7 +97,7 @@ TEST_CASE("the question holds the script on standard input only, and each peer")
   CHECK(question.argv[4] == "10.0.0.9");
 }
 
-TEST_CASE("a machine is told which files the settings name, and no secret") {
+TEST_CASE("the probe gets the files that the settings name, and no secret") {
   model::Cluster cluster;
   cluster.postgresql.data_directory = "/data";
   cluster.postgresql.settings = {{"archive_command", "cp --key=secret"},
@@ -159,7 +159,7 @@ TEST_CASE("events of a playbook") {
   CHECK(progress.recap.at("n1").changed == 4);
 }
 
-TEST_CASE("what is no event changes nothing") {
+TEST_CASE("a line that is not an event changes nothing") {
   model::PlaybookProgress progress;
   for (const std::string line :
        {"TASK [x]", "", "\x1e", "\x1e{", "\x1e[]", "\x1e{\"event\": 3}", "\x1e{\"event\": \"fly\"}",

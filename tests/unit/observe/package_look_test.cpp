@@ -4,7 +4,7 @@
 
 using namespace pgmahout;
 
-TEST_CASE("what a machine says of its packages") {
+TEST_CASE("a machine's report of its packages is parsed") {
   const auto look = observe::read_package_look(
       "user=debian\nprivilege=sudo\nmanager=apt\n"
       "installed=postgresql-15 15.18-0+deb12u1\ninstalled=libpgpool2 4.3.5-1\nheld=libpgpool2\n"
@@ -35,7 +35,7 @@ TEST_CASE("what a machine says of its packages") {
                             {"old", "0.9", "", ""}});
 }
 
-TEST_CASE("what cannot be read of the packages counts for nothing") {
+TEST_CASE("unparsable lines about packages are ignored") {
   const auto look = observe::read_package_look(
       "=\nno equals sign\nprivilege=refused\nchange=\nchange=Inst\nchange=Inst a\nchange=Inst a (\n"
       "uses=\nuses=ssh openssh\nruns=god\noutdated=\nfree_kb=\nfree_kb=many /a\nneeds_kb=-3\nend=");

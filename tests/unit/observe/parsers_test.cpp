@@ -102,14 +102,14 @@ TEST_CASE("every command before a unit's start is read") {
   CHECK(units[1].before_start.empty());
 }
 
-TEST_CASE("pool_passwd tells how, never what") {
+TEST_CASE("only the password methods are read from pool_passwd, never the passwords") {
   const auto kinds =
       parse_pool_passwords("# note:x\na:AESabc=\nb:TEXTsecret\nc:md5abc\nd:plain\nnonsense\n");
   CHECK(kinds == std::map<std::string, std::string>{
                      {"a", "AES"}, {"b", "TEXT"}, {"c", "md5"}, {"d", "other"}});
 }
 
-TEST_CASE("the kernel tells what is in force") {
+TEST_CASE("the kernel's current settings are read") {
   const auto values = inspect_kernel(
       {"net.ipv4.tcp_retries2", "net.ipv4.ping_group_range", "net.no_such", "../../etc/passwd"});
   REQUIRE(values.size() == 2);
@@ -135,7 +135,7 @@ TEST_CASE("a file is described by mode and hash") {
   CHECK(inspect_folder("/nowhere/at/all").empty());
 }
 
-TEST_CASE("an inspection tells of the files that the playbooks bring, and of no others") {
+TEST_CASE("an inspection reports only on files that the playbooks install") {
   auto cluster = test::sample_cluster();
   for (const auto family : {model::OsFamily::debian, model::OsFamily::el}) {
     for (auto& node : cluster.nodes) node.os_family = family;
@@ -151,7 +151,7 @@ TEST_CASE("an inspection tells of the files that the playbooks bring, and of no 
     CHECK_FALSE_MESSAGE(may_be_inspected(other), other);
 }
 
-TEST_CASE("the names of security holes are found in a changelog") {
+TEST_CASE("CVE ids are found in a changelog") {
   CHECK(parse_cve_ids("").empty());
   CHECK(parse_cve_ids("CVE-2026-2\n  (CVE-2026-1, CVE-2026-2) CVE-") ==
         std::vector<std::string>{"CVE-", "CVE-2026-1", "CVE-2026-2"});

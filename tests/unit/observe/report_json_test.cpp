@@ -6,7 +6,7 @@
 
 using namespace pgmahout;
 
-TEST_CASE("how a node is survives the way to who asks") {
+TEST_CASE("a node's status report survives a JSON round trip") {
   Reported told;
   told.node(1).fence = model::Fence{.reason = "replaced", .operation = "x", .released = true};
   told.node(1).last_change = model::ChangeNote{"2026-03-01T12:00:00.000Z", "n2", "n1", "none"};
@@ -35,7 +35,7 @@ TEST_CASE("a report of another version is an error, not a crash") {
     REQUIRE_FALSE(result);
     CHECK(result.error().what.find(field) != std::string::npos);
   }
-  // The release before tried no ways.
+  // The previous release has no field "ways".
   auto older = document;
   older.erase("ways");
   CHECK(observe::report_from_json(older));

@@ -25,14 +25,14 @@ TEST_CASE("words are split as Ansible does it") {
   CHECK(observe::split_words("x\\") == std::nullopt);
 }
 
-TEST_CASE("the configuration file is found among ssh's other words") {
+TEST_CASE("the configuration file is found among ssh's other arguments") {
   CHECK(observe::configuration_in({"-o", "-F", "-CF", "a", "--", "x"}) == "a");
   CHECK(observe::configuration_in({"-Ffile"}) == "file");
   CHECK(observe::configuration_in({"-oProxyCommand=ssh -F y", "-J", "-F"}).empty());
   CHECK(observe::configuration_in({"-F"}).empty());
 }
 
-TEST_CASE("ssh is asked with Ansible's words, in Ansible's order") {
+TEST_CASE("ssh is called with Ansible's arguments, in Ansible's order") {
   const auto command = observe::ssh_way_command(kDatabase);
   REQUIRE(command);
   CHECK(command->argv == Words{"ssh", "-G", "-T", "-C", "-o", "ControlMaster=auto", "-o",
@@ -43,7 +43,7 @@ TEST_CASE("ssh is asked with Ansible's words, in Ansible's order") {
   CHECK(wrong.error().what == "a quote is not closed in ansible_ssh_common_args");
 }
 
-TEST_CASE("what ssh says of a host becomes the way there") {
+TEST_CASE("the output of ssh -G becomes the route to a host") {
   const auto way = observe::read_ssh_way({.host = "db1", .words = {}},
                                          "host db1\nuser me\nhostname 10.0.0.1\nport "
                                          "2222\nhostkeyalias pg one\nidentityfile /keys/%n %r%%\n"
@@ -70,7 +70,7 @@ TEST_CASE("the last jump host opens the connection, by way of the others") {
   CHECK(way.carrier.hint.ends_with("ssh -F '/etc/my config' -J a 'ssh://me@[10.0.0.9]:23'"));
 }
 
-TEST_CASE("a ProxyCommand gets what stands for its tokens, and is in no message") {
+TEST_CASE("the tokens of a ProxyCommand are expanded, and the command appears in no message") {
   const auto way = observe::read_ssh_way(
       {.host = "db1", .words = {}},
       "user me\nhostname 10.0.0.1\nport 22\nproxycommand sshpass -p x nc %h %p %n %r %%\n");

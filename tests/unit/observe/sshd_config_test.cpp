@@ -8,7 +8,7 @@ using namespace pgmahout;
 
 namespace {
 
-// A machine whose sshd has that configuration, and lets postgres in as far as its own files go.
+// A machine with a given sshd configuration, where the files of postgres allow a login.
 struct Machine {
   test::TemporaryDirectory directory;
   observe::SshdUser user{.name = "postgres", .groups = {"postgres", "ssl-cert"}, .home = ""};
@@ -48,13 +48,13 @@ TEST_CASE("the line that keeps postgres out is named, with what to do") {
   const std::vector<std::pair<std::string, std::string>> cases{
       {"\nAllowUsers ann bob # us\n", ":2: AllowUsers ann bob # us: add postgres"},
       {"allowusers \"ann\"\n", ":1: allowusers \"ann\": add postgres"},
-      {"DenyUsers ann post*\n", ":1: DenyUsers ann post*: take postgres out"},
+      {"DenyUsers ann post*\n", ":1: DenyUsers ann post*: remove postgres"},
       {"AllowGroups wheel\n", ":1: AllowGroups wheel: add the group postgres"},
-      {"DenyGroups ssl-cert\n", ":1: DenyGroups ssl-cert: take the groups of postgres out"},
-      {"PubkeyAuthentication no\n", ":1: PubkeyAuthentication no: say yes"},
+      {"DenyGroups ssl-cert\n", ":1: DenyGroups ssl-cert: remove the groups of postgres"},
+      {"PubkeyAuthentication no\n", ":1: PubkeyAuthentication no: set it to yes"},
       {"PubkeyAuthentication no\nPubkeyAuthentication yes\n", ":1: PubkeyAuthentication no"},
       {"AuthorizedKeysFile /etc/keys/%u\n", ":1: AuthorizedKeysFile /etc/keys/%u: add .ssh"},
-      {"AuthenticationMethods publickey,password\n", "publickey alone must do"},
+      {"AuthenticationMethods publickey,password\n", "allow publickey alone"},
       {"PubkeyAcceptedAlgorithms rsa-sha2-512\n", "add ssh-ed25519"},
       {"UsePAM yes\nMatch Address 192.0.2.0/24\n  AllowUsers ann\n", ":3:   AllowUsers ann"},
       {"Match Group postgres\n  PubkeyAuthentication no\nMatch all\nUsePAM yes\n", ":2:"}};
@@ -66,7 +66,7 @@ TEST_CASE("the line that keeps postgres out is named, with what to do") {
   }
 }
 
-TEST_CASE("included files of sshd are read, and what cannot be is told") {
+TEST_CASE("included files of sshd are read, and an unreadable file is reported") {
   const Machine machine;
   machine.directory.write("sshd_config.d/90-hardening.conf", "AllowUsers ann\n");
   const auto found = machine.found("Include sshd_config.d/*.conf\nUsePAM yes\n");
@@ -77,12 +77,12 @@ TEST_CASE("included files of sshd are read, and what cannot be is told") {
   CHECK(unread.front().contains("cannot be read by postgres"));
 }
 
-TEST_CASE("keys that are not there, or that others may write, are no keys to sshd") {
+TEST_CASE("a missing authorized_keys, or keys that others may write, are reported") {
   const Machine machine;
   std::filesystem::permissions(machine.directory / ".ssh", std::filesystem::perms::all);
   CHECK(machine.found("").size() == 1);
   std::filesystem::remove_all(machine.directory / ".ssh");
   const auto found = machine.found("");
   REQUIRE(found.size() == 1);
-  CHECK(found.front().contains("authorized_keys is not there"));
+  CHECK(found.front().contains("authorized_keys is missing"));
 }

@@ -13,7 +13,7 @@ TEST_CASE("a plan as sentences, one for each run of steps") {
                          {plan::StepKind::promote, 1}}};
   CHECK(plan::sentences(plan, cluster) ==
         std::vector<std::string>{"stop, and keep down until it is a standby: n0",
-                                 "receive nothing more: n1, n2", "promote: n1"});
+                                 "stop receiving WAL: n1, n2", "promote: n1"});
   CHECK(plan::sentences({{{plan::StepKind::settle, 9}}}, cluster) ==
         std::vector<std::string>{"make a checkpoint: node 9"});
 }

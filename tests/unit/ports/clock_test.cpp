@@ -26,7 +26,7 @@ TEST_CASE("a part of a deadline takes its cap or what is left") {
   CHECK(deadline.within(Duration{9000}).remaining() == Duration{1000});
 }
 
-TEST_CASE("a stop ends every part of a deadline") {
+TEST_CASE("a stop request ends every part of a deadline") {
   FakeClock clock;
   std::stop_source stop;
   const Deadline deadline(clock, Duration{1000}, stop.get_token());
@@ -38,7 +38,7 @@ TEST_CASE("a stop ends every part of a deadline") {
   CHECK(part.poll_timeout() == 0);
 }
 
-TEST_CASE("a stop ends the machine's own sleep") {
+TEST_CASE("a stop request interrupts the real clock's sleep") {
   SystemClock clock;
   std::stop_source stop;
   const Deadline deadline(clock, std::chrono::hours(1), stop.get_token());

@@ -2,7 +2,7 @@
 
 #include "ports/clock.hpp"
 
-/// Time that passes only when somebody sleeps.
+/// A clock that advances only during a sleep.
 class FakeClock : public pgmahout::ports::Clock {
  public:
   [[nodiscard]] pgmahout::ports::TimePoint now() const override { return now_; }

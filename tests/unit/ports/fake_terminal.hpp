@@ -9,11 +9,11 @@
 
 namespace pgmahout::ports::test {
 
-/// Answers from a list, in order; when it is at its end the person has gone.
+/// Answers from a list, in order. The end of the list is the end of input.
 class FakeTerminal : public Terminal {
  public:
   explicit FakeTerminal(std::deque<std::string> answers) : answers_(std::move(answers)) {}
-  /// Nobody is there.
+  /// No user is at the terminal.
   FakeTerminal() : person_(false) {}
 
   [[nodiscard]] bool is_terminal() override { return person_; }

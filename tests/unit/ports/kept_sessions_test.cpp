@@ -8,12 +8,12 @@ using ports::Duration;
 
 namespace {
 
-/// A server that can be started anew, which ends its sessions, or lose what is on its way to them.
+/// A server that can restart, which ends its sessions, or lose the queries sent to them.
 struct Server : ports::Sql {
   int logins = 0;
   int started = 0;
   bool is_up = true;
-  int lost = 0;  ///< what the first so many sessions ask does not arrive
+  int lost = 0;  ///< queries of the first this many sessions are lost
   bool says_no = false;
 
   class Session : public ports::SqlSession {
@@ -48,7 +48,7 @@ struct Questions {
   Server server;
   ports::SessionPool kept{server};
 
-  // By which login it was answered, or why it was not.
+  // The number of the login that answered, or the error.
   std::string ask(const std::string& host = "a") {
     const auto rows = ports::query(kept, {.host = host}, {"SELECT 1", {}}, {clock, Duration{2000}});
     return rows ? rows->rows.at(0).at(0).value_or("") : rows.error().what;
@@ -57,7 +57,7 @@ struct Questions {
 
 }  // namespace
 
-TEST_CASE("who asks a server again and again logs in once") {
+TEST_CASE("repeated queries to a server use one login") {
   Questions questions;
   CHECK(questions.ask() == "1");
   CHECK(questions.ask() == "1");
@@ -65,7 +65,7 @@ TEST_CASE("who asks a server again and again logs in once") {
   CHECK(questions.ask() == "1");
 }
 
-TEST_CASE("after a restart, and after frames were lost, a question is answered all the same") {
+TEST_CASE("a query is still answered after a restart or lost packets") {
   Questions questions;
   CHECK(questions.ask() == "1");
   ++questions.server.started;
@@ -76,7 +76,7 @@ TEST_CASE("after a restart, and after frames were lost, a question is answered a
   CHECK(questions.clock.now() - before == Duration{1000});
 }
 
-TEST_CASE("a server that has gone is told as by a login, and no session outlives its error") {
+TEST_CASE("a server that is down gives the login error, and no session is kept after an error") {
   Questions questions;
   CHECK(questions.ask() == "1");
   questions.server.is_up = false;
@@ -89,7 +89,7 @@ TEST_CASE("a server that has gone is told as by a login, and no session outlives
   CHECK(questions.ask() == "3");
 }
 
-TEST_CASE("of sessions in use at once one is kept") {
+TEST_CASE("only one of several concurrent sessions is kept") {
   Questions questions;
   const ports::Deadline deadline(questions.clock, Duration{2000});
   {

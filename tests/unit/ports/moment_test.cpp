@@ -12,7 +12,7 @@ using namespace pgmahout;
 using std::chrono::hours;
 using std::chrono::minutes;
 
-TEST_CASE("which moment is named") {
+TEST_CASE("a time of day or a date names a moment in the future") {
   FakeClock clock;
   const auto now = std::chrono::system_clock::to_time_t(clock.wall_time());
   const auto spelled = [&](const char* format, int later) {
@@ -36,7 +36,7 @@ TEST_CASE("which moment is named") {
   CHECK_FALSE(ports::moment_named(spelled("%Y-%m-%dT%H:%M", -7200), clock));
 }
 
-TEST_CASE("what is no moment") {
+TEST_CASE("an invalid moment is rejected") {
   FakeClock clock;
   for (const char* wrong : {"", "25:00", "12:60", "noon", "12:00x", "2026-13-01T00:00",
                             "2099-02-31T00:00", "2026-01-01"}) {
@@ -46,7 +46,7 @@ TEST_CASE("what is no moment") {
   }
 }
 
-TEST_CASE("a moment is waited for, and not taken when it is long over") {
+TEST_CASE("a moment is waited for, and rejected when it is long past") {
   FakeClock clock;
   const std::stop_source stop;
   const auto moment = clock.wall_time() + hours(3);
@@ -61,7 +61,7 @@ TEST_CASE("a moment is waited for, and not taken when it is long over") {
   CHECK(late.error().kind == model::ErrorKind::refused);
 }
 
-TEST_CASE("who is told to stop waits for no moment") {
+TEST_CASE("a stop request ends the wait for a moment") {
   FakeClock clock;
   std::stop_source stop;
   stop.request_stop();

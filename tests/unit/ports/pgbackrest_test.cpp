@@ -98,25 +98,25 @@ TEST_CASE("the backups are read from what pgBackRest prints") {
   CHECK(local::parse_backup_info(info_with(2, "no valid backups")).value().empty());
 }
 
-TEST_CASE("what it cannot read is told in one line") {
+TEST_CASE("a read error of pgBackRest is reported in one line") {
   const auto wrong = local::parse_backup_info(info_with(99, "[CryptoError] x\\n\xFF\xFE garbage"));
   REQUIRE(!wrong.has_value());
   CHECK(wrong.error().what == "the backups cannot be read: pgBackRest: [CryptoError] x");
-  // With a wrong passphrase it prints what it has deciphered as it is.
+  // With a wrong passphrase pgBackRest prints the raw decrypted bytes.
   const auto raw = info_with(99, "key/value found outside of section at line 1: \x01\x1F\x9C");
-  CHECK(local::parse_backup_info(raw + "\n").error().what.contains("passphrase does not fit"));
+  CHECK(local::parse_backup_info(raw + "\n").error().what.contains("passphrase is wrong"));
   CHECK(!local::parse_backup_info(info_with(1, "missing stanza path")).has_value());
   CHECK(!local::parse_backup_info("no JSON").has_value());
   CHECK(!local::parse_backup_info(R"([{"status":{"code":0}}])").has_value());
 }
 
-TEST_CASE("the share of a backup is read from its lines") {
+TEST_CASE("the progress of a backup is read from pgBackRest's output") {
   CHECK(local::percent_in("P01 DETAIL: backup file /data/base/1/1255 (608KB, 12.34%) checksum a") ==
         12);
   CHECK(local::percent_in("P00   INFO: new backup label = 20261221-124138F") == std::nullopt);
 }
 
-TEST_CASE("only pgBackRest's own questions are answered") {
+TEST_CASE("only pgBackRest's own remote commands are accepted") {
   const std::string asked =
       "pgbackrest --config=/x --exec-id=1-a --pg1-path=/y --process=3 --remote-type=pg --stanza=7 "
       "backup:remote";
@@ -144,7 +144,7 @@ TEST_CASE("a standby reads the primary's files over SSH, and no secret is on the
         "'--type=diff' '--log-level-console=detail' backup");
 }
 
-TEST_CASE("data go back in place where they differ, along one timeline") {
+TEST_CASE("a restore in place copies only the differences, along one timeline") {
   Backed backed;
   CHECK(backed.backups
             .restore(backed.cluster,
@@ -157,7 +157,7 @@ TEST_CASE("data go back in place where they differ, along one timeline") {
         "'--type=default' restore");
 }
 
-TEST_CASE("a history that is not among the backups is no error, and a place that is away is one") {
+TEST_CASE("a history file missing from the backups is not an error, an unreachable repository is") {
   Backed backed;
   backed.shell.answer = {.output = R"([{"archive":[{"id":"14-1"},{"id":"15-2"}]}])"};
   backed.shell.next = {.exit_status = 1};
@@ -169,7 +169,7 @@ TEST_CASE("a history that is not among the backups is no error, and a place that
   CHECK(!backed.backups.history(backed.cluster, {7}, backed.deadline).has_value());
 }
 
-TEST_CASE("data that are brought back write neither over the tablespaces nor to the archive") {
+TEST_CASE("a restore to another directory writes neither to the tablespaces nor to the archive") {
   Backed backed;
   CHECK(backed.backups
             .restore(backed.cluster,
@@ -187,7 +187,7 @@ TEST_CASE("data that are brought back write neither over the tablespaces nor to 
         "'--target-action=promote' restore");
 }
 
-TEST_CASE("its error is told without its hints and its stamps") {
+TEST_CASE("pgBackRest's error is reported without its hints and stamps") {
   Backed backed;
   backed.shell.answer = {.exit_status = 103,
                          .errors =
@@ -205,7 +205,7 @@ TEST_CASE("its error is told without its hints and its stamps") {
         "correct pgmahout_backup_secret");
 }
 
-TEST_CASE("the archive's files and the clusters are read from what it lists") {
+TEST_CASE("the archive's files and the clusters are read from pgBackRest's listings") {
   const auto files = local::parse_archive(
       R"({".":{"type":"path"},"15-1/00000003.history":{"type":"file","size":112,"time":17},)"
       R"("15-1/0000000300000000/00000003000000000000000E-494606aa.zst":{"type":"file","time":99},)"
@@ -228,14 +228,14 @@ TEST_CASE("any bytes of a dump come through JSON") {
   CHECK(agent::text_to_bytes("\u20AC\xC3") == "");
 }
 
-TEST_CASE("a list of WAL that was cut is not taken for one without holes") {
+TEST_CASE("a truncated list of WAL is not taken for a list without gaps") {
   Backed backed;
   backed.shell.answer = {.output = kInfo, .truncated = true};
   CHECK(!backed.backups.wal(backed.cluster, backed.deadline).has_value());
   CHECK(backed.shell.line.ends_with("repo-ls archive/77/15-1"));
 }
 
-TEST_CASE("a host makes the backup where the options name one") {
+TEST_CASE("the backup host makes the backup if the options name one") {
   Backed backed;
   const test::TemporaryDirectory etc;
   const auto options = etc.write(

@@ -13,7 +13,7 @@ using namespace pgmahout;
 
 namespace {
 
-// What one end of a pipe hears until nobody holds the other any more.
+// A pipe that is read until every writer has closed it.
 struct Pipe {
   std::array<int, 2> ends{};
   Pipe() { REQUIRE(pipe(ends.data()) == 0); }
@@ -29,7 +29,7 @@ struct Pipe {
 
 }  // namespace
 
-TEST_CASE("whoever waits for work goes on when it lets go, and the rest is still done") {
+TEST_CASE("the caller continues when the work detaches, and the work still finishes") {
   Pipe pipe;
   Pipe gate;
   const int status = ports::run_detachable([&](const std::function<void()>& let_go) -> int {
@@ -44,7 +44,7 @@ TEST_CASE("whoever waits for work goes on when it lets go, and the rest is still
   CHECK(pipe.heard() == "ab");
 }
 
-TEST_CASE("work that does not let go is waited for, with its exit status") {
+TEST_CASE("work that does not detach is waited for, with its exit status") {
   CHECK(ports::run_detachable([](const std::function<void()>&) -> int { std::_Exit(5); }) == 5);
   CHECK(ports::run_detachable([](const std::function<void()>&) -> int {
           (void)std::raise(SIGKILL);
@@ -52,7 +52,7 @@ TEST_CASE("work that does not let go is waited for, with its exit status") {
         }) == 137);
 }
 
-TEST_CASE("work is told to stop when nobody waits for it any more and it has not let go") {
+TEST_CASE("work that has not detached is asked to stop when its caller is gone") {
   Pipe pipe;
   const pid_t caller = fork();
   REQUIRE(caller >= 0);

@@ -26,7 +26,7 @@ model::Result<ports::ShellResult> run(const ports::Command& command, int millise
 
 }  // namespace
 
-TEST_CASE("what is quoted comes out of a shell as it went in") {
+TEST_CASE("quoted arguments pass through a shell unchanged") {
   const std::vector<std::string> nasty{"",     "plain", "two words", "it's", "$HOME",
                                        "`id`", "a\nb",  "\\",        "*",    "~",
                                        "\"",   "#x",    "a=b",       "!",    "\t|&;"};
@@ -85,7 +85,7 @@ TEST_CASE("a command that never pauses its output is killed too") {
   CHECK(result.error().kind == model::ErrorKind::no_answer);
 }
 
-TEST_CASE("a daemon that keeps the pipes open does not keep us") {
+TEST_CASE("a daemon that keeps the pipes open does not block the caller") {
   const auto result = run({.argv = {"sh", "-c", "sleep 3 & echo started"}}, 2500);
   REQUIRE(result.has_value());
   CHECK(result->output == "started\n");
@@ -114,22 +114,22 @@ TEST_CASE("a child starts with no signal blocked or ignored") {
   CHECK(result->output.find("SigIgn:\t0000000000000000") != std::string::npos);
 }
 
-TEST_CASE("the environment is added to") {
+TEST_CASE("variables are added to the inherited environment") {
   const auto result =
       run({.argv = {"sh", "-c", "echo $LC_ALL$PATH"}, .environment = {{"LC_ALL", "C"}}});
   REQUIRE(result.has_value());
   CHECK(result->output.starts_with("C/"));
 }
 
-TEST_CASE("a bad status becomes an error with the last words") {
+TEST_CASE("a nonzero exit status becomes an error with the last output") {
   const ports::Command command{.argv = {"sh", "-c", "echo out; echo why >&2; exit 4"}};
   const auto result = ports::expect_success(run(command), {.node = "n1"}, command);
   REQUIRE_FALSE(result.has_value());
-  CHECK(result.error().what == "the command ended with status 4: why");
+  CHECK(result.error().what == "the command exited with status 4: why");
   CHECK(result.error().node == "n1");
 }
 
-TEST_CASE("ssh to where nobody listens failed, and says where") {
+TEST_CASE("ssh to a closed port fails, and names the address") {
   ports::MachineShell shell;
   const ports::Target target{
       .node = "n1",
@@ -149,7 +149,7 @@ TEST_CASE("a line that never ends is handed out in pieces") {
   CHECK(capture.truncated());
 }
 
-TEST_CASE("a command that is given time to end is told first, and ends by itself") {
+TEST_CASE("a command with a grace period is signalled first, and exits by itself") {
   ports::MachineShell shell;
   ports::SystemClock clock;
   std::stop_source stop;
@@ -167,7 +167,7 @@ TEST_CASE("a command that is given time to end is told first, and ends by itself
   CHECK(done->output == "ready\ntold\n");
 }
 
-TEST_CASE("one that does not end in that time is killed") {
+TEST_CASE("a command that does not exit within its grace period is killed") {
   ports::MachineShell shell;
   ports::SystemClock clock;
   std::stop_source stop;
@@ -198,7 +198,7 @@ struct Printing : pgmahout::ports::Shell {
 
 }  // namespace
 
-TEST_CASE("a service that ends without an order has failed, one that somebody stops has not") {
+TEST_CASE("a service that stops without a stop job has failed, a service with one has not") {
   using pgmahout::model::ServiceState;
   Printing shell;
   pgmahout::ports::SystemClock clock;

@@ -32,7 +32,7 @@ ports::Rows of_a_standby(const std::string& uptime) {
 
 }  // namespace
 
-TEST_CASE("whether a server, its host or nobody has answered") {
+TEST_CASE("an error shows whether the server, only its host, or neither has answered") {
   const auto failed = [](const std::string& what) {
     return model::Error{.kind = model::ErrorKind::failed, .what = what};
   };
@@ -64,7 +64,7 @@ TEST_CASE("a server's state") {
   CHECK(state->in_turn);
   CHECK_FALSE(state->promoting);
   CHECK_FALSE(state->frozen);
-  // A restarted standby reports a segment's begin as received, behind what it replayed.
+  // A restarted standby reports a segment's start as received, which is behind its replay.
   CHECK(to_string(state->position().lsn) == "0/3027AC0");
   CHECK(state->position().timeline.number == 3);
   CHECK_FALSE(observe::parse_server_state({}).has_value());
@@ -73,9 +73,9 @@ TEST_CASE("a server's state") {
   CHECK_FALSE(observe::parse_server_state(bad).has_value());
 }
 
-// GCC's sanitizers say nothing of a number that no integer holds; the fuzzer does, which begins
-// with tests/fuzz/answers/server_uptime.
-TEST_CASE("an uptime that no machine has tells no silence") {
+// GCC's sanitizers miss a number that overflows every integer type. The fuzzer finds it, starting
+// from tests/fuzz/answers/server_uptime.
+TEST_CASE("an impossible uptime gives no silence duration") {
   for (const auto* uptime : {"1e33 3.00\n", "-1e33 3.00\n", "nan\n", "inf\n", ""}) {
     CAPTURE(uptime);
     const auto state = observe::parse_server_state(of_a_standby(uptime));

@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// A port that nobody listens on at this moment.
+// A port that is free at this moment.
 std::uint16_t free_port() {
   const ports::FileDescriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
   sockaddr_in address{};
@@ -33,8 +33,8 @@ std::uint16_t free_port() {
   return ntohs(address.sin_port);
 }
 
-/// A real sshd on the loopback device, which lets root in by a key of its own; gone at the end,
-/// with its folder.
+/// A real sshd on the loopback device that accepts root with a key of its own. The destructor stops
+/// it and removes its folder.
 class Sshd {
  public:
   Sshd()
@@ -116,7 +116,8 @@ TEST_CASE("a connection serves the next command, unless it has died") {
   const auto first = first_answer(shell, sshd.target(), who);
   CHECK(first.starts_with("127.0.0.1 "));
   CHECK(answer(shell, sshd.target(), who) == first);
-  // The connection's own sshd is the parent of the command's shell; nothing tells us that it goes.
+  // The connection's sshd is the parent of the command's shell. The client is not notified when it
+  // is killed.
   const int server = std::stoi(answer(shell, sshd.target(), "echo $PPID"));
   REQUIRE(::kill(server, SIGKILL) == 0);
   ports::SystemClock clock;
@@ -127,7 +128,7 @@ TEST_CASE("a connection serves the next command, unless it has died") {
   CHECK(later != first);
 }
 
-TEST_CASE("a host key is shown whether or not it is pinned, and a changed one is told") {
+TEST_CASE("a host key is shown whether or not it is pinned, and a changed key is reported") {
   const Sshd sshd;
   ports::MachineShell shell;
   ports::ssh::SshHostProbe door;
@@ -144,7 +145,7 @@ TEST_CASE("a host key is shown whether or not it is pinned, and a changed one is
   REQUIRE(fs::remove(file));
   CHECK(door.host_key(target, deadline)->state == model::HostKeyState::unknown);
   CHECK(door.lets_in(target, deadline).error().kind == model::ErrorKind::refused);
-  // What is shown is what has to be written to be pinned.
+  // Writing the line that is shown pins the key.
   REQUIRE(ports::write_file(file, pinned->line + "\n"));
   CHECK(door.host_key(target, deadline)->state == model::HostKeyState::pinned);
   CHECK(door.lets_in(target, deadline) == true);
@@ -154,7 +155,7 @@ TEST_CASE("a host key is shown whether or not it is pinned, and a changed one is
   CHECK(door.host_key(target, deadline)->state == model::HostKeyState::changed);
 }
 
-TEST_CASE("who carries a connection ends with it, and says why there is none") {
+TEST_CASE("a proxy process exits with its connection, and reports why it could not connect") {
   int carrier = 0;
   {
     ports::ssh::ProxyProcess running(
@@ -175,7 +176,7 @@ TEST_CASE("who carries a connection ends with it, and says why there is none") {
   CHECK(ended.last_words() == "b; c; d");
 }
 
-TEST_CASE("a key that the machine does not know is a plain no") {
+TEST_CASE("a key that the machine does not know is a refused login, not an error") {
   const Sshd sshd;
   ports::MachineShell shell;
   ports::ssh::SshHostProbe door;

@@ -15,7 +15,7 @@ using namespace pgmahout;
 
 namespace {
 
-// Beyond this size write(2) writes the part that still fits and calls it done (setrlimit(2)).
+// Beyond this size write(2) writes the part that still fits and succeeds (setrlimit(2)).
 class SmallDisk {
  public:
   explicit SmallDisk(rlim_t bytes) {
@@ -33,7 +33,7 @@ class SmallDisk {
 
 }  // namespace
 
-TEST_CASE("an exchange tells what it replaced") {
+TEST_CASE("an exchange returns the record that it replaced") {
   const pgmahout::test::TemporaryDirectory directory;
   ports::FileStore store(directory.path());
   const auto first = store.exchange("fence.json", "one");
@@ -45,7 +45,7 @@ TEST_CASE("an exchange tells what it replaced") {
   CHECK(store.read("fence.json")->value_or("") == "two");
 }
 
-TEST_CASE("of several exchanges at once each is told of another's record, and one of none") {
+TEST_CASE("concurrent exchanges each return a different record, and one returns none") {
   constexpr int kAtOnce = 8;
   const pgmahout::test::TemporaryDirectory directory;
   std::vector<std::string> replaced(kAtOnce);
@@ -64,7 +64,7 @@ TEST_CASE("of several exchanges at once each is told of another's record, and on
   CHECK_FALSE(different.contains("failed"));
 }
 
-TEST_CASE("an exchange that cannot be written leaves what was there") {
+TEST_CASE("an exchange that cannot be written keeps the old record") {
   const pgmahout::test::TemporaryDirectory directory;
   ports::FileStore store(directory.path() / "missing");
   CHECK_FALSE(store.exchange("fence.json", "one"));
@@ -101,7 +101,7 @@ TEST_CASE("a record is removed only as long as it is the one that was read") {
   CHECK_FALSE(missing.remove_if("fence.json", "one").has_value());
 }
 
-TEST_CASE("a line that a crash cut off takes no other with it") {
+TEST_CASE("a line that a crash truncated damages no other line") {
   const pgmahout::test::TemporaryDirectory directory;
   ports::FileStore store(directory.path());
   REQUIRE(store.append("journal.jsonl", "{1}"));
@@ -111,7 +111,7 @@ TEST_CASE("a line that a crash cut off takes no other with it") {
   CHECK(store.read("journal.jsonl")->value_or("") == "{1}\n{2\n{3}\n{4}\n");
 }
 
-TEST_CASE("a line that fits in part only is a failure that says why, and hides no later line") {
+TEST_CASE("a partly written line is an error with its reason, and hides no later line") {
   const pgmahout::test::TemporaryDirectory directory;
   ports::FileStore store(directory.path());
   {

@@ -20,7 +20,7 @@ using test::TemporaryDirectory;
 
 namespace {
 
-// As Pgpool-II 4.3.5 answers, without what nobody reads.
+// The answer of Pgpool-II 4.3.5, without the fields that we do not read.
 constexpr const char* kNodes =
     R"({"RemoteNodeCount":1,"QuorumStatus":1,"AliveNodeCount":1,"Escalated":1,)"
     R"("LeaderNodeName":"10.0.0.1:9999 Linux p1","LeaderHostName":"10.0.0.1","NodeCount":2,)"
@@ -35,7 +35,7 @@ std::string packet(char kind, const std::string& body) {
   return bytes + body;
 }
 
-// Takes one connection, hears one request, and answers in two parts.
+// Accepts one connection, reads one request, and answers in two parts.
 class Listener {
  public:
   explicit Listener(std::string answer) : answer_(std::move(answer)) {
@@ -67,7 +67,7 @@ class Listener {
     (void)send(client.get(), answer_.data(), half, MSG_NOSIGNAL);
     std::this_thread::sleep_for(Duration{20});
     (void)send(client.get(), &answer_[half], answer_.size() - half, MSG_NOSIGNAL);
-    // Until the client has gone, or has waited in vain.
+    // Until the client has disconnected or timed out.
     (void)recv(client.get(), part.data(), part.size(), 0);
   }
 
@@ -80,7 +80,7 @@ class Listener {
 
 }  // namespace
 
-TEST_CASE("the watchdog is asked with its key, and says who leads") {
+TEST_CASE("the watchdog is queried with its key, and reports the leader") {
   Listener listener(packet('7', std::string(kNodes) + '\0'));
   const auto state = listener.ask();
   REQUIRE(state);
@@ -94,9 +94,9 @@ TEST_CASE("the watchdog is asked with its key, and says who leads") {
   CHECK(listener.heard() == packet('3', R"({"IPCAuthKey":"the key","NodeID":-1})"));
 }
 
-TEST_CASE("a watchdog that refuses, says nothing or is not there is an error of its own") {
+TEST_CASE("a watchdog that refuses, is silent or is missing gives a distinct error") {
   Listener refusing(packet('6', R"({"MESSAGE":"no"})"));
-  CHECK(refusing.ask().error().what.contains("it takes no word with this key"));
+  CHECK(refusing.ask().error().what.contains("it rejects the request or its key"));
   Listener silent("");
   CHECK(silent.ask(Duration{50}).error().kind == model::ErrorKind::no_answer);
   Listener garbled(packet('7', "not what it says"));

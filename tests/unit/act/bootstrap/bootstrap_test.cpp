@@ -20,7 +20,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// Lets in as told, one answer after the other.
+/// Accepts or rejects logins according to a list of answers.
 class FakeDoor : public ports::HostProbe {
  public:
   explicit FakeDoor(std::deque<bool> answers) : answers_(std::move(answers)) {}
@@ -43,7 +43,7 @@ class FakeDoor : public ports::HostProbe {
   std::deque<bool> answers_;
 };
 
-/// Ends each command as told, and keeps what was run.
+/// Returns the prepared result for each command, and records the commands.
 class FakeShell : public ports::Shell {
  public:
   explicit FakeShell(std::deque<ports::ShellResult> answers) : answers_(std::move(answers)) {}
@@ -95,7 +95,7 @@ bool is_in_argv(const FakeShell& shell, const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("a password becomes a key, and sudo without a password") {
+TEST_CASE("a password login is used to set up a key and passwordless sudo") {
   Scene scene({true, true}, {kAdded, kNo, kYes, kYes});
   const auto done = scene.set_up(scene.nothing);
   REQUIRE(done);
@@ -109,7 +109,7 @@ TEST_CASE("a password becomes a key, and sudo without a password") {
   CHECK(!is_in_argv(scene.shell, "s3cret"));
 }
 
-TEST_CASE("what is there already is left alone") {
+TEST_CASE("a login that is already set up is left alone") {
   Scene scene({}, {});
   const model::LoginOutcome ready{
       .node = "n1", .user = "ops", .key_works = true, .becomes_root = true};
@@ -125,7 +125,7 @@ TEST_CASE("a wrong password is refused and nothing is run") {
   CHECK(scene.shell.ran.empty());
 }
 
-TEST_CASE("without a password nobody knocks") {
+TEST_CASE("without a password no login is attempted") {
   Scene scene({}, {});
   scene.task.password = model::Secret();
   const auto done = scene.set_up(scene.nothing);
@@ -134,17 +134,17 @@ TEST_CASE("without a password nobody knocks") {
   CHECK(scene.door.knocked.empty());
 }
 
-TEST_CASE("a key that sshd does not take all the same is told, and what decides it") {
+TEST_CASE("a key that sshd still rejects is reported, with the settings to check") {
   Scene scene({true, false}, {kAdded});
   const auto done = scene.set_up(scene.nothing);
   REQUIRE(!done);
   CHECK(done.error().kind == model::ErrorKind::refused);
-  CHECK(contains(done.error().what, "sshd does not take it"));
+  CHECK(contains(done.error().what, "sshd does not accept it"));
   CHECK(contains(done.error().hint, "AuthorizedKeysFile"));
   CHECK(scene.shell.ran.size() == 1);
 }
 
-TEST_CASE("a file of sudo that changes nothing is told") {
+TEST_CASE("a sudoers file that has no effect is reported") {
   Scene scene({}, {kYes, kNo});
   const auto done = scene.set_up({.node = "n1", .user = "ops", .key_works = true});
   REQUIRE(!done);
@@ -164,7 +164,7 @@ TEST_CASE("root sets up the inventory's user, as that user") {
   CHECK(scene.shell.ran[3].input.empty());
 }
 
-TEST_CASE("a user who is not there is told, with what to write into the inventory") {
+TEST_CASE("a missing user is reported, with the inventory setting to use") {
   Scene scene({true}, {kNo});
   scene.task.first_user = "root";
   const auto done = scene.set_up(scene.nothing);
@@ -173,21 +173,21 @@ TEST_CASE("a user who is not there is told, with what to write into the inventor
   CHECK(scene.shell.ran.size() == 1);
 }
 
-TEST_CASE("a name that is more than a name never gets into a file of sudo") {
+TEST_CASE("an invalid user name is never written to a sudoers file") {
   Scene scene({}, {});
   scene.task.target.ssh->user = "ops ALL";
   CHECK(!scene.set_up({.node = "n1", .user = "ops ALL", .key_works = true}));
   CHECK(scene.shell.ran.empty());
 }
 
-TEST_CASE("a silent machine is no answer") {
+TEST_CASE("a silent machine is reported as no answer") {
   Scene scene({}, {});
   const auto done = scene.set_up(scene.nothing);
   REQUIRE(!done);
   CHECK(done.error().kind == model::ErrorKind::no_answer);
 }
 
-TEST_CASE("host keys are added once, behind what was there, for the owner alone") {
+TEST_CASE("host keys are appended once, to a file that only its owner can read") {
   const test::TemporaryDirectory folder;
   const auto file = folder / ".ssh/known_hosts";
   const model::HostKey key{.node = "n1", .line = "10.0.0.1 ssh-ed25519 AAAA"};
@@ -221,7 +221,7 @@ TEST_CASE("a password file that others may read is refused") {
   CHECK(!act::read_password_file(folder / "none"));
 }
 
-TEST_CASE("logs are numbered, for the owner alone, and the last ten are kept") {
+TEST_CASE("logs are numbered, readable only by their owner, and the last ten are kept") {
   const test::TemporaryDirectory folder;
   folder.write("run-x.log", "not ours\n");
   for (int run = 0; run < 12; ++run) {
@@ -239,7 +239,8 @@ TEST_CASE("logs are numbered, for the owner alone, and the last ten are kept") {
   CHECK(!fs::exists(folder / "state/run-0002.log"));
 }
 
-TEST_CASE("time left is what the plays took before, less what the present one has taken") {
+TEST_CASE(
+    "time left is the earlier duration of the plays minus the time spent in the current play") {
   model::PlaybookProgress progress{.plays = {"a", "b", "c"}, .begun = 2, .play = "b"};
   const act::PlayTimes before{{"a", 1000}, {"b", 2000}, {"c", 4000}};
   CHECK(act::time_left(progress, before, 500) == 5500);
@@ -250,8 +251,8 @@ TEST_CASE("time left is what the plays took before, less what the present one ha
   CHECK(act::time_left(progress, before, 0) == std::nullopt);
 }
 
-TEST_CASE("the clock of a playbook goes on while a task is at work") {
-  // One task that begins and says nothing more.
+TEST_CASE("the clock of a playbook advances while a task is running") {
+  // One task that starts and then prints nothing.
   class LongTask : public ports::Shell {
    public:
     model::Result<ports::ShellResult> run(const ports::Target& /*target*/,
@@ -291,7 +292,7 @@ TEST_CASE("site.yml is found beside the inventory or above it") {
         model::ErrorKind::usage);
 }
 
-TEST_CASE("a site.yml of the user's own is not taken for ours, which is found where we come from") {
+TEST_CASE("the user's own site.yml is ignored, and ours is found relative to the program") {
   const test::TemporaryDirectory folder;
   folder.write("site.yml", "");
   folder.write("roles/webserver/README.md", "");

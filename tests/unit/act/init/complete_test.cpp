@@ -15,7 +15,7 @@ const std::string kNodes = "postgres1=10.0.0.181,postgres2=10.0.0.182,postgres3=
 
 }  // namespace
 
-TEST_CASE("a person is asked for what is missing, and Enter takes the suggestion") {
+TEST_CASE("the user is asked for missing values, and Enter accepts the suggestion") {
   FakeTerminal terminal({"shop", kNodes, "10.0.0.180", "", "16", ""});
   const auto said = act::complete({}, terminal);
   REQUIRE(said);
@@ -31,7 +31,7 @@ TEST_CASE("a person is asked for what is missing, and Enter takes the suggestion
   CHECK(contains(terminal.asked[5], "fast, balanced or safe [balanced]: "));
 }
 
-TEST_CASE("what was said is not asked") {
+TEST_CASE("a value given as an option is not asked for") {
   FakeTerminal terminal({"", "", ""});
   const auto said = act::complete(
       {.nodes = kNodes, .vip = "10.0.0.180", .network = "10.0.0.0/16", .ssh_user = "ops"},
@@ -42,7 +42,7 @@ TEST_CASE("what was said is not asked") {
   CHECK(said->ssh_user == "ops");
 }
 
-TEST_CASE("an answer that cannot be is asked again with the reason") {
+TEST_CASE("after an invalid answer the question is repeated with the reason") {
   FakeTerminal terminal({"", "a=10.0.0.1", kNodes, "", "10.0.0.182", "10.0.0.180", "10.1.0.0/16",
                          "10.0.0.0/24", "12", "15", "quick", "fast"});
   const auto said = act::complete({}, terminal);
@@ -56,14 +56,14 @@ TEST_CASE("an answer that cannot be is asked again with the reason") {
   CHECK(contains(terminal.asked[11], "must be one of fast"));
 }
 
-TEST_CASE("a person who goes away ends it") {
+TEST_CASE("the end of input aborts the questions") {
   FakeTerminal terminal({"shop", kNodes});
   const auto said = act::complete({}, terminal);
   REQUIRE_FALSE(said);
   CHECK(said.error().front().kind == model::ErrorKind::interrupted);
 }
 
-TEST_CASE("without a terminal what is missing is told by its option, with an example") {
+TEST_CASE("without a terminal a missing value is reported by its option, with an example") {
   FakeTerminal nobody;
   const auto said = act::complete({}, nobody);
   REQUIRE_FALSE(said);
@@ -75,7 +75,7 @@ TEST_CASE("without a terminal what is missing is told by its option, with an exa
   CHECK(nobody.asked.empty());
 }
 
-TEST_CASE("without a terminal the rest has its suggestions") {
+TEST_CASE("without a terminal the other values take their defaults") {
   FakeTerminal nobody;
   const auto said = act::complete({.nodes = kNodes, .vip = "10.0.0.180"}, nobody);
   REQUIRE(said);
@@ -84,7 +84,7 @@ TEST_CASE("without a terminal the rest has its suggestions") {
   CHECK(said->postgresql_version == "17");
 }
 
-TEST_CASE("wrong options are told all at once, before anything is asked") {
+TEST_CASE("all invalid options are reported at once, before any question") {
   FakeTerminal terminal({"shop"});
   const auto said =
       act::complete({.nodes = kNodes, .vip = "10.0.0.181", .profile = "slow"}, terminal);

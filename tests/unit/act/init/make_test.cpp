@@ -55,7 +55,7 @@ bool holds_a_secret(const std::string& text, const std::filesystem::path& invent
 
 }  // namespace
 
-TEST_CASE("an inventory is made with a new vault, and no report holds a secret") {
+TEST_CASE("an inventory is created with a new vault, and no report contains a secret") {
   const TemporaryDirectory directory;
   const auto made = made_in(directory, asked_sample());
   REQUIRE(made);
@@ -72,7 +72,7 @@ TEST_CASE("an inventory is made with a new vault, and no report holds a secret")
   CHECK_FALSE(holds_a_secret(text, directory / "mine", directory / "mine/.vault-password"));
 }
 
-TEST_CASE("a server that is taken over is described, and its users' text stays text") {
+TEST_CASE("an adopted server is described, and its values are not read as templates") {
   const TemporaryDirectory directory;
   model::NewInventory asked = asked_sample();
   asked.postgresql_version = "15";
@@ -108,7 +108,7 @@ TEST_CASE("a server that is taken over is described, and its users' text stays t
   CHECK(contains(report::made_inventory_json(*made), "\"adopted\""));
 }
 
-TEST_CASE("a vault's password that is given already stays where it is") {
+TEST_CASE("an existing vault password file stays where it is") {
   const TemporaryDirectory directory;
   const auto file = directory.write("key", "my own\n");
   const auto made = made_in(directory, asked_sample(), file);
@@ -127,7 +127,7 @@ TEST_CASE("a password file that cannot be used is invalid input") {
   CHECK(act::vault_key(directory.write("empty", "\n")).error().kind == model::ErrorKind::invalid);
 }
 
-TEST_CASE("what the rules refuse is told by options and leaves nothing") {
+TEST_CASE("invalid values are reported by option and leave no files") {
   const TemporaryDirectory directory;
   auto asked = asked_sample();
   asked.vip = "10.0.0.255";
@@ -143,7 +143,7 @@ TEST_CASE("what the rules refuse is told by options and leaves nothing") {
   CHECK(std::filesystem::is_empty(directory.path()));
 }
 
-TEST_CASE("warnings name the inventory's own place") {
+TEST_CASE("warnings name the inventory's final path") {
   const TemporaryDirectory directory;
   auto asked = asked_sample();
   asked.nodes.pop_back();

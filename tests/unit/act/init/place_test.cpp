@@ -35,7 +35,7 @@ std::size_t entries(const fs::path& directory) {
 
 }  // namespace
 
-TEST_CASE("a place is free when there is nothing, or an empty directory") {
+TEST_CASE("a target is free if it does not exist or is an empty directory") {
   const TemporaryDirectory directory;
   CHECK(act::free_directory(directory / "mine").value() == directory / "mine");
   CHECK(act::free_directory(directory / "mine/").value() == directory / "mine");
@@ -45,7 +45,7 @@ TEST_CASE("a place is free when there is nothing, or an empty directory") {
   CHECK(act::free_directory(directory / "link").value() == directory / "empty");
 }
 
-TEST_CASE("whatever is there is refused") {
+TEST_CASE("any other existing target is refused") {
   const TemporaryDirectory directory;
   directory.write("full/.hidden", "");
   directory.write("file", "");
@@ -114,7 +114,7 @@ TEST_CASE("a signal leaves nothing, whether it comes before or during the check"
   }
 }
 
-TEST_CASE("what came into the place meanwhile is not touched") {
+TEST_CASE("files that appeared in the target meanwhile are not touched") {
   const TemporaryDirectory directory;
   const auto check = [&](const fs::path& /*written*/) {
     directory.write("mine/other", "theirs\n");
