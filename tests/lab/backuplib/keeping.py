@@ -1,4 +1,4 @@
-"""Backups are made, proven and watched, whatever happens to the nodes and to their place."""
+"""Backups are made, tested and monitored, whatever happens to the nodes and the repository."""
 
 import json
 import shlex
@@ -17,11 +17,11 @@ FAILED = 5
 
 
 def is_proven_by_itself(story: Story) -> None:
-    """One site.yml, and nothing else is typed."""
+    """One run of site.yml leads to a backup and a test restore."""
     play_site(story.cluster)
     watch.make_tables(story.cluster)
     story.sql("create table story (chapter bigint)")
-    story.await_words("status", "were whole")
+    story.await_words("status", "was intact")
     expect([each["kind"] for each in story.listed()["backups"]] == ["full"], "not one full backup")
 
 
@@ -45,9 +45,9 @@ def page_is_true(story: Story) -> None:
 
 
 def mistakes_end_the_run(story: Story) -> None:
-    """With their cause, and the backups go on as before."""
+    """The run names the cause, and backups continue as before."""
     cluster = story.cluster
-    wrong = {"passphrase does not fit": story.place.set_to(pgmahout_backup_passphrase="Not-the-one-of-before-1")}
+    wrong = {"passphrase is wrong": story.place.set_to(pgmahout_backup_passphrase="Not-the-one-of-before-1")}
     for words, mistake in (wrong | story.place.mistakes()).items():
         with mistake:
             done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, "site.yml", "-t", "backup"))
@@ -59,13 +59,13 @@ def mistakes_end_the_run(story: Story) -> None:
 
 
 def keys_get_no_shell(story: Story) -> None:
-    """Neither a node's on the host of the backups, nor that one's on a node."""
+    """Neither a node's key on the backup host, nor the backup host's key on a node."""
     assert isinstance(story.place, BackupHost)
     cluster, keeper = story.cluster, story.place
     for host, login in (("postgres1", f"postgres /etc/pgmahout/ssh_to_backups -p 2222 pgmahout-backup@{keeper.ADDRESS}"),
                         (keeper.NAME, "pgmahout-backup /etc/pgmahout-backup/*/ssh_to_node postgres@10.0.0.181")):
         said = run(*cluster.argv("exec", host, "--", "sh", "-c", f"sudo -u {login} id")).stdout
-        expect("good for backups only" in said, f"from {host}: {said}")
+        expect("may only be used for backups" in said, f"from {host}: {said}")
     passphrase = cluster.on("postgres1", "sed", "-n", "s/^repo1-cipher-pass=//p", "/etc/pgmahout/pgbackrest.conf")
     found = cluster.try_on(keeper.NAME, "grep", "-rlsF", "-e", passphrase, "/etc", "/dev/shm", "/srv/backups")
     expect(not found, f"the passphrase lies in {found}")
@@ -84,7 +84,7 @@ def switch_over(story: Story) -> None:
 
 
 def no_change_waits_for_the_place(story: Story) -> None:
-    """And it gets all WAL afterwards."""
+    """The repository also receives all WAL afterwards."""
     for name, outage in ({"well": nullcontext()} | story.place.outages()).items():
         with outage:
             for change in (crash, switch_over):
@@ -104,7 +104,7 @@ def let_timers_fire(story: Story) -> None:
 
 
 def timers_rest(story: Story) -> Fault:
-    """A quarter of an hour may end at any time."""
+    """Stops the timers, which fire every quarter of an hour and could do so at any time."""
     def timers(verb: str):
         return lambda: story.cluster.everywhere(
             lambda host: story.cluster.on(host, "systemctl", verb, "pgmahout-backup.timer"))
@@ -112,7 +112,7 @@ def timers_rest(story: Story) -> Fault:
 
 
 def failover_in_a_backup(story: Story) -> None:
-    """That backup fails, the cluster does not notice, and the next one is whole."""
+    """That backup fails, the cluster is unaffected, and the next backup is complete."""
     cluster = story.cluster
     lost = cluster.primary()
     maker = cluster.others(lost)[-1]
@@ -122,7 +122,7 @@ def failover_in_a_backup(story: Story) -> None:
     with story.begun("backup", "--full") as backup:
         asked = "select count(*) from pg_stat_activity where application_name like 'pgBackRest%' and query like '%replay%'"
         expect(wait_for(lambda: cluster.sql(maker, asked) != "0", HANGS), "no backup began")
-        story.command("backup", code=REFUSED, says="another backup is at work")
+        story.command("backup", code=REFUSED, says="another backup is running")
         cluster.lab("kill", lost)
         cluster.sql(maker, "select pg_wal_replay_resume()")
         story.tell()
@@ -135,7 +135,7 @@ def failover_in_a_backup(story: Story) -> None:
 
 
 def damage_is_found(story: Story) -> None:
-    """A flipped byte by the trial, a missing file by list and verify."""
+    """The test restore finds a flipped byte; backup list and verify find a missing file."""
     def flipped(files: list[Path]) -> Fault:
         def flip() -> None:
             for file in files:
@@ -145,8 +145,8 @@ def damage_is_found(story: Story) -> None:
         return between(flip, flip)
 
     with flipped(story.place.files("bundle/1")):
-        story.command("backup", "prove", code=FAILED, says="could not be brought back")
-    story.command("diagnose", "--all", code=NOT_WELL, says="the backups are not proven")
+        story.command("backup", "prove", code=FAILED, says="the test restore to ")
+    story.command("diagnose", "--all", code=NOT_WELL, says="the backups have no recent successful test restore")
     story.command("backup", "prove")
     story.fill_wal(3)
     story.await_wal()
@@ -161,7 +161,7 @@ def damage_is_found(story: Story) -> None:
 
 
 def full_place_and_filling_disk(story: Story) -> None:
-    """The hour is told, then the hole; no restore goes into it, and a backup ends it."""
+    """The remaining time is reported, then the hole; a restore into the hole is refused, and a backup closes it."""
     cluster = story.cluster
     primary = cluster.primary()
     early, chapters = story.tell()

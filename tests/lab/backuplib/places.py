@@ -1,4 +1,4 @@
-"""The three kinds of places for backups, and the faults that each can have."""
+"""The three kinds of backup repository, and the faults that each can have."""
 
 import json
 import os
@@ -36,7 +36,7 @@ def between(begin: Callable[[], object], end: Callable[[], object]) -> Iterator[
 
 
 class Place:
-    """A directory that every node has mounted; the others differ from it."""
+    """A repository in a directory that every node has mounted; base class of the other kinds."""
 
     suffix = ""  # of each file there
 
@@ -54,7 +54,7 @@ class Place:
             json.dumps(self.settings() | other), encoding="utf-8")
 
     def introduce(self) -> None:
-        """Does on fresh nodes what their owner would, so that they find it."""
+        """Prepares fresh nodes as their owner would, so that they can reach the repository."""
 
     def running(self) -> Fault:
         self.root.mkdir(exist_ok=True)
@@ -77,7 +77,7 @@ class Place:
         return between(lambda: self.configure(**other), self.configure)
 
     def mistakes(self) -> dict[str, Fault]:
-        """By the words with which site.yml has to end."""
+        """Configuration mistakes, keyed by the message with which site.yml must fail."""
         return {"mounted on every node": self.set_to(pgmahout_backup_target="/var/tmp/not-mounted")}
 
 
@@ -145,7 +145,7 @@ class ObjectStore(Place):
 
     @contextmanager
     def full(self) -> Iterator[None]:
-        """Unlike S3, s3rver keeps what it could not write to its end, and may die of it."""
+        """Unlike S3, s3rver keeps partly written objects, and may crash on them."""
         with super().full():
             yield
             self.stop()

@@ -1,4 +1,4 @@
-"""What the nodes gain by backups: old WAL in the place of a copy, and copies that spare the primary."""
+"""How nodes use the backups: old WAL instead of a copy, and copies that spare the primary."""
 
 from contextlib import nullcontext
 
@@ -9,7 +9,7 @@ from failoverlib.operations import REFUSED
 
 
 def throw_wal_away(story: Story, away: str) -> None:
-    """The primary keeps nothing of what that node needs next."""
+    """Makes the primary discard the WAL that the node needs next."""
     story.tell()
     story.sql("alter system set max_slot_wal_keep_size = 0")
     story.sql("select pg_reload_conf()")
@@ -40,7 +40,7 @@ def lose(story: Story, node: str) -> None:
 
 
 def lost_slot_needs_no_copy(story: Story) -> None:
-    """Unless the backups are away."""
+    """Unless the repository is unreachable."""
     node = story.cluster.others(story.cluster.primary())[0]
     for outage, ways in ((nullcontext(), ("repoint", "start")), (story.place.outages()["refusing"], ("clone",))):
         lose(story, node)
@@ -49,7 +49,7 @@ def lost_slot_needs_no_copy(story: Story) -> None:
 
 
 def old_primary_needs_no_copy(story: Story) -> None:
-    """It was away for so long that its successor lacks the WAL since they parted. Without the backups it is copied."""
+    """The new primary has discarded the WAL since the fork. Without the backups the old primary is copied."""
     for outage, way in ((nullcontext(), "rewind"), (story.place.outages()["refusing"], "clone")):
         node = story.cluster.primary()
         lose(story, node)
@@ -73,7 +73,7 @@ def restore_needs_no_copy(story: Story) -> None:
 
 
 def clones_after_a_promotion_by_hand(story: Story) -> None:
-    """The stray timeline never gets to the backups. The data have a tablespace."""
+    """The stray timeline never reaches the backups. The data include a tablespace."""
     cluster = story.cluster
     stray, node = cluster.others(cluster.primary())
     cluster.everywhere(lambda host: cluster.on(host, "install", "-d", "-o", "postgres", "-m", "700", "/data1/space"))

@@ -1,4 +1,4 @@
-"""Data come back: beside the cluster, as the whole cluster, and after all machines are lost."""
+"""Restores: beside the cluster, of the whole cluster, and after all machines are lost."""
 
 import shlex
 import signal
@@ -37,18 +37,18 @@ def agrees_with_the_ledger(story: Story) -> None:
         found = set(story.numbers_at("--to-time", in_words(moment), database="ledger",
                                      statement=audit.STATEMENT.format(run=notes.name)))
         due = {row for row, at in acknowledged.items() if at + to_wall <= moment}
-        # One row may have been on its way.
+        # One row may have been in flight.
         expect(due and due <= found and max(found) <= max(due) + 1,
                f"at {in_words(moment)}: {sorted(due - found)} are missing, {sorted(found - due)} too many")
 
 
 def refuses_what_cannot_be(story: Story) -> None:
-    """With the reason, and nothing left behind."""
+    """Each refusal gives the reason and leaves nothing behind."""
     directory = f"{story.home}/none"
-    for target, code, reason in ((("--to-time", "2026-12-01 10:00"), USAGE, "write day, time and zone"),
-                                 (("--to-time", in_words(time.time() + 3600)), USAGE, "has not come yet"),
+    for target, code, reason in ((("--to-time", "2026-12-01 10:00"), USAGE, "give date, time and zone"),
+                                 (("--to-time", in_words(time.time() + 3600)), USAGE, "is in the future"),
                                  (("--to-time", "2020-01-01 10:00Z"), REFUSED, "any moment since"),
-                                 (("--to-name", "nobody-marked-this"), FAILED, "ended")):
+                                 (("--to-name", "nobody-marked-this"), FAILED, "exited")):
         story.command("restore", "--aside", directory, *target, code=code, says=reason)
     story.command("restore", "--to-time", "2020-01-01 10:00Z", "--dry-run", code=REFUSED, says="any moment since")
     left = story.cluster.everywhere(lambda host: story.cluster.try_on(host, "ls", "-d", directory))
@@ -56,7 +56,7 @@ def refuses_what_cannot_be(story: Story) -> None:
 
 
 def second_person_is_refused(story: Story) -> None:
-    """The first one types Ctrl-C then, and ends it."""
+    """The first user then presses Ctrl-C and cancels the restore."""
     moment, _ = story.tell()
     story.tell()
     other = story.cluster.others(story.cluster.primary())[0]
@@ -64,9 +64,9 @@ def second_person_is_refused(story: Story) -> None:
         first.send_signal(signal.SIGSTOP)
         try:
             story.command("restore", "--yes", "--latest", "--on", other, code=REFUSED)
-            story.await_words("status", "that restore has not ended")
-            story.command("restore", "--yes", "--latest", code=REFUSED, says="another restore is at work")
-            story.command("restore", "--yes", "--cancel", code=REFUSED, says="another restore is at work")
+            story.await_words("status", "that restore has not finished")
+            story.command("restore", "--yes", "--latest", code=REFUSED, says="another restore is running")
+            story.command("restore", "--yes", "--cancel", code=REFUSED, says="another restore is running")
         finally:
             first.send_signal(signal.SIGINT)
             first.send_signal(signal.SIGCONT)
@@ -75,14 +75,14 @@ def second_person_is_refused(story: Story) -> None:
 
 
 def goes_on_wherever_it_is_killed(story: Story) -> None:
-    """The command and its agent die at one step after the other. In the end it can still be undone."""
+    """The command and its agent are killed at each step in turn. The restore can still be undone afterwards."""
     cluster = story.cluster
     moment, chapters = story.tell()
     _, last = story.tell()
     primary = cluster.primary()
     other, node = cluster.others(primary)
     for step in ("stopping this node", "copying the data back", "replaying what", f"stopping {primary}",
-                 f"stopping {other}", "starting with the data", "promoting"):
+                 f"stopping {other}", "starting with the restored data", "promoting"):
         with story.begun("restore", "--yes", "--on", node, "--to-time", moment, until=step) as command:
             expect(story.kill_agents(node), f"no agent was at work at {step!r}")
             command.kill()
@@ -92,14 +92,14 @@ def goes_on_wherever_it_is_killed(story: Story) -> None:
     if "backup.going_back" in pgmahout(cluster, "status", "--json").said:
         story.command("restore", "--yes", "--to-time", moment)
     story.expect_everywhere(chapters)
-    expect("paused" not in pgmahout(cluster, "status").said, "failover is still paused")
+    expect("PAUSED" not in pgmahout(cluster, "status").said, "failover is still paused")
     story.tell()
     story.command("restore", "--undo", "--yes")
     story.expect_everywhere(last)
 
 
 def goes_too_far_and_forth_again(story: Story) -> None:
-    """With a dark standby first. The later moment lies on the way that was given up, and no journal tells that."""
+    """The first restore has a standby down. The later moment is on the abandoned timeline, which no journal records."""
     (early, few), (later, more), _ = story.tell(), story.tell(), story.tell()
     dark = story.cluster.others(story.cluster.primary())[0]
     story.cluster.lab("kill", dark)
@@ -115,7 +115,7 @@ def goes_too_far_and_forth_again(story: Story) -> None:
 
 
 def last_mark_counts(story: Story) -> None:
-    """Of two with one name; also behind a later backup, and when the node that made them is dark."""
+    """Of two marks with one name the last counts, also after a later backup and with the node that made them down."""
     for _ in range(2):
         _, chapters = story.tell()
         story.command("backup", "mark", "twice")
@@ -131,7 +131,7 @@ def last_mark_counts(story: Story) -> None:
 
 
 def name_has_to_be_typed(story: Story) -> None:
-    """A "yes" in its place changes nothing."""
+    """Typing "yes" instead of the cluster's name changes nothing."""
     moment, chapters = story.tell()
     story.tell()
     words = story.cluster.argv("run", "--", PGMAHOUT, "restore", "--to-time", moment, "-i", story.cluster.inventory)

@@ -1,4 +1,4 @@
-"""A cluster with backups, whose data tell a story: each chapter has the moment at which it was the last."""
+"""A cluster with backups and a table of numbered rows ("chapters"); each has a moment at which it was the newest."""
 
 import os
 import re
@@ -37,7 +37,7 @@ class Story:
         return self.cluster.sql(self.cluster.primary(), statement)
 
     def tell(self) -> tuple[str, list[int]]:
-        """One chapter more: a moment at which it was the last, and all chapters then."""
+        """Adds a chapter. Returns a moment at which it was the newest, and all chapters at that moment."""
         self.told = [*self.told, int(time.time())]
         self.sql(f"insert into story values ({self.told[-1]})")
         moment = int(time.time()) + 1
@@ -52,7 +52,7 @@ class Story:
 
     @contextmanager
     def begun(self, *words: str, until: str = "") -> Iterator[subprocess.Popen[str]]:
-        """A command that goes on, from the line on in which it has said that."""
+        """Starts a command, and yields it once it has printed `until`."""
         with subprocess.Popen(self.cluster.argv("run", "--", PGMAHOUT, *words, "-i", self.cluster.inventory),
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as process:
             assert process.stdout
@@ -84,7 +84,7 @@ class Story:
         expect(not wrong, f"not well: {'; '.join(wrong)}")
 
     def await_wal(self) -> None:
-        """Until all that is finished has come to the backups."""
+        """Waits until all completed WAL has reached the repository."""
         waiting = ("find", f"{self.home}/data/pg_wal/archive_status", f"{self.home}/archive/waiting", "-type", "f",
                    "-not", "-name", "*.done")
         primary = self.cluster.primary()
@@ -95,9 +95,9 @@ class Story:
         self.sql("select pg_logical_emit_message(false, '', ''); select pg_switch_wal();" * files)
 
     def numbers_at(self, *target: str, statement: str = CHAPTERS, database: str = "postgres") -> list[int]:
-        """What somebody finds who looks at the data of that moment."""
+        """Restores that target beside the cluster, and returns the numbers that the statement finds there."""
         directory = f"{self.home}/aside"
-        host = re.findall(r"^on (\S+) a server runs", self.command("restore", "--aside", directory, *target).said, re.M)[0]
+        host = re.findall(r"^on (\S+) a server is running", self.command("restore", "--aside", directory, *target).said, re.M)[0]
         found = self.cluster.on(host, *AS_POSTGRES, "psql", "-XAtq", "-h", directory, "-d", database, "-c", statement)
         self.cluster.on(host, *AS_POSTGRES, f"/usr/lib/postgresql/{SYSTEM.postgresql}/bin/pg_ctl", "-D", directory,
                         "-m", "immediate", "stop")
@@ -117,7 +117,7 @@ class Story:
 
     @contextmanager
     def client(self) -> Iterator[Path]:
-        """Writes at port 5000 meanwhile; the name of its receipts is that of its run."""
+        """A client that writes at port 5000 meanwhile; its receipts file is named after its run."""
         notes = self.place.scratch / f"run{time.time_ns()}"
         with watch.writer(self.cluster, notes, notes.name, self.cluster.vip, 5000):
             yield notes
@@ -127,7 +127,7 @@ class Story:
         expect(wait_for(lambda: receipts.read(notes).first_after(now + 1) is not None, HANGS), "nobody can write")
 
     def kill_agents(self, host: str) -> int:
-        """How many there were. From outside: a way into the host takes longer than some steps."""
+        """Returns how many were killed. Kills from outside, because entering the host takes longer than some steps."""
         killed = 0
         for number in cgroups.pids(cgroups.group(f"{Lab(self.cluster.name).prefix}/host:{host}")):
             with suppress(OSError):
@@ -139,7 +139,7 @@ class Story:
 
 @contextmanager
 def bare_hosts(name: str, kind: str, keep: bool = False) -> Iterator[Story]:
-    """A lab, and a place for its backups."""
+    """A lab, and a repository for its backups."""
     with variant(name, 'pgmahout_monitoring: "off"\n') as cluster:
         place = PLACES[kind](cluster)
         place.configure()

@@ -21,9 +21,8 @@ from failoverlib.trial import Scenario
 
 @dataclass(frozen=True)
 class Case:
-    """A scenario, where the watchdog's leader is to be, what the test of a test must say, what the
-    inventory says besides, which row of the fault matrix it belongs to, and whether it wants a lab
-    that nothing has happened to."""
+    """A scenario with: the place of the watchdog's leader, the failures that a test of the tests must report, extra
+    inventory settings, its row of the fault matrix, and whether it needs a fresh lab."""
 
     scenario: Scenario
     leader: str = ""
@@ -101,23 +100,23 @@ SCENARIOS = (
          settings="pgmahout_synchronous: 'off'\npgmahout_durability: preferred\n"),
 )
 
-# Those that are played only when they are named.
+# Scenarios that run only when they are named.
 ON_REQUEST = (Case(operations.twenty_switchovers), Case(stacks.parameters_changed), Case(stacks.machine_replaced),
               Case(stacks.member_left), Case(stacks.converted, called="converted_there", port=5000),
               Case(stacks.converted, called="converted_back", port=5000))
 
-# Those that judge each commit, by name and in this order: a lab that the judges' own tests have hurt is
-# not needed any more. Each costs about a minute of all runs of ./test.
+# The scenarios that run for each commit, in this order, so that the lab is not needed after the tests of the tests have
+# damaged it. Each adds about a minute to every run of ./test.
 EACH_COMMIT = ("postmaster_killed", "switchover", "power_loss_primary_not_leader",
                "power_loss_primary_and_leader", "partition_primary", "f06_standby_promoted_by_hand",
                "lost_rows_are_seen", "two_writers_are_seen")
 
-# Scenarios that begin so break or use what only the stack pgpool has.
+# Scenarios with these prefixes apply only to the stack pgpool.
 OF_PGPOOL = ("planned_detach", "failover_killed", "failover_by_two", "old_primary_returns_during", "services_killed",
              "escalation", "five_changes", "vip_left", "online_recovery", "attached_by_hand", "page_of_operations",
              "diagnosed", "two_writers_are_seen")
 
-# With those that are told in a file.
+# Includes the faults that are described in files.
 CASES = (*(case for case in SCENARIOS if STACK == "pgpool" or not case.name.startswith(OF_PGPOOL)), *(
     Case(fault.play, fault.leader, settings=fault.settings, row=fault.row, called=fault.name)
     for fault in faultfile.all_faults() if fault.stack in ("", STACK)))

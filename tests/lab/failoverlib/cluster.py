@@ -1,4 +1,4 @@
-"""A cluster in the lab: the inventory that it is made of, and ways into its hosts."""
+"""A cluster in the lab: its inventory, and access to its hosts."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ LAB = ROOT / "tests/lab/lab"
 LEDGER = ROOT / "tests/lab/ledger"
 REFERENCE = ROOT / "inventories/lab"
 LEDGER_PASSWORD = "Ledger-of-the-lab-1"
-# Seconds for which a condition is waited for: on any machine only what hangs takes so long.
+# Seconds to wait for a condition: on any machine, only a hang takes this long.
 HANGS = 300.0
 STACK = os.environ.get("PGMAHOUT_LAB_STACK", "pgpool")
 TLS = "/etc/pgmahout/tls"
@@ -34,7 +34,7 @@ class Failed(Exception):
 
 
 def run(*command: str | Path, seconds: float = 600) -> subprocess.CompletedProcess[str]:
-    """Runs it to its end, both outputs in one; an end by the time limit is exit code 124."""
+    """Runs a command, with stdout and stderr merged; a timeout gives exit code 124."""
     words = [str(word) for word in command]
     try:
         return subprocess.run(words, cwd=ROOT, text=True, timeout=seconds, check=False,
@@ -122,7 +122,7 @@ class Cluster:
         return self.lab("exec", host, "--", *command, seconds=seconds).strip()
 
     def try_on(self, host: str, *command: str, seconds: float = 30) -> str:
-        """Empty when it fails or takes too long: that is an answer here."""
+        """Returns an empty string if the command fails or times out."""
         done = run(*self.argv("exec", host, "--", *command), seconds=seconds)
         return done.stdout.strip() if done.returncode == 0 else ""
 
@@ -132,8 +132,8 @@ class Cluster:
         subprocess.run(self.argv("exec", host, "--", *words), input=content, check=True, timeout=30)
 
     def journal(self, host: str) -> list[dict]:
-        """What the tools noted there. A full disk leaves lines in part, which are not read by
-        pgmahout either."""
+        """The entries of the host's journal. Partial lines, which a full disk leaves, are skipped as pgmahout skips
+        them."""
         kept = self.try_on(host, *AS_POSTGRES, "cat", "/var/lib/pgmahout/journal.jsonl")
         return [line for text in kept.splitlines() if (line := understood(text)) is not None]
 
@@ -171,8 +171,8 @@ class Cluster:
         return [host for host, answer in zip(self.names, answers) if answer == "f"]
 
     def primary(self) -> str:
-        """A busy machine may leave a question without an answer, so it is asked again; Failed
-        when there is none or more than one all the same."""
+        """Retries, because a query may time out on a busy machine; raises Failed if there is still no primary, or more
+        than one."""
         found: list[str] = []
 
         def is_clear() -> bool:
@@ -184,7 +184,7 @@ class Cluster:
         return found[0]
 
     def pcp(self, host: str, tool: str, *words: str) -> str:
-        """A tool of Pgpool-II, asked of the Pgpool-II on that host."""
+        """Runs a PCP tool against the Pgpool-II on that host."""
         return self.on(host, *AS_POSTGRES, "timeout", "10", "env",
                        "PCPPASSFILE=/var/lib/postgresql/.pcppass", tool, "-h", "localhost", "-w",
                        "-U", "pgpool", *words)

@@ -1,4 +1,4 @@
-"""pgmahout drill beside the lab's own ledger: what it measures is what is there to be measured."""
+"""Runs pgmahout drill beside the lab's own ledger, and compares their measurements."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ from failoverlib.trial import Scenario, Trial
 SCENARIOS = ("crash", "leader", "partition", "power", "switchover")
 ROUNDS = 3
 PAGES = ROOT / "build/test-logs"
-# How far the gaps of two ledgers of the same moment may be apart: each is an interval, an answer
-# and a pause before the next connection off. The median of the rounds is: a login that hangs in
-# Pgpool-II until its client gives up is that client's alone.
+# How far the gaps that two ledgers measure may differ: each is off by an interval, an answer and the pause before
+# reconnecting. The median of the rounds is compared, because a login that hangs in Pgpool-II until its timeout affects
+# only one client.
 APART_SECONDS = 0.15
 
 
@@ -46,7 +46,7 @@ def _drill(trial: Trial, scenario: str) -> None:
 
 
 def _install_nftables(trial: Trial):
-    """What partitions a host is on most machines already, and not on a bare one of the lab."""
+    """Most machines have nftables, but a bare host of the lab does not."""
     return lambda host: trial.cluster.on(host, "apt-get", "install", "-qq", "-y", "nftables")
 
 
@@ -60,7 +60,7 @@ def _compare_rounds(trial: Trial, scenario: str, rounds: list[dict]) -> None:
 
 
 def _monotonic(moment: str) -> float:
-    """An o'clock of this machine as what its other clock said then."""
+    """Converts a wall clock time of this machine to its monotonic clock."""
     whole, rest = moment.rstrip("Z").split(".")
     seconds = calendar.timegm(time.strptime(whole, "%Y-%m-%dT%H:%M:%S")) + float(f"0.{rest}")
     return seconds - time.time() + time.monotonic()

@@ -1,4 +1,4 @@
-"""Faults that strike while the primary is being replaced: of who does it, and of who returns."""
+"""Faults during a failover: of the node that runs it, and of the returning primary."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ while time.monotonic() < end:
 
 
 def failover_killed(trial: Trial, step: str = "") -> None:
-    """The primary's host is gone, and so is whoever was about to replace it."""
+    """The primary's host loses power, and the failover process is killed."""
     words = trial.cluster.argv("exec", trial.leader, "--", "python3", "-c", HUNTER,
                                "/usr/libexec/pgmahout/failover", step)
     with subprocess.Popen(words, stdout=subprocess.PIPE, text=True) as hunter:
@@ -89,7 +89,7 @@ def failover_killed_after_repoint(trial: Trial) -> None:
 
 
 def old_primary_returns_at_once(trial: Trial) -> None:
-    """Its machine is back before anybody has missed it."""
+    """The primary's machine is back before its loss is detected."""
     _returns_after(trial, 1)
 
 

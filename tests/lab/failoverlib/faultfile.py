@@ -42,15 +42,14 @@ WORD = re.compile(r"<(primary|standby|other|leader)(\.address|\.number)?>")
 
 
 class BadFile(Exception):
-    """A fault file that says what nobody understands."""
+    """An invalid fault file."""
 
 
 @dataclass(frozen=True)
 class Fault:
-    """One file. `writes`: clients must write while it is broken; `promoted`: somebody else is
-    primary in the end, or (false) nobody else may be; None is either. `calm`: no failover is called,
-    the primary's server is not restarted, and something is written, for nothing is lost. `within`:
-    seconds for the writes to come back, where the fault itself takes long."""
+    """One fault file. `writes`: clients must write during the fault. `promoted`: another node must be primary in the
+    end (true), must not be (false), or may be (None). `calm`: no failover is called, the primary's server is not
+    restarted, and some writes succeed. `within`: seconds for writes to resume, if the fault itself takes long."""
 
     name: str
     row: str
@@ -87,7 +86,7 @@ class Fault:
             perform(trial, roles, verb, what)
 
     def _judge(self, trial: Trial) -> None:
-        """One that was promoted by hand may lead beside the primary until its guard has looked."""
+        """A standby that was promoted by hand may run beside the primary until its guard notices."""
         if self.promoted is None:
             return
         now: list[str] = []
@@ -106,7 +105,7 @@ def start_of(trial: Trial) -> str:
 
 
 def alarms(trial: Trial, begun: float, started: str) -> list[str]:
-    """What was done since a wall clock time as if something had been lost."""
+    """The false alarms since a wall clock time: failovers, a restart, or no writes at all."""
     wrong = [f"failover was called on {host}" for host in trial.cluster.names
              if calls_of_failover(trial.cluster, host, begun)]
     if not any(trial.faulted < at < trial.repaired

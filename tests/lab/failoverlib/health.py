@@ -1,4 +1,4 @@
-"""Whether the whole cluster is well: replication, slots, Pgpool-II and watchdog, on every host."""
+"""Whether the whole cluster is healthy: replication, slots, Pgpool-II and watchdog, on every host."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ systemctl is-active pgmahout-patroni pgmahout-guard pgmahout-proxy | sort -u | x
 
 @dataclass
 class View:
-    """What one host says; empty parts are those that gave no answer."""
+    """One host's answers; a part is empty if it gave no answer."""
 
     server: dict = field(default_factory=dict)
     pool: list[list[str]] = field(default_factory=list)
@@ -109,7 +109,7 @@ def _pools(views: dict[str, View]) -> list[str]:
     found = []
     for host, view in views.items():
         states = [row[3] for row in view.pool if len(row) > 6]
-        # "waiting" is up, and nobody has connected since it was attached (pcp_node_info).
+        # "waiting" means up, with no connection since the node was attached (pcp_node_info).
         if len(states) != len(views) or not set(states) <= {"up", "waiting"}:
             found.append(f"Pgpool-II on {host} shows {' '.join(states) or 'nothing'}")
     return found

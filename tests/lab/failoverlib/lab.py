@@ -1,4 +1,4 @@
-"""The lab that the scenarios share: made once, put back from a snapshot after each that hurt it."""
+"""The lab that the scenarios share: created once, and restored from a snapshot after a scenario damaged it."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from failoverlib import health, watch
 from failoverlib.cluster import HANGS, LAB, ROOT, Cluster, Failed, run
 
 LOGS = ROOT / "build/test-logs/failover"
-# What our programs say of what they could not do, for want of what.
+# Warnings and errors that our programs log.
 COMPLAINT = re.compile(r"pgmahout-\w+\[\d+\] (?:warning|error|critical): .*")
 # What Ansible says of a task that failed.
 FATAL = re.compile(r"^fatal: .{0,400}", re.M)
@@ -19,7 +19,7 @@ FATAL = re.compile(r"^fatal: .{0,400}", re.M)
 
 @contextmanager
 def standing(cluster: Cluster, *, keep: bool, reuse: bool) -> Iterator[None]:
-    """A deployed cluster that is well, with the ledger's tables and a snapshot of it."""
+    """A healthy deployed cluster, with the ledger's tables and a snapshot."""
     try:
         if reuse:
             put_back(cluster)
@@ -39,7 +39,7 @@ def _make(cluster: Cluster) -> None:
 
 
 def play_site(cluster: Cluster, *options: str) -> str:
-    """Runs site.yml and returns what it said; Failed when it does not end well."""
+    """Runs site.yml and returns its output; raises Failed if it fails."""
     begun = time.monotonic()
     done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, "site.yml", *options),
                seconds=1800)
@@ -81,8 +81,8 @@ def put_back(cluster: Cluster) -> None:
 
 
 def keep_logs(cluster: Cluster, case: str) -> None:
-    """What every host wrote to its journal, before the snapshot takes it away; and what our programs
-    complained of last, which is often the cause."""
+    """Saves every host's journal before the snapshot is restored. Returns the last warnings and errors of our programs,
+    which often show the cause."""
     directory = LOGS / f"{case}-{time.strftime('%H%M%S')}"
     directory.mkdir(parents=True)
 

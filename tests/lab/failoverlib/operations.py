@@ -1,4 +1,4 @@
-"""What a person does on purpose, with the commands of pgmahout, under the same load and ledger."""
+"""Planned operations with the commands of pgmahout, under the same load and ledger as the faults."""
 
 from __future__ import annotations
 
@@ -19,29 +19,29 @@ SCHEMAS = ROOT / "docs/schemas"
 PAGE = ROOT / "docs/operations.md"
 PLAYED = ROOT / "build/test-logs/operations.md"
 OK, NOT_WELL, INVALID, REFUSED, INCOMPLETE, NO_ANSWER = 0, 1, 3, 4, 6, 7
-# What a refusal says of whoever was asked and said nothing (tools/core/decide).
-SILENCE = ("it does not answer", "does not say what it believes")
-# Debian's own Python: another one does not have its modules.
+# Phrases by which a refusal reports that a node did not answer (tools/core/decide/preconditions.cpp).
+SILENCE = ("does not answer", "do not answer", "does not report its view")
+# Debian's own Python, because another one lacks Debian's modules.
 VALIDATE = ("/usr/bin/python3", "-c",
             "import json, sys, jsonschema; "
             "jsonschema.validate(json.load(sys.stdin), json.load(open(sys.argv[1])))")
-# Nobody is promoted for so long while automatic failover is paused; without the pause it takes ten.
+# How long no standby may be promoted while automatic failover is paused; without the pause it takes ten seconds.
 PAUSED_SECONDS = 20
-# In so many the service that heals looks several times.
+# Long enough for pgmahout-heal to poll several times.
 HELD_SECONDS = 15
 CONFIGURATION = f"/etc/postgresql/{SYSTEM.postgresql}/main/postgresql.conf"
 
 
 @dataclass(frozen=True)
 class Ended:
-    """How a command ended."""
+    """The result of a command."""
 
     code: int
     said: str
     seconds: float
 
     def document(self) -> dict:
-        """What it printed as JSON; whatever stands before that is the log."""
+        """The JSON that the command printed; text before it is the log."""
         try:
             return json.loads(self.said[self.said.index("{"):])
         except ValueError:
@@ -60,8 +60,8 @@ def pgmahout(cluster: Cluster, *words: str, node: str = "", seconds: float = 200
 
 
 def once_allowed(cluster: Cluster, *words: str, node: str = "") -> Ended:
-    """As pgmahout, and again when it is refused, which changes nothing, because somebody did not
-    answer in time: that is a busy machine. Any other refusal stands."""
+    """Runs the command, and retries if it is refused because a node did not answer in time, as happens on a busy
+    machine. A refusal changes nothing. Other refusals are not retried."""
     for _ in range(4):
         ended = pgmahout(cluster, *words, node=node)
         if ended.code != REFUSED or not any(text in ended.said for text in SILENCE):
@@ -71,7 +71,7 @@ def once_allowed(cluster: Cluster, *words: str, node: str = "") -> Ended:
 
 
 def invalid(ended: Ended, schema: str) -> str:
-    """Why what it printed is not as the schema says; empty when it is."""
+    """Why the output violates the schema; empty if it is valid."""
     text = ended.said[max(ended.said.find("{"), 0):]
     done = subprocess.run([*VALIDATE, SCHEMAS / schema], input=text, text=True, check=False,
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=60)
@@ -91,7 +91,7 @@ def expect_valid(trial: Trial, ended: Ended, schema: str) -> None:
 # The status.
 
 def status_of_a_cluster(trial: Trial) -> None:
-    """All forms of the status while all is well, while a standby's host is dark, and afterwards."""
+    """All formats of the status: healthy, with a standby's host powered off, and afterwards."""
     cluster, dark = trial.cluster, trial.bystander()
     _status_when_well(trial)
     trial.power_off(dark)
@@ -129,7 +129,7 @@ def _status_without(trial: Trial, dark: str) -> None:
     expect(trial, nagios.code in (1, 2) and dark in nagios.said, f"nagios: {nagios.said}")
 
 
-# Another primary on purpose.
+# Switchover.
 
 def switchover(trial: Trial) -> None:
     """To the best standby, from the controller; then to the other one, by name, on a node."""
@@ -170,21 +170,21 @@ def _switch_over(trial: Trial, to: str, on: str = "") -> None:
     trial.wait_for_writes()
     if cluster.stack == "patroni":
         return expect(trial, _rejoins(cluster, before) == rejoins, f"Patroni did not bring {before} back")
-    # It streams before the journal says so.
+    # The node streams before its journal records the rejoin.
     wait_for(lambda: len(_rejoins(cluster, before)) > len(rejoins), 20)
     now = _rejoins(cluster, before)[len(rejoins):]
     expect(trial, now == ["start"], f"{before} came back by {now}, and not by a mere start")
 
 
 def _rejoins(cluster: Cluster, host: str) -> list[str]:
-    """How that host became a standby each time, as its journal says."""
+    """The method of each rejoin of that host, from its journal."""
     return [line["rejoined"] for line in cluster.journal(host) if "rejoined" in line]
 
 
 # A failover by hand.
 
 def failover_by_hand_while_paused(trial: Trial) -> None:
-    """Paused, nobody takes a dead primary's place until a person says so; then it rejoins."""
+    """While paused, a dead primary is replaced only by pgmahout failover; afterwards it rejoins."""
     cluster, lost = trial.cluster, trial.primary
     useless = pgmahout(cluster, "failover", "--yes")
     expect(trial, useless.code == REFUSED and "switchover" in useless.said,
@@ -219,7 +219,7 @@ def _fail_over(trial: Trial, lost: str) -> None:
     trial.wait_for_writes()
 
 
-# The host that was dark when it was paused, or is when it is resumed, does as it did.
+# A host that is down during pause or resume keeps its previous state.
 def _resume_everywhere(trial: Trial) -> None:
     resumed = wait_for(lambda: pgmahout(trial.cluster, "resume", "--yes").code == OK, 60, 2)
     expect(trial, resumed, f"resume: {pgmahout(trial.cluster, 'resume', '--yes').said}")
@@ -229,10 +229,10 @@ def _resume_everywhere(trial: Trial) -> None:
            f"resumed twice: {again.said}")
 
 
-# A node that fell out.
+# Rejoin.
 
 def rejoined_by_hand(trial: Trial) -> None:
-    """pgmahout_rejoin: manual. A primary that was replaced waits until a person says so."""
+    """pgmahout_rejoin: manual. A replaced primary waits for pgmahout rejoin."""
     cluster, lost = trial.cluster, trial.primary
     wrong = pgmahout(cluster, "rejoin", lost, "--yes")
     expect(trial, wrong.code == OK and "is the primary" in wrong.said, f"of itself: {wrong.said}")
@@ -249,7 +249,7 @@ def rejoined_by_hand(trial: Trial) -> None:
 # One node at a time.
 
 def held_down_by_hand(trial: Trial) -> None:
-    """A standby that a person fenced stays down over a reboot, until the same person says so."""
+    """A standby that was fenced by hand stays down across a reboot, until pgmahout unfence."""
     cluster, primary, held = trial.cluster, trial.primary, trial.bystander()
     refused = pgmahout(cluster, "fence", primary, "--yes")
     expect(trial, refused.code == REFUSED and "switchover" in refused.said,
@@ -316,7 +316,7 @@ def _refuse_bad_file(trial: Trial, host: str) -> None:
     expect(trial, refused.code == INVALID and "work_mem" in refused.said,
            f"reload with a bad file: {refused.code} {refused.said}")
     some = pgmahout(trial.cluster, "reload", "--yes")
-    expect(trial, some.code == INCOMPLETE and f"not by {host}" in some.said,
+    expect(trial, some.code == INCOMPLETE and f"but not on {host}" in some.said,
            f"reload of all with a bad file on {host}: {some.code} {some.said}")
     trial.cluster.on(host, "sed", "-i", "/work_mem = nonsense/d", CONFIGURATION)
 
@@ -339,7 +339,7 @@ def _sleeping_guards(cluster: Cluster) -> Iterator[None]:
 
 
 def attached_by_hand(trial: Trial) -> None:
-    """Pgpool-II calls a standby down that streams; with the guards asleep only a person helps."""
+    """Pgpool-II marks a streaming standby as down; with the guards suspended it must be attached by hand."""
     cluster, away = trial.cluster, trial.bystander()
     with _sleeping_guards(cluster):
         trial.fault(f"{away} is detached, and the guards sleep", lambda: _detach(cluster, away))
@@ -353,7 +353,7 @@ def attached_by_hand(trial: Trial) -> None:
     trial.wait_for_writes()
 
 
-# Each Pgpool-II takes it back by itself, and not a second time within auto_failback_interval.
+# Each Pgpool-II reattaches the node by itself, but only once within auto_failback_interval.
 def _detach(cluster: Cluster, away: str) -> None:
     number = str(cluster.node(away).number)
     for _ in range(2 * len(cluster.names)):
@@ -363,10 +363,10 @@ def _detach(cluster: Cluster, away: str) -> None:
             return
 
 
-# The page.
+# The transcripts of the documentation.
 
 def page_of_operations(trial: Trial) -> None:
-    """docs/operations.md, typed from its first transcript to its last."""
+    """Replays all transcripts of docs/operations.md in order."""
     cluster = trial.cluster
     expect(trial, cluster.primary() == cluster.names[0], f"it begins with {cluster.primary()}")
     cluster.move_leader(cluster.names[2])
@@ -387,14 +387,14 @@ def _typed(cluster: Cluster, host: str, words: list[str]) -> str:
     return pgmahout(cluster, *words[1:], seconds=400).said
 
 
-# What is wrong, by name.
+# Diagnosis.
 
 def diagnosed(trial: Trial) -> None:
-    """With the guards asleep a standby is broken in three ways, one after the other, each named."""
+    """With the guards suspended, a standby is broken in three ways in turn, and diagnose names each."""
     cluster, primary, away = trial.cluster, trial.primary, trial.bystander()
     well = pgmahout(cluster, "diagnose", "--all", "--json", node=primary)
     expect_valid(trial, well, "diagnose.json")
-    # What an earlier trial crashed is told for an hour, and the disk is the machine's.
+    # A crash of an earlier trial is reported for an hour, and the disk belongs to the test machine.
     wrong = [each["id"] for each in well.document().get("diagnoses", [])
              if not each["id"].startswith(("crash.", "disk."))]
     expect(trial, not wrong and well.code in (OK, NOT_WELL), f"of a cluster that is well: {wrong}")
@@ -415,7 +415,7 @@ def diagnosed(trial: Trial) -> None:
 
 @dataclass(frozen=True)
 class _Followed:
-    """Whom a standby follows, and by which slot."""
+    """A standby's upstream connection and slot."""
 
     conninfo: str
     slot: str
@@ -458,7 +458,7 @@ def _streams(cluster: Cluster, primary: str, away: str) -> bool:
     return away in rows.split()
 
 
-# Nobody may drop a slot that is used.
+# An active slot cannot be dropped.
 def _drop_slot(cluster: Cluster, primary: str, away: str, before: _Followed) -> None:
     _follow(cluster, away, "")
     wait_for(lambda: not _streams(cluster, primary, away), 20)

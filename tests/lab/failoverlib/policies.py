@@ -36,7 +36,7 @@ def standbys_stopped(trial: Trial) -> None:
 
 
 def asynchronous_primary_lost(trial: Trial) -> None:
-    """pgmahout_synchronous: off. What nobody else has is lost, and told to the transaction."""
+    """pgmahout_synchronous: off. Unreplicated commits are lost, and the loss is reported to the transaction."""
     cluster, host = trial.cluster, trial.primary
     before = told_lost(cluster, host)
     trial.fault(f"the standbys hear no more of {host}",
@@ -52,5 +52,5 @@ def asynchronous_primary_lost(trial: Trial) -> None:
 
 
 def told_lost(cluster: Cluster, host: str) -> int:
-    """Transactions that the journal of that host calls lost."""
+    """The number of transactions that the journal of that host records as lost."""
     return sum(line["lost"]["transactions"] for line in cluster.journal(host) if "lost" in line)

@@ -1,4 +1,4 @@
-"""The faults. A scenario does what the world does to a cluster, and what ends the fault again."""
+"""The faults. A scenario injects a fault into a cluster, and ends it again."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from lablib.systems import SYSTEM
 
 FROZEN_SECONDS = 60
 AWAY_SECONDS = 8
-# Time enough for a question of every kind, and less than what a frozen server is given.
+# Long enough for every kind of check to be sent, and shorter than the tolerated pause of a frozen server.
 ASKED_SECONDS = 1.5
 
 
@@ -34,7 +34,7 @@ def kill_postmaster(trial: Trial) -> None:
 
 
 def postmaster_killed(trial: Trial) -> None:
-    """The server crashes; its machine is well."""
+    """The server crashes; its machine is healthy."""
     trial.returning = trial.primary
     kill_postmaster(trial)
     trial.repaired = trial.faulted
@@ -71,7 +71,7 @@ HARDENED = "/etc/ssh/sshd_config.d/00-hardened.conf"
 
 
 def postmaster_killed_where_postgres_may_not_log_in(trial: Trial) -> None:
-    """As hardening guides have it, the primary's sshd lets in its administrators alone."""
+    """As hardening guides recommend, the primary's sshd admits only its administrators."""
     cluster, host = trial.cluster, trial.primary
     cluster.put(host, HARDENED, b"AllowUsers root debian\n")
     cluster.on(host, "systemctl", "reload", "ssh")
@@ -83,7 +83,7 @@ def postmaster_killed_where_postgres_may_not_log_in(trial: Trial) -> None:
 
 
 def planned_detach(trial: Trial) -> None:
-    """Somebody detaches the primary; its server is well."""
+    """The user detaches the primary; its server is healthy."""
     node = trial.cluster.node(trial.primary)
     trial.returning = trial.primary
     trial.fault(f"pcp_detach_node of {trial.primary}", lambda: trial.cluster.pcp(
@@ -103,12 +103,12 @@ def power_loss_primary_not_leader(trial: Trial) -> None:
 
 
 def stop(cluster: Cluster, host: str, processes: list[str]) -> None:
-    """Those that are still there: a backend may have ended since they were listed."""
+    """Ignores missing processes: a backend may have exited since they were listed."""
     cluster.on(host, "sh", "-c", f"for p in {' '.join(processes)}; do kill -STOP $p || :; done")
 
 
 def power_loss_primary_in_mid_answer(trial: Trial) -> None:
-    """Pgpool-II's question has arrived, so nothing is sent again, and no answer will ever come."""
+    """Pgpool-II's query has arrived, so nothing is retransmitted, and no answer will ever come."""
     host = trial.primary
     stop(trial.cluster, host, server_processes(trial.cluster, host))
     time.sleep(ASKED_SECONDS)
@@ -132,7 +132,7 @@ def standby_dies_and_returns(trial: Trial) -> None:
 
 
 def partition_primary(trial: Trial) -> None:
-    """The primary's host hears and reaches nobody; its server does not know."""
+    """The primary's host is cut off in both directions; its server does not know."""
     trial.fault(f"partition of {trial.primary}",
                 lambda: trial.cluster.lab("partition", trial.primary))
     trial.wait_for_writes()
@@ -143,7 +143,7 @@ def partition_primary(trial: Trial) -> None:
 
 
 def postmaster_frozen(trial: Trial) -> None:
-    """The server stands still and holds its connections; whoever is left of it goes on later."""
+    """The server is frozen and keeps its connections; its remaining processes continue later."""
     cluster, host = trial.cluster, trial.primary
     family = server_processes(cluster, host)
     trial.fault(f"SIGSTOP to the {len(family)} processes of PostgreSQL on {host}",
@@ -193,7 +193,7 @@ def all_lose_power_and_boot_at_once(trial: Trial) -> None:
 
 
 def vip_left_behind(trial: Trial) -> None:
-    """The leader's Pgpool-II is killed, keeps the address, and nobody can log in to take it."""
+    """The leader's Pgpool-II is killed and leaves the virtual IP behind, and no node can log in to remove it."""
     cluster, host = trial.cluster, trial.leader
     cluster.on(host, "systemctl", "stop", "ssh.socket", "ssh.service")
     trial.note(f"sshd of {host} is stopped")
@@ -248,7 +248,7 @@ def online_recovery(trial: Trial) -> None:
 
 
 def online_recovery_of_the_old_primary(trial: Trial) -> None:
-    """The other one of the tutorials: a primary that was replaced has lost its data besides."""
+    """The tutorials' other case: a replaced primary has also lost its data."""
     planned_detach(trial)
     if not wait_for(lambda: trial.cluster.primaries() not in ([], [trial.primary]), 60):
         trial.wrong.append(f"{trial.primary} is not replaced")
@@ -272,8 +272,8 @@ def _lose_data_and_recover(trial: Trial, host: str) -> None:
 
 
 def two_writers_are_seen(trial: Trial) -> None:
-    """Not the product's: a promotion by hand of a node whose commits wait for nobody, so that we
-    know that we would see a second writer. Nothing of ours puts that right meanwhile."""
+    """Tests the test: a standby without synchronous standbys is promoted by hand, to prove that a second writer is
+    detected. pgmahout-heal is stopped meanwhile."""
     cluster, host = trial.cluster, trial.bystander()
 
     def promote() -> None:
@@ -287,7 +287,7 @@ def two_writers_are_seen(trial: Trial) -> None:
 
 
 def lost_rows_are_seen(trial: Trial) -> None:
-    """Not the product's: rows taken away behind the client's back, and one put in twice."""
+    """Tests the test: one row is deleted behind the client's back, and one is inserted twice."""
     run = trial.watch.run_name
     trial.fault("rows deleted and doubled", lambda: trial.cluster.psql(trial.primary, "ledger", f"""
         DELETE FROM ledger WHERE id = 5 AND run = '{run}';

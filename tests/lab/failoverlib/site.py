@@ -1,4 +1,4 @@
-"""What site.yml promises of the cluster that it has made."""
+"""Checks of the cluster that site.yml has created."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ CHANGED = re.compile(r"^(\S+)\s+: ok=\d+\s+changed=([1-9]\d*)", re.M)
 
 
 def verified(cluster: Cluster) -> None:
-    """The cluster is as the inventory says."""
+    """The cluster matches the inventory."""
     ended = pgmahout(cluster, "verify", "--settle", "60", "--deadline", "90")
     print(ended.said, flush=True)
     if ended.code != 0:
@@ -26,13 +26,13 @@ def verified(cluster: Cluster) -> None:
 
 
 def second_run_changes_nothing(cluster: Cluster) -> None:
-    """Also not after all hosts were off and on again."""
+    """This also holds after all hosts were rebooted."""
     if changed := CHANGED.findall(play_site(cluster)):
         raise Failed("changed: " + ", ".join(f"{count} on {host}" for host, count in changed))
 
 
 def strangers_reach_clients_ports_only(cluster: Cluster) -> None:
-    """The controller is no node."""
+    """The controller serves as the stranger, because it is not a node."""
     for_clients = [port for port in FOR_CLIENTS if port != 9999 or cluster.stack == "pgpool"]
     doors = [(node.address, port) for node in cluster.nodes for port in FOR_CLIENTS + FOR_NODES]
     probe = (f"import socket\nfor door in {doors}:\n"

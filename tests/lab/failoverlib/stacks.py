@@ -32,7 +32,7 @@ def converted(trial: Trial) -> None:
 
 
 def parameters_changed(trial: Trial) -> None:
-    """One that a reload brings, and one that Patroni keeps in etcd. The primary stays, and so does others' slot."""
+    """One parameter that needs a reload, and one that Patroni keeps in etcd. The primary and a foreign slot stay."""
     cluster = trial.cluster
     cluster.sql(trial.primary, "SELECT pg_create_physical_replication_slot('of_others')")
     for more, shown in (("pgmahout_max_connections: 400\npgmahout_postgresql_settings: {lock_timeout: 9min}\n", "400 9min"),
@@ -68,7 +68,7 @@ def member_left(trial: Trial) -> None:
 
 
 def machine_replaced(trial: Trial) -> None:
-    """A new machine takes the place of a standby and of its member of etcd."""
+    """A new machine replaces a standby and its etcd member."""
     cluster, host = trial.cluster, trial.bystander()
     trial.power_off(host)
     cluster.lab("renew", host)

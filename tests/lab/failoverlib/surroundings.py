@@ -1,4 +1,4 @@
-"""Faults of what the failover leans on: logins, host keys, sudo, the agent, disks, our services."""
+"""Faults of what a failover depends on: logins, host keys, sudo, the agent, disks, our services."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ STATE = "/var/lib/pgmahout"
 
 
 def ssh_refused(trial: Trial) -> None:
-    """The old primary's machine runs, and nobody can log in to make sure of it."""
+    """The old primary's machine runs, but no node can log in to fence it."""
     cluster, host = trial.cluster, trial.primary
     cluster.on(host, "systemctl", "stop", "ssh.socket", "ssh.service")
     trial.note(f"sshd of {host} is stopped")
@@ -34,7 +34,7 @@ def _found(trial: Trial, host: str, path: str) -> None:
 
 
 def _detached_without(trial: Trial, path: str) -> None:
-    """Somebody detaches the primary while its machine lacks a thing that the failover needs."""
+    """The primary is detached while its machine lacks a file that the failover needs."""
     host = trial.primary
     _hidden(trial, host, path)
     try:
@@ -53,7 +53,7 @@ def sudo_denied(trial: Trial) -> None:
 
 
 def host_key_changed(trial: Trial) -> None:
-    """The primary's machine shows a key that nobody has pinned: it may be another machine."""
+    """The primary's machine presents a key that is not pinned, so it may be another machine."""
     cluster, host = trial.cluster, trial.primary
     keys = "/etc/ssh/ssh_host_*_key /etc/ssh/ssh_host_*_key.pub"
     cluster.on(host, "sh", "-c", f"mkdir /etc/ssh/old && cp -p {keys} /etc/ssh/old && rm {keys} && "
@@ -94,7 +94,7 @@ def crash_on_full_disk(trial: Trial) -> None:
 
 
 def escalation_in_the_dark(trial: Trial) -> None:
-    """The last host alone takes the address: nobody answers, and it must not wait for them."""
+    """The last host takes the virtual IP, and must not wait for the unreachable hosts."""
     cluster, host = trial.cluster, trial.primary
     trial.power_off(*trial.standbys)
     begun = time.monotonic()

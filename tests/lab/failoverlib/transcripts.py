@@ -1,8 +1,8 @@
-"""The transcripts of a page of docs, played again: what it shows is what the commands say.
+"""Replays the transcripts of a documentation page, to check that the commands print what the page shows.
 
-A block that is fenced as `console` is a transcript. A line that begins with "$ " is typed on the
-controller (-i is left out there), one that begins with "postgres2# " by root on that host; what
-follows is what was said. Numbers, times and positions in the WAL are not compared.
+A block that is fenced as `console` is a transcript. A line that begins with "$ " runs on the controller (-i is left out
+there); a line that begins with "postgres2# " runs as root on that host. The lines that follow are the output. Numbers,
+times and WAL positions are not compared.
 """
 
 from __future__ import annotations
@@ -13,20 +13,20 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 PROMPT = re.compile(r"^(?:\$|([a-z][a-z0-9]*)#) (.+)$")
-# What only looks is asked again: what was begun before may take a while.
+# Read-only commands are retried, because the previous command may take a while to have its effect.
 LOOKS = ("status", "history", "verify", "diagnose")
 PASSING = ((re.compile(r"\d{4}-\d\d-\d\d[T ][\d:.]+(Z| UTC)?"), "TIME"),
            (re.compile(r"\b[0-9A-F]+/[0-9A-F]+\b"), "LSN"),
            (re.compile(r"(?<![A-Za-z])\d+(\.\d+)?"), "N"),
            (re.compile(r"[ \t]+"), " "))
 
-# Runs a command on a host, or on the controller where the host is empty; what it said.
+# Runs a command on a host, or on the controller if the host is empty; returns the output.
 Runner = Callable[[str, list[str]], str]
 
 
 @dataclass
 class Step:
-    """What was typed, where, and what was said then."""
+    """A command, its host, and its output."""
 
     line: str
     host: str
@@ -49,12 +49,12 @@ def steps_of(lines: list[str]) -> list[Step]:
 
 
 def same(shown: list[str], said: list[str]) -> bool:
-    """Whether that is what is shown, but for what passes."""
+    """Whether the output matches the page, apart from numbers, times and WAL positions."""
     return plain(shown) == plain(said)
 
 
 def plain(lines: list[str]) -> list[str]:
-    """The lines without what passes."""
+    """The lines with numbers, times and WAL positions masked."""
     result = []
     for line in lines:
         for pattern, word in PASSING:
@@ -66,7 +66,7 @@ def plain(lines: list[str]) -> list[str]:
 
 def replay(page: Path, run: Runner, patiently: Callable[[Callable[[], bool]], bool],
            ) -> tuple[list[str], str]:
-    """What differs, and the page as it would have to be."""
+    """Returns the differences, and the page with the actual output."""
     wrong: list[str] = []
     text: list[str] = []
     block: list[str] | None = None

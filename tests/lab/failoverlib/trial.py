@@ -18,14 +18,14 @@ from ledgerlib.receipts import Receipts, read
 LOAD_SECONDS = 4.0
 # Where HAProxy leads to the primary.
 WRITE_PORT = 5000
-# Writes must have gone on for so long before the next step.
+# How long writes must have succeeded before the next step.
 STEADY_SECONDS = 3.0
 
 
 @dataclass(frozen=True)
 class Patience:
-    """Seconds within which clients must be able to write again, and all must be well again; and
-    for which the faults of files last, where these are not to say."""
+    """Seconds until clients must write again (flow) and the cluster must be healthy (heal). `hold`, if set, overrides
+    the duration of the faults in files."""
 
     flow: float = HANGS
     heal: float = HANGS
@@ -51,7 +51,7 @@ class Figures:
 
 
 def told(figures: Figures) -> str:
-    """The figures for a person."""
+    """The figures as text."""
     words = {"promoted": "promoted after", "call_to_primary": "primary after the call",
              "call_to_write": "written after the call",
              "other_streams": "other standby after promotion",
@@ -64,7 +64,7 @@ def told(figures: Figures) -> str:
 
 @dataclass
 class Outcome:
-    """What one trial showed; it is well when nothing is wrong."""
+    """The result of one trial; it passed if `wrong` is empty."""
 
     name: str
     figures: Figures
@@ -73,7 +73,7 @@ class Outcome:
 
 
 class Trial:
-    """What a scenario has in hand: who is who, and the verbs to hurt and to wait."""
+    """What a scenario works with: the nodes' roles, and methods to inject faults and to wait."""
 
     def __init__(self, cluster: Cluster, watch: Watch, patience: Patience) -> None:
         self.cluster = cluster
@@ -87,7 +87,7 @@ class Trial:
         self.broken = 0.0
         self.repaired = 0.0
         self.returning = ""
-        # Transactions that our tools call lost, where a loss is allowed.
+        # Transactions that pgmahout reports as lost, in scenarios that allow a loss.
         self.told_lost: int | None = None
         self.lost_proxied = 0  # rows of the client at WRITE_PORT
         self.wrong: list[str] = []
@@ -100,14 +100,14 @@ class Trial:
         return next(host for host in self.standbys if host != self.leader)
 
     def fault(self, text: str, action: Callable[[], object]) -> None:
-        """The first is the one that times count from. It may take its time to break anything."""
+        """Times count from the first fault. The action may take a while to break anything."""
         self.note(text)
         self.faulted = self.faulted or time.monotonic()
         action()
         self.broken = time.monotonic()
 
     def repair(self, host: str, text: str, action: Callable[[], object]) -> None:
-        """What ends a fault as a technician would; nothing is told to PostgreSQL or Pgpool-II."""
+        """Ends a fault as a technician would, without informing PostgreSQL or Pgpool-II."""
         self.note(text)
         self.repaired, self.returning = time.monotonic(), host
         action()
@@ -120,7 +120,7 @@ class Trial:
         self.watch.probe(host)
 
     def wait_for_writes(self, seconds: float = 0) -> None:
-        """Until writes flow again; that they do not is wrong, and the trial goes on."""
+        """Waits until writes succeed again. A timeout is recorded as a failure, and the trial continues."""
         seconds = seconds or self.patience.flow
         begun = max(self.broken, time.monotonic() - STEADY_SECONDS)
         if wait_for(lambda: self.watch.writing_since(begun, STEADY_SECONDS), seconds):
@@ -133,7 +133,7 @@ Scenario = Callable[[Trial], None]
 
 
 def settle(cluster: Cluster, leader: str) -> None:
-    """Puts the leader where the scenario wants it; Failed when the cluster is not well."""
+    """Moves the leader to where the scenario needs it; raises Failed if the cluster is unhealthy."""
     def healthy(when: str) -> None:
         if wrong := health.wait_healthy(cluster, HANGS):
             raise Failed(f"not well {when}: {'; '.join(wrong)}")
@@ -149,7 +149,7 @@ def settle(cluster: Cluster, leader: str) -> None:
 
 def play(cluster: Cluster, name: str, scenario: Scenario, directory: Path,
          patience: Patience = Patience()) -> Outcome:
-    """Runs one scenario against a cluster that is well."""
+    """Runs one scenario against a healthy cluster."""
     directory.mkdir(parents=True)
     run_name = f"{name}-{time.time():.0f}"
     wall = time.time()
@@ -172,7 +172,7 @@ def play(cluster: Cluster, name: str, scenario: Scenario, directory: Path,
 
 
 def _judge_proxied(trial: Trial, run_name: str, told: Receipts) -> None:
-    """The client of HAProxy's port was promised the same."""
+    """The same guarantees hold for the client on HAProxy's port."""
     found = _audit(trial.cluster, run_name, told)
     trial.note(f"port {WRITE_PORT}: gap {told.longest().seconds:.2f} s, {found}")
     trial.lost_proxied = len(found.lost)
@@ -206,7 +206,7 @@ def _judge(trial: Trial, name: str, run_name: str, healed: float | None, wall: f
 
 
 def _misjudged_loss(trial: Trial, lost: int, samples: writers.Samples) -> list[str]:
-    """What is told lost are the clients' rows, the probe's, and one of each that was under way."""
+    """The reported loss covers the clients' rows, the probe's rows, and one transaction in flight for each."""
     lost += trial.lost_proxied
     probed = sum(each.begun > trial.faulted for each in writers.acknowledged(samples[trial.primary])
                  if each.ended < trial.repaired)
@@ -219,7 +219,7 @@ def _misjudged_loss(trial: Trial, lost: int, samples: writers.Samples) -> list[s
 
 
 def _unheard(trial: Trial, samples: writers.Samples, healed: bool) -> list[str]:
-    """A probe that cannot ask proves nothing: each had answers before, and after it was well."""
+    """A probe without answers proves nothing: each must have answers before the fault and after recovery."""
     wrong = [f"the probe of {host} had no answer before the fault" for host, found
              in samples.items() if not _answered(found, 0, trial.faulted)]
     if healed:
@@ -257,10 +257,10 @@ def _audit(cluster: Cluster, run_name: str, receipts: Receipts) -> audit.Audit:
 
 
 def _served(cluster: Cluster) -> str:
-    """Whom clients are sent to: the only primary, or of several that of the newest timeline."""
+    """The node that serves clients: the only primary, or the primary on the newest timeline."""
     ask = "SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)"
     found: list[str] = []
-    # A busy machine may leave the first question without an answer.
+    # On a busy machine the first query may time out.
     wait_for(lambda: bool(found.extend(cluster.primaries()) or found), HANGS)
     timelines = {host: cluster.try_on(host, *AS_POSTGRES, "psql", "-XAtq", "-c", ask)
                  for host in found}
@@ -294,7 +294,7 @@ def _figures(trial: Trial, receipts: Receipts, samples: writers.Samples, healed:
 
 
 def _promotion(trial: Trial, samples: writers.Samples) -> tuple[str, float, float | None] | None:
-    """Who was promoted first after the fault, when it was seen, and when it first wrote."""
+    """The first node promoted after the fault, when that was seen, and when it first wrote."""
     seen = {host: moment.ended for host in trial.standbys if (moment := writers.first(
         (each for each in samples[host] if each.primary), trial.faulted))}
     if not seen:
@@ -317,13 +317,13 @@ CALL = re.compile(r"^(\d+\.\d+) .*pgmahout-failover\[")
 
 
 def calls_of_failover(cluster: Cluster, host: str, since: float) -> list[float]:
-    """When the failover executable said something on a host since then, on the wall clock."""
+    """Wall clock times at which the failover executable logged on a host since then."""
     return [float(found[1]) for line in journal_of(cluster, host, since)
             if (found := CALL.match(line))]
 
 
 def _called(trial: Trial, wall: float) -> float | None:
-    """When the failover executable said its first word, on this clock."""
+    """When the failover executable first logged, on the monotonic clock."""
     offset = time.time() - time.monotonic()
     times = [at - offset for host in trial.cluster.names
              for at in calls_of_failover(trial.cluster, host, wall)]

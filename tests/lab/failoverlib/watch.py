@@ -1,4 +1,4 @@
-"""The ledger's client and the probes of all hosts, while a cluster is hurt."""
+"""The ledger's client and the probes of all hosts, which run during a fault."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def refresh(cluster: Cluster) -> None:
 
 @contextmanager
 def writer(cluster: Cluster, notes: Path, run_name: str, host: str, port: int) -> Iterator[None]:
-    """One more client that writes meanwhile, by another way."""
+    """One more client that writes meanwhile, by another route."""
     words = cluster.argv("run", "--", LEDGER, "write", notes, "--host", host, "--port", port, "--run", run_name)
     with subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL,
                           env=dict(os.environ, LEDGER_PASSWORD=LEDGER_PASSWORD)) as process:
@@ -83,7 +83,7 @@ class Watch:
                                     env=dict(os.environ, LEDGER_PASSWORD=LEDGER_PASSWORD))
 
     def __exit__(self, *_: object) -> None:
-        """They end when their input does; none outlives us."""
+        """The processes exit when their input is closed; none outlives the test."""
         for process in [*self._clients, *self._probes.values()]:
             _end(process)
 
@@ -128,7 +128,7 @@ def _end(process: subprocess.Popen[bytes] | None) -> None:
 
 
 def journal_of(cluster: Cluster, host: str, since: float) -> list[str]:
-    """What our executables said on a host since a wall clock time, with the time in front."""
+    """What our executables logged on a host since a wall clock time; each line starts with its time."""
     done = run(*cluster.argv("exec", host, "--", "journalctl", "-o", "short-unix", "--no-pager",
                              "-S", f"@{int(since)}", "-g", "pgmahout-"), seconds=20)
     return done.stdout.splitlines() if done.returncode == 0 else []

@@ -1,4 +1,4 @@
-"""The primary cannot be ordered any more while all else is well: told, no change is tried, and a crash is survived."""
+"""Only the route to the primary's agent is broken: status reports it, changes are refused, and a crash is survived."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from failoverlib.cluster import Cluster, wait_for
 from failoverlib.operations import OK, REFUSED, Ended, expect, expect_valid, pgmahout
 from failoverlib.trial import Trial
 
-# Within which the status names it.
+# The status must report the fault within this time.
 TOLD_SECONDS = 60
-# For which clients may wait: nothing was begun.
+# The longest that clients may wait, given that no change was started.
 GAP_SECONDS = 2.0
 HARDENED = "/etc/ssh/sshd_config.d/hardened.conf"
 STATE = "/var/lib/pgmahout"
@@ -21,7 +21,7 @@ SUDOERS = "/etc/sudoers.d/pgmahout"
 
 
 def sshd_lets_nobody_in(trial: Trial) -> None:
-    """AllowUsers, as guides to hardening have it. The line is named, too."""
+    """AllowUsers, as hardening guides recommend. The status also names the line."""
     host = trial.primary
     with _hurt(trial, f"sshd of {host} lets in root and debian only",
                ("sh", "-c", f"echo 'AllowUsers root debian' >{HARDENED} && systemctl reload ssh"),
@@ -31,7 +31,7 @@ def sshd_lets_nobody_in(trial: Trial) -> None:
 
 
 def another_host_key(trial: Trial) -> None:
-    """The primary has new host keys. The controller was told of them, the other nodes were not."""
+    """The primary has new host keys. The controller knows them, the other nodes do not."""
     keys = "/etc/ssh/ssh_host_*_key /etc/ssh/ssh_host_*_key.pub"
     with _hurt(trial, f"{trial.primary} has new host keys",
                ("sh", "-c", f"mkdir /etc/ssh/old && cp -p {keys} /etc/ssh/old && rm {keys} && "
@@ -43,7 +43,7 @@ def another_host_key(trial: Trial) -> None:
 
 
 def no_room_for_a_fence(trial: Trial) -> None:
-    """Where the state directory lies the disk is full; PostgreSQL has another one."""
+    """The disk of the state directory is full; PostgreSQL is on another disk."""
     kept = "/run/kept"
     owner = "mode=0700,uid=$(id -u postgres),gid=$(id -g postgres)"
     with _hurt(trial, f"{trial.primary} has no room for a fence",
@@ -61,7 +61,7 @@ def no_sudo(trial: Trial) -> None:
 
 @contextmanager
 def _hurt(trial: Trial, text: str, hurt: tuple[str, ...], heal: tuple[str, ...]) -> Iterator[None]:
-    """Clients notice nothing until its server crashes, too. Afterwards nobody is named any more."""
+    """Clients notice nothing until the server crashes, too. After the repair the finding disappears."""
     cluster, host = trial.cluster, trial.primary
     begun = time.monotonic()
     trial.fault(text, lambda: cluster.on(host, *hurt))
@@ -77,7 +77,7 @@ def _hurt(trial: Trial, text: str, hurt: tuple[str, ...], heal: tuple[str, ...])
     finally:
         trial.repair(host, "mended", lambda: cluster.on(host, *heal))
         cluster.lab("pin")
-    # Whoever was turned away knocks again by itself after minutes only; this has all try at once.
+    # A node whose login was rejected retries only after minutes; verify makes all nodes retry at once.
     pgmahout(cluster, "verify")
     well = wait_for(lambda: pgmahout(cluster, "status").code == OK, TOLD_SECONDS, 2)
     expect(trial, well, f"{host} is still named: {_named(cluster, host)}")
@@ -85,14 +85,14 @@ def _hurt(trial: Trial, text: str, hurt: tuple[str, ...], heal: tuple[str, ...])
 
 
 def _named(cluster: Cluster, host: str) -> dict:
-    """What the status says of who cannot order it; empty when nothing is."""
+    """The status finding way.orders of that host; empty if there is none."""
     findings = pgmahout(cluster, "status", "--json").document().get("findings", [])
     return next((each for each in findings
                  if each["id"] == "way.orders" and each["node"] == host), {})
 
 
 def _expect_told(trial: Trial, why: str) -> dict:
-    """The status names it in time, and a switchover is refused for that. What was found."""
+    """The status reports the fault in time, and a switchover is refused for it. Returns the finding."""
     cluster, host = trial.cluster, trial.primary
     begun = time.monotonic()
     told = wait_for(lambda: why in _named(cluster, host).get("what", ""), TOLD_SECONDS, 1)

@@ -1,6 +1,6 @@
 ---
 row: F3
-fault: nothing reaches the primary's host; what it sends goes out
+fault: the primary's host can send but not receive
 leader: standby
 break:
   - lab: partition <primary> --in

@@ -1,6 +1,6 @@
 ---
 row: F3
-fault: nothing of the primary's host goes out; what others send reaches it
+fault: the primary's host can receive but not send
 leader: standby
 break:
   - lab: partition <primary> --out

@@ -1,6 +1,6 @@
 ---
 row: F6
-fault: somebody promotes a standby by hand, while the primary and the other standby go on
+fault: a standby is promoted by hand, while the primary and the other standby keep running
 leader: primary
 break:
   - standby: >-

@@ -1,6 +1,6 @@
 ---
 row: F8
-fault: the leader is cut off from the standby that it promotes, which has come further than itself
+fault: the leader is cut off from the standby that it promotes, which has more WAL than the leader
 leader: standby
 set_up:
   - standbys: sql "ALTER SYSTEM SET recovery_end_command = 'sleep 6'"; sql 'SELECT pg_reload_conf()'

@@ -1,6 +1,6 @@
 ---
 row: F8
-fault: the primary loses power, and whoever is promoted needs 20 s for it
+fault: the primary loses power, and the promotion takes 20 s
 leader: standby
 set_up:
   - standbys: sql "ALTER SYSTEM SET recovery_end_command = 'sleep 20'"; sql 'SELECT pg_reload_conf()'

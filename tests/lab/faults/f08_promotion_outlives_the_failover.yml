@@ -1,6 +1,6 @@
 ---
 row: F8
-fault: the primary loses power, and the promotion of another ends when its failover has given up
+fault: the primary loses power, and the promotion finishes only after the failover has given up
 leader: standby
 set_up:
   - standbys: sql "ALTER SYSTEM SET recovery_end_command = 'sleep 70'"; sql 'SELECT pg_reload_conf()'

@@ -1,6 +1,6 @@
 ---
 row: F10
-fault: the old primary comes back, and everybody loses power while it is made a standby
+fault: the old primary comes back, and all hosts lose power while it rejoins
 leader: standby
 break:
   - power_off: primary

@@ -1,6 +1,6 @@
 ---
 row: F10
-fault: the old primary comes back, and loses power again while it is made a standby
+fault: the old primary comes back, and loses power again while it rejoins
 leader: standby
 break:
   - power_off: primary

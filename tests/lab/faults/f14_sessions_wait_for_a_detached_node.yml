@@ -2,7 +2,7 @@
 # Their children mark it as up when it answers, with no new main node: every new session is ended.
 row: F14
 stack: pgpool
-fault: new sessions wait for a standby that nobody reaches, it is detached, and is back
+fault: new sessions wait for an unreachable standby, which is detached and then comes back
 set_up:
   - leader: pcp pcp_detach_node -n 0
   - wait: 12

@@ -1,6 +1,6 @@
 ---
 row: F15
-fault: pg_hba.conf of the standbys lets nobody replicate when one of them takes over
+fault: pg_hba.conf of the standbys rejects replication when one of them takes over
 leader: standby
 set_up:
   - standbys: >-

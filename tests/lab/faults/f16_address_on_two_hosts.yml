@@ -1,6 +1,6 @@
 ---
 row: F16
-fault: somebody adds the virtual IP to a second host
+fault: the virtual IP is added to a second host by hand
 leader: standby
 break:
   - standby: ip addr add 10.0.0.180/24 dev "$(ip -o route get <leader.address> | sed 's/.* dev \([^ ]*\).*/\1/')"

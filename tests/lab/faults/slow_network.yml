@@ -1,7 +1,7 @@
 ---
-# Nobody is gone: whoever is replaced or fenced for that is worse off. A commit goes through three such ways.
+# No node is lost, so a failover or a fence would only do harm. A commit crosses three such links.
 row: slow
-fault: the way to another host and back takes 200 ms, and frames are lost on it
+fault: a round trip between hosts takes 200 ms, and frames are lost
 settings: |
   pgmahout_failover_profile: balanced
 break:

@@ -1,7 +1,7 @@
 ---
-# Nobody is gone, and clients are served when their turn comes.
+# No node is lost; clients are only served more slowly.
 row: slow
-fault: every host has four times as much to compute as it has processors for
+fault: every host has four times more load than its CPUs can run
 settings: |
   pgmahout_failover_profile: balanced
 break:

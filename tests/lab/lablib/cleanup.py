@@ -1,4 +1,4 @@
-"""Take a lab down: whatever carries its name goes, whether or not a file tells of it."""
+"""Take a lab down: everything that carries its name is removed, whether or not a file records it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The verbs that hurt a running lab and heal it again."""
+"""The verbs that inject faults into a running lab, and end them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What became of the promises: the ledger's table of every node against the client's receipts."""
+"""Compares the ledger's table on every node with the client's receipts."""
 
 from __future__ import annotations
 

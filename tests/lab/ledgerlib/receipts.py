@@ -43,7 +43,7 @@ class Receipts:
         return max(self.gaps(), key=lambda gap: gap.seconds)
 
     def outages(self) -> list[Gap]:
-        """The gaps that are worth telling."""
+        """The gaps that are long enough to report."""
         return [gap for gap in self.gaps() if gap.seconds > WORTH_TELLING]
 
     def failed_again(self) -> list[int]:

@@ -27,7 +27,7 @@ class WireError(Exception):
 
 @dataclass(frozen=True)
 class Target:
-    """Whom to ask: a host and port, or the directory of a Unix socket."""
+    """The server's address: a host and port, or the directory of a Unix socket."""
 
     host: str
     port: int = 5432
@@ -40,7 +40,7 @@ class Target:
 
 @dataclass
 class Answer:
-    """What a statement brought; `error` is empty when it was done."""
+    """The result of a statement; `error` is empty if it succeeded."""
 
     rows: list[list[str | None]] = field(default_factory=list)
     tag: str = ""
@@ -187,7 +187,7 @@ def _connected(target: Target, seconds: float) -> socket.socket:
 
 
 def _encrypted(plain: socket.socket) -> socket.socket:
-    """The same connection, encrypted; who answers is not asked, for it is the lab."""
+    """Encrypts the connection. The server's certificate is not verified, because this is the lab."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
