@@ -108,7 +108,7 @@ def complaint(ended, code, *said):
 
 
 def led(command, gate):
-    """By every way that ssh knows, and through the jump host indeed."""
+    """Every kind of ssh route works, and really passes through the jump host."""
     alias = ((r"ansible_host: 127.0.0.1, ansible_port: \d+, (pgmahout_address: 192.0.2.(\d))", r"ansible_host: to-n\2, \1"),
              (r"    ansible_(user|ssh_private_key_file): .*\n", ""))
     proxy = f"-o 'ProxyCommand=ssh -F {gate.config} -W %h:%p gate'"
@@ -122,16 +122,16 @@ def led(command, gate):
 
 
 def stopped(command, gate):
-    """A jump host that is down, that does not let us in, or whose key is another one says so itself."""
+    """The error names the cause if a jump host is down, refuses the login or has another key."""
     def status(name, arguments):
         return run(command, "status", "-i", gate.inventory(name, arguments))
     yield "status, dead jump host", complaint(status("dead", "-J dead"), NO_ANSWER,
-                                              "by way of the jump host dead: ", "Connection refused")
+                                              "through the jump host dead: ", "Connection refused")
     yield "status, refused by the jump host", complaint(status("stranger", "-J stranger"), NO_ANSWER,
-                                                        "Permission denied", "see what it says to: ssh -F")
+                                                        "Permission denied", "test it with: ssh -F")
     yield "status, wrong ProxyCommand", complaint(status("false", "-o ProxyCommand=false"), NO_ANSWER,
-                                                  "by way of ssh's ProxyCommand: it ended without a word")
-    yield "status, wrong option", complaint(status("option", "-o Fly=yes"), 3, "ssh refuses what it is told", "fly")
+                                                  "through ssh's ProxyCommand: it exited without a message")
+    yield "status, wrong option", complaint(status("option", "-o Fly=yes"), 3, "ssh rejects the options", "fly")
     gate.trust(gate.nodes.folder / "user.pub")
     wrong = complaint(status("changed", "-J gate"), NO_ANSWER, "Host key verification failed")
     gate.trust(gate.nodes.folder / "host.pub")
@@ -139,7 +139,7 @@ def stopped(command, gate):
 
 
 def pinned(command, gate):
-    """The nodes' own keys are held to those that are pinned, whoever carries the connection."""
+    """The nodes' host keys are checked against the pinned ones on every route."""
     file = gate.nodes.folder / "known_hosts"
     right = file.read_text("utf-8")
     other = (gate.nodes.folder / "user.pub").read_text("utf-8").split()[1]
@@ -160,8 +160,8 @@ def pinned(command, gate):
 
 
 def ended(command, gate):
-    """Who carries a connection ends with the command: at its deadline, by Ctrl-C, and when it is killed."""
-    with socket.create_server(("127.0.0.1", 0)) as silent:  # it takes connections, and nobody speaks there
+    """A proxy process exits with the command: at its deadline, by Ctrl-C, and when it is killed."""
+    with socket.create_server(("127.0.0.1", 0)) as silent:  # accepts connections and never answers
         text = gate.config.read_text("utf-8")
         gate.config.write_text(f"{text}Host silent\n  HostName 127.0.0.1\n  Port {silent.getsockname()[1]}\n",
                                encoding="utf-8")
@@ -183,7 +183,7 @@ def ended(command, gate):
 
 
 def played(command, folder, inventory):
-    """What was tried, with what is wrong with it."""
+    """Yields the name and the problem of each test."""
     with gate_before(folder, inventory) as gate:
         for part in (led, stopped, pinned, ended):
             yield from part(command, gate)

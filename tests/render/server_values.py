@@ -18,7 +18,7 @@ ODD = ["", " ", "on", "OFF", "of", "o", "tru", "Y", "no", "2", "0x10", "0640", "
 def refused(world, values):
     """The parameters whose values the inventory is refused for."""
     done = subprocess.run(world.inventory(**{KEY: values}), capture_output=True, text=True, timeout=60)
-    return set(re.findall(rf'{KEY}: (\w+): (?:"|what stands there)', done.stderr))
+    return set(re.findall(rf'{KEY}: (\w+): (?:"|the given value)', done.stderr))
 
 
 def limits(kind, least, most, words):

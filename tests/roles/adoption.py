@@ -34,7 +34,7 @@ FIT = {"streams": True, "delayed": False, "synchronous": False, "can_be_copied":
 ADOPTIONS = (
     *(Row("adoption/judge_standby", wanted, GIVEN, says(**FIT | found), hosts=("p1",)) for wanted, found in (
         ("+", {}), ("not touched. The standby on p1 does not stream", {"streams": False}),
-        ("not touched. The standby on p1 stays behind", {"delayed": True}),
+        ("not touched. The standby on p1 is a delayed standby", {"delayed": True}),
         ("not touched. Commits on p1 would wait", {"synchronous": True}),
         ("not touched. Before its standby", {"can_be_copied": False}))),
     Row("adoption/take_over", "It loses jit, set there and not in", dict(GIVEN, adoption_manifest=[NEW_FILE]),

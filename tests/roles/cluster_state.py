@@ -1,4 +1,4 @@
-"""By what the nodes say role cluster_state goes on, or refuses because a run could make a cluster of the wrong data."""
+"""Role cluster_state goes on, or refuses because a run could build a cluster from the wrong data."""
 from stage import Row
 
 GIVEN = {
@@ -13,7 +13,7 @@ GIVEN = {
 
 def node(state: str = "cluster", standby: bool = True, server: dict | None = None, members: dict | None = None,
          **data: object) -> dict:
-    """What the probe says of one."""
+    """The probe's result for one node."""
     return {"data": dict({"standby": standby, "system_identifier": "71", "timeline": 2}, state=state, **data),
             "server": server or {}, "packages": {}, "files": {},
             "members": {name: {"id": number} for name, number in (members or {}).items()}}
@@ -47,7 +47,7 @@ STATES = (
     sees("+", PRIMARY, STANDBY),
     sees("+", LAST, STOPPED),
     sees("no PostgreSQL cluster on p2: move", PRIMARY, node("foreign")),
-    sees("not to our question, on p2: starting up", PRIMARY, node(server={"error": "starting up"})),
+    sees("the status query failed on p2: starting up", PRIMARY, node(server={"error": "starting up"})),
     sees("data of different clusters (system identifiers 71, 72)", PRIMARY, node(system_identifier="72")),
     # With two primaries alone it is not certain either who was the last one.
     sees("p1 and p2 are primaries at the same time", PRIMARY, PRIMARY, LAST),

@@ -51,8 +51,8 @@ def takes(wanted: str, *paths: str) -> Row:
 
 TABLESPACES = (
     takes("+", "/nonexistent/fast"),
-    takes("on p1 /etc/ssl is no directory below another one that PostgreSQL may have", "/nonexistent/fast", "/etc/ssl"),
-    takes("on p1 /mnt is no directory", "/mnt"),
+    takes("on p1 /etc/ssl cannot be given to PostgreSQL: it is a top-level path, or", "/nonexistent/fast", "/etc/ssl"),
+    takes("on p1 /mnt cannot be given to PostgreSQL", "/mnt"),
 )
 
 

@@ -73,9 +73,9 @@ def nothing_twice(here: Path) -> str:
 
 
 def refused_content(here: Path) -> str:
-    """A file that its command does not like is not put in place."""
+    """A file that fails validation is not installed."""
     said = place(here / "his/script", "if", validate="sh -n %s")
-    return "" if "does not take it" in said["msg"] and not os.listdir(here / "his") else str(said)
+    return "" if "rejects it" in said["msg"] and not os.listdir(here / "his") else str(said)
 
 
 # Modules that believe a path twice, and the directories that PostgreSQL's user may write.

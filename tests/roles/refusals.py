@@ -182,8 +182,8 @@ OTHERS = (
     guards("+", "ANY 1 (p2)"),
     guards('After 1 s synchronous_standby_names on the primary p1 is "ANY 1 (p3)"', "ANY 1 (p3)"),
     pools("+", "0,p1,5432,up"),
-    pools("does not call every backend up", "0,p1,5432,down"),
-    pools("does not call every backend up", "0,p1,5432,up", "1,p2,5432,up"),
+    pools("does not report every backend as up", "0,p1,5432,down"),
+    pools("does not report every backend as up", "0,p1,5432,up", "1,p2,5432,up"),
     asks("a slot is missing", "verify", {"verify_command": CALLS, "verify_facts": {}},
          {"pgmahout": "cat >/dev/null; echo a slot is missing; exit 1"}),
     asks("+", "verify", {"verify_command": CALLS, "verify_facts": {}}, {"pgmahout": "cat >/dev/null"}),
@@ -193,7 +193,7 @@ OTHERS = (
 # Words that are missing, or that another playbook knows.
 WORDS = (
     Row("playbooks/rejoin.yml", "say which with -e node=NAME", hosts=ONE),
-    Row("playbooks/switchover.yml", "Say who is to be primary with -e to=NAME", {"node": "p2"}, hosts=TWO),
+    Row("playbooks/switchover.yml", "Name the new primary with -e to=NAME", {"node": "p2"}, hosts=TWO),
     Row("playbooks/rolling_restart.yml", "with -e nodes=NAME,NAME or -e nodes=all", {"node": "p2"}, hosts=TWO),
     Row("playbooks/retire_node.yml", "Say which node with -e node=NAME", hosts=TWO),
     Row("playbooks/remove_node.yml", "Say which node with -e node=NAME", hosts=TWO),

@@ -38,7 +38,7 @@ UPDATES = (
     node("+", "install", "f", ("pgpool",)),
     node("+", "restart", "t", ("postgresql",), ()),
     node("+Would install postgresql-15=15.2, and restart postgresql.", "", "f", ("postgresql",), words=("--check",)),
-    node("restart refused. Not so: every node answers (p2 did not; start it). see above", "", "f", ("postgresql",),
-         commands=f"echo '{REFUSED}'; exit 4"),
-    Row("playbooks/rolling_update.yml", "say neither node nor nodes", {"node": "p2"}, hosts=ONE),
+    node("restart refused. Failed check: every node answers (p2 did not; start it). see above", "", "f",
+         ("postgresql",), commands=f"echo '{REFUSED}'; exit 4"),
+    Row("playbooks/rolling_update.yml", "do not pass node or nodes", {"node": "p2"}, hosts=ONE),
 )

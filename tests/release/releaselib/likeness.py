@@ -1,13 +1,17 @@
-"""Whether what is said today still says what was said by the release. More may be said, and in other words."""
+"""Whether today's output still contains all of the release's. It may contain more, and use other words."""
+import json
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
-# For people to read, counted or measured.
+# Prose and measurements: only their type is compared.
 WORDS = ("summary", "what", "next", "evidence", "steps", "nothing_to_do", "took_ms", "detail", "why")
+# Today's exact wording of other texts for people, by the release's wording.
+REWORDED = json.loads((Path(__file__).resolve().parents[1] / "reworded.json").read_text(encoding="utf-8"))
 
 
 def _lacking(before: list[Any], now: Any) -> Iterator[str]:
-    """Items that nothing in the list of today is like."""
+    """The items that have no match in today's list."""
     if not isinstance(now, list):
         yield f" is no list but {now!r:.80}"
         return
@@ -22,11 +26,11 @@ def _lacking(before: list[Any], now: Any) -> Iterator[str]:
 
 
 def differences(before: Any, now: Any, place: str = "") -> Iterator[str]:
-    """Each thing that is no longer told, with where it was."""
+    """Each value that is missing or different, with its path."""
     if isinstance(before, list):
         yield from (f"{place}{what}" for what in _lacking(before, now))
     elif not isinstance(before, dict):
-        if before != now:
+        if now not in (before, REWORDED.get(before, before)):
             yield f"{place} was {before!r:.80} and is {now!r:.80}"
     elif not isinstance(now, dict):
         yield f"{place} was an object and is {now!r:.80}"

@@ -1,6 +1,6 @@
-"""What the programs of a node let others say: Pgpool-II and systemd by arguments, other nodes by requests.
+"""The interface of a node's programs: arguments from Pgpool-II and systemd, requests from other nodes.
 
-They are run as a node that there is not, so that each reads what it is given and then ends.
+They run under the name of an unknown node, so each parses its input and then exits.
 """
 import json
 import re
@@ -60,7 +60,8 @@ def _taken(node: Path, description: Path, operation: str, words: list[str]) -> I
 
 def protocol(checkout: Path, build: Path) -> Facts:
     """Each operation of the agent with its fields, found by trying every word of their table."""
-    text = (checkout / "tools/core/agent/operation.cpp").read_text(encoding="utf-8")
+    table, = checkout.glob("tools/*/agent/operation.cpp")  # in core/ or node/, depending on the release
+    text = table.read_text(encoding="utf-8")
     words = sorted(set(re.findall(r'"([a-z][a-z_-]+)"', text)))
     node = build / "tools/node"
     with tempfile.TemporaryDirectory() as folder:
