@@ -26,8 +26,7 @@ std::optional<int> Address::answers_beside(int host) const {
   return other == holders_.end() ? std::nullopt : std::optional(*other);
 }
 
-// As neighbours grow old on Linux: base_reachable_time, delay_first_probe_time and three questions
-// to the old one (arp(7)).
+// Linux's neighbour expiry: base_reachable_time, delay_first_probe_time and three probes (arp(7)).
 std::optional<int> Address::reach() {
   constexpr Time kOld{40'000'000};
   if (is_at(sent_to_) && world_.is_up(sent_to_)) {

@@ -9,8 +9,8 @@ namespace pgmahout::simulate {
 
 class World;
 
-/// The virtual IP: which hosts have it, and to which one the clients' machines send, which is
-/// whoever announced it last, or, when that one has been silent for long, whoever answers for it.
+/// The virtual IP: which hosts have it, and where clients send. They send to the host that
+/// announced it last or, after its long silence, to a host that answers ARP.
 class Address {
  public:
   explicit Address(World& world) : world_(world) {}
@@ -22,9 +22,9 @@ class Address {
   void take(int host);
   void drop(int host);
   void announce(int host);
-  /// Another host that answers for it when this one asks the network.
+  /// Another host that answers this host's ARP request for the address.
   [[nodiscard]] std::optional<int> answers_beside(int host) const;
-  /// The host that a client reaches by it who tries to, or nothing.
+  /// The host that a client reaches at the address, if any.
   [[nodiscard]] std::optional<int> reach();
   /// Exactly one host has it, which leads.
   [[nodiscard]] bool is_at_home() const;

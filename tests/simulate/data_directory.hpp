@@ -5,8 +5,8 @@
 
 namespace pgmahout::simulate {
 
-/// What is looked at beside what the ports simulate: a directory that holds a cluster's files. That
-/// is all that anybody asks of it, so one does for all servers of all days.
+/// A real directory that looks like a cluster's, for code that bypasses the ports. One directory
+/// serves all servers of all days.
 class DataDirectory {
  public:
   DataDirectory();

@@ -13,14 +13,14 @@ namespace {
 constexpr Time kWhole{8'000'000};
 constexpr Time kFaults{40'000'000};
 constexpr Time kToHeal{60'000'000};
-// Of a day that is well for so long nothing more is to come: the guard's slowest look is every 5 s,
-// and what waits longer than that waits because something is not well.
+// A day ends after being healthy this long: the guard's slowest poll is every 5 s, and longer waits
+// happen only while something is wrong.
 constexpr Time kWellFor{12'000'000};
 constexpr Time kSecond{1'000'000};
 constexpr Time kBetweenRows{100'000};
 constexpr Time kBetweenVisits{500'000};
 constexpr Time kWithoutRows{5'000'000};
-// Faults are drawn by a generator of their own, so that a day without one of them is the same day.
+// Faults have their own generator, so that removing one changes nothing else in the day.
 constexpr std::uint64_t kOfFaults = 0x6661756C74;
 
 int hosts_of(std::uint64_t number) { return number % 8 == 7 ? 5 : 3; }
@@ -67,7 +67,7 @@ void write(World& world) {
   world.scheduler.after(kBetweenRows, [&world] { write(world); });
 }
 
-// And some as clients do: to whoever answers for the virtual IP, and where Pgpool-II sends them.
+// Other clients use the virtual IP, and write where its Pgpool-II sends them.
 void write_through_address(World& world) {
   world.scheduler.after(kBetweenVisits, [&world] { write_through_address(world); });
   const auto host = world.virtual_ip.reach();
@@ -90,8 +90,7 @@ bool writes_come_in(const World& world) {
          world.now() - world.ledger.last_through_address() <= kWithoutRows;
 }
 
-// One server takes writes, all others stream from it, nobody is at a failover, and the clients get
-// there by the virtual IP.
+// One server accepts writes, all others stream from it, no failover runs, and the virtual IP works.
 bool is_whole(const World& world) {
   if (!world.virtual_ip.is_at_home() || !writes_come_in(world)) return false;
   const auto primary = std::ranges::find(world.servers, Phase::primary,

@@ -9,7 +9,7 @@
 
 namespace pgmahout::simulate {
 
-/// What came of a day.
+/// The result of a simulated day.
 struct Day {
   std::uint64_t number = 0;
   std::vector<std::string> broken;  ///< promises
@@ -22,7 +22,7 @@ struct Day {
 /// The faults of the day of that number.
 [[nodiscard]] Schedule schedule_of(std::uint64_t number);
 
-/// Lives the day of that number with these faults.
+/// Simulates the day of that number with these faults.
 [[nodiscard]] Day live(std::uint64_t number, const Schedule& schedule, const Telling& telling);
 
 }  // namespace pgmahout::simulate

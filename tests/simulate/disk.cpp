@@ -9,7 +9,7 @@
 
 #include "data_directory.hpp"
 
-// The linker lets everybody who syncs come here instead (--wrap).
+// The linker redirects all sync calls here (--wrap).
 extern "C" {
 int __wrap_fsync(int file) {  // NOLINT(bugprone-reserved-identifier)
   pgmahout::simulate::Disk::synced(file);

@@ -11,8 +11,8 @@
 
 namespace pgmahout::simulate {
 
-/// /var/lib/pgmahout of one host: files that the product's own store writes, and what of them is on
-/// the disk, which is what its calls of fsync(2) have put there. Whoever loses power has only that.
+/// /var/lib/pgmahout of one host: the files that the product's own store writes. Only data synced
+/// by fsync(2) survive a power loss.
 class Disk {
  public:
   explicit Disk(int host);
@@ -21,18 +21,18 @@ class Disk {
   Disk& operator=(const Disk&) = delete;
 
   [[nodiscard]] ports::Store& store() { return store_; }
-  /// As everybody sees it, on the disk or not.
+  /// The state that processes see, synced or not.
   [[nodiscard]] std::optional<std::string> read(const std::string& name) const;
   /// The store has changed that record.
   void changed(const std::string& name);
   /// The disk has done what it was asked to.
   void settle();
-  /// The store has told its user that the record is as it is now for ever.
+  /// The store has reported the record as durable.
   void promise(const std::string& name) { promised_[name] = read(name); }
-  /// What was not on the disk is gone. Returns the records of which it was said that they were.
+  /// Discards unsynced data. Returns the lost records that had been reported as durable.
   [[nodiscard]] std::vector<std::string> lose_power();
 
-  /// Somebody syncs a file or a directory.
+  /// A process syncs a file or a directory.
   static void synced(int file);
 
  private:

@@ -62,7 +62,7 @@ void power_on(World& world, int host, const Fault& /*fault*/) {
   if (!host_of(world, host).powered) world.boot(host);
 }
 
-// As somebody does who types the command, or a Pgpool-II that leads the other half of a network.
+// Like a user who types the command, or a Pgpool-II that leads the other half of a split network.
 void run_failover(World& world, int host, int lost, int proposed) {
   world.run(host, "failover", [lost, proposed = proposed % world.size()](Ports& ports) {
     const auto context = ports.context(ports::Duration{60000});
@@ -212,8 +212,8 @@ constexpr std::array kKinds{
                 if (host_of(world, host).powered && !server.runs()) server.start();
               },
               nothing},
-    // Where commits wait for nobody that is a second writer, which is the hand's doing; and of two
-    // on one timeline nobody can tell which is right.
+    // Without synchronous commits this would be a second writer, by the user's fault. And of two
+    // primaries on one timeline neither can be preferred.
     FaultKind{"a standby is promoted by hand", kLongest,
               [](World& world, int host, const Fault& fault) {
                 const bool waits = world.cluster.replication.synchronous != model::Synchronous::off;
@@ -283,7 +283,7 @@ constexpr std::array kKinds{
                 if (host_of(world, other).powered) world.virtual_ip.take(other);
               },
               nothing},
-    // Its guard tells of the address once more 7 and 15 seconds after it came.
+    // The guard announces the address again 7 and 15 seconds after it came up.
     FaultKind{"what is told of the virtual IP is lost", Time{6'000'000},
               [](World& world, int, const Fault&) { world.virtual_ip.announcements_lost = true; },
               [](World& world, int, const Fault&) { world.virtual_ip.announcements_lost = false; }},

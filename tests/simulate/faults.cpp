@@ -72,8 +72,7 @@ Fault draw_lag(Random& random, int hosts, Time from) {
   return lag;
 }
 
-// What a failover is to compare rightly: a standby falls behind, anything else happens, and the
-// primary is gone.
+// Tests the election: a standby falls behind, another fault happens, and the primary is lost.
 Schedule draw_close_race(Random& random, int hosts, Time from) {
   const Fault lag = draw_lag(random, hosts, from);
   Fault any = draw(random, hosts, from + random.between(Time{0}, kClose));
@@ -82,7 +81,7 @@ Schedule draw_close_race(Random& random, int hosts, Time from) {
           drawn_from(random, kLosses, kPrimary, any.when + random.between(Time{0}, kClose))};
 }
 
-// What the standbys had received they know no more when they are compared.
+// The standbys have forgotten their receive positions when they are compared.
 Schedule draw_crashes(Random& random, int hosts, Time from) {
   Schedule schedule{draw_lag(random, hosts, from)};
   const Time when = from + random.between(Time{500'000}, kClose);
@@ -93,8 +92,8 @@ Schedule draw_crashes(Random& random, int hosts, Time from) {
   return schedule;
 }
 
-// A standby that is alone with the primary gets what nobody else will have, is away when another
-// one is promoted, and back when that one is gone.
+// A standby alone with the primary receives WAL that no other node gets. It is away while another
+// is promoted, and returns when that primary is lost.
 Schedule draw_straggler(Random& random, int hosts, Time from) {
   constexpr Time kToBeReplaced{9'000'000};
   Fault cut = drawn(random, "the network falls in two", kPrimary, from);
@@ -105,7 +104,7 @@ Schedule draw_straggler(Random& random, int hosts, Time from) {
           drawn_from(random, kLosses, kWhoeverIsPrimary, healed + random.between(Time{0}, kClose))};
 }
 
-// Somebody types the command while Pgpool-II runs it, or two do.
+// A user runs the failover command while Pgpool-II runs it, or two users do.
 Schedule draw_two_failovers(Random& random, int hosts, Time from) {
   const Fault loss = drawn_from(random, kLosses, kPrimary, from);
   Fault two = drawn(random, "two run failover at once", kPrimary,

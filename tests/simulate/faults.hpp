@@ -7,12 +7,12 @@
 
 namespace pgmahout::simulate {
 
-/// One thing that breaks, as data: a schedule can be told, and lived again without some of it.
+/// One fault, as data: a schedule can be printed, and run again with fewer faults.
 struct Fault {
   Time when{0};
   Time lasts{0};
   int kind = 0;
-  int host = -1;  ///< -1: whoever is primary then
+  int host = -1;  ///< -1: the primary at that time
   int other = 1;  ///< how many hosts further on the second one is, where a fault has two
   Time delay{0};  ///< of what comes a moment later
 
@@ -24,7 +24,7 @@ using Schedule = std::vector<Fault>;
 /// The faults of a day, some of them in the middle of what the last one set off.
 [[nodiscard]] Schedule draw_faults(Random& random, int hosts, Time from, Time until);
 
-/// Lets them happen to a world; each is over some time after it.
+/// Schedules the faults in a world; each ends some time later.
 void play(World& world, const Schedule& schedule);
 
 /// Ends what is still broken: power, time, network and disks are back.

@@ -13,7 +13,7 @@ namespace pgmahout::simulate {
 /// Since the world began.
 using Time = std::chrono::microseconds;
 
-/// Thrown out of whatever a killed process waits for; nothing of ours catches it.
+/// Thrown from any wait of a killed process; the product never catches it.
 struct Killed {};
 
 /// What dies and freezes together: the fibers of one program on one host.
@@ -29,8 +29,8 @@ struct Process {
 
 using ProcessPtr = std::shared_ptr<Process>;
 
-/// Runs fibers and events one at a time, in the order of simulated time, and of their making where
-/// that is the same: a run depends on nothing but its seed.
+/// Runs fibers and events one at a time, ordered by simulated time and then by creation, so a run
+/// depends only on its seed.
 class Scheduler {
  public:
   /// Whether a host stands still now, and is to be asked again when it goes on.
@@ -50,7 +50,7 @@ class Scheduler {
   /// Every fiber of it unwinds the next time that it would go on, which is now.
   void kill(const ProcessPtr& process);
 
-  /// Of the fiber that runs: lets the others go on until then. Throws Killed.
+  /// Suspends the running fiber until then. Throws Killed.
   void sleep(Time duration);
   /// Runs the pieces as fibers of the same process; returns when all have ended. Throws Killed.
   void together(const std::vector<std::function<void()>>& pieces);
@@ -61,7 +61,7 @@ class Scheduler {
 
  private:
   struct Fiber;
-  /// What happens: a fiber goes on, if nobody has woken it since, or something is done.
+  /// Resumes a fiber, unless it has been woken since, or runs an action.
   struct Event {
     std::shared_ptr<Fiber> fiber;
     std::uint64_t turn = 0;

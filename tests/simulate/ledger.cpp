@@ -13,17 +13,16 @@ namespace pgmahout::simulate {
 
 namespace {
 
-// A Pgpool-II that was killed with the address on its host says nothing by PCP when it has been
-// started again, as long as it looks for the primary (search_primary_node_timeout, 10 s); then its
-// guard looks every second, and waits two before it takes the address away.
+// A Pgpool-II that was killed while its host had the address does not answer PCP after its restart
+// until it has searched for the primary (search_primary_node_timeout, 10 s). Its guard then polls
+// every second, and waits two before it removes the address.
 constexpr Time kTwoHolders{15'000'000};
 
-// Between a gate's last look for a fence and the start it takes an old fence away.
+// The gate removes an old fence between its last check for a fence and the start.
 constexpr Time kFromLookToStart{30'000};
 
-// A machine that stood still cannot have fenced its server, and needs a moment when it goes on,
-// longer where it waits for another host that is dark; what keeps its writes from being
-// acknowledged is synchronous replication.
+// A paused machine cannot have fenced its server. It needs a moment after it resumes, longer if it
+// waits for an unreachable host. Synchronous replication keeps its writes from being acknowledged.
 bool had_time_to_fence(const World& world, int host) {
   constexpr Time kAfterAPause{6'000'000};
   const auto& machine = world.hosts.at(static_cast<std::size_t>(host));
@@ -78,8 +77,8 @@ void Ledger::promoted_by_hand(int node) {
   astray_.insert(branch);
 }
 
-// Where no commit is confirmed without standbys, one that was replaced while it was cut off may run
-// on for a moment: it acknowledges nothing, and every row that it did counts.
+// If every commit needs standbys, a primary that was replaced while cut off may run on for a
+// moment: it acknowledges nothing more, and every row that it did acknowledge counts.
 void Ledger::promoted(int node) {
   ++promotions_;
   const auto before = newest_;
@@ -119,12 +118,12 @@ void Ledger::certified(int node, const std::string& loss) {
                     node, lost));
 }
 
-// One that passed its gate before may be a moment late; what keeps its writes from being
-// acknowledged is synchronous replication, and its guard stops it.
+// A server that had passed its gate may come up a moment late. Synchronous replication keeps its
+// writes from being acknowledged, and its guard stops it.
 void Ledger::came_up_as_primary(int node) {
   check_fence(node);
   const auto& server = *world_.servers.at(static_cast<std::size_t>(node));
-  // One that was begun by hand is wrong as soon as a client is told of what lacks something.
+  // A branch begun by hand is wrong once a row is acknowledged on it while it lacks earlier rows.
   if (astray_.contains(server.branch)) return;
   // A timeline whose primary was gone before anybody confirmed a commit of it never was the newest.
   if (!is_asynchronous() && newest_ && !writers_.contains(newest_) && !is_led(newest_))
@@ -140,7 +139,7 @@ bool Ledger::is_led(const BranchPtr& branch) const {
   });
 }
 
-// One that had passed its gate when the fence was written is stopped by who wrote it.
+// A server that had passed its gate when the fence was written is stopped by the fence's writer.
 void Ledger::check_fence(int node) {
   const auto& machine = world_.hosts.at(static_cast<std::size_t>(node));
   const auto record = machine.disk->read(model::kFenceRecord);
@@ -156,7 +155,7 @@ void Ledger::lost(int node, const std::string& record) {
   break_promise(fmt::format("{} has lost {} with its power, which was written", node, record));
 }
 
-// Of one that has crashed meanwhile, or that the next failover has taken, nothing can be said.
+// Nothing is promised of a node that has crashed meanwhile, or that the next failover has taken.
 void Ledger::attached(int node, int primary) {
   const auto& server = *world_.servers.at(static_cast<std::size_t>(node));
   if (server.phase == Phase::recovery && primary >= 0 && server.live().follows == primary &&
@@ -171,7 +170,7 @@ void Ledger::look_at_address() {
     for (int other = one + 1; other < world_.size(); ++other) look_at_two_holders(one, other);
 }
 
-// Where they do not hear each other, nobody can know.
+// Hosts that cannot reach each other cannot know that both have the address.
 void Ledger::look_at_two_holders(int one, int other) {
   const auto& address = world_.virtual_ip;
   const bool both = address.is_at(one) && address.is_at(other);
@@ -186,8 +185,8 @@ void Ledger::look_at_two_holders(int one, int other) {
   since = world_.now();
 }
 
-// Of two promotions that took one number nobody can tell which is right: who was stopped for it
-// waits for a person, as its refusal says.
+// Of two promotions to one timeline number neither can be preferred. A server stopped for that
+// reason waits for an administrator, as its refusal says.
 void Ledger::audit_standbys() {
   const auto primary = std::ranges::find(world_.servers, Phase::primary,
                                          [](const auto& server) { return server->phase; });

@@ -21,22 +21,21 @@ class Ledger {
   int attempt() { return rows_++; }
   /// The same by a client that went through the virtual IP and the Pgpool-II that is there.
   int attempt_through_address();
-  /// A server tells the client that the row is there for ever.
+  /// A server acknowledges the row to the client.
   void acknowledge(int node, int row);
   /// A server left recovery on that new branch.
   void promoted(int node);
-  /// One left recovery that somebody promoted by hand: its branch counts for nothing before a
-  /// client is told of a row on it.
+  /// A server was promoted by hand. Its branch counts only once a row is acknowledged on it.
   void promoted_by_hand(int node);
   /// A server came up as primary without a promotion.
   void came_up_as_primary(int node);
-  /// A failover to that node says what may be lost by it: none, unknown or certain.
+  /// A failover to that node reports its possible loss: none, unknown or certain.
   void certified(int node, const std::string& loss);
-  /// Somebody tells a Pgpool-II that believes in that primary that the node is well again.
+  /// The node is attached to a Pgpool-II whose view has the given primary.
   void attached(int node, int primary);
-  /// A record that was said to be on the disk is not there after a loss of power.
+  /// A record that was reported as durable is missing after a power loss.
   void lost(int node, const std::string& record);
-  /// Once in a while: who has the virtual IP now.
+  /// Called periodically with the current holders of the virtual IP.
   void look_at_address();
   /// At the end, when all faults are over.
   void audit();

@@ -23,7 +23,7 @@ Pgpool::Pgpool(World& world, int host) : world_(world), host_(host) {}
 
 Pgpool& Pgpool::at(int host) const { return *world_.pgpools.at(static_cast<std::size_t>(host)); }
 
-// Whom its status file calls down is down, however long ago that was, unless all are
+// A node that the status file marks down stays down, however old the file, unless all are down
 // (read_status_file in pgpool_main.c).
 void Pgpool::start() {
   ++incarnation_;
@@ -52,8 +52,8 @@ void Pgpool::start() {
   });
 }
 
-// What takes PCP connections and checks healths begins only when the primary is known, or is not
-// found for so long (PgpoolMain in pgpool_main.c).
+// PCP and health checks start only when the primary is found or the search has timed out
+// (PgpoolMain in pgpool_main.c).
 void Pgpool::begin() {
   while (leader_ < 0) world_.scheduler.sleep(Time{50'000});
   if (primary_ < 0) find_primary();
@@ -179,8 +179,8 @@ void Pgpool::run_command(const std::string& name, int node, int main, int old_pr
   while (command->alive() && !*goes_on) world_.scheduler.sleep(Time{10'000});
 }
 
-// While its follow child is at work it believes what it did before; else nobody else may hold the
-// lock, whoever that is (find_primary_node_repeatedly, find_primary_node in pgpool_main.c).
+// While its follow child runs, Pgpool-II keeps its old view. Otherwise it needs the lock to be free
+// (find_primary_node_repeatedly, find_primary_node in pgpool_main.c).
 void Pgpool::find_primary() {
   if (following_) return;
   const Time until = world_.now() + world_.timers.search_primary_node_timeout;

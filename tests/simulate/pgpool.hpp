@@ -14,8 +14,8 @@ namespace pgmahout::simulate {
 
 class World;
 
-/// The Pgpool-II of one host: what its watchdog thinks of the others, what it believes of the
-/// servers, its votes, and, when it leads, the failovers that it runs one after the other.
+/// The Pgpool-II of one host: its view of the other watchdogs and of the servers, its votes, and,
+/// as leader, the failovers that it runs one after the other.
 class Pgpool {
  public:
   Pgpool(World& world, int host);
@@ -23,7 +23,7 @@ class Pgpool {
   void start();
   void crash();
   [[nodiscard]] bool runs() const { return process_ && process_->alive(); }
-  /// A word of an external life check.
+  /// A report of an external life check.
   void told(int node, bool alive);
   /// What a PCP program prints, or nothing: it does not answer.
   std::optional<std::string> pcp(const std::vector<std::string>& argv);
@@ -39,7 +39,7 @@ class Pgpool {
   [[nodiscard]] int primary() const { return primary_; }  ///< as it believes; -1: none
   [[nodiscard]] bool leads() const { return runs() && leader_ == host_; }
   [[nodiscard]] bool has_quorum() const;
-  /// The server that a client gets to who wants to write; nothing: it waits.
+  /// The server that a writing client reaches; empty if the client has to wait.
   [[nodiscard]] std::optional<int> routes_to() const;
 
  private:

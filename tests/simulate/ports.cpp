@@ -198,7 +198,7 @@ model::Result<void> Ports::LocalPgpool::end() {
 std::optional<ports::PgpoolStatusFile> Ports::LocalPgpool::noted_nodes() {
   return owner_.own_pgpool().noted_nodes();
 }
-// Nobody talks PCP here and then says nothing.
+// The model has no PCP client that connects and then falls silent.
 int Ports::LocalPgpool::end_conversations() { return 0; }
 int Ports::LocalPgpool::wake_idle_half() { return 0; }
 void Ports::LocalPgpool::check_health(int node) { owner_.own_pgpool().check_at_once(node); }
@@ -214,9 +214,8 @@ model::Result<std::optional<std::string>> Ports::Store::read(const std::string& 
   return owner_.own_host().disk->read(name);
 }
 
-// The product's own store does it at once, and all see it. That it is on the disk comes later: who
-// is killed meanwhile has left what a loss of power takes away, unless somebody syncs it before the
-// system does.
+// The product's own store makes the change at once, visible to all. The sync comes later: if the
+// process is killed in between, a power loss undoes the change unless it has been synced by then.
 template <typename Change>
 auto Ports::Store::change(const std::string& name, bool needs_space, const Change& change)
     -> decltype(change(std::declval<ports::Store&>())) {

@@ -10,11 +10,11 @@
 
 namespace pgmahout::simulate {
 
-/// What one gets who waits in vain.
+/// The error of a wait that times out.
 [[nodiscard]] std::unexpected<model::Error> no_answer(const std::string& what);
 
-/// The ways to the world of one process on one host: what the code under test takes for machines.
-/// Every call takes some time, in which anything may happen.
+/// The simulated ports of one process on one host. Every call takes time, in which anything may
+/// happen.
 struct Ports {
   Ports(World& world, int host, ProcessPtr process);
 
@@ -155,12 +155,12 @@ struct Ports {
 
   /// Lets time pass, as a piece of work does, up to the deadline.
   void spend(Time least, Time most);
-  /// Waits until that host hears us and is heard, or nobody is to wait any longer. The error of one
-  /// that is dark: no_answer with these words, or what the kernel says when nobody answers its ARP
-  /// requests, which may be sooner.
+  /// Waits until that host is reachable in both directions, or until the deadline. For an
+  /// unreachable host it returns no_answer with this text, or the kernel's error for unanswered ARP
+  /// requests, which may come sooner.
   model::Result<void> get_through(int node, const ports::Deadline& deadline,
                                   const std::string& words);
-  /// Waits until the deadline is over, as one does who gets no answer.
+  /// Waits until the deadline, like a caller that gets no answer.
   void wait_out(const ports::Deadline& deadline);
   [[nodiscard]] Postgres& own_server() { return *world.servers.at(static_cast<std::size_t>(host)); }
   [[nodiscard]] Pgpool& own_pgpool() { return *world.pgpools.at(static_cast<std::size_t>(host)); }

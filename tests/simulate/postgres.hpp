@@ -16,7 +16,7 @@ namespace pgmahout::simulate {
 
 class World;
 
-/// What a postmaster is at.
+/// The state of a postmaster.
 enum class Phase : std::uint8_t {
   stopped,
   starting,  ///< answers "the database system is starting up"
@@ -78,7 +78,7 @@ class Postgres {
   [[nodiscard]] model::Lsn replayed() const { return std::min(end, held.value_or(end)); }
   /// The network forgets its connections: the sessions end without an answer.
   void reset();
-  /// It leaves recovery a moment later. By hand: by somebody who asked nobody.
+  /// Leaves recovery a moment later. By hand: promoted by a user, outside any failover.
   void promote(bool by_hand = false);
   void checkpoint();
   /// A commit's record; the client hears of it when the standbys that are wanted have it. Nothing
@@ -89,7 +89,7 @@ class Postgres {
   /// No space for WAL: a primary ends as soon as it needs a new segment, a standby receives no
   /// more.
   void run_out_of_space(Time until_then);
-  /// Somebody tells this standby to follow another one, with no slot there.
+  /// A user points this standby at another standby, without a slot there.
   void follow_by_hand(int upstream);
   /// Once in a while: connections are made, timed out, and keepalives go both ways.
   void tick();
@@ -98,7 +98,7 @@ class Postgres {
   /// time of the backlog.
   [[nodiscard]] std::string newest_wal_file() const;
 
-  /// Whom its WAL receiver streams from, or -1.
+  /// The node that its WAL receiver streams from, or -1.
   [[nodiscard]] int source() const { return receiver_ ? receiver_->source : -1; }
   [[nodiscard]] std::optional<Time> heard() const;
   /// The standbys that stream from it, with the time of their last reply.

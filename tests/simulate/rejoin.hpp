@@ -8,8 +8,8 @@
 
 namespace pgmahout::simulate {
 
-/// Makes a node a standby again that is none: what decide::decide_repair and decide::decide_rejoin
-/// say, done to the simulated server. It stands for act/rejoin, whose work is on files.
+/// Makes a node a standby again by applying decide::decide_repair and decide::decide_rejoin to the
+/// simulated server. It replaces act/rejoin, which works on files.
 class Rejoiner {
  public:
   Rejoiner(Ports& ports, const act::Context& context) : ports_(ports), context_(context) {}

@@ -15,7 +15,7 @@ namespace {
 constexpr Time kQuickAnswer{300};
 constexpr Time kSlow{6000};
 
-// What stands in single quotes at the end of ALTER SYSTEM SET x = '...'.
+// The quoted value at the end of ALTER SYSTEM SET x = '...'.
 std::string literal_of(const std::string& text) {
   const auto open = text.find('\'');
   std::string value;
@@ -41,7 +41,7 @@ model::Result<Rows> Session::run(const ports::Query& query, const ports::Deadlin
   return rows;
 }
 
-// Whether question and answer get through; who waits for nothing waits as long as it may.
+// Whether request and answer get through; if not, the caller waits until its deadline.
 model::Result<void> Session::reach(const ports::Deadline& deadline) {
   while (true) {
     const bool there = owner_.world.is_up(node_) && owner_.world.both_ways(owner_.host, node_);
@@ -120,7 +120,7 @@ Rows Session::senders(const std::vector<std::string>& columns) const {
   return rows;
 }
 
-// What the world of this test does not have is accepted and forgotten.
+// Parameters that the model lacks are accepted and ignored.
 // ALTER SYSTEM writes the whole file anew.
 model::Result<Rows> Session::alter(const std::string& text) const {
   if (owner_.world.hosts.at(static_cast<std::size_t>(node_)).data_full)

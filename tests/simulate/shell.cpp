@@ -69,7 +69,7 @@ model::Result<ports::ShellResult> Ports::Shell::change_address(const ports::Comm
   return ports::ShellResult{};
 }
 
-// The agent is a process of its host: it goes on when the one that asked is gone.
+// The agent is a process of its host: it keeps running when the caller is gone.
 model::Result<ports::ShellResult> Ports::Shell::call_agent(int node, const ports::Command& command,
                                                            const ports::Deadline& deadline) {
   auto& world = owner_.world;
@@ -89,8 +89,8 @@ model::Result<ports::ShellResult> Ports::Shell::call_agent(int node, const ports
   return ports::ShellResult{};
 }
 
-// By who is to see that it streams, and not by a leader that only has Pgpool-II look again, or by a
-// guard that saw it a while ago.
+// Only an attach by follow_primary is checked, which must see the node stream first. A leader
+// attaches only to make Pgpool-II search again, and a guard's observation may be old.
 void Ports::Shell::note_attached(int node) const {
   if (owner_.process->name == "follow_primary")
     owner_.world.ledger.attached(node, owner_.own_pgpool().primary());

@@ -4,7 +4,7 @@ namespace pgmahout::simulate {
 
 namespace {
 
-// When, who and how often differ from attempt to attempt; what kind of promise it is does not.
+// Times, nodes and counts differ between attempts; the kind of promise does not.
 std::string without_numbers(const std::string& promise) {
   std::string text;
   for (const char letter : promise)

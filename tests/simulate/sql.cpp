@@ -5,8 +5,8 @@
 
 #include "session.hpp"
 
-// The statements that our code sends, and what PostgreSQL 15 does about them. One that is not known
-// here ends the run: a question that nobody answers would look like a silent server.
+// The statements that our code sends, and how PostgreSQL 15 answers them. An unknown statement ends
+// the run: left unanswered it would look like a silent server.
 
 namespace pgmahout::simulate {
 
@@ -183,12 +183,12 @@ constexpr std::array kStatements{
               }},
 };
 
-// A good hash of a long statement costs more than its answer, and their lengths differ.
+// A good hash of a long statement costs more than answering it, and the lengths differ.
 struct ByLength {
   std::size_t operator()(const std::string& text) const { return text.size(); }
 };
 
-// Looking through a long statement takes longer than what it is answered by.
+// Cached, because searching a long statement takes longer than answering it.
 const Statement& statement_of(const std::string& text) {
   static std::unordered_map<std::string, const Statement*, ByLength> known;
   auto& statement = known[text];

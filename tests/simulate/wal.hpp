@@ -9,8 +9,8 @@
 namespace pgmahout::simulate {
 
 /// One timeline's WAL as one server wrote it: two promotions that took the same number are two
-/// branches. Who has come to a position of a branch holds all rows up to it, and up to the forks of
-/// the branches before it.
+/// branches. A server at a position of a branch holds all rows up to it, and those of the parent
+/// branches up to their forks.
 class Branch {
  public:
   Branch() : number_{1} {}
@@ -18,15 +18,15 @@ class Branch {
       : parent_(std::move(parent)), number_(number), fork_(fork) {}
 
   [[nodiscard]] model::Timeline number() const { return number_; }
-  /// Somebody began it who asked nobody.
+  /// Whether a promotion by hand began it.
   [[nodiscard]] bool is_by_hand() const { return by_hand_; }
   void mark_by_hand() { by_hand_ = true; }
 
   /// A commit whose record ends there.
   void add(int row, model::Lsn end) { rows_[row] = end; }
-  /// Whether the row lies on the way to that position of this branch.
+  /// Whether the row is in the history of that position of this branch.
   [[nodiscard]] bool holds(int row, model::Lsn position) const;
-  /// Whether that position of another branch lies on the way to this one, so that whoever is there
+  /// Whether that position of another branch is in this branch's history, so that a server there
   /// can follow.
   [[nodiscard]] bool continues(const Branch& other, model::Lsn position) const;
   /// As PostgreSQL's history file tells it.

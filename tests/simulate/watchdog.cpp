@@ -65,7 +65,7 @@ void Pgpool::beat() {
         !world_.both_ways(host_, other))
       continue;
     heard_[other] = world_.now();
-    // A node that the guard gave up comes back by the guard's word, or by heartbeats that last.
+    // A node that the guard reported lost returns by the guard's report, or by steady heartbeats.
     if (world_.random.chance(20)) lost_.erase(other);
   }
   if (world_.now() < next_life_check_) return;
@@ -81,7 +81,7 @@ bool Pgpool::goes_before(int one, int other) const {
   return priority(one) > priority(other);
 }
 
-// It believes what the leader does, and a lock that another one left is gone (pgpool_main.c).
+// It takes over the leader's view, and drops a lock that another node left (pgpool_main.c).
 void Pgpool::join(int leader) {
   leader_ = leader;
   up_ = at(leader).up_;
@@ -155,8 +155,8 @@ void Pgpool::take_address_back() {
   world_.virtual_ip.announce(host_);
 }
 
-// What comes of the command changes nothing, and an address that is there already is an error, by
-// which nobody is told of it (wd_escalation.c, wd_IP_up in wd_if.c).
+// The command's result is ignored. An address that is already there is an error, so it is not
+// announced (wd_escalation.c, wd_IP_up in wd_if.c).
 void Pgpool::escalate() {
   run_address_command("escalation", act::drop_vip_elsewhere);
   if (world_.virtual_ip.is_at(host_)) return;

@@ -18,7 +18,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Day, number, broken, story, seen, acknowledge
 
 namespace {
 
-// No day takes that many seconds, however slow the machine: who does hangs.
+// A day that takes this many seconds hangs, however slow the machine.
 constexpr unsigned kLongestDay = 300;
 
 void send(int pipe, const std::string& text) {
@@ -114,7 +114,7 @@ class Worker {
 
 using Workers = std::vector<std::unique_ptr<Worker>>;
 
-// Waits until one of them has something to say.
+// Waits until a worker has output.
 void wait_for(const Workers& workers, std::vector<Worker*>& ready) {
   std::vector<pollfd> polled;
   std::vector<Worker*> asked;

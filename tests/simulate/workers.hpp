@@ -13,9 +13,8 @@ struct Days {
   std::uint64_t count = 1;
 };
 
-/// Lives the days in so many processes, each of which takes every so manyeth, and takes them in
-/// the order of their numbers until it is told to stop. A process that crashes has broken the day
-/// that it was in; another one goes on behind it.
+/// Simulates the days in that many processes, round robin, and passes on the results in order until
+/// told to stop. A crash of a process fails its current day, and a new process continues after it.
 void live_in_workers(const Days& days, int jobs, const std::function<Day(std::uint64_t)>& live,
                      const std::function<bool(const Day&)>& take);
 

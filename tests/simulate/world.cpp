@@ -216,7 +216,7 @@ void World::resume(int host) {
   machine.resumed = now();
 }
 
-// systemd does it, and goes on when whoever asked for it is killed.
+// systemd starts the server, and continues when the caller is killed.
 model::Result<void> World::start_service(int host, const ports::Deadline& deadline) {
   auto& server = *servers.at(static_cast<std::size_t>(host));
   if (server.runs()) return {};

@@ -25,7 +25,7 @@ namespace pgmahout::simulate {
 class Pgpool;
 struct Ports;
 
-/// What hangs on the wall of a machine, and was set once at most.
+/// A machine's wall clock, which is set at most once.
 struct WallClock {
   Time set_at{0};
   Time wrong_by{0};  ///< since then
