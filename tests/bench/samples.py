@@ -84,7 +84,7 @@ def install(cluster: Cluster) -> None:
         cluster.on(host, "sh", "-ec", CONFIGURE, seconds=120)
         if host in standbys:
             _follow(cluster, host, primary)
-    # Our primary keeps the signal there, for whoever starts it without asking the gate.
+    # Our primary keeps standby.signal there, in case it is started without the gate.
     cluster.on(primary, "rm", "-f", f"{DATA}/standby.signal")
     for host in [primary, *standbys]:
         cluster.on(host, "systemctl", "start", "postgresql-samples", seconds=60)

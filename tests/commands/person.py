@@ -6,7 +6,7 @@ import time
 
 
 class Person:
-    """Who runs that command, and reads and types."""
+    """A user who runs that command on a terminal."""
 
     def __init__(self, *words):
         self.shown = ""

@@ -20,12 +20,12 @@ DUMP_LINE = b"1\t\x01\x1b[2J\x7f\xc2\x85\xff"
 
 
 def address(name):
-    """192.0.2.0/24 is nobody's (RFC 5737)."""
+    """192.0.2.0/24 is reserved for documentation (RFC 5737)."""
     return f"192.0.2.{name[1:]}"
 
 
 def inventory_of(names=NODES, settings=""):
-    """A whole one, of nodes that nobody reaches. `settings` are lines of its variables."""
+    """A complete inventory of unreachable nodes. `settings` are lines of its variables."""
     hosts = "".join(f"    {name}: {{ansible_host: {address(name)}}}\n" for name in names[1:])
     return f"""
 postgres:
@@ -186,7 +186,7 @@ class Cluster:
         (self.folder / "primary").write_text(primary, encoding="utf-8")
 
     def end(self):
-        """Nobody answers any more. What they were told to do besides saying how they are."""
+        """Stops the stand-ins, and returns the requests they got other than status."""
         self.sshd.terminate()
         self.sshd.wait()
         return (self.folder / "orders").read_text(encoding="utf-8")

@@ -17,7 +17,7 @@ NODES = ("n1", "n2", "n3")
 
 
 class Gate:
-    """A jump host, and a configuration of ssh that names it `gate`. It lets in whom the nodes let in."""
+    """A jump host, named `gate` in an ssh configuration. It accepts the same keys as the nodes."""
 
     def __init__(self, nodes):
         self.nodes = nodes
@@ -78,7 +78,7 @@ class Gate:
         return found
 
     def end(self):
-        """Nobody answers any more."""
+        """Stops the servers."""
         self.sshd.terminate()
         self.sshd.wait()
         self.nodes.end()

@@ -38,7 +38,7 @@ def parameters(world):
 
 
 def check_limits(world, same):
-    """Holds our table to pg_settings."""
+    """Compares our table with pg_settings."""
     known = parameters(world)
     for index in range(max(len(good) for good, _ in known.values())):
         values = {name: good[index % len(good)] for name, (good, _) in known.items()}

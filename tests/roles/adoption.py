@@ -109,7 +109,7 @@ def goes_on_after_a_cut_run(here: Path) -> str:
 
 
 def follows_no_link(here: Path) -> str:
-    """Whoever is PostgreSQL's user must not lead root to other files."""
+    """PostgreSQL's user must not be able to redirect root to other files."""
     wanted = server(here, "new")
     (here / "secret").write_text("root's", "utf-8")
     (here / "secret").chmod(0o600)

@@ -49,7 +49,7 @@ STATES = (
     sees("no PostgreSQL cluster on p2: move", PRIMARY, node("foreign")),
     sees("the status query failed on p2: starting up", PRIMARY, node(server={"error": "starting up"})),
     sees("data of different clusters (system identifiers 71, 72)", PRIMARY, node(system_identifier="72")),
-    # With two primaries alone it is not certain either who was the last one.
+    # With only two primaries, the last one would be uncertain too.
     sees("p1 and p2 are primaries at the same time", PRIMARY, PRIMARY, LAST),
     sees("every node that holds data is a standby", STOPPED, STOPPED),
     sees("p1 and p2 would each come up as one", LAST, LAST),

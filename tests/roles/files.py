@@ -1,4 +1,4 @@
-"""What role rendered_files shows of the files that it copies, as much as Ansible tells: -vvv --diff."""
+"""What role rendered_files shows of the files that it copies, with -vvv --diff."""
 import grp
 import os
 import pwd

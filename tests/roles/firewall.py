@@ -12,7 +12,7 @@ esac"""
 
 
 def opens(done: str, *known: str, words: tuple[str, ...] = ()) -> Row:
-    """What is done on a node that has these files, when nobody is to be kept out."""
+    """What is done on a node that has these files, when no port is to be closed."""
     return Row("firewall", "+", {
         "firewall_kind": "none", "firewall_network": "10.0.0.0/24", "firewall_members": [],
         "firewall_files_known": "{{ dict(known | zip(known)) }}", "known": known,

@@ -1,4 +1,4 @@
-"""What on a node is in the way of site.yml: real directories and files, with stand-ins for programs of servers."""
+"""Obstacles to site.yml on a node: real directories and files, with stand-ins for server programs."""
 import os
 import subprocess
 import sys
@@ -169,7 +169,7 @@ def adopted_with_data_elsewhere(here: Path, wanted: Wanted) -> None:
 
 
 def nothing_to_adopt(_here: Path, wanted: Wanted) -> None:
-    """A machine that was made anew, long after."""
+    """A machine that was reinstalled much later."""
     wanted["adopt"] = True
 
 

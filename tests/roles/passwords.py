@@ -1,4 +1,4 @@
-"""Role postgresql makes the roles on a real server that writes down all it can: no password may stand there."""
+"""Role postgresql creates the roles on a real server that logs everything: no password may appear."""
 from collections.abc import Iterator
 from pathlib import Path
 

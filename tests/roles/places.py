@@ -1,4 +1,4 @@
-"""What module pgmahout_place does where somebody else than root may write: as root, in directories of user nobody."""
+"""Module pgmahout_place where other users may write: it runs as root in directories of user nobody."""
 import base64
 import json
 import os

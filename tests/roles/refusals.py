@@ -19,7 +19,7 @@ def facts(wanted: str, words: tuple[str, ...] = (), hosts: tuple[str, ...] = ONE
 RENDERED = json.dumps({"cluster": {"postgresql": {"version": "15"}, "pgpool": {"version": "4.3"}},
                        "hosts": {"p1": {"node": {"name": "p1", "initial_primary": True}}}})
 SILENT = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1, "ansible_ssh_retries": 0}
-# Nothing is told of a password between the task that cannot read it and the one that says so.
+# No password is shown between the task that cannot read it and the task that reports this.
 HIDDEN = "was specified for this result' TASK [Say what is wrong with them]"
 FACTS = (
     Row("playbooks/facts.yml", 'The inventory has 1 host(s) in group "postgres"', hosts=ONE),

@@ -175,7 +175,7 @@ class Cluster:
                               check=False, stdin=subprocess.DEVNULL, timeout=300)
 
     def start(self) -> None:
-        """From nothing to a cluster that is well."""
+        """Builds a healthy cluster from nothing."""
         first = self.nodes[0]
         first.run(f"{lan.BIN}/initdb", "-D", lan.DATA, "--data-checksums", "-E", "UTF8", "--locale=C.UTF-8",
                   "--auth-local=peer", "--auth-host=scram-sha-256", "-N", user="postgres")
@@ -183,7 +183,7 @@ class Cluster:
         first.sql(ROLES)
 
     def heal_for(self, seconds: float) -> None:
-        """Runs the services that mend, and ends them. The ones that watch would fence a server that answers late."""
+        """Runs and stops the heal services. The watch services would fence a server that answers late."""
         for node in self.nodes:
             node.write(GUARDED, "")
         guards = [self.begin(node, "/usr/libexec/pgmahout/guard", "heal") for node in self.nodes]

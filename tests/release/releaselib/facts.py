@@ -30,7 +30,7 @@ def load(file: Path) -> Facts:
 
 
 def _breaks(part: str, before: Any, now: Any, was_required: bool) -> bool:
-    """Whether who relied on that part of a fact is let down by what it is now; None is none."""
+    """Whether the new value of that part of a fact breaks its promise; None means absent."""
     if part in ("choices", "types") and now is not None:
         gone = set(before or now) - set(now) if part == "choices" else set(now) - set(before or ())
         return bool(gone) or (part == "choices" and before is None)

@@ -8,7 +8,7 @@ from pathlib import Path
 from .commands import said
 from .facts import Facts
 
-# 192.0.2.0/24 is nobody's (RFC 5737).
+# 192.0.2.0/24 is reserved for documentation (RFC 5737).
 INVENTORY = """postgres:
   vars:
     pgmahout_network: 192.0.2.0/24

@@ -9,7 +9,7 @@ from typing import Any
 
 from .likeness import differences
 
-# What `pgmahout init` is told, by the name of the inventory that it makes.
+# The options of `pgmahout init`, by the name of the inventory that it creates.
 INIT = {
     "init": "--vip 10.0.0.180 --nodes postgres1=10.0.0.181,postgres2=10.0.0.182,postgres3=10.0.0.183",
     "init-all": "--vip 10.1.2.9 --network 10.1.2.0/25 --nodes a=10.1.2.3,b=10.1.2.4 --cluster-name zoo --pg-version 15 "

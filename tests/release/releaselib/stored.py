@@ -1,4 +1,4 @@
-"""What the release has written, below stored/: conversations with what its commands made of them, and nodes' records."""
+"""The release's data in stored/: conversations, its commands' output after them, and nodes' records."""
 import json
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -33,7 +33,7 @@ class Play:
                          for number, line in enumerate(self.lines)]
 
     def complaint(self, pgmahout: Path, number: int, folder: Path) -> str:
-        """What today's command tells no longer, or how else it ends, after the same conversations."""
+        """How today's output and exit code differ after the same conversations; empty if they match."""
         before, wrong = self.outcomes[number], ""
         for attempt in range(TRIES):
             now = converse(pgmahout, self.lines[number].split(), self.talks, folder.with_name(f"{folder.name}-{attempt}"))

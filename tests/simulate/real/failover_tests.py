@@ -1,4 +1,4 @@
-"""The commands that a leader runs: one story, of which each test tells a part."""
+"""The commands that a leader runs: one scenario, of which each test checks a part."""
 
 import time
 import types

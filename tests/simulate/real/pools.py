@@ -250,7 +250,7 @@ class Pools:
         return self.all
 
     def start(self):
-        """The others join once the first leads: who stand together may choose another."""
+        """The others join once the first leads: started together, they might elect another."""
         first, *others = self.all
         seen = first.log().count(LEADS)
         first.start()

@@ -156,7 +156,7 @@ class Server(lan.Machine):
         return done.stdout.strip()
 
     def refusal(self):
-        """What it says to who connects; empty: it lets in."""
+        """The error that a connecting client gets; empty if it is let in."""
         return self.ask("SELECT 1").stderr.strip()
 
     def client(self, text=None, source=None):

@@ -1,4 +1,4 @@
-"""Who leads and who has the address: one story, of which each test tells a part."""
+"""Leadership and the virtual IP: one scenario, of which each test checks a part."""
 
 import time
 import types

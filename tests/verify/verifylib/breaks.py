@@ -67,7 +67,7 @@ def _postgresql_unit(cluster: Cluster) -> str:
     return f"postgresql@{cluster.description['postgresql']['version']}-main"
 
 
-# Pgpool-II ends its children when it detaches a node, and who is just logging in.
+# Detaching a node ends Pgpool-II's children, and with them any login in progress.
 def _stop_and_detach(cluster: Cluster, host: str) -> None:
     cluster.on(host, "systemctl", "stop", _postgresql_unit(cluster))
     _until(lambda: " down " in cluster.pcp("pcp_node_info", host) and _lets_in(cluster),
@@ -309,7 +309,7 @@ def _detach(cluster: Cluster, host: str) -> None:
     raise TestError(f"{host} does not stay detached")
 
 
-# The file stays so: some children read it no sooner than somebody comes to them.
+# The file stays changed: some children read it only when a client connects.
 def _run_with_another_value(cluster: Cluster, host: str) -> None:
     cluster.shell(host, f"""cp -a {_PGPOOL_CONF} /root/pgpool.conf
       sed -i 's/^delay_threshold *=.*/delay_threshold = 777/' {_PGPOOL_CONF}; {_RELOAD}""")

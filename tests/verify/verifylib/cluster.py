@@ -1,4 +1,4 @@
-"""A running lab cluster: ways into its hosts, and what verify says of it."""
+"""A running lab cluster: access to its hosts, and its verify report."""
 
 from __future__ import annotations
 
