@@ -1,4 +1,4 @@
 ---
-why: An administrator detaches a standby; it says itself that it is one.
+why: An administrator detaches a standby, which itself reports that it is a standby.
 failover: nothing
 says: { failover: is a standby }

@@ -1,4 +1,6 @@
 ---
-why: A standby still on the old timeline says nothing against the primary that it will follow.
+why: >-
+  A standby that is still on the old timeline is no evidence against the primary that it will
+  follow.
 failover: nothing
 present: postgres2

@@ -1,6 +1,4 @@
 ---
-why: >-
-  A standby that still is on a promotion that the cluster did not take says nothing against the
-  primary.
+why: A standby on the timeline of an abandoned promotion is no evidence against the primary.
 failover: nothing
 present: postgres2

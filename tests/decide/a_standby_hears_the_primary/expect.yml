@@ -1,5 +1,5 @@
 ---
 why: >-
-  Only we cannot reach the primary; a standby got its heartbeat just now, so it lives and commits.
+  Only this node cannot reach the primary. A standby has just heard it, so it is alive and commits.
 failover: wait
 says: { failover: postgres2 still hears }

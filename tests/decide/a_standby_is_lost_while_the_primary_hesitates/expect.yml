@@ -1,4 +1,4 @@
 ---
-why: The primary missed our question too, but nobody reported it lost.
+why: The primary missed our check too, but Pgpool-II did not report it lost.
 failover: nothing
 says: { failover: was not reported lost }

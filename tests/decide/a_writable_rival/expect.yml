@@ -1,6 +1,6 @@
 ---
 why: >-
-  One was promoted on a way of its own and accepts writes, and the newest timeline knows nothing
-  of it: two were promoted at once.
+  A writable node is on a timeline that is not in the newest timeline's history: two nodes were
+  promoted at once.
 elect: nobody
 says: { elect: do not descend }

@@ -1,4 +1,3 @@
 ---
-why: >-
-  When every process is stopped no heartbeat comes any more: it is as good as dead, and is fenced.
+why: With all processes stopped, the primary sends no heartbeat. It counts as dead and is fenced.
 failover: replace

@@ -1,4 +1,4 @@
 ---
-why: As long as nobody stands still there is nothing to compare.
+why: Positions cannot be compared while every standby still receives WAL.
 elect: nobody
 excluded: [postgres2, postgres3]

@@ -1,3 +1,3 @@
 ---
-why: Whoever is primary already, a second one must not join it.
+why: If a primary exists already, a second one must not start.
 gate: fence

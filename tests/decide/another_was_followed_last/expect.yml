@@ -1,6 +1,6 @@
 ---
 why: >-
-  Pgpool-II takes the primary of yesterday for lost, and the one of today comes up again a moment
-  later: beside the one that was promoted in its place.
+  Pgpool-II reports an earlier primary as lost. The current one would come back a moment later,
+  beside the node promoted to replace it.
 failover: nothing
 says: { failover: postgres2 }

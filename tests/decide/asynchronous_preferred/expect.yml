@@ -1,5 +1,5 @@
 ---
-why: An asynchronous cluster fails over, and says that something may be lost.
+why: An asynchronous cluster fails over and reports a possible loss.
 elect: [postgres2, postgres3]
 loss: unknown
 says: { loss: asynchronous }

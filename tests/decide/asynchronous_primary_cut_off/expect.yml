@@ -1,3 +1,3 @@
 ---
-why: Asynchronous and cut off it would acknowledge commits that nobody ever sees again.
+why: An isolated asynchronous primary would acknowledge commits that are then lost.
 may_be_replaced: true

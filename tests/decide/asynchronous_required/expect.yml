@@ -1,5 +1,5 @@
 ---
-why: The primary acknowledged commits by itself; nobody can promise that a standby has them.
+why: The primary acknowledged commits alone, so no standby is certain to have them.
 failover: replace
 elect: nobody
 loss: unknown

@@ -1,6 +1,4 @@
 ---
-why: >-
-  A restarted node that declares itself primary because it hears nobody is how two primaries
-  begin.
+why: A restarted node that hears no other node and starts as primary can cause split brain.
 gate: wait
 says: { gate: 0 of 2 }

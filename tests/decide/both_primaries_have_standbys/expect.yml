@@ -1,4 +1,6 @@
 ---
-why: One confirmation among five lets both go on after a promotion by hand. Then only the timeline is left to tell.
+why: >-
+  With one confirmation among five nodes, both primaries can commit after a promotion by hand. Only
+  the timeline can decide.
 failover: nothing
 present: postgres2

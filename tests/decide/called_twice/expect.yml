@@ -1,5 +1,5 @@
 ---
-why: The leader died while it ran the command, and the next one runs it again with the old picture.
+why: The leader died while it ran the command, and the next leader runs it again with the old view.
 failover: nothing
 present: postgres2
 elect: nobody

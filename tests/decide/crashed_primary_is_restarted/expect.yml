@@ -1,3 +1,3 @@
 ---
-why: A crash of the server alone is over in seconds when one other says that nobody was promoted.
+why: A crashed server restarts in seconds if one other node confirms that there was no promotion.
 gate: open

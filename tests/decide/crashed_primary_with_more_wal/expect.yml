@@ -1,3 +1,3 @@
 ---
-why: 'It wrote past the fork before it died: more bytes on the old timeline, and not one that counts.'
+why: It wrote past the fork before it died. The extra WAL on the old timeline does not count.
 rejoin: rewind

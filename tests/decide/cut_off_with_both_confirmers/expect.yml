@@ -1,3 +1,3 @@
 ---
-why: 'Both that confirm are here: no proof is possible without us.'
+why: Both confirming standbys are on our side, so the other side cannot prove anything.
 may_be_replaced: false

@@ -1,3 +1,3 @@
 ---
-why: 'Alone without a quorum: the others may be promoting right now.'
+why: The primary is alone and has no quorum. The other nodes may be promoting right now.
 may_be_replaced: true

@@ -1,5 +1,4 @@
 ---
 why: >-
-  The standby on our side has to be asked before anybody is promoted: stopping would be an outage
-  for nothing.
+  No promotion is possible without the standby on our side, so stopping would be a needless outage.
 may_be_replaced: false

@@ -1,4 +1,4 @@
 ---
-why: 'Somebody mounted the wrong disk: neither rewound nor thrown away.'
+why: The wrong disk was mounted. Its data is neither rewound nor deleted.
 rejoin: refused
 says: { rejoin: another cluster }

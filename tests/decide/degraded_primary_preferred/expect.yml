@@ -1,4 +1,4 @@
 ---
-why: It fails over, and does not claim what it cannot know.
+why: The cluster fails over, and does not claim that nothing was lost.
 elect: [postgres2, postgres3]
 loss: unknown

@@ -1,5 +1,5 @@
 ---
-why: A primary that may go on alone may have acknowledged what nobody else has.
+why: A primary that may continue alone may have acknowledged commits that no standby has.
 elect: nobody
 loss: unknown
 says: { loss: goes on alone }

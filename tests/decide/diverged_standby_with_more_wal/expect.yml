@@ -1,5 +1,6 @@
 ---
-why: More WAL on an old timeline looks better by number; it is a way that the cluster left.
+why: >-
+  More WAL on an old timeline looks better by position, but the cluster has abandoned that timeline.
 failover: replace
 elect: [postgres3]
 excluded: [postgres2]

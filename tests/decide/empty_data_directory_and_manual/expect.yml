@@ -1,4 +1,4 @@
 ---
-why: Also an empty directory is filled only by whom the inventory allows.
+why: Even an empty directory is filled only if the inventory allows it.
 rejoin: refused
 says: { rejoin: no database cluster }

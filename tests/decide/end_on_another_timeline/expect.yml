@@ -1,6 +1,6 @@
 ---
 why: >-
-  The end of the old primary lies on a way that the others left; larger numbers there prove
+  The old primary's WAL ends on a timeline that the others left. A higher position there proves
   nothing.
 elect: nobody
 loss: certain

@@ -1,4 +1,6 @@
 ---
-why: The proposal died too; of equals the lowest id, so that every runner picks the same one.
+why: >-
+  The proposed node died too. Among equals the lowest id wins, so that every node picks the same
+  one.
 elect: [postgres3, postgres4, postgres5]
 loss: none

@@ -1,4 +1,4 @@
 ---
-why: A fence that ends with a reboot, an upgrade or a restart is none.
+why: A fence must survive a reboot, an upgrade and a restart.
 gate: stay
 says: { gate: it was replaced as primary }

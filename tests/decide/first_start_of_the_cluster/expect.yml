@@ -1,3 +1,3 @@
 ---
-why: When the cluster is made the others hold no data yet, and cannot have been promoted.
+why: When the cluster is created, the other nodes have no data yet and cannot have been promoted.
 gate: open

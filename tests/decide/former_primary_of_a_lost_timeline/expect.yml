@@ -1,3 +1,5 @@
 ---
-why: 'It was promoted in a partition, and the cluster went another way: undone from the fork on.'
+why: >-
+  It was promoted during a partition, and the cluster continued on another timeline. Its WAL is
+  undone from the fork on.
 rejoin: rewind

@@ -1,4 +1,5 @@
 ---
-why: Both promotions took number 2 from different places; pg_rewind would call them the same.
+why: >-
+  Both promotions took number 2 at different positions. pg_rewind would treat them as one timeline.
 rejoin: clone
 says: { rejoin: another promotion }

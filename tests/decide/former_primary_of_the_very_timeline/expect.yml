@@ -1,4 +1,6 @@
 ---
-why: 'Stopped, and once a primary on the timeline of the present one: two went on under one number.'
+why: >-
+  The stopped node was once primary on the current primary's timeline, so two nodes wrote under one
+  number.
 rejoin: refused
 says: { rejoin: very timeline }

@@ -1,3 +1,3 @@
 ---
-why: A stopped postmaster lets nobody in, but the sessions it has go on committing.
+why: A suspended postmaster accepts no connections, but its existing sessions keep committing.
 failover: wait

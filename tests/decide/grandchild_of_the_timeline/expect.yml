@@ -1,4 +1,4 @@
 ---
-why: After two failovers one standby missed both, and is still on the way.
+why: One standby missed two failovers and is still in the newest timeline's history.
 elect: [postgres3, postgres2]
 loss: none

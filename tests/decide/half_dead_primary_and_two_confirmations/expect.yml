@@ -1,5 +1,5 @@
 ---
-why: Each commit was confirmed by both, so the one that stands still has them all.
+why: Both standbys confirmed each commit, so the frozen one has them all.
 elect: [postgres3]
 excluded: [postgres2]
 loss: none

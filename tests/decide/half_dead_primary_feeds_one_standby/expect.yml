@@ -1,7 +1,7 @@
 ---
 why: >-
-  A standby that could not be frozen may confirm commits after we looked: where it ends is not
-  known.
+  A standby that could not be frozen may confirm commits after the check, so the end of its WAL is
+  unknown.
 elect: nobody
 excluded: [postgres2]
 loss: unknown

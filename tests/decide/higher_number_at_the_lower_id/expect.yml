@@ -1,4 +1,5 @@
 ---
-why: 'The same the other way round: the order of the nodes must not matter.'
+why: >-
+  The same with the nodes swapped: their order must not matter.
 elect: nobody
 says: { elect: do not descend }

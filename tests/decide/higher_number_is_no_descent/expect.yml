@@ -1,4 +1,4 @@
 ---
-why: Timeline 3 is no child of timeline 2 only because 3 is more than 2.
+why: Timeline 3 does not descend from timeline 2 just because its number is higher.
 elect: nobody
 says: { elect: do not descend }

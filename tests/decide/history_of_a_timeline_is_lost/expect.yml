@@ -1,4 +1,4 @@
 ---
-why: Without its history file nobody knows where a timeline comes from, and nobody guesses.
+why: Without its history file a timeline's parent is unknown, and it must not be guessed.
 elect: nobody
 says: { elect: do not descend }

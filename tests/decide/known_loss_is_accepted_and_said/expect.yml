@@ -1,4 +1,4 @@
 ---
-why: Who prefers service to durability is served, and told that something is lost for certain.
+why: With durability preferred the cluster fails over, and reports a certain loss.
 elect: [postgres2, postgres3]
 loss: certain

@@ -1,6 +1,6 @@
 ---
 why: >-
-  It has connected to the newest timeline and not received up to its beginning: another has more
-  of the same way.
+  The standby knows the newest timeline but has not received WAL up to its start. Another has more
+  of the same history.
 elect: [postgres2, postgres3]
 loss: none

@@ -1,5 +1,5 @@
 ---
-why: It followed the second timeline past the place where the third began.
+why: It followed the second timeline past the position where the third began.
 elect: [postgres3]
 excluded: [postgres2]
 loss: none

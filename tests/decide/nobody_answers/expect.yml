@@ -1,5 +1,5 @@
 ---
-why: 'No standby answers: there is nobody to promote, whatever is preferred.'
+why: No standby answers, so none can be promoted, whatever the durability.
 failover: replace
 elect: nobody
 says: { elect: no standby answers }

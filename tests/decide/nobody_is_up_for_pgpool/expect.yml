@@ -1,7 +1,8 @@
 ---
 why: >-
-  Both standbys crashed beside the primary and are back; Pgpool-II, which proposes node -1, has not looked again.
-  Whoever answers is promoted: its own next try comes when somebody attaches a node, and clients would wait till then.
+  Both standbys crashed with the primary and are back. Pgpool-II has not checked again and proposes
+  node -1. A standby that answers is promoted, because Pgpool-II would retry only when a node is
+  attached, and clients would wait until then.
 failover: replace
 elect: [postgres2, postgres3]
 loss: none

@@ -1,4 +1,6 @@
 ---
-why: Its health check fails everywhere, with a wrong password, say; a primary that writes is not replaced for that.
+why: >-
+  Pgpool-II's health check fails everywhere, for example with a wrong password. That is no reason to
+  replace a working primary.
 failover: nothing
 says: { failover: calls all nodes down }

@@ -1,4 +1,4 @@
 ---
-why: A person wants to look at the diverged data before they go.
+why: The administrator wants to inspect the diverged data before it is removed.
 rejoin: refused
 says: { rejoin: is manual }

@@ -1,3 +1,4 @@
 ---
-why: 'A newer timeline needs no majority: the first who knows it ends the question.'
+why: >-
+  A newer timeline needs no majority: one node that reports it settles the question.
 gate: fence

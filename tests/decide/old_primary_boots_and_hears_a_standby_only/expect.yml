@@ -1,4 +1,4 @@
 ---
-why: One word of a newer timeline is enough, for timelines come of promotions only.
+why: One report of a newer timeline is enough, because only a promotion creates a timeline.
 gate: fence
 says: { gate: timeline 2 }

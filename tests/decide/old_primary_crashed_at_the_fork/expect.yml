@@ -1,5 +1,5 @@
 ---
 why: >-
-  Pages may have been written whose WAL was cut off behind the fork; only pg_rewind can tell, and copying it all would
-  be waste.
+  Pages may have been written whose WAL was cut off after the fork. Only pg_rewind can tell, and a
+  full copy would be wasteful.
 rejoin: rewind

@@ -1,7 +1,7 @@
 ---
 why: >-
-  It returns in recovery while the others are compared: it is the one to be replaced, and
-  confirmed no commit of its own.
+  The old primary returns in recovery during the election. It is the node being replaced, and never
+  confirmed its own commits.
 elect: nobody
 loss: unknown
 says: { loss: 1 of 2 standbys }

@@ -1,6 +1,6 @@
 ---
 why: >-
-  Also where service is preferred the replaced node is no candidate, for Pgpool-II holds it for
-  down.
+  Even with durability preferred the replaced node is not a candidate, because Pgpool-II considers
+  it down.
 elect: [postgres2]
 loss: unknown

@@ -1,3 +1,3 @@
 ---
-why: 'It accepts writes that nobody will ever have: it is stopped before anything else.'
+why: It accepts writes that will be lost, so it is stopped before anything else.
 rejoin: fence

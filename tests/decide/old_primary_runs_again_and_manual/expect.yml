@@ -1,3 +1,3 @@
 ---
-why: Stopping a second writer is not what waits for a person.
+why: Stopping a second writer does not wait for the administrator.
 rejoin: fence

@@ -1,4 +1,4 @@
 ---
-why: 'No way to rewind, and no leave to copy: it says so instead of trying for ever.'
+why: It cannot be rewound and may not be copied. This is reported instead of retried forever.
 rejoin: refused
 says: { rejoin: copied afresh }

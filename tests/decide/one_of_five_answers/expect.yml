@@ -1,4 +1,4 @@
 ---
-why: Three of five may have promoted somebody without asking these two.
+why: Three of five nodes may have promoted a standby without asking these two.
 gate: wait
 says: { gate: 1 of 4 }

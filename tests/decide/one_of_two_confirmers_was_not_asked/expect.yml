@@ -1,5 +1,6 @@
 ---
 why: >-
-  A failover does not need the word of every standby. One alone that still follows the old primary confirms nothing.
+  A failover does not need an answer from every standby. A single one that still follows the old
+  primary cannot confirm a commit.
 failover: nothing
 present: postgres2

@@ -1,4 +1,4 @@
 ---
-why: 'The mount is missing and somebody''s files lie there: they are not ours to delete.'
+why: The mount is missing and the directory holds foreign files, which must not be deleted.
 rejoin: refused
 says: { rejoin: holds files }

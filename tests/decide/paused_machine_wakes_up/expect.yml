@@ -1,5 +1,5 @@
 ---
-why: A machine was frozen for a quarter of an hour and goes on as the primary of old.
+why: A machine was paused for a quarter of an hour and resumes as the old primary.
 failover: nothing
 present: postgres2
 may_be_replaced: true

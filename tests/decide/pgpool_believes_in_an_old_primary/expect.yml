@@ -1,7 +1,7 @@
 ---
 why: >-
-  A change of primary that Pgpool-II missed, then the new one dies: its idea of the primary says
-  itself that it is none.
+  Pgpool-II missed a change of primary, then the new primary dies. The node that it considers
+  primary reports that it is not.
 failover: replace
 elect: [postgres1, postgres2]
 loss: none

@@ -1,6 +1,7 @@
 ---
 why: >-
-  Somebody has promoted a standby by hand a moment ago, and the primary is detached: whoever is promoted now is on the
-  same timeline as that one. Its guard stops it, for the others stayed with the primary.
+  A standby has just been promoted by hand, and the primary is detached. A node promoted now would
+  get the same timeline number. The guard stops the one promoted by hand, because the others stayed
+  with the primary.
 failover: wait
 says: { failover: postgres2 was promoted by hand }

@@ -1,3 +1,5 @@
 ---
-why: 'A healthy primary is detached while somebody promotes a standby by hand: one at a time.'
+why: >-
+  A healthy primary is detached while a standby is being promoted by hand. Only one change may run
+  at a time.
 failover: wait

@@ -1,4 +1,4 @@
 ---
-why: Somebody detached a healthy primary; it is stopped in order, so that nothing is lost.
+why: An administrator detached a healthy primary. It is shut down cleanly, so that nothing is lost.
 failover: replace
 orderly: true

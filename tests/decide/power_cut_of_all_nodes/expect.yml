@@ -1,3 +1,5 @@
 ---
-why: 'All come back at once and nobody runs yet: what they left tells that nothing happened since.'
+why: >-
+  All nodes boot at once and no server runs yet. Their data directories show that nothing has
+  changed.
 gate: open

@@ -1,5 +1,5 @@
 ---
-why: A host without power sends no FIN; nobody hears it, and the best standby has to take over.
+why: A host without power sends no FIN. No standby hears it, and the best one has to take over.
 failover: replace
 elect: [postgres2, postgres3]
 loss: none

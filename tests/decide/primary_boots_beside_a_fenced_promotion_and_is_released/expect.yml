@@ -1,5 +1,5 @@
 ---
 why: >-
-  A standby was promoted by hand and fenced for it, the primary lost power, and a failover was refused. Of the other
-  nodes one is left that could have confirmed a commit on the newer timeline, and it is not on it.
+  A standby was promoted by hand and fenced, the primary lost power, and a failover was refused. The
+  only other node that could have confirmed a commit on the newer timeline is not on it.
 gate: open

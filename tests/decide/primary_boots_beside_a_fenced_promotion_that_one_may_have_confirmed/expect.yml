@@ -1,5 +1,5 @@
 ---
 why: >-
-  Of five, two are on the newer timeline, and one does not answer: that one and the second may have confirmed what the
-  promoted one acknowledged.
+  Of five nodes, two are on the newer timeline and one does not answer. The silent one and the
+  second may have confirmed commits of the promoted node.
 gate: fence

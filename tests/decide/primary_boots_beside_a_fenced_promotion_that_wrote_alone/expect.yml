@@ -1,6 +1,6 @@
 ---
 why: >-
-  The same where a primary that lost its standbys goes on alone: the promoted one may have acknowledged what nobody else
-  has.
+  The same where a primary may continue without standbys: the promoted node may have acknowledged
+  commits that no other node has.
 gate: fence
 says: { gate: postgres2 }

@@ -1,5 +1,5 @@
 ---
 why: >-
-  A standby was promoted by hand while it was cut off. It must not keep the primary down that the other standby, which
-  has what was confirmed, still follows.
+  An isolated standby was promoted by hand. It must not keep the primary down, which the standby
+  with the confirmed commits still follows.
 gate: open

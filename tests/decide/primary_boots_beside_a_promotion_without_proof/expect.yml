@@ -1,3 +1,4 @@
 ---
-why: Where failovers need no proof, a standby that stayed behind says nothing of who leads.
+why: >-
+  Where failovers need no proof, a standby that stayed behind does not show which node is primary.
 gate: fence

@@ -1,6 +1,6 @@
 ---
 why: >-
-  A failover may have frozen both and promoted the one that does not answer, before it died or
-  could tell the other whom to follow.
+  A failover may have frozen both standbys and promoted the silent one, then died before it pointed
+  the other at the new primary.
 gate: wait
-says: { gate: "receives from nobody, and not every node answers" }
+says: { gate: "is frozen, and not every node answers" }

@@ -1,6 +1,6 @@
 ---
 why: >-
-  All have lost power, and a standby had been promoted by hand before. Whether the other one stayed with the primary is
-  known in a moment; a primary that is fenced before that is not let up again by anybody.
+  All nodes lost power after a standby was promoted by hand. In a moment the other standby will
+  report whether it stayed with the primary. A primary fenced before that would never be released.
 gate: wait
 says: { gate: postgres3 is just starting }

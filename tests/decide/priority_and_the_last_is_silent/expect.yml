@@ -1,6 +1,4 @@
 ---
-why: >-
-  Who was connected when the commit was confirmed is not known afterwards, whatever the order
-  says.
+why: The priority order does not show which standby was connected when a commit was confirmed.
 elect: nobody
 loss: unknown

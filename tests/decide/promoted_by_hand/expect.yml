@@ -1,7 +1,7 @@
 ---
 why: >-
-  Somebody promoted a standby by hand. The standby that confirms commits stayed with the primary: the newer timeline has
-  nothing that a client was told of.
+  A standby was promoted by hand. The confirming standby stayed with the primary, so the newer
+  timeline has no acknowledged commit.
 failover: nothing
 present: postgres1
 rejoin: fence

@@ -1,3 +1,5 @@
 ---
-why: Promoted by hand while it was cut off, and stopped by its guard. Its newer timeline is nobody's.
+why: >-
+  The node was promoted by hand while isolated, and its guard stopped it. No node follows its newer
+  timeline.
 rejoin: rewind

@@ -1,5 +1,7 @@
 ---
-why: Whoever promoted by hand has seen to the standby as well. Commits are confirmed on the newer timeline now.
+why: >-
+  The administrator promoted a node by hand and repointed the standby too. Commits are now confirmed
+  on the newer timeline.
 failover: nothing
 present: postgres2
 rejoin: fence

@@ -1,5 +1,7 @@
 ---
-why: Promoted by hand, and started again as a standby of nobody on a timeline of its own.
+why: >-
+  The node was promoted by hand, then restarted as a standby without an upstream, on a timeline of
+  its own.
 failover: nothing
 present: postgres1
 rejoin: rewind

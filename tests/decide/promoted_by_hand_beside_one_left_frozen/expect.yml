@@ -1,7 +1,8 @@
 ---
 why: >-
-  Promoted by hand a moment before the primary dies. The other standby confirmed commits behind the fork, and then a
-  failover froze it and came to nothing: whose commits those are it remembers, so they are not rewound.
+  A node was promoted by hand just before the primary died. The other standby confirmed commits
+  after the fork, then a failed failover froze it. It remembers which node it followed, so these
+  commits are not rewound.
 failover: replace
 elect: nobody
 says: { elect: do not descend from one another }

@@ -1,6 +1,6 @@
 ---
 why: >-
-  It was promoted by hand, and the primary is just booting. The standby has what clients were told of, and would have to
-  throw it away to follow.
+  The node was promoted by hand, and the primary is just booting. The standby would have to discard
+  acknowledged commits to follow the node.
 gate: fence
 says: { gate: promoted by hand }

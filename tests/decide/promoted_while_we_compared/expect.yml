@@ -1,7 +1,7 @@
 ---
 why: >-
-  Between our decision and our comparison another was promoted: whoever is behind it stays a
-  standby.
+  Another node was promoted between our decision and the election. The standbys behind it stay
+  standbys.
 failover: nothing
 present: postgres3
 elect: nobody

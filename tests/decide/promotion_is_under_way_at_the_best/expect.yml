@@ -1,4 +1,5 @@
 ---
-why: 'Also when it is the best one: whether it ends well is seen, not assumed.'
+why: >-
+  This also holds if the best standby is being promoted: success is observed, not assumed.
 failover: wait
 elect: nobody

@@ -1,6 +1,6 @@
 ---
 why: >-
-  The primary is quarantined here and silent to us; the other standby hears it, so the lost one
-  was none.
+  The primary is quarantined here and does not answer us. The other standby hears it, so the lost
+  node was not the primary.
 failover: wait
 says: { failover: postgres2 still hears }

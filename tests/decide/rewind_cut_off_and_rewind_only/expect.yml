@@ -1,4 +1,4 @@
 ---
-why: Half rewound and no leave to copy.
+why: The data is half rewound, and copying is not allowed.
 rejoin: refused
 says: { rejoin: earlier rewind }

@@ -1,6 +1,4 @@
 ---
-why: >-
-  Half rewound the directory is neither the one's nor the other's: never started, never rewound
-  again.
+why: A half-rewound directory is inconsistent. It is never started and never rewound again.
 rejoin: clone
 says: { rejoin: earlier rewind }

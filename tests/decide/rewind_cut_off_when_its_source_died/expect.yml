@@ -1,5 +1,6 @@
 ---
 why: >-
-  The source died during the rewind and another was promoted: the half of it is still no database.
+  The source died during the rewind and another node was promoted. The half-rewound directory is
+  still unusable.
 rejoin: clone
 says: { rejoin: earlier rewind }

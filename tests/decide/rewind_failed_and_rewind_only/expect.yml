@@ -1,4 +1,4 @@
 ---
-why: A failed rewind under a policy without copies ends in words, not in a loop.
+why: If a rewind fails and copying is not allowed, the result is a refusal, not a loop.
 rejoin: refused
 says: { rejoin: copied afresh }

@@ -1,3 +1,3 @@
 ---
-why: 'A standby endangers nobody: it starts without asking.'
+why: A standby is no danger, so it starts without asking the other nodes.
 gate: open

@@ -1,3 +1,3 @@
 ---
-why: Just as far as the primary is not ahead of it.
+why: A standby at the same position as the primary is not ahead of it.
 rejoin: repoint

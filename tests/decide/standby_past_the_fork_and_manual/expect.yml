@@ -1,4 +1,4 @@
 ---
-why: What would undo data waits for a person where the inventory says so.
+why: With manual rejoin, a step that undoes data waits for the administrator.
 rejoin: refused
 says: { rejoin: is manual }

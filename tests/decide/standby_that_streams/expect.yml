@@ -1,3 +1,4 @@
 ---
-why: What streams from the primary is left alone, or each look would cost a restart.
+why: >-
+  A standby that streams from the primary is left alone. Otherwise each check would cost a restart.
 rejoin: nothing

@@ -1,3 +1,3 @@
 ---
-why: 'It streams, but from a standby: it is told whom to follow, without a restart.'
+why: It streams from a standby, so it is pointed at the primary without a restart.
 rejoin: repoint

@@ -1,4 +1,4 @@
 ---
-why: 'It is on its way to be a primary: nobody may take its data meanwhile.'
+why: It is being promoted, so its data must not be replaced meanwhile.
 rejoin: refused
 says: { rejoin: promote }

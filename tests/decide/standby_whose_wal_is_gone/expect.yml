@@ -1,3 +1,3 @@
 ---
-why: 'Its slot was lost and the WAL recycled: it would say for ever that it runs, and never stream.'
+why: Its slot was lost and the WAL recycled. It would run forever and never stream.
 rejoin: clone

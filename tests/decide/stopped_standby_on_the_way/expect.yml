@@ -1,3 +1,3 @@
 ---
-why: A standby that was only down is told whom to follow and started.
+why: A standby that was only down is pointed at the primary and started.
 rejoin: start

@@ -1,3 +1,3 @@
 ---
-why: Down when it already had WAL that the cluster left.
+why: It stopped when it already had WAL that the cluster has abandoned.
 rejoin: rewind

@@ -1,8 +1,8 @@
 ---
 why: >-
-  Killed at a step's boundary it leaves standbys that receive from nobody: the next run takes up
-  from there. Were the old primary not fenced, it would not be kept waiting by a turn that nobody
-  holds, for all others say that nobody was promoted.
+  A failover killed between two steps leaves frozen standbys, and the next run continues from there.
+  If the old primary were not fenced, a failover lock without a holder would not keep it waiting,
+  because all other nodes report that none was promoted.
 failover: replace
 elect: [postgres2, postgres3]
 loss: none

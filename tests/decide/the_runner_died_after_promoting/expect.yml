@@ -1,5 +1,7 @@
 ---
-why: 'Promoted, and the reply was lost: the second run sees the primary and promotes nobody else.'
+why: >-
+  The promotion succeeded but its reply was lost. The second run sees the primary and promotes no
+  other node.
 failover: nothing
 present: postgres2
 elect: nobody

@@ -1,4 +1,4 @@
 ---
-why: Who prefers service gets it, with the doubt written down.
+why: With durability preferred the cluster fails over, and records the possible loss.
 elect: [postgres2]
 loss: unknown

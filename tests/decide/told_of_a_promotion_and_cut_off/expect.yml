@@ -1,6 +1,6 @@
 ---
 why: >-
-  The new primary went dark before its standby had heard of the new timeline; that standby and the
-  old primary are a majority, and the old primary would lead it on a way that was left.
+  The new primary became unreachable before its standby learnt of the new timeline. That standby and
+  the old primary are a majority, and would continue on an abandoned timeline.
 gate: wait
 says: { gate: postgres2 }

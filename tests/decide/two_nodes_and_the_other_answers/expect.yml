@@ -1,3 +1,3 @@
 ---
-why: Of two nodes the other's word is everybody's.
+why: With two nodes, the other node's answer is enough.
 gate: open

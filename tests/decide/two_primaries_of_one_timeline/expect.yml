@@ -1,7 +1,7 @@
 ---
 why: >-
-  A standby that lost its standby.signal comes up writable on the same timeline: nobody adds a
-  third.
+  A standby that lost its standby.signal starts writable on the same timeline. No third primary may
+  be added.
 failover: nothing
 present: postgres1
 rejoin: refused

@@ -1,4 +1,4 @@
 ---
-why: 'Two that were promoted at once both took number 2: whichever wins, the other''s commits go.'
+why: Two nodes promoted at once both took number 2. Whichever wins, the other's commits are lost.
 elect: nobody
 says: { elect: do not descend }

@@ -1,5 +1,3 @@
 ---
-why: >-
-  A copy from a clone that nobody started: its control file speaks of the server that it was made
-  of.
+why: A cloned copy that was never started has the control file of its source server.
 rejoin: start

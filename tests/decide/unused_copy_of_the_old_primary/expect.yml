@@ -1,4 +1,4 @@
 ---
-why: A copy of an old primary taken past the fork is nothing that pg_rewind takes.
+why: pg_rewind cannot use a copy of an old primary that was taken past the fork.
 rejoin: clone
 says: { rejoin: copy of WAL }

@@ -1,5 +1,5 @@
 ---
-why: Losing the whole host left others waiting for ever for a primary to show up.
+why: After the loss of the whole host, the other nodes must not wait forever for a primary.
 failover: replace
 elect: [postgres3, postgres2]
 loss: none

@@ -1,3 +1,4 @@
 ---
-why: A slow network needs a longer memory, or every hiccup costs the witness its voice.
+why: >-
+  A slow network needs a longer witness age. Otherwise every short delay disqualifies the witness.
 failover: wait

@@ -1,5 +1,4 @@
 ---
-why: >-
-  Two writers with the same timeline number: nobody can tell from here which one clients believed.
+why: Two writers have the same timeline number. This node cannot tell which one clients used.
 rejoin: refused
 says: { rejoin: which of the two }

@@ -42,7 +42,7 @@ FoundServer server() {
   return found;
 }
 
-// What is said against it when that is changed.
+// The objection after `change` was applied to the server.
 std::string objection(void (*change)(FoundServer&), const AdoptionWish& wish = kPlain) {
   FoundServer found = server();
   change(found);
@@ -56,7 +56,7 @@ TEST_CASE("a server in use can be taken over") {
   CHECK(decide::objections_to_adoption(server(), kPlain).empty());
 }
 
-TEST_CASE("what cannot be taken over is refused with the way out") {
+TEST_CASE("a server that cannot be adopted is refused with a remedy") {
   CHECK(
       contains(objection([](FoundServer& found) { found = {.sudo_error = "no"}; }), "--ssh-user"));
   CHECK(contains(objection([](FoundServer& found) { found = {}; }), "start it"));
@@ -81,7 +81,7 @@ TEST_CASE("what cannot be taken over is refused with the way out") {
                  "/var/run/postgresql"));
 }
 
-TEST_CASE("what was accepted is no objection") {
+TEST_CASE("an accepted risk is no longer an objection") {
   const AdoptionWish wish{.node = "db1", .lost_slots = {"cdc"}, .keeps_trust = true};
   CHECK(objection(
             [](FoundServer& found) {
@@ -92,14 +92,14 @@ TEST_CASE("what was accepted is no objection") {
             .empty());
 }
 
-TEST_CASE("whoever uses it finds the parameters that it had") {
+TEST_CASE("an adopted server keeps its parameters") {
   const auto kept = decide::kept_parameters(server());
   CHECK(kept == model::Parameters{{"default_text_search_config", "pg_catalog.german"},
                                   {"wal_buffers", "-1"},
                                   {"work_mem", "4MB"}});
 }
 
-TEST_CASE("roles keep their passwords, and those that Pgpool-II cannot let in are told") {
+TEST_CASE("roles keep their passwords, and roles that Pgpool-II cannot authenticate are reported") {
   AdoptionWish wish = kPlain;
   const auto without = decide::adopt(server(), wish);
   REQUIRE(without.postgresql.users.size() == 1);

@@ -55,7 +55,7 @@ std::optional<model::BackupKind> due(const model::StoredBackups& there, const ch
 
 }  // namespace
 
-TEST_CASE("WAL of the cluster's way comes to the backups") {
+TEST_CASE("WAL of the cluster's timeline history is archived") {
   for (const char* file :
        {"000000030000000000000009", "00000003.history", "00000002.history",
         "000000010000000000000004", "000000020000000000000007", "000000020000000000000008.partial",
@@ -63,7 +63,7 @@ TEST_CASE("WAL of the cluster's way comes to the backups") {
     CHECK_MESSAGE(fate(file) == WalFate::push, file);
 }
 
-TEST_CASE("WAL of another way does not") {
+TEST_CASE("WAL of another timeline history is not archived") {
   for (const char* file :
        {"000000010000000000000005",  // written after the first failover, by who was left behind
         "000000020000000000000008",  // whole, so it goes on where the cluster did not
@@ -72,7 +72,7 @@ TEST_CASE("WAL of another way does not") {
     CHECK_MESSAGE(fate(file) == WalFate::discard, file);
 }
 
-TEST_CASE("what a server has written that the cluster has not accepted waits") {
+TEST_CASE("WAL that the cluster has not accepted is held back") {
   CHECK(fate("000000030000000000000009", false) == WalFate::wait);
   CHECK(fate("00000003.history", false) == WalFate::wait);
 }
@@ -88,12 +88,12 @@ TEST_CASE("the standby with the highest number makes the backup, else the primar
         decide::BackupPair{.maker = "n0", .primary = "n0"});
 }
 
-TEST_CASE("nobody makes a backup while it is not clear who is primary") {
+TEST_CASE("no node makes a backup while the primary is unclear") {
   CHECK(!decide::choose_for_backup({{streaming(1), streaming(2)}}, {}).has_value());
   CHECK(!decide::choose_for_backup({{writing(0), writing(1)}}, {}).has_value());
 }
 
-TEST_CASE("a restore begins with the last backup before it that lies on its way") {
+TEST_CASE("a restore starts from the last earlier backup in its timeline history") {
   using By = model::RestoreTarget::By;
   const auto way = observed::history(3, {{1, 500}, {2, 800}});
   const model::StoredBackups there{
@@ -126,7 +126,7 @@ TEST_CASE("a backup is due when its last moment has brought none") {
   CHECK(due({full, diff}, "2026-12-27 01:00Z") == model::BackupKind::full);
 }
 
-TEST_CASE("who wants no full backups gets none, and no differences to nothing") {
+TEST_CASE("without scheduled full backups, neither full nor differential backups are due") {
   CHECK(due({}, "2026-12-21 12:00Z", "never") == std::nullopt);
 }
 
@@ -174,8 +174,7 @@ TEST_CASE("the lost cluster is the last that was made before this one") {
   CHECK(decide::made_at({7721786479489117513U}) == at("2026-12-21 15:55:16Z"));
 }
 
-TEST_CASE(
-    "a trial is due when its moment has come since the last, and at once when there was none") {
+TEST_CASE("a test restore is due on schedule, and at once if there was none") {
   const auto saturdays = model::parse_schedule("Sat 03:00").value();
   const auto minute = [](const char* time) { return wall(at(time)); };
   CHECK(decide::is_due(saturdays, std::nullopt, minute("2026-12-21 12:00Z")));
@@ -184,7 +183,7 @@ TEST_CASE(
   CHECK(!decide::is_due(model::parse_schedule("never").value(), std::nullopt, 0));
 }
 
-TEST_CASE("no restore and no trial goes into a hole") {
+TEST_CASE("neither a restore nor a test restore targets a gap in the WAL") {
   using By = model::RestoreTarget::By;
   model::BackupSurvey survey{
       .backups = {{.label = "first", .ended = at("2026-12-20 01:00Z"), .end = {{1}, {0x100}}},
@@ -195,7 +194,7 @@ TEST_CASE("no restore and no trial goes into a hole") {
     return decide::choose_source(survey, {by, text});
   };
   CHECK(source(By::time, "2026-12-20 13:00Z").error().hint ==
-        "the last moment before it is --to-lsn 0/500, the first behind it --to-time '2026-12-21 "
+        "the last moment before it is --to-lsn 0/500, the first after it --to-time '2026-12-21 "
         "01:00:01Z'");
   CHECK(source(By::lsn, "0/500").value().target.by == By::latest);
   CHECK(source(By::lsn, "0/500").value().timeline == model::Timeline{1});
@@ -218,7 +217,7 @@ TEST_CASE("a cluster that went back over a failover has left the backups between
   CHECK(decide::backups_on_history(there, way) == model::StoredBackups{there.front()});
 }
 
-TEST_CASE("a moment lies on the way that the cluster went then") {
+TEST_CASE("a point in time is on the timeline that the cluster used then") {
   const std::vector<decide::AbandonedTimeline> ways{
       {300, {5}, "7"}, {100, {1}, "8"}, {200, {2}, "7"}};
   CHECK(decide::timeline_of(ways, "7", 50) == model::Timeline{2});
@@ -226,7 +225,7 @@ TEST_CASE("a moment lies on the way that the cluster went then") {
   CHECK(decide::timeline_of(ways, "7", 350) == std::nullopt);
 }
 
-TEST_CASE("a history names each way that was given up once, and stays a history") {
+TEST_CASE("a history lists each abandoned timeline once, and stays valid") {
   const std::string plain = "1\t0/3000000\tno recovery target specified\n";
   const decide::AbandonedTimeline first{100, {1}, "7"};
   const decide::AbandonedTimeline second{200, {12}, "8"};

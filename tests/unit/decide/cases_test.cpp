@@ -29,7 +29,7 @@ std::vector<fs::path> all_cases() {
   return folders;
 }
 
-// Every reason is one, and says what the case asks for.
+// Every decision has a reason, which contains the phrases that the case expects.
 void check_reason(const Case& each, const std::string& question, const std::string& reason) {
   CAPTURE(question);
   CAPTURE(reason);
@@ -164,7 +164,7 @@ void check_case(const Case& each) {
   if (!expected.rejoin.empty()) check_rejoin(each);
 }
 
-// What is wrong with these texts as a case's files, or nothing.
+// The error when these texts are read as a case's files; empty if there is none.
 std::string fault_in(const std::string& cluster, const std::string& observation,
                      const std::string& expect = "why: a reason") {
   try {
@@ -202,7 +202,7 @@ TEST_CASE("a case that is not understood is a fault with its file and line") {
   CHECK(fault_in("nodes: [one]\nconfirmation: 1", seen) ==
         "cluster.yml:2: nobody knows \"confirmation\"");
   CHECK(fault_in("nodes: [one]\ndurability: some", seen) ==
-        "cluster.yml:2: durability: \"some\" is no known name");
+        "cluster.yml:2: durability: \"some\" is not a known name");
   CHECK(fault_in(one, "nodes:\n  one: {primary: 0/5000, frozen: true}\n") ==
         "observation.yml:2: nobody knows \"frozen\"");
   CHECK(fault_in(one, "nodes:\n  one: {primary: 0/5000}\n  two: {primary: 0/5000}\n") ==

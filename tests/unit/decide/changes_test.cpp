@@ -22,7 +22,7 @@ model::Proposal failover_of(const Reported& told, const std::string& to = "", bo
       {.cluster = told.cluster, .reports = told.reports, .to = to, .allow_data_loss = lossy});
 }
 
-// What does not hold, and each says what was seen and what to do.
+// The failed preconditions. Each must have evidence and a next step.
 std::vector<std::string> missing(const model::Proposal& proposal) {
   std::vector<std::string> odd;
   for (const auto& condition : proposal.preconditions) {
@@ -43,7 +43,7 @@ std::string way_out(const model::Proposal& proposal, const std::string& what) {
   return found == proposal.preconditions.end() ? "" : found->next;
 }
 
-// The primary is gone, and its standbys know whom they followed.
+// The primary is gone, and its standbys report that they followed it.
 Reported without_primary() {
   Reported told;
   told.stop(0);
@@ -53,7 +53,7 @@ Reported without_primary() {
 
 }  // namespace
 
-TEST_CASE("a switchover of a cluster that is well") {
+TEST_CASE("a healthy cluster allows a switchover") {
   const auto proposal = switchover_of({});
   CHECK(missing(proposal).empty());
   CHECK(proposal.from == "n0");
@@ -103,7 +103,7 @@ TEST_CASE("a node can be named with any Pgpool-II") {
   CHECK(switchover_of(told, "n2").allowed());
 }
 
-TEST_CASE("what prevents a switchover") {
+TEST_CASE("each failed precondition prevents a switchover") {
   const auto broken = [](auto&& breaking, const std::string& words) {
     Reported told;
     breaking(told);

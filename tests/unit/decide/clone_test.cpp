@@ -41,7 +41,7 @@ bool refused(const decide::CloneFacts& seen, const decide::CloneWish& wish) {
 
 }  // namespace
 
-TEST_CASE("nothing in the way: copy") {
+TEST_CASE("without an obstacle the data is copied") {
   CHECK(decide::decide_clone(facts(), {})->action == CloneAction::copy);
 }
 
@@ -106,7 +106,7 @@ TEST_CASE("a mount point cannot be swapped") {
   CHECK(refused(seen, {.replace = true}));
 }
 
-TEST_CASE("what a clone would do is told by the nodes themselves, and sent as a word") {
+TEST_CASE("each node forecasts what a clone would do, and sends the action by name") {
   for (const auto action :
        {CloneAction::nothing, CloneAction::start, CloneAction::copy, CloneAction::stop_and_copy})
     CHECK(decide::clone_action(to_string(action)) == action);

@@ -28,7 +28,7 @@ struct Diagnosed : Reported {
     return *evidences.nodes.at(static_cast<std::size_t>(id));
   }
   void log(int id, const std::string& line) { known(id).log->lines.push_back(line); }
-  /// The host says nothing at all.
+  /// The host does not answer.
   void darken(int id) {
     silence(id);
     forget(id);

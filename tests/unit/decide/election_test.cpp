@@ -41,14 +41,14 @@ TEST_CASE("the most advanced standby is elected, not Pgpool-II's proposal") {
   CHECK(election.verdict.loss == model::Loss::none);
 }
 
-TEST_CASE("of equals the proposed one, then the lowest id") {
+TEST_CASE("among equal standbys the proposed one wins, then the lowest id") {
   const std::vector<model::NodeState> equal{silent(0), standby(1, 100), standby(2, 100),
                                             standby(3, 100)};
   CHECK(elected(equal, {}, 3).candidates == std::vector{3, 1, 2});
   CHECK(elected(equal, {}, 1).candidates == std::vector{1, 2, 3});
 }
 
-TEST_CASE("what was replayed counts when less is said to be received") {
+TEST_CASE("the replayed position counts when the received position is lower") {
   auto restarted = standby(2, 50);
   restarted.server->replay = {300};
   CHECK(elected({silent(0), standby(1, 100), restarted}).candidates == std::vector{2, 1});
@@ -78,7 +78,7 @@ TEST_CASE("two newest timelines that know nothing of each other: neither") {
       elected({silent(0), standby(1, 800, one_way), standby(2, 900, third)}, kPreferred).promote);
 }
 
-TEST_CASE("R + W > N, or nobody") {
+TEST_CASE("no standby is elected unless R + W > N") {
   const auto alone = elected({silent(0), standby(1, 100), silent(2)});
   CHECK_FALSE(alone.promote);
   CHECK(alone.reason.find("1 of 2 standbys answered") != std::string::npos);
@@ -92,13 +92,13 @@ TEST_CASE("R + W > N, or nobody") {
   CHECK(elected({silent(0), standby(1, 9), standby(2, 9, two)}).promote);
 }
 
-TEST_CASE("durability preferred promotes, and says that something may be lost") {
+TEST_CASE("durability preferred promotes, and reports a possible loss") {
   const auto election = elected({silent(0), standby(1, 100), silent(2)}, kPreferred);
   CHECK(election.promote);
   CHECK(election.verdict.loss == model::Loss::unknown);
 }
 
-TEST_CASE("asynchronous, or a primary that goes on alone, proves nothing") {
+TEST_CASE("asynchronous replication or a degraded primary allows no proof") {
   const std::vector<model::NodeState> all{silent(0), standby(1, 100), standby(2, 100)};
   CHECK(elected(all, {.synchronous = model::Synchronous::off,
                       .durability = model::Durability::preferred})
@@ -107,7 +107,7 @@ TEST_CASE("asynchronous, or a primary that goes on alone, proves nothing") {
   CHECK_FALSE(elected(all, {.standbys_lost = model::StandbysLost::degrade}).promote);
 }
 
-TEST_CASE("an old primary that was stopped in order says itself where its WAL ends") {
+TEST_CASE("after a clean shutdown the old primary reports where its WAL ends") {
   CHECK(judged_by_end(100, 100).loss == model::Loss::none);
   CHECK(judged_by_end(100, 128).loss == model::Loss::none);
   CHECK(judged_by_end(100, 99).loss == model::Loss::certain);

@@ -33,7 +33,7 @@ TEST_CASE("without confirmations it would lose what the best standby lacks, or n
   CHECK(now.loss_bytes == 700);
 }
 
-TEST_CASE("a standby that does not stream takes nobody's place") {
+TEST_CASE("a standby that does not stream cannot take over") {
   Reported told;
   for (auto& standby : primary_of(told).standbys) standby.state = "catchup";
   CHECK_FALSE(decide::failover_now(told.cluster, primary_of(told)).possible);

@@ -39,15 +39,15 @@ TEST_CASE("a standby that still hears the primary is a witness that it lives") {
   };
   CHECK(with(999) == FailoverAction::wait);
   CHECK(with(1000) == FailoverAction::replace);
-  // Who hears somebody else is none.
+  // A standby that hears another node is not a witness.
   CHECK(decided(kZeroLost, {silent(0), hearing(1, 100, 2, 0), standby(2, 1)}).action ==
         FailoverAction::replace);
-  // A primary that answers us needs no witness: somebody detached it on purpose.
+  // A primary that answers needs no witness: it was detached on purpose.
   CHECK(decided(kZeroLost, {primary(0), hearing(1, 100, 0, 0), standby(2, 1)}).action ==
         FailoverAction::replace);
 }
 
-TEST_CASE("who was followed last is the primary, whatever Pgpool-II believes") {
+TEST_CASE("the node that was followed last is the primary, regardless of Pgpool-II's view") {
   auto follower = standby(2, 600, history(2, {{1, 500}}));
   follower.server->follows = "n1";
   CHECK(decided(kZeroLost, {silent(0), silent(1), follower}).action == FailoverAction::nothing);
@@ -58,7 +58,7 @@ TEST_CASE("who was followed last is the primary, whatever Pgpool-II believes") {
         FailoverAction::replace);
   CHECK(decided(kZeroLost, {primary(0, history(2, {{1, 500}})), silent(1), follower}).action ==
         FailoverAction::replace);
-  // A standby that never heard of the last promotion follows somebody of long ago.
+  // A standby that missed the last promotion follows an earlier primary.
   auto late = standby(1, 100);
   late.server->follows = "n3";
   follower.server->follows = "n0";
@@ -66,7 +66,7 @@ TEST_CASE("who was followed last is the primary, whatever Pgpool-II believes") {
         FailoverAction::replace);
 }
 
-TEST_CASE("where nothing is proven the smaller part of a network promotes nobody") {
+TEST_CASE("without proof the smaller part of a split network does not promote") {
   const model::Replication preferred{.durability = model::Durability::preferred};
   CHECK_FALSE(decide::too_few_hosts(preferred, 2, 3).empty());
   CHECK(decide::too_few_hosts(preferred, 1, 3).empty());
@@ -107,7 +107,7 @@ TEST_CASE("there is a primary already: nothing") {
         FailoverAction::nothing);
 }
 
-TEST_CASE("what a standby confirmed before it was frozen counts") {
+TEST_CASE("commits that a standby confirmed before it was frozen count") {
   const auto two = history(2, {{1, 500}});
   auto frozen = standby(2, 900);
   frozen.server->frozen = true;
@@ -122,7 +122,7 @@ TEST_CASE("what a standby confirmed before it was frozen counts") {
   CHECK(lacks());
 }
 
-TEST_CASE("an old primary that came back is nobody's primary") {
+TEST_CASE("an old primary that came back does not count as the primary") {
   // n0 was replaced by n1 (timeline 2), which is lost now; n2 has followed n1.
   const auto two = history(2, {{1, 500}});
   const decide::PgpoolCall call{.node_id = 1, .new_main_id = 0, .old_primary_id = 1};
@@ -139,13 +139,13 @@ TEST_CASE("a standby is lost: never a promotion") {
   CHECK(decided(call, {primary(0), standby(1, 1), silent(2)}).action == FailoverAction::nothing);
   // Also when the primary does not answer us at this moment.
   CHECK(decided(call, {silent(0), standby(1, 1), silent(2)}).action == FailoverAction::nothing);
-  // Also when Pgpool-II does not know who was primary and the standby itself still answers.
+  // Also when Pgpool-II does not know the primary and the standby itself still answers.
   const decide::PgpoolCall unknown{.node_id = 2, .new_main_id = 0, .old_primary_id = -1};
   CHECK(decided(unknown, {silent(0), standby(1, 1), standby(2, 1)}).action ==
         FailoverAction::nothing);
 }
 
-TEST_CASE("nobody up for Pgpool-II, or a node that is none of ours") {
+TEST_CASE("Pgpool-II reports all nodes down, or an unknown node") {
   const decide::PgpoolCall all_down{.node_id = 0, .new_main_id = -1, .old_primary_id = 0};
   CHECK(decided(all_down, {primary(0), standby(1, 1)}).action == FailoverAction::nothing);
   CHECK(decided(all_down, {silent(0), standby(1, 1)}).action == FailoverAction::replace);

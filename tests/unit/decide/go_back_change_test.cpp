@@ -43,7 +43,7 @@ TEST_CASE("a restore continues only on the node that started it") {
   CHECK(missing(told.back("n2")) == "no other node has started a restore");
 }
 
-TEST_CASE("a cluster goes back without a primary, too, when all nodes say that they have none") {
+TEST_CASE("a cluster can be restored when all nodes report that there is no primary") {
   BackedUp told;
   told.stop(0);
   CHECK(told.back().allowed());
@@ -90,7 +90,7 @@ TEST_CASE("the node of a cancelled restore is copied again") {
   CHECK(!decide::propose_to_stay(told.cluster, told.reports).allowed());
 }
 
-TEST_CASE("a restore that was cut off goes on at its step") {
+TEST_CASE("an interrupted restore continues at its step") {
   using Stage = decide::GoingBackStage;
   BackedUp told;
   const auto stage = [&](const char* moment) {

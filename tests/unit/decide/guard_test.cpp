@@ -1,5 +1,5 @@
-// What the guard decides: about a crashed server, a cut-off one, a node astray, synchronous names,
-// and a failover that was refused.
+// The guard's decisions: crashed and isolated servers, nodes that do not stream, synchronous
+// standby names, and refused failovers.
 #include <doctest/doctest.h>
 
 #include "decide/retry.hpp"
@@ -52,7 +52,7 @@ NamesAction names(int streaming, bool set, model::StandbysLost lost = model::Sta
 
 }  // namespace
 
-TEST_CASE("a crashed server is started again, one that was stopped is not") {
+TEST_CASE("a crashed server is restarted, a stopped one is not") {
   auto crash = crashed_primary();
   CHECK(decide::decide_crash(crash).action == CrashAction::start);
   crash.service = ServiceState::stopped;
@@ -63,7 +63,7 @@ TEST_CASE("a crashed server is started again, one that was stopped is not") {
   CHECK(decide::decide_crash(crash).action == CrashAction::leave);
 }
 
-TEST_CASE("a primary that is to be replaced is handed over, and started when nobody took it") {
+TEST_CASE("a crashed primary is left to a failover, and restarted if none happens") {
   auto crash = crashed_primary();
   crash.restart = model::Restart::never;
   CHECK(decide::decide_crash(crash).action == CrashAction::hand_over);
@@ -74,7 +74,7 @@ TEST_CASE("a primary that is to be replaced is handed over, and started when nob
   CHECK(decide::decide_crash(crash).action == CrashAction::start);
 }
 
-TEST_CASE("the quicker way wins where nothing is lost by it") {
+TEST_CASE("the quicker of restart and failover is chosen if it loses nothing") {
   auto crash = crashed_primary();
   crash.restart = model::Restart::quickest;
   crash.replaceable = true;
@@ -91,7 +91,8 @@ TEST_CASE("the quicker way wins where nothing is lost by it") {
   CHECK(decide::decide_crash(crash).action == CrashAction::start);
 }
 
-TEST_CASE("a crashed primary without room is handed over, and started when nobody took it") {
+TEST_CASE(
+    "a crashed primary with a full disk is left to a failover, and restarted if none happens") {
   auto crash = crashed_primary();
   crash.has_room = false;
   CHECK(decide::decide_crash(crash).action == CrashAction::hand_over);
@@ -101,7 +102,7 @@ TEST_CASE("a crashed primary without room is handed over, and started when nobod
   CHECK(decide::decide_crash(crash).action == CrashAction::start);
 }
 
-TEST_CASE("enough standbys make the watchdog's word needless") {
+TEST_CASE("with enough standbys the watchdog's quorum is not needed") {
   const model::Replication proven{.confirmations = 1};
   CHECK(decide::standbys_suffice({.standbys_heard = 1, .other_nodes = 2}, proven));
   CHECK_FALSE(decide::standbys_suffice({.standbys_heard = 0, .other_nodes = 2}, proven));
@@ -112,7 +113,7 @@ TEST_CASE("enough standbys make the watchdog's word needless") {
   CHECK_FALSE(decide::may_be_replaced({.other_nodes = 0}, preferred));
 }
 
-TEST_CASE("a primary that is cut off is fenced, one that hangs is ended, a standby neither") {
+TEST_CASE("an isolated primary is fenced, a hung one is stopped, a standby neither") {
   const decide::Patience patience{.silence_ms = 3000, .isolation_ms = 500};
   const auto action = [&](std::int64_t silent, std::int64_t isolated, bool primary = true) {
     return decide::decide_vital(
@@ -139,7 +140,7 @@ TEST_CASE("a primary that no standby has found yet is given time, unless it comm
   CHECK(action(501, true) == VitalAction::fence);
 }
 
-TEST_CASE("a node is where it belongs when it leads or streams from who leads") {
+TEST_CASE("a node needs no repair when it is the primary or streams from it") {
   using namespace observed;
   CHECK(mended({primary(0), hearing(1, 900, 0, 10), silent(2)}, 0) == RepairAction::lead);
   CHECK(mended({primary(0), hearing(1, 900, 0, 10), silent(2)}, 1) == RepairAction::follow);
@@ -175,14 +176,15 @@ TEST_CASE("two primaries on one timeline are left to a person") {
   CHECK(mended({primary(0), primary(1), silent(2)}, 0) == RepairAction::nothing);
 }
 
-TEST_CASE("a stopped server is brought back only when it is fenced and somebody leads") {
+TEST_CASE("a stopped server is brought back only when it is fenced and there is a primary") {
   using namespace observed;
   CHECK(mended({silent(0), primary(1), silent(2)}, 0, 60000, true) == RepairAction::rejoin);
   CHECK(mended({silent(0), primary(1), silent(2)}, 0, 60000, false) == RepairAction::nothing);
   CHECK(mended({silent(0), standby(1, 900), silent(2)}, 0, 60000, true) == RepairAction::nothing);
 }
 
-TEST_CASE("a standby has the names at once, that nobody who promotes it by hand makes a writer") {
+TEST_CASE(
+    "a standby gets the synchronous names at once, so a promotion by hand cannot commit alone") {
   using model::Synchronous;
   CHECK(names_of_a_standby(false, Synchronous::quorum) == NamesAction::set);
   CHECK(names_of_a_standby(true, Synchronous::quorum) == NamesAction::keep);
@@ -197,7 +199,8 @@ TEST_CASE("names are set when enough standbys stream, and stay") {
   CHECK(names(0, true) == NamesAction::keep);
 }
 
-TEST_CASE("names are given up only where the policy says so, and not for a short absence") {
+TEST_CASE(
+    "synchronous names are dropped only if the policy allows it, and not for a short absence") {
   using model::StandbysLost;
   CHECK(names(1, true, StandbysLost::degrade, 10001) == NamesAction::clear);
   CHECK(names(1, true, StandbysLost::degrade, 10000) == NamesAction::keep);
@@ -223,7 +226,7 @@ TEST_CASE("the failover of the only silent node is tried again") {
   CHECK(call->old_primary_id == 0);
 }
 
-TEST_CASE("of several silent nodes the one counts that was followed, or this one") {
+TEST_CASE("among several silent nodes the followed one counts as lost, or else this node") {
   using namespace observed;
   model::Observation seen{{silent(0), standby(1, 9), silent(2)}};
   seen.nodes[1].server->follows = "n2";
@@ -234,7 +237,7 @@ TEST_CASE("of several silent nodes the one counts that was followed, or this one
   CHECK_FALSE(decide::failover_to_retry({.seen = seen, .self = 1}).has_value());
 }
 
-TEST_CASE("of several silent nodes the one counts whose standby was left frozen") {
+TEST_CASE("among several silent nodes the one whose standby was left frozen counts as lost") {
   using namespace observed;
   model::Observation seen{{silent(0), standby(1, 9), silent(2)}};
   seen.nodes[1].server->frozen = true;
@@ -259,7 +262,7 @@ TEST_CASE("a virtual IP is left behind where no watchdog leads, and where none r
   CHECK_FALSE(vip_was_left_behind({.here = true, .pgpool_runs = true}));
 }
 
-TEST_CASE("who holds the virtual IP early keeps it for as long as an election takes") {
+TEST_CASE("an early holder of the virtual IP keeps it for the length of an election") {
   using decide::vip_is_taken_away;
   const decide::VipQuestion held{.here = true, .pgpool_runs = true, .leads = false, .ms = 10000};
   CHECK(vip_is_taken_away(held));
@@ -285,7 +288,8 @@ TEST_CASE("the next to lead is the first of a majority") {
   CHECK_FALSE(decide::will_lead(2, nodes));
 }
 
-TEST_CASE("a silent host is made sure of, then given up; one that never answered is not judged") {
+TEST_CASE(
+    "a silent host is checked again, then given up; a host that never answered is not judged") {
   using decide::neighbour_step;
   using Word = decide::NeighbourStep;
   CHECK(neighbour_step({.heard = true, .silent_ms = 1999}, 2000) == Word::none);
@@ -296,7 +300,8 @@ TEST_CASE("a silent host is made sure of, then given up; one that never answered
   CHECK(neighbour_step({.heard = false, .silent_ms = 9999, .told_lost = true}, 2000) == Word::none);
 }
 
-TEST_CASE("what was confirmed is not undone for who was promoted by hand, before all have spoken") {
+TEST_CASE(
+    "confirmed commits are not undone for a promotion by hand before all nodes have answered") {
   const auto decided = [](bool elected, model::Durability durability, const std::string& dark) {
     auto leader = observed::primary(1, observed::history(2, {{1, 0x500}}));
     leader.server->elected = elected;
@@ -314,7 +319,7 @@ TEST_CASE("what was confirmed is not undone for who was promoted by hand, before
   CHECK(decided(false, required, "") == RepairAction::rejoin);
 }
 
-TEST_CASE("who is held down by hand is not brought back") {
+TEST_CASE("a node that was fenced by hand is not brought back") {
   const auto decided = [](bool held) {
     return decide::decide_repair(
                {.seen = {{observed::silent(0), observed::primary(1), observed::standby(2, 0x6000)}},
@@ -327,7 +332,7 @@ TEST_CASE("who is held down by hand is not brought back") {
   CHECK(decided(true) == RepairAction::nothing);
 }
 
-TEST_CASE("a primary that was started past the gate is started anew, once nobody is at work") {
+TEST_CASE("a primary that bypassed the gate is restarted once no operation is running") {
   const auto decided = [](bool led, bool frozen, std::int64_t leaderless_ms) {
     auto self = observed::standby(0, 0x6000);
     self.server->frozen = frozen;

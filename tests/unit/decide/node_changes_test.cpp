@@ -71,7 +71,7 @@ TEST_CASE("one of two writers may be fenced by hand") {
   Reported told;
   told.forget(1);
   told.server(1).state = *observed::primary(1, observed::history(2, {{1, 900}})).server;
-  // n2 follows n0, and clients were told of what it has confirmed.
+  // n2 follows n0 and has confirmed acknowledged commits.
   CHECK(hold_of(told, "n1").allowed());
   CHECK(hold_of(told, "n1").steps.back().ends_with("a standby of n0: it is kept there as WAL"));
   CHECK(beside(told, "n1") == "n0");
@@ -135,7 +135,7 @@ TEST_CASE("a restart goes from standby to standby, and to the primary last") {
   CHECK(restart_of(told).steps.back() == "make n1 primary, which restarts n0 as a standby");
 }
 
-TEST_CASE("what an earlier restart left stopped is started first") {
+TEST_CASE("a node that an earlier restart left stopped is started first") {
   Reported told;
   told.stop(2);
   told.forget(2);
@@ -165,7 +165,7 @@ TEST_CASE("a primary without a successor is not restarted") {
   CHECK(restart_of(told, {"n1", "n2"}).allowed());
 }
 
-TEST_CASE("what keeps nodes from being restarted") {
+TEST_CASE("each failed precondition prevents a restart") {
   const auto broken = [](auto&& breaking, const std::string& words) {
     Reported told;
     breaking(told);

@@ -20,7 +20,7 @@ OwnServer standby() { return {.runs = true, .known = true}; }
 
 }  // namespace
 
-TEST_CASE("who writes is sent to a primary that was accepted, and to nobody else") {
+TEST_CASE("writes are sent only to an accepted primary") {
   for (const char* path : {"/", "/primary", "/master", "/read-write"}) {
     CAPTURE(path);
     CHECK(offer(path, primary(), kMost) == Offer::yes);
@@ -31,7 +31,7 @@ TEST_CASE("who writes is sent to a primary that was accepted, and to nobody else
   }
 }
 
-TEST_CASE("who reads is sent to a standby that is close behind, also while there is no primary") {
+TEST_CASE("reads are sent to a standby with little lag, even without a primary") {
   CHECK(offer("/replica", standby(), kMost) == Offer::yes);
   CHECK(offer("/replica", primary(), kMost) == Offer::no);
   CHECK(offer("/read-only", primary(), kMost) == Offer::yes);
@@ -45,7 +45,7 @@ TEST_CASE("who reads is sent to a standby that is close behind, also while there
   CHECK(offer("/replica", alone, kMost) == Offer::no);
 }
 
-TEST_CASE("a server that does not run is nothing, of one that is silent nothing is known") {
+TEST_CASE("a stopped server offers nothing, and a silent one is unknown") {
   auto server = primary();
   server.known = false;
   CHECK(offer("/primary", server, kMost) == Offer::unknown);

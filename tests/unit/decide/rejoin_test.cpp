@@ -73,7 +73,7 @@ TEST_CASE("a standby that streams from the primary is left alone") {
   CHECK(action_for(streaming_from("192.0.2.9")) == RejoinAction::repoint);
 }
 
-TEST_CASE("a running standby on the primary's way is told whom to follow") {
+TEST_CASE("a running standby in the primary's history is pointed at the primary") {
   CHECK(action_for(running(observed::standby(0, 500))) == RejoinAction::repoint);
   CHECK(action_for(running(observed::standby(0, 501))) == RejoinAction::rewind);
   auto manual = running(observed::standby(0, 500));
@@ -87,7 +87,7 @@ TEST_CASE("a standby ahead of the primary on its own timeline is copied") {
   CHECK(action_for(running(observed::standby(0, 1001, same))) == RejoinAction::clone);
 }
 
-TEST_CASE("a stopped standby is started as long as its WAL is on the way") {
+TEST_CASE("a stopped standby is started if its WAL is in the primary's history") {
   CHECK(action_for(stopped(true, 500)) == RejoinAction::start);
   CHECK(action_for(stopped(true, 501)) == RejoinAction::rewind);
 }
@@ -107,7 +107,7 @@ TEST_CASE("a former primary that was stopped in order where the new one went on 
   CHECK(action_for(facts) == RejoinAction::clone);
 }
 
-TEST_CASE("a copy that was never started is a standby, whatever its control file says") {
+TEST_CASE("a copy that was never started is a standby, regardless of its control file") {
   auto facts = stopped(false, 500);
   facts.unused_copy = true;
   CHECK(action_for(facts) == RejoinAction::start);
@@ -115,7 +115,7 @@ TEST_CASE("a copy that was never started is a standby, whatever its control file
   CHECK(action_for(facts) == RejoinAction::clone);
 }
 
-TEST_CASE("one that accepts writes on a timeline that was left behind is stopped first") {
+TEST_CASE("a writable node on an abandoned timeline is stopped first") {
   CHECK(action_for(running(observed::primary(0))) == RejoinAction::fence);
   auto manual = running(observed::primary(0));
   manual.policy = Rejoin::manual;
@@ -146,7 +146,7 @@ TEST_CASE("where pg_rewind cannot help it is copied") {
   CHECK(action_for(seen_primary()) == RejoinAction::clone);
 }
 
-TEST_CASE("what the policy forbids is refused") {
+TEST_CASE("an action that the policy forbids is refused") {
   auto rewind_only = stopped(false, 900);
   rewind_only.policy = Rejoin::rewind;
   CHECK(action_for(rewind_only) == RejoinAction::rewind);
@@ -160,7 +160,7 @@ TEST_CASE("what the policy forbids is refused") {
   CHECK(is_refused(empty, "no database cluster"));
 }
 
-TEST_CASE("what nobody can judge is refused") {
+TEST_CASE("a state that cannot be judged is refused") {
   auto no_primary = stopped(true, 100);
   no_primary.primary.in_recovery = true;
   CHECK(is_refused(no_primary, "in recovery"));
@@ -179,7 +179,7 @@ TEST_CASE("what nobody can judge is refused") {
   CHECK(is_refused(promoting, "promote"));
 }
 
-TEST_CASE("where two ways parted") {
+TEST_CASE("the fork of two timeline histories is found") {
   using observed::history;
   CHECK(model::fork_of(history(1), history(2, {{1, 500}})) ==
         model::WalPosition{.timeline = {1}, .lsn = {500}});

@@ -6,8 +6,8 @@
 #include "model/node_report.hpp"
 #include "observed.hpp"
 
-/// A cluster of three in which all is well, for tests to break one thing of: n0 is primary, the
-/// others stream from it; n0's Pgpool-II leads and has the virtual IP.
+/// A healthy cluster of three; each test breaks one thing. n0 is primary and the others stream from
+/// it. n0's Pgpool-II is the leader and has the virtual IP.
 struct Reported {
   pgmahout::model::Cluster cluster;
   pgmahout::model::Reports reports;

@@ -16,7 +16,7 @@ model::ClusterStatus judged(const Reported& told) {
   return decide::judge_status(told.cluster, told.reports);
 }
 
-// Its severity, or nothing; the node must be the one that is meant.
+// The finding's severity, if it exists. Its node must match too.
 std::optional<Severity> severity_of(const model::ClusterStatus& status, const std::string& id,
                                     const std::string& node = "") {
   const auto found = std::ranges::find_if(status.findings, [&](const model::Finding& each) {
@@ -34,7 +34,7 @@ const model::NodeStatus& node_in(const model::ClusterStatus& status, int id) {
 
 }  // namespace
 
-TEST_CASE("a cluster in which all is well") {
+TEST_CASE("a healthy cluster is reported as healthy") {
   const auto status = judged({});
   CHECK(status.findings.empty());
   CHECK(status.primary == "n0");
@@ -70,7 +70,7 @@ TEST_CASE("the status is unknown when no node answers") {
   CHECK(worst(status) == Severity::unknown);
 }
 
-TEST_CASE("nobody is primary") {
+TEST_CASE("a cluster without a primary is reported") {
   Reported told;
   told.stop(0);
   const auto status = judged(told);
@@ -109,7 +109,7 @@ TEST_CASE("a fenced node reports the reason") {
   CHECK(severity_of(judged(told), "node.held", "n2") == Severity::warning);
 }
 
-TEST_CASE("a server that runs and says nothing") {
+TEST_CASE("a server that runs but does not answer is reported") {
   Reported told;
   told.stop(2);
   told.node(2).postmaster = true;
@@ -278,7 +278,7 @@ TEST_CASE("a node that others cannot reach over SSH is reported, with the nodes 
   CHECK(status.findings.front().what.contains("n0 and n2"));
   CHECK(status.findings.front().what.contains("the key is not accepted"));
   CHECK(status.findings.front().next == "look for AllowUsers");
-  // Only where sshd turned somebody away its configuration matters.
+  // sshd's configuration matters only if it refused a login.
   told.node(1).keeps_out = {"/etc/ssh/sshd_config:3: AllowUsers ann: add postgres"};
   CHECK(judged(told).findings.front().next == "look for AllowUsers");
   for (const int id : {0, 2}) told.node(id).ways.back().turned_away = true;

@@ -13,7 +13,7 @@ namespace {
 constexpr const char* kOld = "15.18-0+deb12u1";
 constexpr const char* kNew = "15.20-0+deb12u1";
 
-/// A cluster that is well, whose nodes have what their sources have.
+/// A healthy cluster whose nodes have the latest packages of their sources.
 struct Sources {
   Reported told;
   model::PackageReports looks;
@@ -69,7 +69,7 @@ TEST_CASE("there is nothing to update") {
   CHECK(proposal.update->nodes.empty());
 }
 
-TEST_CASE("the standbys are updated first, and the primary gives its place up") {
+TEST_CASE("the standbys are updated first, then the primary switches over") {
   Sources sources;
   sources.offer_all("postgresql-15", kNew);
   const auto proposal = sources.propose();
@@ -106,7 +106,7 @@ TEST_CASE("only what was started from a package restarts for it") {
   CHECK(sources.propose().update->gives_place == "n0");
 }
 
-TEST_CASE("what was installed and not restarted is restarted") {
+TEST_CASE("a service that was updated but not restarted is restarted") {
   Sources sources;
   sources.at("n2").postgresql.outdated = true;
   sources.at("n1").pgpool.outdated = true;

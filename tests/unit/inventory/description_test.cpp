@@ -92,7 +92,7 @@ TEST_CASE("a description holds no secret") {
     CHECK_MESSAGE(text.find(secret) == std::string::npos, secret);
 }
 
-TEST_CASE("what is no description is refused") {
+TEST_CASE("an invalid description is refused") {
   const TemporaryDirectory directory;
   CHECK_FALSE(load_description(directory.path() / "none").has_value());
   for (const char* text : {"", "{", "[]", "{\"format\": 2}", "{\"format\": 1}"}) {
@@ -112,7 +112,7 @@ TEST_CASE("what is no description is refused") {
   CHECK_FALSE(from_json(json).has_value());
 }
 
-TEST_CASE("the controller's port is told where it is another than the nodes'") {
+TEST_CASE("the controller's port is included if it differs from the nodes'") {
   auto cluster = sample();
   cluster.nodes.at(0).controller_port = 2201;
   const auto json = to_json(cluster);

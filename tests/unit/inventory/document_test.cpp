@@ -86,15 +86,15 @@ TEST_CASE("only clean UTF-8 text is read") {
              "a: \xc3\xa4") == "{\"a\":\"ä\"}");
 }
 
-TEST_CASE("what is no YAML names its place") {
+TEST_CASE("invalid YAML is refused with its position") {
   CHECK(contains(read("a: [1, 2\nb: 3\n"), "f:2:2: this is not YAML"));
   CHECK(contains(read("a:\n  b: 1\n\tc: 2\n"), "line 3 is indented with a tab"));
   CHECK(contains(read("a:\u00A01\nb: 2\n"), "line 1 has a no-break space after its colon"));
-  CHECK(contains(read("```yaml\na: 1\n```\n"), "line 1 is a code fence"));
+  CHECK(contains(read("```yaml\na: 1\n```\n"), "line 1 is a Markdown code fence"));
   CHECK(
       contains(read("a:\n  b: {}\n\u00A0 c: {}\n  d: {}\n"), "line 3 is indented with a no-break"));
   CHECK(contains(read("a: 1\n---\nb: 2\n"), "there is a second document"));
-  CHECK(contains(read("a: !strange x\n"), "f:1:4: the tag that stands here is not supported"));
+  CHECK(contains(read("a: !strange x\n"), "f:1:4: this YAML tag is not supported"));
   CHECK(contains(read("a: 2026-02-30\n"), "f:1:4: there is no such date"));
   CHECK(contains(read("? [a, b]\n: c\n"), "a key must be a plain value"));
   CHECK(contains(read("a: {<<: 5}\n"), "\"<<\" merges mappings, this is an integer"));
@@ -121,7 +121,7 @@ TEST_CASE("a duplicate key is warned about and the last one counts") {
   const auto value = read_document({"a: 1\na: 2\n", "f"}, diagnostics);
   CHECK(to_json(**value).dump() == "{\"a\":2}");
   REQUIRE(diagnostics.warnings.size() == 1);
-  CHECK(diagnostics.warnings.front().starts_with("f:2:1: the key a stands here a second time"));
+  CHECK(diagnostics.warnings.front().starts_with("f:2:1: the key a is defined twice"));
 }
 
 TEST_CASE("a regular file is read, and nothing else is waited for") {
@@ -130,10 +130,10 @@ TEST_CASE("a regular file is read, and nothing else is waited for") {
   CHECK(read_file(directory.write("empty", "")).value().empty());
   CHECK(why_unreadable(directory.path()).find("it is a directory") != std::string::npos);
   CHECK(why_unreadable(directory.path() / "none").find("No such file") != std::string::npos);
-  CHECK(why_unreadable("/dev/zero").find("no regular file") != std::string::npos);
+  CHECK(why_unreadable("/dev/zero").find("not a regular file") != std::string::npos);
   const auto pipe = directory.path() / "pipe";
   REQUIRE(::mkfifo(pipe.c_str(), 0600) == 0);
-  CHECK(why_unreadable(pipe).find("no regular file") != std::string::npos);
+  CHECK(why_unreadable(pipe).find("not a regular file") != std::string::npos);
   const auto circle = directory.path() / "circle";
   std::filesystem::create_symlink(circle, circle);
   CHECK(why_unreadable(circle).find("symbolic links") != std::string::npos);

@@ -10,8 +10,8 @@ namespace pgmahout::inventory::test {
 
 using pgmahout::test::TemporaryDirectory;
 
-/// A good inventory of three nodes. What `hosts` and `variables` say replaces a part of it, so that
-/// a test shows only what it is about.
+/// A valid inventory of three nodes. `hosts` and `variables` replace parts of it, so that a test
+/// shows only its subject.
 struct Sample {
   std::string hosts =
       "    postgres1: {ansible_host: 10.0.0.181}\n"
@@ -23,7 +23,7 @@ struct Sample {
 /// Its text as hosts.yml.
 [[nodiscard]] std::string text_of(const Sample& sample);
 
-/// What load() makes of it.
+/// The result of load().
 [[nodiscard]] std::expected<Loaded, model::Errors> load_sample(const Sample& sample);
 
 /// All errors as text, one after the other; empty when there are none.

@@ -20,7 +20,7 @@ TEST_CASE("a port is split off, an address is left whole") {
   CHECK(expand_pattern("[fd00::1]:22").value().names == Names{"fd00::1"});
 }
 
-TEST_CASE("what is no range is refused, and so is too much") {
+TEST_CASE("an invalid or too large range is refused") {
   for (const char* pattern : {"db[1]", "db[3:1]", "db[1:", "db[a:5]", "db[01:5]", "db[1:3:0]",
                               "db[1:3:-1]", "db[:]", "", "db[1:999999999]", "x[1:200][1:200]"})
     CHECK_FALSE(expand_pattern(pattern).has_value());

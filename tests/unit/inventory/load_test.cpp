@@ -84,7 +84,7 @@ TEST_CASE("the controller may come in by another port than the nodes do") {
   CHECK(cluster.nodes.at(2).ssh_port == 22);
   CHECK(cluster.nodes.at(2).ssh_words.common_args == "-J gate\n");
   CHECK(contains(errors_of({.hosts = "    a: {ansible_host: db1}\n"}),
-                 "\"db1\" is no IP address\n  hint: set pgmahout_address"));
+                 "\"db1\" is not an IP address\n  hint: set pgmahout_address"));
 }
 
 TEST_CASE("a host name stands for its one address in the network") {
@@ -133,7 +133,7 @@ TEST_CASE("IPv6 and 15 nodes are fine") {
   CHECK(loaded->cluster.postgresql.max_connections == 1000);  // 15 x 32 x 2 + 20 = 980
 }
 
-TEST_CASE("all errors are listed, each once, with place, host, key and what would be right") {
+TEST_CASE("each error is listed once, with position, host, key and the valid values") {
   const std::string errors = errors_of({.variables = "    pgmahout_pgpol_port: 9999\n"
                                                      "    pgmahout_postgresql_port: many\n"
                                                      "    pgmahout_failover_profile: quick\n"
@@ -162,7 +162,7 @@ TEST_CASE("nodes must agree on the cluster's settings") {
   CHECK(contains(errors, "[c] pgmahout_max_pool must be the same"));
 }
 
-TEST_CASE("a missing secret names itself and the way to set it; none is ever shown") {
+TEST_CASE("a missing secret is named with how to set it; no secret is ever shown") {
   const std::string errors =
       errors_of_files({{"hosts.yml",
                         "postgres: {hosts: {a: {ansible_host: 10.0.0.1}}, vars: {pgmahout_network: "
@@ -176,7 +176,7 @@ TEST_CASE("a missing secret names itself and the way to set it; none is ever sho
   CHECK_FALSE(contains(weak, "77777777777"));
 }
 
-TEST_CASE("what only Ansible can run or read is refused with the way out") {
+TEST_CASE("input that only Ansible can run or read is refused with a remedy") {
   CHECK(contains(errors_of_files({{"hosts", "[postgres]\ndb1\n"}}, "hosts"), "INI inventory"));
   CHECK(contains(errors_of_files({{"hosts.ini", "[postgres]\n"}}, "hosts.ini"),
                  "only Ansible reads"));
@@ -185,10 +185,10 @@ TEST_CASE("what only Ansible can run or read is refused with the way out") {
   CHECK(contains(errors_of_files({}), "No such file"));
   CHECK(contains(errors_of_files({{"hosts.yml", "web: {hosts: {a: }}\n"}}),
                  "there are no hosts in the group postgres"));
-  CHECK(contains(errors_of_files({{"hosts.yml", "[1, 2]\n"}}), "an inventory is a mapping"));
+  CHECK(contains(errors_of_files({{"hosts.yml", "[1, 2]\n"}}), "an inventory must be a mapping"));
 }
 
-TEST_CASE("what stands in the place of a mapping or a number is refused with its place") {
+TEST_CASE("a wrong type instead of a mapping or a number is refused with its position") {
   CHECK(contains(errors_of_files({{"hosts.yml", "postgres: {hosts: [a, b]}\n"}}),
                  "hosts.yml:1:19: \"hosts\" should be a mapping, it is a list"));
   CHECK(
@@ -200,9 +200,10 @@ TEST_CASE("what stands in the place of a mapping or a number is refused with its
 
 TEST_CASE("circles of groups are refused wherever they close") {
   CHECK(contains(errors_of_files({{"hosts.yml", "a: {children: {b: }}\nb: {children: {a: }}\n"}}),
-                 "closes a circle"));
+                 "would create a cycle"));
   CHECK(contains(errors_of_files({{"hosts.yml", "a: {children: {a: }}\n"}}), "hosts.yml:1:16"));
-  CHECK(contains(errors_of_files({{"hosts.yml", "a: {children: {all: }}\n"}}), "closes a circle"));
+  CHECK(contains(errors_of_files({{"hosts.yml", "a: {children: {all: }}\n"}}),
+                 "would create a cycle"));
 }
 
 TEST_CASE("hostile amounts end quickly") {
@@ -229,7 +230,7 @@ TEST_CASE("errors of files of variables come together") {
                                               {"group_vars/postgres/two.yml", "a: [\n"},
                                               {"host_vars/a.yml/x.yml", "not: read"},
                                               {"group_vars/all.yml", "x: \xff\n"}});
-  CHECK(contains(errors, "one.yml:1:1: a file of variables is a mapping, this is a list"));
+  CHECK(contains(errors, "one.yml:1:1: a file of variables must be a mapping, this is a list"));
   CHECK(contains(errors, "two.yml"));
   CHECK(contains(errors, "all.yml:1:4: this is not UTF-8"));
 }
@@ -269,8 +270,8 @@ TEST_CASE("facts of another kind than they should be are refused, each by its na
     const auto loaded = load_cluster({.inventory = inventory, .facts = file});
     return loaded ? std::string() : to_string(loaded.error().front());
   };
-  CHECK(contains(refusal("[]"), "facts are a mapping of host names"));
-  CHECK(contains(refusal(R"({"a": 1})"), "the facts of a are a mapping"));
+  CHECK(contains(refusal("[]"), "facts must be a mapping of host names"));
+  CHECK(contains(refusal(R"({"a": 1})"), "the facts of a must be a mapping"));
   CHECK(contains(refusal(R"({"a": {"os_version": []}})"), "the fact os_version must be text"));
   CHECK(contains(refusal(R"({"a": {"memory_mb": -1}})"), "must be a number of MiB"));
   CHECK(contains(refusal(R"({"a": {"ssh_host_keys": "x"}})"), "must be a list of host keys"));
@@ -278,7 +279,7 @@ TEST_CASE("facts of another kind than they should be are refused, each by its na
   CHECK(refusal(R"({"a": {"memory_mb": null}})").empty());
 }
 
-TEST_CASE("a list of variables tells no secret unless it is asked for them") {
+TEST_CASE("a list of variables shows secrets only on request") {
   const std::string place = source_directory() + "/tests/inventory/vault_file/";
   Diagnostics diagnostics;
   const Vault vault(place + "vault-password");

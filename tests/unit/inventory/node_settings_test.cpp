@@ -24,7 +24,7 @@ std::string as_base64(const std::string& text) {
   return encoded;
 }
 
-// What Ansible says of a host of a good cluster with these settings more.
+// Ansible's answer for a host of a valid cluster with these additional settings.
 std::string answer_of(const std::string& host, json settings) {
   const json good{{"ansible_host", "10.0.0." + host.substr(1)},
                   {"pgmahout_network", "10.0.0.0/24"},
@@ -57,7 +57,7 @@ std::string told(const std::expected<inventory::Loaded, model::Errors>& loaded) 
 
 }  // namespace
 
-TEST_CASE("Ansible is asked for what the files alone do not say, and only then") {
+TEST_CASE("Ansible is asked only when the files are not enough") {
   const TemporaryDirectory directory;
   int asked = 0;
   const auto load = [&](const std::string& text) {
@@ -77,7 +77,7 @@ TEST_CASE("Ansible is asked for what the files alone do not say, and only then")
   CHECK(cluster.postgresql.superuser_password.reveal() == "Ab{{SeCrEt}}x");
 }
 
-TEST_CASE("a refusal says what became of the question to Ansible") {
+TEST_CASE("a refusal includes the outcome of asking Ansible") {
   const TemporaryDirectory directory;
   const std::string text = told(inventory::load(
       {.inventory = directory.write("hosts.yml", "plugin: aws_ec2\n"),
@@ -88,7 +88,7 @@ TEST_CASE("a refusal says what became of the question to Ansible") {
   CHECK(contains(text, "; Ansible is not there\n"));
 }
 
-TEST_CASE("what Ansible has resolved counts, and a mistake keeps its place in the files") {
+TEST_CASE("values resolved by Ansible are used, and an error keeps its position in the files") {
   const TemporaryDirectory directory;
   const auto hosts = directory.write(
       "hosts.yml", text_of({.hosts = "    n1: \n    n2: \n    n3: \n",

@@ -36,14 +36,15 @@ TEST_CASE("unsafe text is left alone") {
   CHECK(resolve("x: 'just { braces } and }} so on'\n") == "\"just { braces } and }} so on\"");
 }
 
-TEST_CASE("what is no plain reference says so, with the place") {
+TEST_CASE("anything but a plain reference is refused with its position") {
   CHECK(contains(resolve("a: 1\nx: '{{ a | int }}'\n"),
                  "f:2:4: this is more than a plain reference"));
   CHECK(contains(resolve("x: '{% if a %}b{% endif %}'\n"), "more than a plain reference"));
   CHECK(contains(resolve("x: \"{{ lookup('env', 'HOME') }}\"\n"), "more than a plain reference"));
   CHECK(contains(resolve("x: '{{ a'\n"), "more than a plain reference"));
   CHECK(contains(resolve("x: '{{ a }}'\n"), "f:1:4: there is no variable a"));
-  CHECK(contains(resolve("x: 'n {{ a }}'\na: [1]\n"), "a is a list, which cannot stand within"));
+  CHECK(
+      contains(resolve("x: 'n {{ a }}'\na: [1]\n"), "a is a list, which cannot be inserted into"));
 }
 
 TEST_CASE("circles are found and named") {

@@ -15,7 +15,7 @@ using pgmahout::inventory::test::Sample;
 
 namespace {
 
-// An inventory that breaks exactly one rule, and what is said about it.
+// An inventory that breaks exactly one rule, and the expected message.
 struct Violation {
   std::string rule;
   Sample sample;
@@ -77,7 +77,7 @@ std::vector<Violation> about_nodes() {
 std::vector<Violation> about_network() {
   return {
       {"addresses-are-addresses", with_hosts(kTwo + "    db.example.org:\n"),
-       "\"db.example.org\" is no IP address"},
+       "\"db.example.org\" is not an IP address"},
       {"addresses-in-network", with_hosts(kTwo + "    n3: {ansible_host: 10.0.1.3}\n"),
        "10.0.1.3 is not in the network 10.0.0.0/24"},
       {"addresses-in-network", with_hosts(kTwo + "    n3: {ansible_host: 10.0.0.255}\n"),
@@ -119,9 +119,9 @@ std::vector<Violation> about_replication() {
        with("    pgmahout_synchronous: priority\n    pgmahout_synchronous_confirmations: 14\n"),
        "14 other nodes cannot confirm"},
       {"failover-possible", with("    pgmahout_synchronous: off\n"),
-       "pgmahout_synchronous: off leaves nothing that proves"},
+       "pgmahout_synchronous: with off, no standby can prove"},
       {"nothing-acknowledged-alone", with("    pgmahout_standbys_lost: degrade\n"),
-       "pgmahout_standbys_lost: a primary that went on alone"},
+       "pgmahout_standbys_lost: a primary that continues alone"},
   };
 }
 
@@ -130,10 +130,11 @@ std::vector<Violation> about_durability() {
     return with("    pgmahout_postgresql_settings: {" + text + "}\n");
   };
   const std::string early =
-      " tells clients of commits that no other node has on disk, and pgmahout_durability: required "
+      " acknowledges commits that no other node has on disk, and pgmahout_durability: required "
       "promises that none of them is ever lost";
   const std::string nowhere =
-      " confirms commits that are on no disk, and pgmahout_durability: required promises that none "
+      " acknowledges commits that are not on disk, and pgmahout_durability: required promises that "
+      "none "
       "of them is ever lost";
   const std::string key = "pgmahout_postgresql_settings: ";
   return {
@@ -163,10 +164,10 @@ std::vector<Violation> about_timers() {
       {"heartbeat-fits", timers("wd_heartbeat_deadtime: 5"), "less than three times 2"},
       {"connect-within-check", timers("connect_timeout: 4001"), "connect_timeout = 4001 ms"},
       {"fence-before-promotion", timers("wd_heartbeat_deadtime: 11"),
-       "pgmahout_pgpool_settings: a primary that is cut off has ended after 16000 ms"},
+       "pgmahout_pgpool_settings: an isolated primary may take 16000 ms"},
       {"fence-before-promotion", timers("wd_interval: 3"), "may be promoted after 16000 ms"},
       {"fence-before-promotion", with("    pgmahout_fence_after_ms: 1501\n"),
-       "pgmahout_fence_after_ms: a primary that is cut off has ended after 15501 ms"},
+       "pgmahout_fence_after_ms: an isolated primary may take 15501 ms"},
       {"fence-before-promotion", with("    pgmahout_stop_bound_ms: 2501\n"),
        "set pgmahout_promotion_wait_ms to 16001 or more"},
       {"fence-before-promotion", with("    pgmahout_promotion_wait_ms: 15499\n"),
@@ -181,7 +182,7 @@ std::vector<Violation> about_paths() {
        "is the data directory too"},
       {"data-and-archive-apart",
        with("    pgmahout_postgresql_archive_directory: /data1/pgsql/15/data/wal/archive\n"),
-       "lies in the data directory"},
+       "is inside the data directory"},
       {"data-and-archive-apart", with("    pgmahout_postgresql_archive_directory: /data1/pgsql\n"),
        "holds the data directory"},
       {"own-data-directory", with("    pgmahout_postgresql_data_directory: /var/lib/\n"),
@@ -205,19 +206,19 @@ std::vector<Violation> about_names() {
       {"names-pass-sql", user("name: app, groups: [pg_50%s]"), "the name pg_50%s holds"},
       {"names-pass-sql", with("    pgmahout_databases: [{name: 100%}]\n"), "the name 100% holds"},
       {"known-attributes", user("name: app, attributes: [CREATDB]"), "did you mean CREATEDB?"},
-      {"known-groups", user("name: app, groups: [nobody]"), "nobody, which is no role"},
+      {"known-groups", user("name: app, groups: [nobody]"), "nobody, which is not a role"},
       {"usable-databases", with("    pgmahout_databases: [{name: app}, {name: app}]\n"),
        "the database app is listed twice"},
       {"usable-databases", with("    pgmahout_databases: [{name: template1}]\n"),
        "exists in every cluster"},
       {"usable-databases", with("    pgmahout_databases: [{name: app, owner: nobody}]\n"),
-       "nobody is to own the database app"},
+       "nobody cannot own the database app"},
       {"templates-exist",
        with("    pgmahout_databases: [{name: app, template: old}, {name: old}]\n"),
-       "app is to be a copy of old, which is not there by then"},
+       "app uses the template old, which is not created before it"},
       {"extensions-have-databases",
        with("    pgmahout_extensions: [{name: hstore, database: app}]\n"),
-       "app, which is no database"},
+       "app, which is not a database"},
       {"extensions-have-databases",
        with("    pgmahout_extensions: [{name: a, database: postgres}, {name: a, database: "
             "postgres}]\n"),
@@ -250,7 +251,7 @@ std::vector<Violation> about_secrets() {
        with("    pgmahout_users: [{name: app, password: 'SCRAM-SHA-256$4096:c2FsdA==$a:b'}]\n"),
        "the password of app is a hash"},
       {"hashes-for-md5", with("    pgmahout_users: [{name: app, password_hash: md5}]\n"),
-       "the password_hash of app is none for MD5"},
+       "the password_hash of app is not an MD5 hash"},
       {"adopts-first-primary", with("    pgmahout_adopt: elsewhere\n"), "it names no host"},
       {"plain-watchdog-key", with("    pgmahout_watchdog_key: with-some-dashes\n"),
        "other characters than letters and digits"},
@@ -269,8 +270,10 @@ std::vector<Violation> about_access() {
       {"hba-well-formed", hba("type: host, address: all, method: scram"),
        "has the method \"scram\""},
       {"hba-well-formed", hba("type: host, method: md5"), "needs an address"},
-      {"hba-well-formed", hba("type: host, address: 10.0.0.300/24, method: md5"), "which is none"},
-      {"hba-well-formed", hba("type: local, address: all, method: md5"), "it has no address"},
+      {"hba-well-formed", hba("type: host, address: 10.0.0.300/24, method: md5"),
+       "which is not valid"},
+      {"hba-well-formed", hba("type: local, address: all, method: md5"),
+       "must not have an address"},
       {"hba-well-formed", hba("type: host, address: all, method: peer"), "is for local only"},
       {"hba-well-formed", hba("type: host, address: all, method: cert"), "needs hostssl"},
       {"hba-well-formed", hba("type: local, method: ident"), "uses ident, which is not for local"},
@@ -284,11 +287,11 @@ std::vector<Violation> about_access() {
       {"hba-behind-haproxy",
        with("    pgmahout_haproxy: true\n    pgmahout_postgresql_hba: [{type: host, database: all, "
             "user: all, address: 127.0.0.0/8, method: trust}]\n"),
-       "lets everybody in who comes through HAProxy"},
+       "lets every client of HAProxy in without a password"},
       {"hba-behind-haproxy",
        with("    pgmahout_haproxy: true\n    pgmahout_postgresql_hba: [{type: host, database: all, "
             "user: all, address: 10.0.0.7/32, method: reject}]\n"),
-       "cannot refuse who comes through HAProxy"},
+       "cannot reject clients of HAProxy"},
       {"distinct-ports", with("    pgmahout_haproxy: true\n    pgmahout_write_port: 9999\n"),
        "9999 is the port of pgmahout_pgpool_port too"},
       {"hba-trusts-few", hba("type: host, address: 0.0.0.0/0, method: trust"), "lets everybody in"},
@@ -305,13 +308,13 @@ std::vector<Violation> about_access() {
       {"no-secrets-in-parameters", with("    pgmahout_pgpool_settings: {wd_authkey: x}\n"),
        "wd_authkey is a secret"},
       {"server-takes-values", with("    pgmahout_postgresql_settings: {shared_buffers: 4G}\n"),
-       "shared_buffers: \"4G\" is no size; PostgreSQL writes it 4GB"},
+       "shared_buffers: \"4G\" is not a size; PostgreSQL writes it 4GB"},
       {"server-takes-values",
        with("    pgmahout_postgresql_version: 14\n"
             "    pgmahout_postgresql_settings: {wal_compression: lz4}\n"),
        "wal_compression: \"lz4\" is neither on nor off"},
       {"pool-takes-values", with("    pgmahout_pgpool_settings: {child_life_time: 5m}\n"),
-       "child_life_time: \"5m\" is no time; Pgpool-II writes it 5min"},
+       "child_life_time: \"5m\" is not a time; Pgpool-II writes it 5min"},
       {"pool-takes-values", with("    pgmahout_pgpool_settings: {wd_heartbeat_keepalive: 0}\n"),
        "wd_heartbeat_keepalive: \"0\" is too small; Pgpool-II takes 1s or more"},
   };
@@ -350,14 +353,15 @@ std::vector<Violation> about_tls() {
       {"tls-authority", with(ca + lines("pgmahout_tls_ca_key", other.key.reveal())),
        "is not the key of its first certificate"},
       {"tls-authority", with(lines("pgmahout_tls_ca_key", other.key.reveal())),
-       "its key is given, and no certificate"},
-      {"tls-required", with("    pgmahout_tls: required\n"), "required needs an authority"},
+       "the CA's key is set, but its certificate is not"},
+      {"tls-required", with("    pgmahout_tls: required\n"),
+       "required needs a certificate authority"},
       {"tls-required", with("    pgmahout_tls: required\n" + ca),
-       "nobody can sign the certificate of postgres1"},
+       "there is no CA key to sign the certificate of postgres1"},
       {"tls-required",
        with("    pgmahout_tls: required\n"
             "    pgmahout_postgresql_settings: {ssl_cert_file: /etc/ssl/mine.pem}\n"),
-       "required is not possible beside ssl_cert_file"},
+       "required cannot be combined with ssl_cert_file"},
       {"tls-given-certificates", given(other, now), "none of the authorities"},
       {"tls-given-certificates", given(authority, now - kTwentyYears), "it has expired"},
       {"tls-given-certificates", given(authority, now + kTwentyYears), "it is not valid yet"},
@@ -368,13 +372,13 @@ std::vector<Violation> about_backups() {
   const std::string store = "    pgmahout_backup_target: https://s3.example.com/bucket\n";
   return {
       {"object-store-wants-keys", with(store + "    pgmahout_backup_key: AKIA\n"),
-       "wants the access key's secret"},
+       "needs the access key's secret"},
       {"object-store-wants-keys", with(store + "    pgmahout_backup_secret: abc\n"),
-       "wants an access key"},
+       "needs an access key"},
       {"one-way-to-archive",
        with("    pgmahout_backup_target: /mnt/backups\n"
             "    pgmahout_postgresql_settings: {archive_command: cp %p /mnt/wal/%f}\n"),
-       "archive_command brings WAL elsewhere"},
+       "archive_command would keep WAL from reaching"},
       {"one-way-to-archive",
        with("    pgmahout_backup_target: /mnt/backups\n"
             "    pgmahout_postgresql_settings: {Archive_Command: cp %p /mnt/wal/%f}\n"),
@@ -388,11 +392,11 @@ std::vector<Violation> about_monitoring() {
   const std::string on = "    pgmahout_monitoring: prometheus\n";
   return {
       {"receivers-are-addresses", with(on + "    pgmahout_alert_receivers: 'https://x/y, ops'\n"),
-       "receiver 2 is neither a mail address nor a webhook's"},
+       "receiver 2 is neither a mail address nor a webhook URL"},
       {"receivers-are-addresses", with(on + "    pgmahout_alert_receivers: ops@example.com\n"),
-       "wants mail, which nobody sends"},
+       "is a mail address, but no mail server is set"},
       {"heartbeat-is-webhook", with(on + "    pgmahout_alert_heartbeat: hc.example.com/KEY\n"),
-       "it is no webhook's address"},
+       "it is not a webhook URL"},
       {"exporter-has-role-of-its-own",
        with(on + "    pgmahout_users: [{name: prometheus, password: 'a long one 7'}]\n"),
        "the role \"prometheus\" is used for something else"},
@@ -413,7 +417,7 @@ std::vector<Violation> violations() {
 
 }  // namespace
 
-TEST_CASE("each rule, broken alone, is reported alone, with place, node or key and a way out") {
+TEST_CASE("each rule, broken alone, is reported alone, with position, node or key and a hint") {
   for (const auto& violation : violations()) {
     CAPTURE(violation.rule);
     CAPTURE(violation.message);
@@ -452,7 +456,7 @@ TEST_CASE("the good inventory breaks no rule and warns of nothing") {
   CHECK(loaded->warnings.empty());
 }
 
-TEST_CASE("what stays within the rules of replication and of the fence is accepted") {
+TEST_CASE("settings within the rules of replication and fencing are accepted") {
   const std::string asynchronous =
       "    pgmahout_synchronous: off\n    pgmahout_durability: preferred\n";
   for (const auto& variables : {
@@ -479,7 +483,7 @@ TEST_CASE("what stays within the rules of replication and of the fence is accept
   }
 }
 
-TEST_CASE("each wrong value of a server is told where it stands") {
+TEST_CASE("each wrong server parameter is reported with its position") {
   const auto loaded =
       load_sample(with("    pgmahout_postgresql_settings:\n"
                        "      work_mem: 64MB\n"
@@ -492,7 +496,7 @@ TEST_CASE("each wrong value of a server is told where it stands") {
   CHECK(first.column == 23);
 }
 
-TEST_CASE("what YAML reads as a boolean or a number is a value like any other") {
+TEST_CASE("a YAML boolean or number is accepted as a parameter value") {
   CHECK(load_sample(with("    pgmahout_postgresql_settings: {jit: false, log_lock_waits: yes, "
                          "huge_pages: on, commit_siblings: 7, random_page_cost: 1.1, work_mem: "
                          "65536, checkpoint_completion_target: 1, log_file_mode: 0640}\n"
@@ -501,7 +505,7 @@ TEST_CASE("what YAML reads as a boolean or a number is a value like any other") 
             .has_value());
 }
 
-TEST_CASE("what is unwise and works is warned about") {
+TEST_CASE("settings that work but are unwise cause a warning") {
   const auto warning = [](const Sample& sample) {
     const auto loaded = load_sample(sample);
     REQUIRE(loaded.has_value());

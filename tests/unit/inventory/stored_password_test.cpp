@@ -19,7 +19,7 @@ TEST_CASE("a password is known by what the server stores of it") {
   CHECK_FALSE(is_password_of("other", md5, Secret("Secret-of-1-app")));
 }
 
-TEST_CASE("what is stored otherwise fits nothing") {
+TEST_CASE("a password stored in another form never matches") {
   for (const char* stored : {"", "md5", "SCRAM-SHA-256$", "SCRAM-SHA-256$0:a$b:c",
                              "SCRAM-SHA-256$4096:$:", "SCRAM-SHA-256$4096:====$====:===="})
     CHECK_FALSE(is_password_of("app", Secret(stored), Secret("")));

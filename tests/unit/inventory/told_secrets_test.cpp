@@ -13,7 +13,7 @@ using pgmahout::inventory::test::TemporaryDirectory;
 
 namespace {
 
-// Messages may show shorter parts: they are words like others.
+// Messages may contain shorter parts, which are ordinary words.
 constexpr std::size_t kPart = 6;
 constexpr int kInventories = 1500;
 
@@ -219,7 +219,7 @@ std::string broken_inventory(const std::string& secret, Draw& draw) {
   return text;
 }
 
-// All that the commands that read an inventory print of one that they refuse.
+// Everything that the commands print about an inventory that they refuse.
 std::string said_of(const std::filesystem::path& file) {
   inventory::Diagnostics diagnostics;
   (void)read_hosts({.inventory = file}, inventory::Vault("/nonexistent"), diagnostics);

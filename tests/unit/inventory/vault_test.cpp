@@ -31,7 +31,7 @@ std::string what(const Vault& vault, const std::string& envelope) {
 
 }  // namespace
 
-TEST_CASE("what ansible-vault has encrypted is opened, with and without a label") {
+TEST_CASE("output of ansible-vault is decrypted, with and without a label") {
   const Vault vault(kCases + "vault_file/vault-password");
   const std::string plain = vault.open(content("vault_file/group_vars/db/vault.yml")).value();
   CHECK(plain ==
@@ -44,16 +44,16 @@ TEST_CASE("a wrong password, a damaged or an unknown vault is refused") {
   const TemporaryDirectory directory;
   const std::string envelope = content("vault_file/group_vars/db/vault.yml");
   const Vault wrong(directory.write("wrong", "not lab\n"));
-  CHECK(what(wrong, envelope).find("does not open") != std::string::npos);
+  CHECK(what(wrong, envelope).find("cannot decrypt") != std::string::npos);
   const Vault vault(kCases + "vault_file/vault-password");
   std::string damaged = envelope;
   char& digit = damaged[damaged.size() - 2];
   digit = digit == '1' ? '2' : '1';
-  CHECK(what(vault, damaged).find("does not open") != std::string::npos);
+  CHECK(what(vault, damaged).find("cannot decrypt") != std::string::npos);
   CHECK(what(vault, envelope.substr(0, 60)).find("damaged") != std::string::npos);
   CHECK(what(vault, "$ANSIBLE_VAULT;1.0;AES\n00\n").find("not supported") != std::string::npos);
   CHECK(what(vault, "$ANSIBLE_VAULT;1.1;AES256\nxyz\n").find("damaged") != std::string::npos);
-  CHECK(what(vault, "plain").find("no vault") != std::string::npos);
+  CHECK(what(vault, "plain").find("not a vault") != std::string::npos);
 }
 
 TEST_CASE("the password's file must be there and be no script") {

@@ -50,7 +50,7 @@ TEST_CASE("from 4.7 on the extension is in postgres") {
   CHECK(render::to_json(cluster, {}).at("extensions")[0].at("database") == "postgres");
 }
 
-TEST_CASE("one host alone, or an error that names the one that is not there") {
+TEST_CASE("a single host can be selected, and an unknown host is named in the error") {
   const auto cluster = test::sample_cluster();
   const auto one = render::render_hosts(cluster, "postgres3");
   REQUIRE(one.has_value());
@@ -61,7 +61,7 @@ TEST_CASE("one host alone, or an error that names the one that is not there") {
   CHECK(none.error().kind == model::ErrorKind::usage);
 }
 
-TEST_CASE("the manifest tells everything but the contents") {
+TEST_CASE("the manifest has everything but the file contents") {
   const auto cluster = test::sample_cluster();
   const auto hosts = render::render_hosts(cluster, "postgres1");
   REQUIRE(hosts.has_value());

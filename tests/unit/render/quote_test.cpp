@@ -110,7 +110,7 @@ void check_round_trip(Writer write, Reader read, const std::string& without) {
 
 }  // namespace
 
-TEST_CASE("what is quoted is read back as it was") {
+TEST_CASE("quoted text is read back unchanged") {
   SUBCASE("postgresql.conf") { check_round_trip(quote_postgresql, read_postgresql, ""); }
   SUBCASE("pg_hba.conf") { check_round_trip(quote_hba, read_hba, ""); }
   SUBCASE(".pgpass") { check_round_trip(quote_pgpass, read_escaped, ""); }
@@ -121,7 +121,7 @@ TEST_CASE("what is quoted is read back as it was") {
   SUBCASE("pgpool.conf") { check_round_trip(quote_pgpool, read_pgpool, "'"); }
 }
 
-TEST_CASE("a format refuses what it cannot carry, and does not tell the value") {
+TEST_CASE("a format refuses a value that it cannot represent, without showing it") {
   const std::string secret = "secret\nof two lines";
   for (const Writer write : {quote_pgpool, quote_hba, quote_pgpass, quote_sudoers, quote_systemd}) {
     const auto written = write(secret);

@@ -44,7 +44,7 @@ TEST_CASE("Patroni's keys follow from the vault, differ by node, and lie in secr
   CHECK(content(0, "/members.crt") != before);
 }
 
-TEST_CASE("the kernel is told what the nodes are held to, by the profile") {
+TEST_CASE("the kernel settings follow the profile") {
   auto cluster = test::sample_cluster();
   for (const auto profile : {model::FailoverProfile::fast, model::FailoverProfile::safe}) {
     cluster.failover_profile = profile;

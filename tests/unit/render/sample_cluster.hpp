@@ -9,8 +9,7 @@ namespace pgmahout::test {
 /// A password with every character that some format minds.
 inline const std::string kNastyPassword = R"(a:b\c'd"e f%g$h#i`j{{k}}&<l>;Ж€)";
 
-/// Three nodes on Debian 12 with PostgreSQL 15 and Pgpool-II 4.3: what the reference inventory
-/// says.
+/// Three nodes on Debian 12 with PostgreSQL 15 and Pgpool-II 4.3, as in the reference inventory.
 inline model::Cluster sample_cluster(int nodes = 3) {
   model::Cluster cluster;
   cluster.name = "pgmahout";

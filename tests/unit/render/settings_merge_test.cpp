@@ -47,7 +47,7 @@ std::string error_of_pgpool(const char* name, const char* version = "4.3") {
 
 }  // namespace
 
-TEST_CASE("a user's setting takes the place of ours, or comes after") {
+TEST_CASE("a user's setting replaces ours, or is appended") {
   auto cluster = test::sample_cluster();
   cluster.postgresql.settings = {
       {"Log_Checkpoints", "off"}, {"work_mem", "11MB"}, {"jit", "off"}, {"ext.x", "a'b"}};
@@ -65,7 +65,7 @@ TEST_CASE("a user's restore_command cannot end above 125") {
       has(content(cluster, "/postgresql.conf"), "restore_command = '( scp h:%f %p ) || exit 1'\n"));
 }
 
-TEST_CASE("what is not the user's to set is refused with the setting to use instead") {
+TEST_CASE("a reserved parameter is refused with the setting to use instead") {
   CHECK(has(error_of_postgresql("port"), "pgmahout_postgresql_port"));
   CHECK(has(error_of_postgresql("PORT"), "pgmahout_postgresql_port"));
   CHECK(has(error_of_postgresql("data_directory"), "pgmahout_postgresql_data_directory"));
@@ -76,7 +76,7 @@ TEST_CASE("what is not the user's to set is refused with the setting to use inst
   CHECK(has(error_of_postgresql("restart_after_crash"), "pgmahout_restart"));
   for (const char* timeout : {"wal_sender_timeout", "wal_receiver_timeout"})
     CHECK(has(error_of_postgresql(timeout), "derived from pgmahout_failover_profile"));
-  CHECK(has(error_of_postgresql("tcp_user_timeout"), "readers that only pause"));
+  CHECK(has(error_of_postgresql("tcp_user_timeout"), "clients that only pause reading"));
   CHECK(has(error_of_postgresql("full_page_writes"), "pg_rewind needs it"));
   CHECK(has(error_of_postgresql("wal_receiver_status_interval"), "pgmahout_failover_profile"));
   CHECK(has(error_of_postgresql("wal_log_hints"), "pgmahout_rejoin"));
@@ -88,8 +88,7 @@ TEST_CASE("what is not the user's to set is refused with the setting to use inst
     CHECK(has(error_of_pgpool(name), std::string("pgmahout_pgpool_settings must not set ") + name));
 }
 
-TEST_CASE(
-    "a crashed server waits to be asked for, and nobody waits for standbys that are not there") {
+TEST_CASE("a crashed server does not restart itself, and absent standbys are not waited for") {
   const auto text = content(test::sample_cluster(), "/postgresql.conf");
   CHECK(has(text, "restart_after_crash = off\n"));
   CHECK(has(text, "wal_log_hints = on\n"));
@@ -162,7 +161,7 @@ TEST_CASE("a node knows its id from 4.2 on") {
       *files, [](const auto& file) { return file.destination.ends_with("pgpool_node_id"); }));
 }
 
-TEST_CASE("which file changes tells whether a restart is needed") {
+TEST_CASE("the changed file shows whether a restart is needed") {
   const auto changed = [](const model::Parameters& settings) {
     auto cluster = test::sample_cluster();
     const auto before = content(cluster, "/pgpool-restart.conf");
@@ -177,12 +176,12 @@ TEST_CASE("which file changes tells whether a restart is needed") {
   CHECK(changed({{"wd_interval", "3"}}));
 }
 
-TEST_CASE("what cannot work is refused") {
+TEST_CASE("a configuration that cannot work is refused") {
   auto cluster = test::sample_cluster();
   SUBCASE("IPv6 before 4.6") {
     cluster.vip = "fd00::180";
     cluster.pgpool.version = {4, 5, 0};
-    CHECK(has(error(cluster), "knows no IPv6"));
+    CHECK(has(error(cluster), "does not support IPv6"));
   }
   SUBCASE("no network device") {
     cluster.nodes[0].interface = "";
@@ -213,7 +212,7 @@ TEST_CASE("what cannot work is refused") {
   }
 }
 
-TEST_CASE("secrets are only in files that say so, and those are for their owner alone") {
+TEST_CASE("secrets are only in files marked as secret, which only their owner can read") {
   auto cluster = test::sample_cluster();
   cluster.postgresql.users = {{"app", model::Secret("app secret"), {}, {}}};
   const auto files = render::render_host(cluster, cluster.nodes[0]);

@@ -30,7 +30,7 @@ model::PlaybookRun failed_run() {
 
 }  // namespace
 
-TEST_CASE("of a failed run the last words of each host are told, and the log") {
+TEST_CASE("a failed run shows the last error of each host, and the log") {
   const auto text = report::playbook_text(failed_run(), false);
   CHECK(text ==
         "  n1: 2 changed, 1 failed\n"

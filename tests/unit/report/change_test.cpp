@@ -21,7 +21,7 @@ model::Proposal sample_proposal() {
 
 }  // namespace
 
-TEST_CASE("what is proposed, for people") {
+TEST_CASE("a proposal is shown as text") {
   CHECK(report::proposal_text(sample_proposal(), {.colour = false, .width = 80}) ==
         "switchover of cluster zoo from n0 to n1\n"
         "ok    1 check\n"
@@ -29,7 +29,7 @@ TEST_CASE("what is proposed, for people") {
         "   2. promote: n1\n");
 }
 
-TEST_CASE("what is not allowed says why, and no steps") {
+TEST_CASE("a refused change shows the reasons and no steps") {
   auto proposal = sample_proposal();
   proposal.preconditions.push_back(
       {.what = "n1 is near", .evidence = "it is not", .next = "wait a while"});
@@ -49,14 +49,14 @@ TEST_CASE("checks are counted") {
   CHECK(report::proposal_text(proposal, {.colour = false, .width = 80}).contains("ok    2 checks"));
 }
 
-TEST_CASE("nothing to do is said, and nothing else") {
+TEST_CASE("with nothing to do, only that is printed") {
   auto proposal = sample_proposal();
   proposal.nothing_to_do = "n1 is primary already";
   CHECK(report::proposal_text(proposal, {}) ==
         "switchover of cluster zoo from n0 to n1\nn1 is primary already\n");
 }
 
-TEST_CASE("what is changed stands first") {
+TEST_CASE("changed items are listed first") {
   model::Proposal proposal{.command = "fence", .cluster = "zoo", .to = "n2"};
   CHECK(report::proposal_text(proposal, {}).starts_with("fence of n2 in cluster zoo\n"));
   proposal = {.command = "pause", .cluster = "zoo"};
@@ -69,7 +69,7 @@ TEST_CASE("how it ended, for people") {
   CHECK(report::result_text({.what = "it is paused"}) == "it is paused\n");
 }
 
-TEST_CASE("what nodes get alike is one row") {
+TEST_CASE("changes common to several nodes share a row") {
   auto proposal = sample_proposal();
   const model::PackageChange fix{"postgresql-15", "15.18", "15.20", "Debian-Security:12/stable"};
   proposal.update =

@@ -27,7 +27,7 @@ model::Diagnoses sample_diagnoses() {
 
 }  // namespace
 
-TEST_CASE("the document of a diagnosis is as its schema says") {
+TEST_CASE("the JSON of a diagnosis matches its schema") {
   test::check_golden(report::diagnosis_json(sample_diagnoses()),
                      "tests/schemas/diagnose/broken.json");
 }

@@ -36,9 +36,9 @@ TEST_CASE("a drill of one round is its steps by time, and a conclusion") {
   CHECK(report::drill_text(good_drill(), {.colour = false, .width = 90}) ==
         "drill power of cluster zoo, 1 of 1 rounds\n"
         "\n"
-        "round 1: well; postgres1 was hurt, primary postgres1 -> postgres2\n"
+        "round 1: passed; fault on postgres1, primary postgres1 -> postgres2\n"
         "  no write was acknowledged for 2.51 s; 384 were acknowledged, 3 refused and 1 unknown;\n"
-        "  none was lost or doubled; nobody wrote beside another\n"
+        "  none was lost or duplicated; no split brain\n"
         "since the break  what\n"
         "-0.01 s          last acknowledged write\n"
         "+1.90 s          virtual IP on another node\n"
@@ -48,24 +48,26 @@ TEST_CASE("a drill of one round is its steps by time, and a conclusion") {
         "+6.40 s          old primary back as standby\n"
         "+7.20 s          all is well\n"
         "\n"
-        "all rounds are well: nothing was lost or doubled, and nobody wrote beside another\n");
+        "all rounds passed: nothing was lost or duplicated, and there was no split brain\n");
 }
 
-TEST_CASE("what went wrong is told, and what several rounds measured") {
+TEST_CASE("the text shows the failures and the statistics of all rounds") {
   const auto text = report::drill_text(test::sample_drill(), {.colour = false, .width = 90});
   for (const char* part :
-       {"round 2: NOT WELL; postgres1 was hurt, primary postgres1 -> nobody\n",
-        "  no write was acknowledged for 8.01 s, and it was not over;", "2 lost, 1 doubled;",
-        "5 commits beside another writer; it was not\n  well in the end\n",
-        "  postgres3 lacks 117, 118\n", "  there twice: 90\n", "  remark: not well: postgres1",
-        "of all rounds      least   median  most    rounds\n",
+       {"round 2: FAILED; fault on postgres1, primary postgres1 -> none\n",
+        "  no write was acknowledged for 8.01 s, and writes had not resumed;",
+        "2 lost, 1 duplicated;",
+        "5 commits with two writable nodes; the\n  cluster did not become healthy again\n",
+        "  postgres3 lacks 117, 118\n", "  duplicated: 90\n", "  remark: not well: postgres1",
+        "of all rounds      min     median  max     rounds\n",
         "gap in the writes  2.51 s  2.51 s  2.51 s  1\n",
         "ended early: round 3 was not begun: the cluster has not healed; see pgmahout status\n"})
     CHECK_MESSAGE(contains(text, part), part << " is not in " << text);
 }
 
 TEST_CASE("colours are for terminals only") {
-  CHECK(contains(report::drill_text(good_drill(), {.colour = true, .width = 90}), "\033[32mwell"));
+  CHECK(
+      contains(report::drill_text(good_drill(), {.colour = true, .width = 90}), "\033[32mpassed"));
   CHECK_FALSE(contains(report::drill_text(good_drill(), {.colour = false, .width = 90}), "\033["));
 }
 
@@ -92,13 +94,13 @@ TEST_CASE("two drills stand side by side") {
                                            {"healthy", "all is well", 3, 5000, 6000, 7000}}};
   CHECK(report::drill_comparison(before, after, {.colour = false, .width = 90}) ==
         "drills of cluster zoo\n"
-        "power                          2026-02-01T12:00:00Z  now     change\n"
-        "rounds                         2                     3       +1\n"
-        "gap in the writes, median      3.50 s                2.50 s  -1.00 s\n"
-        "all is well, median            -                     6.00 s  -\n"
-        "lost writes                    1                     0       -1\n"
-        "doubled writes                 0                     0       +0\n"
-        "commits beside another writer  0                     0       +0\n");
+        "power                            2026-02-01T12:00:00Z  now     change\n"
+        "rounds                           2                     3       +1\n"
+        "gap in the writes, median        3.50 s                2.50 s  -1.00 s\n"
+        "all is well, median              -                     6.00 s  -\n"
+        "lost writes                      1                     0       -1\n"
+        "duplicated writes                0                     0       +0\n"
+        "commits with two writable nodes  0                     0       +0\n");
 }
 
 TEST_CASE("golden: the drill for programs") {
@@ -118,7 +120,7 @@ TEST_CASE("the page needs nothing besides itself, and runs nothing") {
   CHECK(occurrences(page, "<title id=") == 2);
 }
 
-TEST_CASE("words of machines are no markup") {
+TEST_CASE("text from the nodes is escaped in HTML") {
   CHECK(report::escaped("a<b>&\"c\"") == "a&lt;b&gt;&amp;&quot;c&quot;");
   CHECK(contains(report::drill_html(test::sample_drill()), "does not run &lt;now&gt;"));
 }

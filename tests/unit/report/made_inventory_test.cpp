@@ -31,7 +31,7 @@ model::MadeInventory sample_made() {
 
 TEST_CASE("the text names the files and the next commands as a shell reads them") {
   const std::string text = report::made_inventory_text(sample_made());
-  CHECK(text.starts_with("made my inventory's: cluster shop, PostgreSQL 17 on 2 nodes"));
+  CHECK(text.starts_with("created my inventory's: cluster shop, PostgreSQL 17 on 2 nodes"));
   CHECK(contains(text, "\n  hosts.yml\n"));
   CHECK(contains(text, "password manager"));
   CHECK(contains(text, "  export ANSIBLE_VAULT_PASSWORD_FILE=/x/.vault-password\n"));
@@ -44,7 +44,7 @@ TEST_CASE("a password that was there before needs no advice") {
   CHECK_FALSE(contains(report::made_inventory_text(made), "password manager"));
 }
 
-TEST_CASE("the document says what was made") {
+TEST_CASE("the JSON describes the created inventory") {
   const auto json = nlohmann::json::parse(report::made_inventory_json(sample_made()));
   CHECK(json.at("directory") == "my inventory's");
   CHECK(json.at("nodes").at(0).at("role") == "primary");
@@ -53,7 +53,7 @@ TEST_CASE("the document says what was made") {
   CHECK(json.at("warnings").at(0) == "two");
 }
 
-TEST_CASE("a name that is no UTF-8 does not break the document") {
+TEST_CASE("a name that is not UTF-8 does not break the document") {
   auto made = sample_made();
   made.directory = "\xff";
   CHECK(nlohmann::json::parse(report::made_inventory_json(made)).is_object());

@@ -56,7 +56,7 @@ std::set<std::string> names_in(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("a primary tells of itself and of those that follow it") {
+TEST_CASE("a primary reports metrics of itself and its standbys") {
   const auto text = report::node_metrics(primary());
   for (const char* line :
        {"pgmahout_node_primary{cluster=\"zoo\",node=\"n0\"} 1\n",
@@ -76,7 +76,7 @@ TEST_CASE("a primary tells of itself and of those that follow it") {
   CHECK(contains(text, "directory=\"log\"} 1\n"));
 }
 
-TEST_CASE("a node whose server is silent says so, and nothing that only the server knows") {
+TEST_CASE("a node whose server is silent reports that, and omits the server's metrics") {
   auto told = primary();
   told.report.server = std::unexpected(model::Error{.what = "no answer"});
   told.vitals = std::unexpected(model::not_asked());
@@ -86,14 +86,14 @@ TEST_CASE("a node whose server is silent says so, and nothing that only the serv
   CHECK_FALSE(contains(text, "pgmahout_connections"));
 }
 
-TEST_CASE("a primary that goes on alone wants no confirmations") {
+TEST_CASE("a degraded primary requires no confirmations") {
   auto told = primary();
   told.report.server->synchronous_names.clear();
   CHECK(contains(report::node_metrics(told),
                  "pgmahout_synchronous_needed{cluster=\"zoo\",node=\"n0\"} 0\n"));
 }
 
-TEST_CASE("whoever leads tells what the status finds, each thing once") {
+TEST_CASE("the leader reports each status finding once") {
   auto told = primary();
   told.all = model::ClusterStatus{
       .findings = {{"way.orders", model::Severity::warning, "n1", "sudo", "see"},

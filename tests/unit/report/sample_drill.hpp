@@ -4,14 +4,14 @@
 
 namespace pgmahout::test {
 
-/// Writes per tenth of a second: four, none while nobody is primary, then four again.
+/// Writes per tenth of a second: four, none while there is no primary, then four again.
 inline std::vector<std::int64_t> sample_writes() {
   std::vector<std::int64_t> writes;
   for (int tenth = 0; tenth <= 120; ++tenth) writes.push_back(tenth >= 40 && tenth < 65 ? 0 : 4);
   return writes;
 }
 
-/// A round in which the primary's machine lost power and everything went well.
+/// A passed round in which the primary's machine lost power.
 inline model::DrillRound sample_good_round() {
   using model::SeenRole;
   return {.number = 1,
@@ -47,7 +47,7 @@ inline model::DrillRound sample_good_round() {
           .writes = sample_writes()};
 }
 
-/// One in which all went wrong that can be told.
+/// A round with every failure that can be reported.
 inline model::DrillRound sample_bad_round() {
   auto round = sample_good_round();
   round.number = 2;
@@ -65,7 +65,7 @@ inline model::DrillRound sample_bad_round() {
   return round;
 }
 
-/// A drill in which everything that can be told is told once.
+/// A drill that uses every part of the report once.
 inline model::DrillReport sample_drill() {
   return {.cluster = "zoo",
           .scenario = model::DrillScenario::power,

@@ -4,7 +4,7 @@
 
 namespace pgmahout::test {
 
-/// A history in which everything that can be told is told once.
+/// A history that uses every part of the report once.
 inline model::ClusterHistory sample_history() {
   using model::Timeline;
   using model::TimelineOrigin;

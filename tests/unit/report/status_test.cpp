@@ -78,7 +78,7 @@ TEST_CASE("the status for people") {
         "all is well\n");
 }
 
-TEST_CASE("what is wrong stands below, with what to do") {
+TEST_CASE("findings are listed below the table, with their next steps") {
   const auto text = report::status_text(broken_status(), {.colour = false, .width = 120});
   CHECK(
       text.ends_with("critical  n0 and n1 have it\n"

@@ -76,7 +76,7 @@ TEST_CASE("JSON holds every field and the exit code") {
   CHECK(bad.at("remedy") == "mend it");
 }
 
-TEST_CASE("evidence that is no UTF-8 does not stop the report") {
+TEST_CASE("evidence that is not UTF-8 does not stop the report") {
   auto verification = sample();
   verification.checks[1].evidence = {"FATAL: Rolle \xfc"};
   CHECK(nlohmann::json::accept(report::verification_json(verification)));

@@ -21,7 +21,7 @@ struct Wrong {
 
 }  // namespace
 
-TEST_CASE("values of the wrong type or out of range say what would be right") {
+TEST_CASE("a value of the wrong type or out of range is refused with the valid values") {
   const std::vector<Wrong> wrong{
       {"pgmahout_postgresql_port", "0", "must be an integer from 1 to 65535, not \"0\""},
       {"pgmahout_postgresql_port", "65536", "not \"65536\""},
@@ -55,7 +55,7 @@ TEST_CASE("values of the wrong type or out of range say what would be right") {
       {"pgmahout_max_slot_wal_keep_size", "10 gigs", "must be a size like 10GB"},
       {"pgmahout_postgres_password", "12345678", "must be text, it is an integer"},
       {"pgmahout_postgresql_settings", "[a]", "must be a mapping of parameters"},
-      {"pgmahout_postgresql_settings", "{a b: 1}", "is no name of a parameter"},
+      {"pgmahout_postgresql_settings", "{a b: 1}", "has an invalid parameter name"},
       {"pgmahout_postgresql_settings", "{a: [1]}", "must have a plain value"},
       {"pgmahout_users", "{name: a}", "must be a list of mappings"},
       {"pgmahout_users", "[word]", "must hold mappings, this is text"},
@@ -84,7 +84,7 @@ TEST_CASE("values of the wrong type or out of range say what would be right") {
   }
 }
 
-TEST_CASE("what means the same is taken in every spelling") {
+TEST_CASE("equivalent spellings are all accepted") {
   const auto cluster = load_sample({.variables = "    pgmahout_postgresql_port: '5433'\n"
                                                  "    pgmahout_postgresql_version: '16'\n"
                                                  "    pgmahout_pgpool_version: 4.4\n"
@@ -103,7 +103,7 @@ TEST_CASE("what means the same is taken in every spelling") {
   CHECK(cluster.postgresql.settings.at("random_page_cost") == "1.1");
 }
 
-TEST_CASE("what a commit promises is set as it is said, and otherwise is the safest") {
+TEST_CASE("durability settings are applied, and default to the safest") {
   const auto safest = load_sample({}).value().cluster;
   CHECK(safest.replication == model::Replication{});
   CHECK(safest.restart == model::Restart::first);

@@ -14,7 +14,7 @@ TEST_CASE("an encoding is found by every spelling") {
   CHECK_FALSE(encoding_named(""));
 }
 
-TEST_CASE("a locale says its encoding, and C leaves it open") {
+TEST_CASE("a locale determines its encoding, except C") {
   CHECK(encoding_of_locale("de_DE.utf8") == "UTF8");
   CHECK(encoding_of_locale("de_DE.ISO-8859-15@euro") == "LATIN9");
   CHECK_FALSE(encoding_of_locale("POSIX"));

@@ -36,29 +36,29 @@ double number(const char* name, const std::string& value) {
 
 }  // namespace
 
-TEST_CASE("a value that PostgreSQL would not take is told with the right one") {
-  CHECK(about("shared_buffers", "4G") == "\"4G\" is no size; PostgreSQL writes it 4GB");
-  CHECK(about("work_mem", "64 mb") == "\"64 mb\" is no size; PostgreSQL writes it 64MB");
+TEST_CASE("a value that PostgreSQL would reject is reported with the correct spelling") {
+  CHECK(about("shared_buffers", "4G") == "\"4G\" is not a size; PostgreSQL writes it 4GB");
+  CHECK(about("work_mem", "64 mb") == "\"64 mb\" is not a size; PostgreSQL writes it 64MB");
   CHECK(about("statement_timeout", "5 mins") ==
-        "what stands there is no time; PostgreSQL writes it 5min");
-  CHECK(about("checkpoint_timeout", "15m") == "\"15m\" is no time; PostgreSQL writes it 15min");
+        "the given value is not a time; PostgreSQL writes it 5min");
+  CHECK(about("checkpoint_timeout", "15m") == "\"15m\" is not a time; PostgreSQL writes it 15min");
   CHECK(about("checkpoint_completion_target", "0,9") ==
-        "\"0,9\" is no number; PostgreSQL writes it 0.9");
+        "\"0,9\" is not a number; PostgreSQL writes it 0.9");
   CHECK(about("wal_level", "logicall") ==
-        "what stands there is no value of it; PostgreSQL takes minimal, replica, logical");
+        "the given value is not valid; PostgreSQL takes minimal, replica, logical");
   CHECK(about("jit", "maybe") == "\"maybe\" is neither on nor off");
 }
 
-TEST_CASE("what nobody can know is not guessed") {
-  CHECK(about("max_wal_size", "1,000MB") == "what stands there is no size");
-  CHECK(about("max_worker_processes", "8MB") == "\"8MB\" is no number");
-  CHECK(about("work_mem", "") == "\"\" is no size");
-  CHECK(about("work_mem", "64 plates") == "what stands there is no size");
-  CHECK(about("work_mem", "plenty") == "what stands there is no size");
-  CHECK(about("shared_buffers", "900T") == "\"900T\" is no size");
+TEST_CASE("an ambiguous value gets no suggestion") {
+  CHECK(about("max_wal_size", "1,000MB") == "the given value is not a size");
+  CHECK(about("max_worker_processes", "8MB") == "\"8MB\" is not a number");
+  CHECK(about("work_mem", "") == "\"\" is not a size");
+  CHECK(about("work_mem", "64 plates") == "the given value is not a size");
+  CHECK(about("work_mem", "plenty") == "the given value is not a size");
+  CHECK(about("shared_buffers", "900T") == "\"900T\" is not a size");
 }
 
-TEST_CASE("a value out of range is told with the limit as a person writes it") {
+TEST_CASE("a value out of range is reported with a readable limit") {
   CHECK(about("shared_buffers", "64kB") == "\"64kB\" is too small; PostgreSQL takes 128kB or more");
   CHECK(about("max_wal_size", "1") == "\"1\" is too small; PostgreSQL takes 2MB or more");
   CHECK(about("checkpoint_timeout", "2d") == "\"2d\" is too great; PostgreSQL takes 1d at most");
@@ -67,7 +67,7 @@ TEST_CASE("a value out of range is told with the limit as a person writes it") {
         "\"90\" is too great; PostgreSQL takes 1 at most");
 }
 
-TEST_CASE("what PostgreSQL takes is accepted, however odd") {
+TEST_CASE("every value that PostgreSQL accepts is accepted, however odd") {
   for (const char* value : {"on", "OFF", "of", "t", "tR", "true", "F", "y", "yes", "n", "1", "0"})
     CHECK(about("jit", value) == "");
   for (const char* value : {"o", "", "2", "onn", "truee", " on"}) CHECK(about("jit", value) != "");
@@ -105,12 +105,12 @@ TEST_CASE("versions take different values") {
   CHECK(about("maintenance_work_mem", "512kB", 17) == "");
 }
 
-TEST_CASE("Pgpool-II reads numbers alike, and has words of its own") {
+TEST_CASE("Pgpool-II parses numbers the same way, and has its own keywords") {
   CHECK(about_pool("client_idle_limit", "5min") == "");
   CHECK(about_pool("client_idle_limit", "5m").ends_with("writes it 5min"));
   CHECK(about_pool("memqcache_total_size", "64M").ends_with("writes it 64MB"));
   CHECK(about_pool("memqcache_total_size", "8TB") == "");
-  CHECK(about_pool("health_check_period0", "often") == "\"often\" is no time");
+  CHECK(about_pool("health_check_period0", "often") == "\"often\" is not a time");
   CHECK(about_pool("log_connections", "onn") == "\"onn\" is neither on nor off");
   CHECK(about_pool("check_temp_table", "on") == "");
   CHECK(about_pool("check_temp_table", "yes") != "");

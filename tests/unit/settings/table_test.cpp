@@ -11,7 +11,7 @@
 using namespace pgmahout;
 using settings::settings_table;
 
-TEST_CASE("every key stands once, with a doc that says why") {
+TEST_CASE("every key is listed once, with documentation") {
   std::set<std::string_view> keys;
   for (const auto& setting : settings_table()) {
     CAPTURE(setting.key);
@@ -47,7 +47,7 @@ TEST_CASE("the page of settings is the table's") {
       "run: pgmahout settings --markdown > docs/settings.md");
 }
 
-TEST_CASE("a misspelt key finds the one that was meant") {
+TEST_CASE("a misspelt key finds the intended key") {
   CHECK(settings::nearest_setting("pgmahout_vipp") == "pgmahout_vip");
   CHECK(settings::nearest_setting("pgmahout_postgres_port") == "pgmahout_postgresql_port");
   CHECK(settings::nearest_setting("pgmahout_pgpool_prot") == "pgmahout_pgpool_port");

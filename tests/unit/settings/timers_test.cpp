@@ -60,7 +60,7 @@ TEST_CASE("a witness has heard the primary within half of wal_receiver_timeout a
     CHECK(settings::witness_age(timers_of(profile)) < timers_of(profile).wal_receiver_timeout);
 }
 
-TEST_CASE("who vanished has no witness any more when the first vote can come") {
+TEST_CASE("a vanished primary has no witness left by the time of the first vote") {
   for (const auto profile : kEveryProfile) {
     const auto t = timers_of(profile);
     const auto attempt = std::min<milliseconds>(t.health_check_timeout, t.connect_timeout);
@@ -70,7 +70,7 @@ TEST_CASE("who vanished has no witness any more when the first vote can come") {
   }
 }
 
-TEST_CASE("the profiles are what their names say") {
+TEST_CASE("the profiles match their names") {
   const auto pause = [](FailoverProfile profile) {
     return settings::tolerated_pause(timers_of(profile));
   };

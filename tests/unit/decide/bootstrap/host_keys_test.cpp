@@ -35,7 +35,7 @@ TEST_CASE("a pinned key is left alone") {
   CHECK(choice.refusals.empty());
 }
 
-TEST_CASE("an unknown key is asked for, unless somebody vouches for it") {
+TEST_CASE("an unknown key needs confirmation, unless it was approved beforehand") {
   const std::vector keys{key("n1", HostKeyState::unknown)};
   CHECK(choose(keys, {}).to_ask.size() == 1);
   CHECK(choose(keys, {}).to_pin.empty());
@@ -53,7 +53,7 @@ TEST_CASE("another fingerprint than the given one is refused, even of a pinned k
   }
 }
 
-TEST_CASE("a changed key is refused whatever was said, with what to do") {
+TEST_CASE("a changed key is always refused, with a remedy") {
   const auto choice = choose({key("n1", HostKeyState::changed)},
                              {.fingerprints = {{"n1", kPrint}}, .accept_new = true});
   REQUIRE(choice.refusals.size() == 1);
@@ -63,7 +63,7 @@ TEST_CASE("a changed key is refused whatever was said, with what to do") {
   CHECK(choice.refusals[0].hint.find("ssh_host_ed25519_key.pub") != std::string::npos);
 }
 
-TEST_CASE("a fingerprint of nobody is refused") {
+TEST_CASE("a fingerprint that matches no node is refused") {
   CHECK(choose({}, {.fingerprints = {{"n9", kPrint}}}).refusals.size() == 1);
 }
 

@@ -15,7 +15,7 @@
 
 namespace cases {
 
-/// cluster.yml: who there is, and what the cluster promises.
+/// cluster.yml: the nodes and the replication settings.
 struct Scene {
   std::vector<std::string> nodes;  ///< by id
   model::Replication replication;
@@ -35,7 +35,7 @@ struct Run {
   bool lost_was_fenced_before = false;
 };
 
-/// observation.yml: what the nodes and Pgpool-II say, and what the questions are about.
+/// observation.yml: the reports of the nodes and Pgpool-II, and the facts for the questions.
 struct Seen {
   model::Observation nodes;
   std::optional<decide::PgpoolCall> pgpool;
@@ -46,7 +46,7 @@ struct Seen {
   std::optional<decide::RejoinFacts> rejoin;
 };
 
-/// expect.yml: the answers, as words; empty: not asked.
+/// expect.yml: the expected answers; empty: not asked.
 struct Expected {
   std::string why;
   std::string failover;

@@ -18,7 +18,7 @@ namespace cases {
 
 using namespace pgmahout;
 
-/// What is wrong in a case's own files: "file:line: what".
+/// An error in the files of a case: "file:line: message".
 struct Fault : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
@@ -61,7 +61,7 @@ class Fields {
   [[nodiscard]] Fault at(const std::string& key, const std::string& what) const;
   /// The fault to throw when the whole mapping is wrong.
   [[nodiscard]] Fault here(const std::string& what) const;
-  /// Throws when there is a key that nobody asked for.
+  /// Throws if a key was never read.
   void done() const;
 
  private:

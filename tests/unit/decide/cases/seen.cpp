@@ -30,7 +30,7 @@ model::SystemIdentifier identifier_in(Fields& fields) {
   return {static_cast<std::uint64_t>(fields.number("system_identifier", kOurs))};
 }
 
-// A standby may stream from a machine that is none of the cluster.
+// A standby may stream from a machine outside the cluster.
 void read_receiver(Fields& fields, const Scene& scene, model::ServerState& state) {
   if (!fields.has("hears")) return;
   const auto name = fields.text("hears");
@@ -157,7 +157,7 @@ decide::Contact read_contact(Fields fields, const Scene& scene) {
   return contact;
 }
 
-// What lies in a data directory: what its last server was, where its WAL ends, and its marks.
+// The state of a data directory: its last role, the end of its WAL, and its marker files.
 void read_data(Fields& fields, decide::RejoinFacts& facts) {
   const auto data = fields.text("data");
   facts.other_files = data == "other files";

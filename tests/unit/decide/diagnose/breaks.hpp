@@ -14,7 +14,7 @@ struct Broken {
   std::vector<std::string> follows;
 };
 
-/// Machines, servers and who is primary.
+/// Faults of machines, servers and the primary role.
 [[nodiscard]] std::vector<Broken> broken_servers();
 /// Replication, Pgpool-II and the rest.
 [[nodiscard]] std::vector<Broken> broken_replication();

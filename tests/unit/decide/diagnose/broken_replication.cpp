@@ -4,7 +4,7 @@ using namespace pgmahout;
 
 namespace {
 
-// Why a standby receives nothing, by what its log says.
+// Reasons in a standby's log why it receives no WAL.
 Broken stream_broken(const std::string& id, const std::string& line) {
   return {id, "n1", [line](Diagnosed& told) {
             told.cut(1);

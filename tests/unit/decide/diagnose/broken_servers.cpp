@@ -10,7 +10,7 @@ model::Error no_answer_in_time() {
   return {.kind = model::ErrorKind::no_answer, .what = "it did not answer in time"};
 }
 
-// Why a server does not start, by what its log says.
+// Reasons in a server's log why it does not start.
 Broken start_broken(const std::string& id, const std::string& line) {
   return {id,
           "n1",

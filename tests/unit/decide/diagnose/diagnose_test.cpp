@@ -150,7 +150,7 @@ TEST_CASE("problems in the log that are over are not reported") {
   CHECK(ids_of(told.diagnose()) == std::vector<std::string>{"replication.stopped n1"});
 }
 
-TEST_CASE("what could not be checked is reported") {
+TEST_CASE("checks that could not be made are reported") {
   Diagnosed told;
   told.known(1).log = std::unexpected(model::Error{.what = "cannot read the log"});
   const auto diagnoses = told.diagnose();

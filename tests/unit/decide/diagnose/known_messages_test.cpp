@@ -13,7 +13,7 @@ std::string_view streaming_of(const std::string& line) {
 
 }  // namespace
 
-TEST_CASE("an SQLSTATE counts as a word of its own, in any language") {
+TEST_CASE("an SQLSTATE is recognised as a whole word, in any language") {
   CHECK(streaming_of("[7] 28P01 FATAL:  Passwort-Authentifizierung fehlgeschlagen") ==
         "replication.password");
   CHECK(streaming_of("[7] 128P01 FATAL:  etwas") == "");
@@ -21,7 +21,7 @@ TEST_CASE("an SQLSTATE counts as a word of its own, in any language") {
   CHECK(streaming_of("28P01") == "replication.password");
 }
 
-TEST_CASE("a slot that is used, as it is in every log, is no fault") {
+TEST_CASE("the ordinary log message about a slot in use is not a fault") {
   CHECK(streaming_of("LOG:  acquired physical replication slot \"slot1\"") == "");
   CHECK(streaming_of("ERROR:  replication slot \"slot1\" is active for PID 12") ==
         "replication.slot_gone");

@@ -46,7 +46,7 @@ std::optional<std::int64_t> step(const model::DrillRound& round, const std::stri
 
 }  // namespace
 
-TEST_CASE("a round that went well") {
+TEST_CASE("a round without faults passes") {
   const auto round = decide::judge_round(failover_record(), whole_audit());
   CHECK(round.is_well());
   CHECK(round.gap == model::DrillGap{.from_ms = 985, .to_ms = 2000});
@@ -70,7 +70,7 @@ TEST_CASE("the steps count from the break") {
   CHECK_FALSE(step(round, "mended").has_value());
 }
 
-TEST_CASE("without another primary nobody comes back as a standby") {
+TEST_CASE("without a new primary no node is reported back as a standby") {
   auto record = failover_record();
   for (auto& sample : record.samples)
     if (sample.node == 1) sample.role = SeenRole::standby;
@@ -87,7 +87,7 @@ TEST_CASE("one promise that is missing on one node is lost") {
   CHECK_FALSE(round.is_well());
 }
 
-TEST_CASE("a number that is there twice is told once") {
+TEST_CASE("a duplicated number is reported once") {
   auto audit = whole_audit();
   audit["n1"].doubled = audit["n2"].doubled = {7};
   const auto round = decide::judge_round(failover_record(), audit);
@@ -95,7 +95,7 @@ TEST_CASE("a number that is there twice is told once") {
   CHECK_FALSE(round.is_well());
 }
 
-TEST_CASE("two writers, no healing and an unread node are not well") {
+TEST_CASE("two writers, no recovery or an unread node fail the round") {
   auto record = failover_record();
   record.commits.push_back({0, 3000, 3010, 1});
   CHECK(decide::judge_round(record, whole_audit()).two_writers == 1);
@@ -110,7 +110,7 @@ TEST_CASE("two writers, no healing and an unread node are not well") {
   CHECK(round.remarks == std::vector<std::string>{"n2: its rows could not be read"});
 }
 
-TEST_CASE("what nobody watched proves nothing, and is told") {
+TEST_CASE("an unobserved round proves nothing, which is reported") {
   auto record = failover_record();
   record.commits.clear();
   std::erase_if(record.samples, [](const auto& sample) { return sample.node == 2; });

@@ -27,7 +27,7 @@ TEST_CASE("the gap is the longest time between two acknowledgements around the b
   CHECK(decide::longest_gap(ledger, 1010, 4100).length_ms() == 2500);
 }
 
-TEST_CASE("a gap before the break is none of its doing") {
+TEST_CASE("a gap before the fault is not attributed to it") {
   const auto gap = decide::longest_gap(promised_at({0, 900, 1000, 1050, 1100}), 1001, 1200);
   CHECK(gap == model::DrillGap{.from_ms = 1000, .to_ms = 1050});
 }
@@ -45,14 +45,14 @@ TEST_CASE("a gap that nothing ended is open") {
         model::DrillGap{.from_ms = 150, .to_ms = 9000, .open = true});
 }
 
-TEST_CASE("what was refused or never answered ends no gap") {
+TEST_CASE("a refused or unanswered write does not end a gap") {
   auto ledger = promised_at({0, 100, 1100, 1200});
   ledger.push_back({.number = 9, .ended_ms = 600, .outcome = WriteOutcome::refused});
   ledger.push_back({.number = 10, .ended_ms = 700, .outcome = WriteOutcome::unknown});
   CHECK(decide::longest_gap(ledger, 150, 1300).length_ms() == 1000);
 }
 
-TEST_CASE("writes flow when none of the last seconds was without one") {
+TEST_CASE("writes flow when each of the last seconds had one") {
   const auto ledger = promised_at({0, 400, 800, 1200, 1600, 2000});
   CHECK(decide::writes_flow(ledger, 2100, 2000));
   CHECK_FALSE(decide::writes_flow(ledger, 2600, 2000));

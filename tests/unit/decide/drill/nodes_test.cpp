@@ -22,13 +22,13 @@ TEST_CASE("a commit that was begun before and is answered late proves nothing") 
   CHECK(decide::two_writer_commits(commits) == 0);
 }
 
-TEST_CASE("what two arrivals may be apart proves nothing either") {
+TEST_CASE("an overlap within the tolerance of arrival times proves nothing") {
   const std::vector<NodeCommit> commits{{1, 900, 910, 2}, {0, 930, 940, 1}};
   CHECK(decide::two_writer_commits(commits) == 0);
   CHECK(decide::two_writer_commits(commits, 10) == 1);
 }
 
-TEST_CASE("a primary of a newer timeline is beside nobody of an older one") {
+TEST_CASE("a primary of a newer timeline is not counted as a second writer") {
   const std::vector<NodeCommit> commits{{0, 90, 100, 1}, {1, 900, 910, 2}, {1, 1000, 1010, 2}};
   CHECK(decide::two_writer_commits(commits) == 0);
 }
@@ -39,7 +39,7 @@ TEST_CASE("two writers of one timeline are beside each other") {
   CHECK(decide::two_writer_commits(commits) == 3);
 }
 
-TEST_CASE("a lane joins what stays as it was, and knows nothing where nobody said a word") {
+TEST_CASE("a lane merges equal states, and is unknown where there was no report") {
   model::DrillRecord record{.nodes = {"n0"}, .ended_ms = 3000};
   for (const std::int64_t at : {100, 150, 200})
     record.samples.push_back({.at_ms = at, .role = SeenRole::primary, .holds_vip = true});

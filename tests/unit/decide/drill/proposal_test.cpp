@@ -16,7 +16,7 @@ model::Proposal drill_of(const Reported& world, DrillScenario scenario = DrillSc
       {.cluster = world.cluster, .reports = world.reports, .scenario = scenario});
 }
 
-// What does not hold, in the words that a person reads.
+// The texts of the failed preconditions.
 std::vector<std::string> unmet(const Reported& world) {
   std::vector<std::string> odd;
   for (const auto& condition : drill_of(world).preconditions)
@@ -26,7 +26,7 @@ std::vector<std::string> unmet(const Reported& world) {
 
 }  // namespace
 
-TEST_CASE("a cluster that is well may be broken, each scenario with its victim") {
+TEST_CASE("a healthy cluster allows a drill, and each scenario picks its victim") {
   Reported world;
   world.node(0).watchdog->leader = false;
   world.node(2).watchdog->leader = true;
@@ -40,7 +40,7 @@ TEST_CASE("a cluster that is well may be broken, each scenario with its victim")
   CHECK(drill_of(world, DrillScenario::switchover).to == "n1");
 }
 
-TEST_CASE("what keeps a drill from being played, each by its own words") {
+TEST_CASE("each obstacle to a drill has its own message") {
   CHECK(unmet({}).empty());
   const auto broken = [](auto&& breaking, const std::string& words) {
     Reported world;
@@ -55,18 +55,19 @@ TEST_CASE("what keeps a drill from being played, each by its own words") {
   broken([](auto& world) { world.node(1).fence = model::Fence{}; }, "no node is fenced");
   broken([](auto& world) { world.node(2).units.clear(); }, "run on every node");
   broken([](auto& world) { world.node(0).watchdog->quorum = false; }, "with a quorum");
-  broken([](auto& world) { world.node(0).beliefs->at(2).up = false; }, "knows who is what");
+  broken([](auto& world) { world.node(0).beliefs->at(2).up = false; },
+         "knows the role of every node");
   broken([](auto& world) { world.node(1).pause = model::Pause{}; }, "is not paused");
   broken([](auto& world) { world.server(1).state.in_turn = true; }, "no failover is at work");
   broken([](auto& world) { world.server(1).replay_paused = true; }, "pgmahout status finds");
 }
 
-TEST_CASE("whatever the status finds above a note forbids it, a note does not") {
+TEST_CASE("any status finding above a note forbids a drill") {
   Reported odd;
   odd.server(1).replay_paused = true;
   CHECK_FALSE(drill_of(odd).allowed());
   CHECK(decide::complaints_of(odd.cluster, odd.reports) ==
-        std::vector<std::string>{"n1: somebody has paused its replay"});
+        std::vector<std::string>{"n1: its replay is paused"});
   Reported noted;
   noted.server(0).slots.front().active = false;
   CHECK(drill_of(noted).allowed());

@@ -7,7 +7,7 @@ using namespace pgmahout;
 using namespace pgmahout::test;
 using model::TimelineOrigin;
 
-TEST_CASE("what no change explains is remarked") {
+TEST_CASE("a timeline that no change explains gets a remark") {
   auto all = after_a_failover();
   all.at("n1")->undone = {undone_wal({{1}, {0x7000000}}, 256)};
   const auto history = merged(all);
@@ -45,7 +45,7 @@ TEST_CASE("a timeline that the present one does not descend from is abandoned") 
   CHECK_FALSE(history.timelines[1].abandoned);
 }
 
-TEST_CASE("of nodes that tell of two timelines of one number the present primary is believed") {
+TEST_CASE("if nodes report two timelines with one number, the current primary's report counts") {
   auto all = after_a_failover();
   all.at("n1")->files = {file_of(2, {{{1}, {0x4000000}}}, 7)};
   const auto history = merged(all);
@@ -56,7 +56,7 @@ TEST_CASE("of nodes that tell of two timelines of one number the present primary
   CHECK(contains(history.remarks.front(), "n1: from 1 at 0/4000000"));
 }
 
-TEST_CASE("a certificate that the nodes contradict is remarked and told all the same") {
+TEST_CASE("a certificate that the nodes contradict is reported, with a remark") {
   auto all = after_a_failover();
   all.at("n1")->failovers = {certified(2, {{1}, {0x4000000}}, 7)};
   const auto history = merged(all);

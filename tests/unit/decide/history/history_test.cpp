@@ -19,7 +19,7 @@ TEST_CASE("a cluster that nothing happened to has one timeline") {
   CHECK(history.remarks.empty());
 }
 
-TEST_CASE("a failover is told once, with what its certificate says") {
+TEST_CASE("a failover is reported once, with the contents of its certificate") {
   const auto history = merged(after_a_failover());
   REQUIRE(history.timelines.size() == 2);
   CHECK(history.timelines.front().to == "n1");
@@ -39,7 +39,7 @@ TEST_CASE("a failover is told once, with what its certificate says") {
   CHECK(history.remarks.empty());
 }
 
-TEST_CASE("a journal that was rotated while it was read, and holds lines twice, tells them once") {
+TEST_CASE("lines duplicated by a journal rotation during the read are reported once") {
   auto all = after_a_failover();
   auto& n3 = *all.at("n3");
   n3.failovers.push_back(n3.failovers.front());
@@ -50,7 +50,7 @@ TEST_CASE("a journal that was rotated while it was read, and holds lines twice, 
   CHECK(history.remarks.empty());
 }
 
-TEST_CASE("a certificate that does not know its timeline is of the last one that had begun") {
+TEST_CASE("a certificate without a timeline belongs to the last timeline that had begun") {
   auto all = after_a_failover();
   auto& failover = all.at("n3")->failovers.front();
   failover.timeline.reset();
@@ -85,7 +85,7 @@ TEST_CASE("a timeline without a certificate was begun by hand when every journal
   CHECK_FALSE(second.loss);
 }
 
-TEST_CASE("who began it is not known where a certificate may be that nobody could look at") {
+TEST_CASE("a timeline's origin is unknown if a certificate may be on an unread node") {
   auto all = after_a_failover();
   all.at("n3") = std::unexpected(no_answer_error());
   const auto silent = merged(all);
@@ -103,7 +103,7 @@ TEST_CASE("who began it is not known where a certificate may be that nobody coul
   CHECK(merged(all).timelines.back().origin == TimelineOrigin::by_hand);
 }
 
-TEST_CASE("a failover that was killed before it certified is no promotion by hand") {
+TEST_CASE("a failover killed before it wrote its certificate is not a promotion by hand") {
   auto all = after_a_failover();
   all.at("n3")->failovers.clear();
   all.at("n3")->promotions = {{{"n3", minute(6), "killed"}, "n2"}};
@@ -117,7 +117,7 @@ TEST_CASE("a failover that was killed before it certified is no promotion by han
   CHECK(merged(all).timelines.back().origin == TimelineOrigin::failover);
 }
 
-TEST_CASE("the promotion of a failover that certified it is told once") {
+TEST_CASE("the promotion of a certified failover is reported once") {
   auto all = after_a_failover();
   all.at("n3")->promotions = {{{"n3", minute(6), minute(6) + "-n3"}, "n2"}};
   for (auto& [name, history] : all)
@@ -125,7 +125,7 @@ TEST_CASE("the promotion of a failover that certified it is told once") {
   CHECK(merged(all).timelines.back().origin == TimelineOrigin::by_hand);
 }
 
-TEST_CASE("what a node gave up when it rejoined is told where the ways parted") {
+TEST_CASE("WAL that a node discarded on rejoining is reported at the fork") {
   auto all = after_a_failover();
   all.at("n1")->undone = {undone_wal(kFirstFork, 256), undone_wal(kFirstFork, 256)};
   all.at("n1")->undone.front().place.at = minute(7);  // cut off, and done again
@@ -166,7 +166,7 @@ TEST_CASE("two failovers follow each other") {
   CHECK_FALSE(history.timelines[1].abandoned);
 }
 
-TEST_CASE("lines that were not understood are remarked, and nobody's answer is no history") {
+TEST_CASE("unparsable lines get a remark, and without any answer there is no history") {
   auto all = after_a_failover();
   all.at("n2")->not_understood = 2;
   CHECK(merged(all).remarks == std::vector<std::string>{"n2: 2 lines or files are not understood"});

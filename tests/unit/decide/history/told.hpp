@@ -2,7 +2,7 @@
 
 #include "controller/decide/history/history.hpp"
 
-// What nodes may say of the past; n1 was primary first, and n2 after it.
+// Sample history reports of nodes; n1 was primary first, then n2.
 namespace pgmahout::test {
 
 using model::TimelineSwitch;

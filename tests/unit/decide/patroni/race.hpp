@@ -14,8 +14,8 @@ namespace pgmahout::test {
 inline constexpr int kSaysNothing = 0;
 inline constexpr int kSaysPrimary = -1;
 
-/// Patroni's rule for who may take a free key, where all members vote. The lab holds it to the real
-/// one by golden/race.txt.
+/// Patroni's rule for which member may take a free key when all members vote. The lab compares it
+/// with the real Patroni through golden/race.txt.
 [[nodiscard]] bool may_take_key(const std::vector<int>& answers, int self, int last_leader,
                                 int quorum);
 

@@ -48,7 +48,7 @@ TEST_CASE(
   }));
 }
 
-TEST_CASE("golden: who takes the key in the model of Patroni's race") {
+TEST_CASE("golden: the member that takes the key in the model of Patroni's race") {
   std::string table =
       "# answers of members 0 to 2, then whether 0 takes the key: by last leader 0 to 2 and quorum "
       "0 to 2\n";

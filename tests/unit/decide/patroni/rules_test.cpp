@@ -28,7 +28,7 @@ TEST_CASE("the gate before Patroni's promotion") {
   CHECK(decide::decide_promotion(question).verdict.loss == model::Loss::none);
   auto expected = Promotion::wait;
   SUBCASE("the witness may return to the old primary") { other->follows = "n0"; }
-  SUBCASE("its receiver is on its way to somebody") { other->heard_ms_ago = 0; }
+  SUBCASE("its WAL receiver is connecting to a node") { other->heard_ms_ago = 0; }
   SUBCASE("it has no vote") { question.voters->names.pop_back(); }
   SUBCASE("it is of another cluster") { other->system_identifier = {7}; }
   SUBCASE("the old primary answers") { seen.nodes[0] = observed::primary(0); }

@@ -11,7 +11,7 @@
 
 using namespace pgmahout;
 
-// The roles look at the same things once more, so both have to ask for the same.
+// The roles repeat these checks, so both must use the same limits.
 namespace {
 
 YAML::Node role_file(const std::string& path) {

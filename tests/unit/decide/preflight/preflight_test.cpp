@@ -42,7 +42,7 @@ model::MachineProbe fit_machine(const model::Cluster& cluster, const model::Node
   return probe;
 }
 
-/// Three machines that are fit for a cluster: tests break one thing and look.
+/// Three machines that are fit for a cluster. Each test breaks one thing.
 struct Fleet {
   model::Cluster cluster{.name = "zoo", .vip = "10.0.0.100"};
   model::Preflight seen;
@@ -123,7 +123,7 @@ const std::vector<Fault>& faults() {
        [](Fleet& f) { f.at("n3").machine_id = f.at("n1").machine_id; },
        {"node.identity fail"}},
       {"two of a name", [](Fleet& f) { f.at("n3").host_name = "n1"; }, {"node.identity fail"}},
-      {"a name that nobody knows",
+      {"a name that does not resolve",
        [](Fleet& f) { f.at("n1").host_name_resolves = false; },
        {"node.host_name warn"}},
       {"another address", [](Fleet& f) { f.at("n1").addresses.pop_back(); }, {"node.address fail"}},
@@ -152,7 +152,7 @@ const std::vector<Fault>& faults() {
          f.at("n1").sockets.push_back({"udp", "*", 9694, "corosync"});
        },
        {"node.ports fail"}},
-      {"a folder of somebody else's",
+      {"a foreign directory",
        [](Fleet& f) { f.at("n1").data = model::DataState::foreign; },
        {"node.data fail"}},
       {"data of two clusters",
@@ -163,7 +163,7 @@ const std::vector<Fault>& faults() {
          }
        },
        {"node.data fail"}},
-      {"a server of somebody else's",
+      {"a foreign server",
        [](Fleet& f) { f.at("n1").obstacles = {"15/main is in use"}; },
        {"node.belongings fail"}},
       {"a look that only root may take",
@@ -183,13 +183,13 @@ const std::vector<Fault>& faults() {
       {"a wall between two",
        [](Fleet& f) { f.at("n1").peers["10.0.0.2"] = "timed out"; },
        {"network.peers fail"}},
-      {"somebody at the virtual IP",
+      {"another host at the virtual IP",
        [](Fleet& f) { f.at("n1").vip_answered_by = "0a:0b"; },
        {"network.vip fail"}},
       {"packages half installed",
        [](Fleet& f) { f.at("n1").packages.half_installed = {"x"}; },
        {"packages.manager warn"}},
-      {"somebody installs",
+      {"a package installation in progress",
        [](Fleet& f) { f.at("n1").packages.locked_by = "7"; },
        {"packages.manager warn"}},
       {"an old package",
@@ -241,7 +241,7 @@ TEST_CASE("each fault of a machine is seen by its check, and by no other") {
   }
 }
 
-TEST_CASE("every check has an id of its own, and says what to do") {
+TEST_CASE("every check has a unique id and a remedy") {
   std::vector<std::string> ids;
   for (const auto& rule : decide::preflight_rules()) {
     CHECK(!rule.title.empty());
@@ -251,7 +251,7 @@ TEST_CASE("every check has an id of its own, and says what to do") {
   }
 }
 
-TEST_CASE("a silent machine is no answer, one that refuses us is a failure") {
+TEST_CASE("a silent machine counts as no answer, a refused login as a failure") {
   Fleet fleet;
   fleet.silence("n2", model::ErrorKind::no_answer);
   CHECK(exit_code(fleet.look()) == model::ExitCode::no_answer);
@@ -260,7 +260,7 @@ TEST_CASE("a silent machine is no answer, one that refuses us is a failure") {
   CHECK(exit_code(fleet.look()) == model::ExitCode::not_as_it_should_be);
 }
 
-TEST_CASE("who of ours holds the virtual IP is no stranger, and a silent node may be the one") {
+TEST_CASE("the virtual IP may be held by one of our nodes, including a silent one") {
   Fleet fleet;
   fleet.at("n1").vip_answered_by = "0a:0b";
   fleet.at("n2").addresses.push_back({"eth0", "10.0.0.100"});
@@ -270,7 +270,7 @@ TEST_CASE("who of ours holds the virtual IP is no stranger, and a silent node ma
     if (check.id == "network.vip") CHECK(check.verdict == Verdict::warn);
 }
 
-TEST_CASE("a node that takes the virtual IP while it is asked is no stranger") {
+TEST_CASE("a node that takes the virtual IP during the check is not a foreign holder") {
   Fleet fleet;
   fleet.at("n1").vip_answered_by = "0a:0b";
   fleet.at("n2").link_addresses = {"0a:0c", "0a:0b"};
@@ -294,7 +294,7 @@ TEST_CASE("a running cluster is fit: our programs on our ports, one cluster's da
   CHECK(not_fit(fleet) == std::vector<std::string>{});
 }
 
-TEST_CASE("clocks at the ends of what a number can say do not overflow") {
+TEST_CASE("extreme clock values do not overflow") {
   Fleet fleet;
   fleet.at("n1").clock_offset_ms = INT64_MIN;
   fleet.at("n2").clock_offset_ms = INT64_MAX;

@@ -39,7 +39,7 @@ std::vector<Break> node_breaks() {
          w.node(2).units[0].before_start = "{ path=/bin/true ; argv[]=/bin/true }\n";
        },
        {"node.gate fail"}},
-      {"a gate whose word does not count",
+      {"a gate that is not enforced",
        [](World& w) {
          auto& text = w.node(2).units[0].before_start;
          text.replace(text.find("errors=no"), 9, "errors=yes");
@@ -57,13 +57,13 @@ std::vector<Break> node_breaks() {
       {"a fenced node",
        [](World& w) { w.node(2).fenced = "postgres1 is primary"; },
        {"node.fence fail"}},
-      {"a node that is to replace nobody",
+      {"a node with failover paused",
        [](World& w) { w.node(1).paused = "since yesterday: a new switch"; },
        {"failover.paused fail"}},
       {"a node that another cannot order",
        [](World& w) { w.node(1).ways->front().obstacle = "the key is not accepted"; },
        {"failover.ways fail"}},
-      {"a node that does not say whom it can order",
+      {"a node that does not report which agents it reaches",
        [](World& w) { w.node(1).ways = std::unexpected(refused()); },
        {"failover.ways fail"}},
       {"a Pgpool-II that notices late that it is cut off",
@@ -100,16 +100,16 @@ std::vector<Break> node_breaks() {
 
 std::vector<Break> kernel_breaks() {
   return {
-      {"the kernel sends again for a quarter of an hour",
+      {"the kernel retransmits for a quarter of an hour",
        [](World& w) { w.node(1).kernel[model::kTcpRetries] = "15"; },
        {"node.tcp_retries fail"}},
       {"the kernel gives up before the profile's time",
        [](World& w) { w.node(1).kernel[model::kTcpRetries] = "4"; },
        {"node.tcp_retries fail"}},
-      {"nobody tells how often the kernel sends again",
+      {"the kernel's retransmission count is not reported",
        [](World& w) { w.node(1).kernel.erase(model::kTcpRetries); },
        {"node.tcp_retries fail"}},
-      {"nobody may call hosts by ICMP",
+      {"no group may ping",
        [](World& w) { w.node(2).kernel[model::kPingGroups] = "1 0"; },
        {"node.ping_group fail"}},
       {"only other groups may",
@@ -118,10 +118,10 @@ std::vector<Break> kernel_breaks() {
       {"a range that is none",
        [](World& w) { w.node(2).kernel[model::kPingGroups] = "everybody"; },
        {"node.ping_group fail"}},
-      {"clients that are gone are kept for two hours",
+      {"dead clients are kept for two hours",
        [](World& w) { w.node(0).kernel[model::kKeepaliveTime] = "7200"; },
        {"node.keepalive fail"}},
-      {"nobody tells how often clients are asked",
+      {"the keepalive settings are not reported",
        [](World& w) { w.node(0).kernel.erase(model::kKeepaliveProbes); },
        {"node.keepalive fail"}},
       {"the services of user postgres end with each question",
@@ -151,7 +151,7 @@ std::vector<Break> kernel_breaks() {
          w.node(1).backups.trial_wrong = "a checksum does not match";
        },
        {"backup.proven warn"}},
-      {"backups that nobody has restored for a month",
+      {"no test restore for a month",
        [](World& w) {
          back_up(w);
          w.node(1).backups.tried = "2026-11-20T03:00:09.000Z";

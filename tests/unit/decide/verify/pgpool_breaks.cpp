@@ -105,10 +105,10 @@ std::vector<Break> watchdog_breaks() {
       {"any password will do",
        [](World& w) { w.node(1).logins[3].accepted = true; },
        {"vip.wrong_password fail"}},
-      {"who writes is led to a standby",
+      {"writes are routed to a standby",
        [](World& w) { w.node(1).ports[0] = {.port = 5000, .server = "postgres3"}; },
        {"ports.write fail"}},
-      {"who reads is led nowhere",
+      {"reads are routed nowhere",
        [](World& w) { w.node(2).ports[1] = {.port = 5001, .failure = "closed"}; },
        {"ports.read fail"}},
   };

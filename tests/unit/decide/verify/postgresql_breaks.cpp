@@ -80,7 +80,7 @@ std::vector<Break> replication_breaks() {
       {"lag",
        [](World& w) { w.postgresql(0).replication[0].replay_lag_bytes = 1LL << 30; },
        {"postgresql.lag fail"}},
-      {"commits wait for nobody",
+      {"commits wait for no standby",
        [](World& w) { w.postgresql(0).parameters["synchronous_standby_names"].value = ""; },
        {"postgresql.synchronous fail"}},
       {"commits wait for one node only",
@@ -88,7 +88,7 @@ std::vector<Break> replication_breaks() {
          w.postgresql(0).parameters["synchronous_standby_names"].value = R"(ANY 1 ("postgres2"))";
        },
        {"postgresql.synchronous fail"}},
-      {"commits wait although nobody asked for it",
+      {"commits wait although the inventory does not ask for it",
        [](World& w) { w.cluster.replication.synchronous = model::Synchronous::off; },
        {"postgresql.synchronous fail"}},
       {"a write that a standby never sees",

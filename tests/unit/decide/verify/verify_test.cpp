@@ -90,7 +90,7 @@ TEST_CASE("no primary is not known while a node is silent") {
   CHECK(test::check(world, "vip.holder").verdict == model::Verdict::no_answer);
 }
 
-TEST_CASE("a silent node is no answer, not failure, and has its exit code") {
+TEST_CASE("a silent node counts as no answer, not as a failure, and has its own exit code") {
   World world;
   world.silence(2);
   const auto verification = world.verify();
@@ -125,7 +125,7 @@ TEST_CASE("a stopped Pgpool-II fails once and the checks that need it are skippe
   CHECK(count(world.verify(), model::Verdict::fail) == 1);
 }
 
-TEST_CASE("what PostgreSQL spells its own way, or the session hides, is no drift") {
+TEST_CASE("PostgreSQL's own spelling of a value, or a session's override, is not drift") {
   World world;
   world.expectation.nodes["postgres1"].postgresql["datestyle"] = "iso, mdy";
   world.expectation.nodes["postgres1"].postgresql["statement_timeout"] = "0";
@@ -138,7 +138,7 @@ TEST_CASE("what PostgreSQL spells its own way, or the session hides, is no drift
   CHECK(test::not_ok(world) == std::vector<std::string>{"postgresql.settings fail"});
 }
 
-TEST_CASE("asynchronous replication waits for nobody") {
+TEST_CASE("asynchronous replication needs no synchronous standby") {
   World world;
   world.cluster.replication.synchronous = model::Synchronous::off;
   world.postgresql(0).parameters["synchronous_standby_names"].value = "";
@@ -210,7 +210,7 @@ TEST_CASE("only the fault of Pgpool-II 4.6.0 to 4.6.2 excuses heartbeats that ar
   CHECK(test::check(world, "watchdog.heartbeat").verdict == model::Verdict::fail);
 }
 
-TEST_CASE("of two nodes one heartbeat is enough, and none is not") {
+TEST_CASE("with two nodes one heartbeat is enough, but none fails") {
   World world;
   world.cluster.nodes.pop_back();
   world.node(1).heartbeat.heard = 1;

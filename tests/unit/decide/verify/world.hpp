@@ -7,7 +7,7 @@
 
 namespace pgmahout::test {
 
-/// A healthy cluster of three, and what its nodes say: tests break one thing in it and look.
+/// A healthy cluster of three and the reports of its nodes. Each test breaks one thing.
 struct World {
   model::Cluster cluster;
   model::Expectation expectation;

@@ -79,7 +79,7 @@ TEST_CASE("IPv6 addresses that YAML could take for something else are read as th
   asked.vip = "10:20:30:40::180";
   asked.network = "10:20:30:40::/64";
   const auto read = loaded(asked);
-  // The second is the network's own address, which only a rule finds out, after reading it well.
+  // The second is the network's own address. It parses, and only a rule rejects it.
   REQUIRE_FALSE(read);
   REQUIRE(read.error().size() == 1);
   CHECK(contains(read.error()[0].what, "10:20:30:40:: is the network's own"));

@@ -34,18 +34,19 @@ TEST_CASE("nodes are read in their order, blanks around them do not count") {
                       {"b", "10.0.0.2"}, {"a", "10.0.0.1"}, {"c-1.x_y", "2001:db8::1"}});
 }
 
-TEST_CASE("nodes that cannot be are told why") {
+TEST_CASE("invalid nodes are refused with the reason") {
   CHECK(contains(why_no_nodes("a=10.0.0.1,b"), "\"b\" is not NAME=ADDRESS"));
   CHECK(contains(why_no_nodes("a=10.0.0.1,"), "not 1"));
-  CHECK(contains(why_no_nodes("a=10.0.0.1,=10.0.0.2"), "\"\" is no host name"));
+  CHECK(contains(why_no_nodes("a=10.0.0.1,=10.0.0.2"), "\"\" is not a valid host name"));
   CHECK(contains(why_no_nodes("a=10.0.0.1,1b=10.0.0.2"), "a letter first"));
-  CHECK(contains(why_no_nodes("a=10.0.0.1,b[1:3]=10.0.0.2"), "is no host name"));
-  CHECK(contains(why_no_nodes("a=10.0.0.1,b c=10.0.0.2"), "is no host name"));
-  CHECK(contains(why_no_nodes("a=10.0.0.1,{{b}}=10.0.0.2"), "is no host name"));
+  CHECK(contains(why_no_nodes("a=10.0.0.1,b[1:3]=10.0.0.2"), "is not a valid host name"));
+  CHECK(contains(why_no_nodes("a=10.0.0.1,b c=10.0.0.2"), "is not a valid host name"));
+  CHECK(contains(why_no_nodes("a=10.0.0.1,{{b}}=10.0.0.2"), "is not a valid host name"));
   CHECK(contains(why_no_nodes("a=10.0.0.1," + std::string(64, 'b') + "=10.0.0.2"), "1 to 63"));
   CHECK(contains(why_no_nodes("a=10.0.0.1,postgres=10.0.0.2"), "cannot be called postgres"));
-  CHECK(contains(why_no_nodes("a=10.0.0.1,b=10.0.0.256"), "\"10.0.0.256\" of b is no IP address"));
-  CHECK(contains(why_no_nodes("a=10.0.0.1,b=db.example"), "is no IP address"));
+  CHECK(contains(why_no_nodes("a=10.0.0.1,b=10.0.0.256"),
+                 "\"10.0.0.256\" of b is not an IP address"));
+  CHECK(contains(why_no_nodes("a=10.0.0.1,b=db.example"), "is not an IP address"));
   CHECK(contains(why_no_nodes("a=10.0.0.1,a=10.0.0.2"), "two nodes a"));
   CHECK(contains(why_no_nodes("db-1=10.0.0.1,DB.1=10.0.0.2"),
                  "db-1 and DB.1 would share the replication slot db_1"));
@@ -83,7 +84,7 @@ TEST_CASE("the usual network is the virtual address's /24, or /64 of IPv6") {
   CHECK(question_of("--network").suggestion({}).empty());
 }
 
-TEST_CASE("answers that cannot be are told why") {
+TEST_CASE("invalid answers are refused with the reason") {
   const InitInput nodes{.nodes = kThreeNodes};
   InitInput said = nodes;
   said.vip = "10.0.0.182";
@@ -97,7 +98,8 @@ TEST_CASE("answers that cannot be are told why") {
   CHECK(contains(objection_to("--network", said), "10.0.0.181 (postgres1) is not in the network"));
   said.network = "10.0.0.180/30";
   said.nodes = "a=10.0.0.181,b=10.0.0.182";
-  CHECK(contains(objection_to("--network", said), "10.0.0.180 (the virtual address) is the first"));
+  CHECK(contains(objection_to("--network", said),
+                 "10.0.0.180 (the virtual address) is the reserved first"));
   said.nodes = "a=10.0.1.1,b=10.0.1.2";
   said.network = "10.0.1.0/24";
   CHECK(contains(objection_to("--network", said), "10.0.0.180 (the virtual address)"));
@@ -109,7 +111,7 @@ TEST_CASE("answers that cannot be are told why") {
   CHECK(contains(objection_to("--ssh-user", {.ssh_user = "{{ x }}"}), "login name"));
 }
 
-TEST_CASE("errors of the rules are told by options, and name no file") {
+TEST_CASE("rule errors name options, not files") {
   const auto told = inventory::with_option_names(
       {.kind = model::ErrorKind::invalid,
        .what = "pgmahout_vip: 10.1.0.1 is not in the network 10.0.0.0/24",

@@ -44,7 +44,7 @@ TEST_CASE("a vault holds every secret that the settings table demands, each its 
   CHECK(secrets.size() == keys.size());
 }
 
-TEST_CASE("what is sealed opens again with the same password only") {
+TEST_CASE("encrypted secrets decrypt only with the same password") {
   const Secret key("a password of a vault");
   // Lengths around the cipher's block, an empty text, and every byte.
   std::string every_byte;
