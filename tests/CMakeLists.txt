@@ -1,6 +1,8 @@
 find_path(DOCTEST_INCLUDE_DIR doctest/doctest.h REQUIRED)
 file(GLOB_RECURSE UNIT_SOURCES CONFIGURE_DEPENDS unit/*.cpp)
 add_executable(unit_tests ${UNIT_SOURCES})
+# All tests share one anonymous namespace, so fewer of them fit into a unit.
+set_target_properties(unit_tests PROPERTIES UNITY_BUILD_BATCH_SIZE 16)
 # Not in the unity build: main.cpp defines doctest's implementation macro, and source_directory.cpp depends on the
 # checkout's path.
 set_source_files_properties(unit/main.cpp unit/source_directory.cpp

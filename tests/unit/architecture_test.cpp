@@ -17,27 +17,33 @@ namespace fs = std::filesystem;
 
 using Rooms = std::set<std::string>;
 
-// Who may know whom below tools/core, beside itself. The direction is that of the data: what is
-// further down the way may know what is before it, never the other way round. A new folder has to
-// be entered here before it may include anything.
+// The rooms that each room may include, besides itself. Data flows down this list, and includes
+// point up. A new room must be entered here.
 const std::map<std::string, Rooms>& allowed() {
-  static const std::map<std::string, Rooms> kAllowed{
-      {"model", {}},
-      {"settings", {"model"}},
-      {"decide", {"model"}},
-      {"plan", {"model"}},
-      {"report", {"model", "plan"}},
-      {"render", {"model", "settings"}},
-      {"inventory", {"model", "settings"}},
-      {"ports", {"model"}},
-      {"observe", {"model", "settings", "inventory", "render", "ports"}},
-      {"act", {"model", "settings", "inventory", "render", "ports", "observe", "decide", "plan"}},
-      {"agent",
-       {"model", "settings", "inventory", "render", "ports", "observe", "decide", "plan", "act"}}};
+  static const std::map<std::string, Rooms> kAllowed = [] {
+    std::map<std::string, Rooms> rooms{
+        {"model", {}},
+        {"settings", {"model"}},
+        {"decide", {"model"}},
+        {"plan", {"model"}},
+        {"report", {"model", "plan"}},
+        {"render", {"model", "settings"}},
+        {"inventory", {"model", "settings"}},
+        {"ports", {"model"}},
+        {"observe", {"model", "settings", "inventory", "render", "ports"}},
+        {"act",
+         {"model", "settings", "inventory", "render", "ports", "observe", "decide", "plan"}}};
+    rooms["agent"] = rooms["act"];
+    rooms["agent"].insert("act");
+    rooms["commands"] = rooms["agent"];
+    rooms["commands"].insert({"agent", "report"});
+    rooms["programs"] = rooms["commands"];
+    return rooms;
+  }();
   return kAllowed;
 }
 
-// Headers of the system that pure rooms must not see: no clock, no files, no log, no network.
+// System headers that pure rooms must not include: clock, files, log, network.
 const Rooms& impure_headers() {
   static const Rooms kImpure{"chrono",     "ctime",  "thread",     "fstream", "iostream",
                              "filesystem", "cstdio", "mutex",      "future",  "unistd.h",
@@ -75,24 +81,43 @@ std::vector<fs::path> sources_below(const fs::path& folder) {
   return files;
 }
 
-std::string first_part(const std::string& path) { return path.substr(0, path.find('/')); }
+fs::path tools() { return fs::path(source_directory()) / "tools"; }
 
-fs::path core() { return fs::path(source_directory()) / "tools/core"; }
+/// A file's side (core, node or controller) and its room there.
+struct Place {
+  std::string side;
+  std::string room;
+};
 
-// "file includes header" for every include of a room that this room may not know.
+Place place_of(const fs::path& below_tools) {
+  return {below_tools.begin()->string(), std::next(below_tools.begin())->string()};
+}
+
+// Headers of core are included without "core/". A command includes its neighbours by name.
+fs::path included_file(const fs::path& from, const std::string& header) {
+  if (!header.contains('/')) return from.parent_path() / header;
+  if (header.starts_with("node/") || header.starts_with("controller/")) return header;
+  return fs::path("core") / header;
+}
+
+// "file includes header" for each include of another side than core, or of a forbidden room.
 std::vector<std::string> trespasses(const fs::path& root) {
   std::vector<std::string> found;
   for (const fs::path& file : sources_below(root)) {
-    const std::string room = first_part(fs::relative(file, root).string());
-    const auto may = allowed().find(room);
-    if (may == allowed().end()) {
-      found.push_back(room + " is no room of the house");
+    const auto relative = fs::relative(file, root);
+    const Place own = place_of(relative);
+    if (!allowed().contains(own.room)) {
+      found.push_back(own.room + " is an unknown room");
       continue;
     }
     for (const Include& include : includes_of(file)) {
-      const std::string other = first_part(include.header);
-      if (allowed().contains(other) && other != room && !may->second.contains(other))
-        found.push_back(file.string() + " includes " + include.header);
+      if (!include.ours) continue;
+      const auto included = included_file(relative, include.header);
+      const Place other = place_of(included);
+      const bool side_fits = other.side == "core" || other.side == own.side;
+      const bool room_fits = other.room == own.room || allowed().at(own.room).contains(other.room);
+      if (!side_fits || !room_fits || !fs::exists(root / included))
+        found.push_back(relative.string() + " includes " + include.header);
     }
   }
   return found;
@@ -100,17 +125,16 @@ std::vector<std::string> trespasses(const fs::path& root) {
 
 std::vector<std::string> impurities(const fs::path& root, const Rooms& rooms) {
   std::vector<std::string> found;
-  for (const std::string& room : rooms) {
-    if (!fs::exists(root / room)) continue;
-    for (const fs::path& file : sources_below(root / room))
-      for (const Include& include : includes_of(file))
-        if (impure_headers().contains(include.header))
-          found.push_back(file.string() + " includes " + include.header);
+  for (const fs::path& file : sources_below(root)) {
+    if (!rooms.contains(place_of(fs::relative(file, root)).room)) continue;
+    for (const Include& include : includes_of(file))
+      if (impure_headers().contains(include.header))
+        found.push_back(file.string() + " includes " + include.header);
   }
   return found;
 }
 
-// Whoever reads the wall clock does something else when somebody sets it.
+// Code that reads the wall clock changes its behaviour when the clock is set.
 std::vector<std::string> clock_readers(const fs::path& root) {
   std::vector<std::string> found;
   for (const fs::path& file : sources_below(root)) {
@@ -122,7 +146,7 @@ std::vector<std::string> clock_readers(const fs::path& root) {
   return found;
 }
 
-/// A small tree of sources in a folder of its own, gone at the end.
+/// A small source tree in a temporary folder.
 class Tree {
  public:
   Tree() : root_(fs::temp_directory_path() / ("architecture_" + std::to_string(::getpid()))) {
@@ -144,43 +168,40 @@ class Tree {
 
 }  // namespace
 
-TEST_CASE("no room knows a room that it must not know") {
-  CHECK(trespasses(core()) == std::vector<std::string>{});
+TEST_CASE("a file includes only core or its own side, and only the rooms before its own") {
+  CHECK(trespasses(tools()) == std::vector<std::string>{});
 }
 
 TEST_CASE("model, decide, plan and render have no clock, files, log or network") {
-  CHECK(impurities(core(), {"model", "decide", "plan", "render"}) == std::vector<std::string>{});
+  CHECK(impurities(tools(), {"model", "decide", "plan", "render"}) == std::vector<std::string>{});
 }
 
-// Which node tries which one decides nothing, and only the calendar is the same on all of them.
-TEST_CASE(
-    "the wall clock is read for people, certificates and backups, and by nodes that take turns") {
-  const auto found = clock_readers(core());
+// Nodes test each other in turns by the calendar, which is the only time that they share.
+TEST_CASE("the wall clock is read only for people, certificates, backups and those turns") {
+  const auto found = clock_readers(tools());
   const Rooms readers(found.begin(), found.end());
-  CHECK(readers == Rooms{"act/backup/make.cpp", "act/backup/queue.cpp", "act/backup/trial.cpp",
-                         "act/go_back/lead.cpp", "act/guard/way_watch.cpp", "act/init/make.cpp",
-                         "act/init/renew.cpp", "act/journal.cpp", "act/report_self.cpp",
-                         "agent/today.hpp", "inventory/rules/tls.cpp", "ports/clock.cpp",
-                         "ports/clock.hpp", "ports/moment.cpp"});
+  CHECK(readers == Rooms{"controller/act/init/make.cpp", "controller/act/init/renew.cpp",
+                         "controller/agent/today.hpp", "controller/commands/bootstrap.cpp",
+                         "controller/commands/render.cpp", "controller/commands/restore.cpp",
+                         "controller/commands/status.cpp", "controller/inventory/rules/tls.cpp",
+                         "core/ports/clock.cpp", "core/ports/clock.hpp", "core/ports/moment.cpp",
+                         "node/act/backup/make.cpp", "node/act/backup/queue.cpp",
+                         "node/act/backup/test_restore.cpp", "node/act/go_back/lead.cpp",
+                         "node/act/guard/reachability_watch.cpp", "node/act/report_self.cpp",
+                         "node/programs/metrics.cpp"});
 }
 
-TEST_CASE("the library includes only itself, by paths from tools/core on") {
-  for (const fs::path& file : sources_below(core()))
-    for (const Include& include : includes_of(file)) {
-      CAPTURE(file.string());
-      CAPTURE(include.header);
-      if (include.ours) CHECK(fs::exists(core() / include.header));
-    }
-}
-
-TEST_CASE("the test sees a trespass when there is one") {
+TEST_CASE("the test sees a forbidden include") {
   const Tree tree;
-  tree.add("model/a.hpp", "#include <string>\n  #  include \"x\"\n#include \"model/b.hpp\"\n");
-  tree.add("ports/a.hpp", "#include \"model/a.hpp\"\n");
+  tree.add("core/model/a.hpp", "#include <string>\n");
+  tree.add("core/ports/a.hpp", "  #include \"model/a.hpp\"\n");
+  tree.add("node/act/a.hpp", "#include \"ports/a.hpp\"\n");
   CHECK(trespasses(tree.root()).empty());
-  tree.add("decide/a.cpp", "#include \"ports/a.hpp\"\n#include <chrono>\n");
+  tree.add("node/decide/a.cpp", "#include \"ports/a.hpp\"\n#include <chrono>\n");
   CHECK(trespasses(tree.root()).size() == 1);
   CHECK(impurities(tree.root(), {"decide"}).size() == 1);
-  tree.add("attic/a.cpp", "\n");
+  tree.add("controller/act/a.cpp", "#include \"node/act/a.hpp\"\n");
   CHECK(trespasses(tree.root()).size() == 2);
+  tree.add("core/attic/a.cpp", "\n");
+  CHECK(trespasses(tree.root()).size() == 3);
 }

@@ -227,7 +227,7 @@ TEST_CASE("which nodes may rejoin") {
 TEST_CASE("a pause is for those that are not paused") {
   Reported told;
   CHECK(decide::propose_pause(told.cluster, told.reports, false).nothing_to_do ==
-        "automatic failover is not paused");
+        "automatic failover is on");
   for (int id = 0; id < 3; ++id) told.node(id).pause = model::Pause{.reason = "a new switch"};
   CHECK_FALSE(decide::propose_pause(told.cluster, told.reports, true).nothing_to_do.empty());
   told.node(1).pause.reset();

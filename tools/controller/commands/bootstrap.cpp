@@ -199,7 +199,7 @@ void add_host_key_options(CLI::App& command, BootstrapOptions& options) {
                      "File with that user's password, readable only by you (default: prompt)");
 }
 
-constexpr ports::Duration kToLook{30000};
+constexpr ports::Duration kPreflightTimeout{30000};
 constexpr ports::Duration kToLogIn{120000};
 
 std::string who_runs_this() {
@@ -328,7 +328,7 @@ using PublicKeys = std::map<std::filesystem::path, std::string>;
 // Runs sequentially, because several machines may need the same new key.
 model::Result<PublicKeys> public_keys(BootstrapWork& work) {
   PublicKeys keys;
-  const ports::Deadline deadline(work.clock, kToLook, work.stop);
+  const ports::Deadline deadline(work.clock, kPreflightTimeout, work.stop);
   for (std::size_t index = 0; index < work.targets.size(); ++index) {
     const auto file = key_file_of(work.targets[index]);
     if (work.result.logins[index].key_works || keys.contains(file)) continue;
@@ -427,7 +427,7 @@ std::vector<ports::Target> login_targets(const model::Cluster& cluster) {
 bool trust_hosts(BootstrapWork& work) {
   const auto trust = trust_of(work.options);
   if (!trust) return work.give_up({trust.error()});
-  const ports::Deadline deadline(work.clock, kToLook, work.stop);
+  const ports::Deadline deadline(work.clock, kPreflightTimeout, work.stop);
   model::Errors errors;
   work.result.host_keys =
       parted(act::look_at_host_keys(work.door, work.runner, work.targets, deadline), errors);
@@ -441,7 +441,7 @@ bool trust_hosts(BootstrapWork& work) {
 }
 
 bool ensure_ansible_login(BootstrapWork& work) {
-  const act::LoginContext means{work.door, work.shell, {work.clock, kToLook, work.stop}};
+  const act::LoginContext means{work.door, work.shell, {work.clock, kPreflightTimeout, work.stop}};
   model::Errors errors;
   work.result.logins = parted(ports::at_once(work.runner, work.targets,
                                              [&](const ports::Target& target) {

@@ -10,7 +10,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-constexpr std::string_view kMark = "pgmahout-answer.";
+constexpr std::string_view kAnswerMark = "pgmahout-answer.";
 
 // Like roles/cluster_facts/action_plugins: only pgmahout's settings and the connection variables.
 constexpr const char* kExpression =
@@ -60,8 +60,9 @@ ports::Command command_for(const inventory::AnsibleQuestion& question) {
 
 std::vector<std::string> answers_in(const std::string& output) {
   std::vector<std::string> answers;
-  for (auto at = output.find(kMark); at != std::string::npos; at = output.find(kMark, at)) {
-    at += kMark.size();
+  for (auto at = output.find(kAnswerMark); at != std::string::npos;
+       at = output.find(kAnswerMark, at)) {
+    at += kAnswerMark.size();
     answers.push_back(output.substr(at, output.find('.', at) - at));
   }
   return answers;

@@ -11,7 +11,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-constexpr ports::Duration kToAsk{5000};
+constexpr ports::Duration kPauseTimeout{5000};
 
 struct PauseOptions {
   ChangeOptions change;
@@ -60,7 +60,7 @@ model::ExitCode pause(const PauseOptions& options) {
       .make =
           [&] {
             return tell_all(options, **access,
-                            ports::Deadline((*access)->clock(), kToAsk, stop.token()));
+                            ports::Deadline((*access)->clock(), kPauseTimeout, stop.token()));
           },
       .stop = stop.token()};
   return confirm_and_apply(options.change, change);

@@ -148,9 +148,8 @@ Precondition manager_agrees(const Evidence& evidence) {
 
 // Pgpool-II changes the primary with the same command that it runs when the primary is lost.
 Precondition not_paused(const Evidence& evidence) {
-  return holds_when_empty("automatic failover is not paused",
-                          evidence.nodes_where(&Evidence::is_paused), "has failover paused",
-                          "have failover paused", "pgmahout resume");
+  return holds_when_empty("automatic failover is on", evidence.nodes_where(&Evidence::is_paused),
+                          "is paused", "are paused", "pgmahout resume");
 }
 
 Precondition no_failover_at_work(const Evidence& evidence) {

@@ -109,7 +109,7 @@ struct WatchdogState {
   std::vector<WatchdogMember> members;
 };
 
-/// Heartbeat traffic as one node's kernel sees it. docs/verify.md says how it is measured.
+/// Heartbeat traffic as one node's kernel sees it. docs/troubleshooting.md says how it is measured.
 struct HeartbeatState {
   std::vector<std::string> bound_to;  ///< local addresses of UDP sockets on the heartbeat port
   int receivers = 0;                  ///< heartbeat receiver processes

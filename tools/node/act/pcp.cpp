@@ -11,7 +11,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kPatience{3000};
+constexpr ports::Duration kPcpTimeout{3000};
 
 // The words of the first line.
 std::vector<std::string> words_of(std::string_view output) {
@@ -48,8 +48,8 @@ model::Result<ports::ShellResult> pcp(const Context& context, const std::string&
                std::to_string(pgpool.pcp_port), "-U", pgpool.user, "-w"},
       .environment = {{"PCPPASSFILE", context.layout.postgres_home + "/.pcppass"}}};
   command.argv.insert(command.argv.end(), arguments.begin(), arguments.end());
-  return ports::expect_success(context.shell.run(here, command, context.deadline.within(kPatience)),
-                               here, command);
+  return ports::expect_success(
+      context.shell.run(here, command, context.deadline.within(kPcpTimeout)), here, command);
 }
 
 model::Result<model::BackendView> parse_node_info(int id, std::string_view output) {

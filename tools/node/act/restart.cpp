@@ -12,12 +12,12 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToAsk{3000};
-constexpr ports::Duration kToStop{60000};
-constexpr ports::Duration kToStart{120000};
+constexpr ports::Duration kRestartQueryTimeout{3000};
+constexpr ports::Duration kRestartStopTimeout{60000};
+constexpr ports::Duration kRestartStartTimeout{120000};
 
 // The key is "restart" in ASCII: unique, and distinct from the failover lock.
-constexpr const char* kTryLock = "SELECT pg_try_advisory_lock(x'72657374617274'::bigint)";
+constexpr const char* kTryRestartLock = "SELECT pg_try_advisory_lock(x'72657374617274'::bigint)";
 constexpr const char* kWhoStreams =
     "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'";
 
@@ -34,8 +34,8 @@ model::Result<void> check_not_fenced(const Context& context) {
 // Restarting a primary interrupts every session for longer than a switchover does.
 model::Result<void> check_is_standby(const Context& context) {
   if (!context.server.postmaster() && context.server.has_standby_signal()) return {};
-  const auto state =
-      observe::ask_server(context.sql, local_superuser(context), context.deadline.within(kToAsk));
+  const auto state = observe::ask_server(context.sql, local_superuser(context),
+                                         context.deadline.within(kRestartQueryTimeout));
   if (!state) return std::unexpected(state.error());
   if (state->in_recovery) return {};
   return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
@@ -48,9 +48,9 @@ model::Result<void> check_is_standby(const Context& context) {
 // too.
 model::Result<void> check_it_would_start(const Context& context, const model::Node& primary) {
   if (!context.server.postmaster()) return {};
-  const auto lower = observe::lower_than_the_primarys(context.sql, local_superuser(context),
-                                                      superuser_at(context, primary),
-                                                      context.deadline.within(kToAsk));
+  const auto lower = observe::lower_than_the_primarys(
+      context.sql, local_superuser(context), superuser_at(context, primary),
+      context.deadline.within(kRestartQueryTimeout));
   if (!lower) return std::unexpected(lower.error());
   if (lower->empty()) return {};
   return std::unexpected(
@@ -65,10 +65,10 @@ model::Result<void> check_it_would_start(const Context& context, const model::No
 // as long as the session.
 model::Result<std::unique_ptr<ports::SqlSession>> take_turn(const Context& context,
                                                             const model::Node& primary) {
-  const auto deadline = context.deadline.within(kToAsk);
+  const auto deadline = context.deadline.within(kRestartQueryTimeout);
   auto session = context.sql.connect(superuser_at(context, primary), deadline);
   if (!session) return session;
-  const auto locked = (*session)->run({kTryLock, {}}, deadline);
+  const auto locked = (*session)->run({kTryRestartLock, {}}, deadline);
   if (!locked) return std::unexpected(locked.error());
   if (!locked->rows.empty() && locked->rows.front().front() == "t") return session;
   return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
@@ -80,7 +80,7 @@ model::Result<std::unique_ptr<ports::SqlSession>> take_turn(const Context& conte
 // Another standby may have failed since the user checked. The only standby of a two-node cluster is
 // restarted regardless, and so is a standby that is not streaming: it confirms no commits.
 model::Result<void> check_others_stream(const Context& context, ports::SqlSession& primary) {
-  const auto rows = primary.run({kWhoStreams, {}}, context.deadline.within(kToAsk));
+  const auto rows = primary.run({kWhoStreams, {}}, context.deadline.within(kRestartQueryTimeout));
   if (!rows) return std::unexpected(rows.error());
   const auto streams = [&](const model::Node& node) {
     return std::ranges::any_of(rows->rows,
@@ -114,8 +114,10 @@ model::Result<void> restart_standby(const Context& context, const model::Node& p
   if (auto may = check_others_stream(context, **turn); !may) return may;
   Journal(context, "restart").note({{"primary", primary.name}});
   Context steady = context;
-  steady.deadline = ports::Deadline(context.deadline.clock(), kToStop + kToStart);
-  if (auto done = context.server.stop(ports::StopMode::orderly, steady.deadline.within(kToStop));
+  steady.deadline =
+      ports::Deadline(context.deadline.clock(), kRestartStopTimeout + kRestartStartTimeout);
+  if (auto done = context.server.stop(ports::StopMode::orderly,
+                                      steady.deadline.within(kRestartStopTimeout));
       !done)
     return done;
   auto done = start_and_follow(steady, primary);

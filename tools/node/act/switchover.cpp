@@ -16,9 +16,9 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToLookAround{1000};
+constexpr ports::Duration kSwitchoverQueryTimeout{1000};
 // Each poll costs every server a session, just when clients are reconnecting.
-constexpr ports::Duration kBetweenLooks{500};
+constexpr ports::Duration kSwitchoverPoll{500};
 constexpr ports::Duration kToWriteOut{600000};
 constexpr ports::Duration kSoon{1000};
 constexpr int kMostCheckpoints = 3;
@@ -77,7 +77,7 @@ model::Result<const model::Node*> Switchover::replace(const model::Node* to) con
   const auto done = manager_of(context_).hand_over(within(context_, kToReplace), from_, to,
                                                    [&](const std::string& step) { tell(step); });
   if (!done) return std::unexpected(done.error());
-  const auto seen = poll_servers(context_, kToLookAround);
+  const auto seen = poll_servers(context_, kSwitchoverQueryTimeout);
   const auto* found = decide::present_primary(seen, context_.cluster.replication, from_.id);
   if (found == nullptr || found->id == from_.id)
     return std::unexpected(model::Error{.kind = model::ErrorKind::failed,
@@ -97,7 +97,7 @@ bool Switchover::is_home(const model::Node& node, const model::Node& primary,
 }
 
 std::string Switchover::who_is_missing(const model::Node& primary) const {
-  const auto seen = poll_servers(context_, kToLookAround);
+  const auto seen = poll_servers(context_, kSwitchoverQueryTimeout);
   const auto beliefs = manager_of(context_).members(context_);
   if (!beliefs) return manager_;
   for (const auto& node : context_.cluster.nodes)
@@ -109,7 +109,7 @@ model::Result<void> Switchover::wait_until_home(const model::Node& primary) cons
   std::string missing;
   const auto all_home = [&] { return (missing = who_is_missing(primary)).empty(); };
   if (ports::wait_until(all_home, context_.deadline.within(kOldPrimaryRejoinTimeout),
-                        kBetweenLooks)) {
+                        kSwitchoverPoll)) {
     tell("all nodes stream from " + primary.name + ", and " + manager_ + " knows it");
     return {};
   }

@@ -56,7 +56,7 @@ int run_and_report(const Tool& tool, const std::vector<std::string>& arguments,
     log->info("done");
     return to_int(model::ExitCode::ok);
   } catch (const std::exception& error) {
-    log->critical("internal fault: {}", error.what());
+    log->critical("internal error: {}", error.what());
     return to_int(model::ExitCode::internal);
   }
 }

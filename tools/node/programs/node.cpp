@@ -41,7 +41,7 @@ int run_node(int argc, char** argv) {
       return act::report(*log, answer_pgbackrest(*options, *log).error());
     return agent::serve(*options, asker, *log);
   } catch (const std::exception& error) {
-    log->critical("internal fault: {}", error.what());
+    log->critical("internal error: {}", error.what());
     return model::to_int(model::ExitCode::internal);
   }
 }

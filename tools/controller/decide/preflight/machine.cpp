@@ -324,7 +324,8 @@ Outcome judge_time_service(const PreflightSituation& situation) {
 
 constexpr auto kMachineChecks = std::to_array<PreflightRule>({
     {"node.reach", "SSH login works on every machine, with the pinned host key and no prompt",
-     "pgmahout bootstrap pins host keys and sets up the login; see docs/bootstrap.md", judge_reach},
+     "pgmahout bootstrap pins host keys and sets up the login; see docs/getting-started.md",
+     judge_reach},
     {"node.sudo", "the login is root or becomes root without a password",
      "pgmahout bootstrap sets that up with the user's password; by hand write NAME ALL=(ALL:ALL) "
      "NOPASSWD: ALL and Defaults:NAME !requiretty into a file of /etc/sudoers.d",

@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr ports::Duration kToAsk{2000};
+constexpr ports::Duration kArchiverQueryTimeout{2000};
 constexpr ports::Duration kToPrepare{60000};
 constexpr ports::Duration kToBring{120000};
 constexpr ports::Duration kAfterFailure{10000};
@@ -38,14 +38,14 @@ struct Archiver::Server {
 bool Archiver::is_accepted(const model::ServerState& state) const {
   if (state.in_recovery) return state.receiving;
   if (state.elected) return true;
-  const auto seen = poll_servers(context_, kToAsk);
+  const auto seen = poll_servers(context_, kArchiverQueryTimeout);
   return std::ranges::any_of(seen.nodes, [&](const model::NodeState& node) {
     return node.is_standby() && node.server->receiving && node.server->sender == context_.self.name;
   });
 }
 
 std::optional<Archiver::Server> Archiver::ask_server() const {
-  const auto bounded = context_.deadline.within(kToAsk);
+  const auto bounded = context_.deadline.within(kArchiverQueryTimeout);
   auto state = observe::ask_server(context_.sql, local_superuser(context_), bounded);
   if (!state) return std::nullopt;
   const auto control = context_.server.control_data(bounded);

@@ -36,7 +36,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr ports::Duration kToStop{60000};
+constexpr ports::Duration kAsideStopTimeout{60000};
 
 model::Error refused(const Context& context, std::string what, std::string hint) {
   return {.kind = model::ErrorKind::refused,
@@ -111,7 +111,8 @@ model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
 
 void clear(const Context& context, const std::string& directory) {
   ports::SystemClock clock;
-  const ports::Deadline to_stop(clock, kToStop);  // the caller's deadline may have expired
+  const ports::Deadline to_stop(clock,
+                                kAsideStopTimeout);  // the caller's deadline may have expired
   PrivateServer server(context, directory);
   if (const auto done = server.stop(ports::StopMode::immediate, to_stop); !done)
     context.log.warn("{}", to_string(done.error()));

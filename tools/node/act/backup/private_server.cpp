@@ -15,8 +15,8 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToAnswer{60000};
-constexpr ports::Duration kBetweenLooks{200};
+constexpr ports::Duration kPrivateQueryTimeout{60000};
+constexpr ports::Duration kPrivateServerPoll{200};
 constexpr const char* kLog = "/log";
 constexpr const char* kPidFile = "/postmaster.pid";
 constexpr const char* kWalCheckScript = "pgmahout_judge_wal";
@@ -148,11 +148,11 @@ model::Result<void> PrivateServer::start_and_replay() {
   bool is_there = false;
   const auto settled = [&] {
     const auto rows = ports::query(context_.sql, server, {.text = "SELECT pg_is_in_recovery()"},
-                                   context_.deadline.within(kToAnswer));
+                                   context_.deadline.within(kPrivateQueryTimeout));
     is_there = rows && rows->rows.front().front() == "f";
     return is_there || (!rows && !runs());
   };
-  (void)ports::wait_until(settled, context_.deadline, kBetweenLooks);
+  (void)ports::wait_until(settled, context_.deadline, kPrivateServerPoll);
   if (is_there) return {};
   return std::unexpected(why_it_ended());
 }

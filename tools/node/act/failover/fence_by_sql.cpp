@@ -10,7 +10,7 @@ namespace pgmahout::act {
 namespace {
 
 constexpr ports::Duration kForOneLook{1000};
-constexpr ports::Duration kBetweenLooks{50};
+constexpr ports::Duration kFencePoll{50};
 
 }  // namespace
 
@@ -32,7 +32,7 @@ model::Result<void> fence_by_sql(const Context& context, const model::Node& node
         observe::ask_server(context.sql, target, context.deadline.within(kForOneLook));
     return !state && observe::is_refused(state.error());
   };
-  if (ports::wait_until(is_down, context.deadline, kBetweenLooks)) return {};
+  if (ports::wait_until(is_down, context.deadline, kFencePoll)) return {};
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::no_answer,
                    .what = "its agent was started by SQL, but the server still runs",

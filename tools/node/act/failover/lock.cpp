@@ -8,7 +8,7 @@ namespace {
 
 // The key is "pgmahout" in ASCII. It must be the same in every version.
 constexpr const char* kTryLock = "SELECT pg_try_advisory_lock(x'70676d61686f7574'::bigint)";
-constexpr ports::Duration kPatience{3000};
+constexpr ports::Duration kLockTimeout{3000};
 constexpr ports::Duration kPause{100};
 
 bool try_lock(ports::SqlSession& session, const ports::Deadline& deadline) {
@@ -43,7 +43,7 @@ model::Result<FailoverLock> FailoverLock::take(const Context& context,
       continue;
     }
     const auto locked = [&] { return try_lock(**session, context.deadline); };
-    if (!ports::wait_until(locked, context.deadline.within(kPatience), kPause))
+    if (!ports::wait_until(locked, context.deadline.within(kLockTimeout), kPause))
       return std::unexpected(taken(node));
     turn.sessions_.emplace(node.id, std::move(*session));
   }

@@ -11,7 +11,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToAnswer{2000};
+constexpr ports::Duration kPromotionQueryTimeout{2000};
 constexpr ports::Duration kToBegin{5000};
 constexpr ports::Duration kBetweenQuestions{10};
 // Longer than a guard needs to restart a crashed server.
@@ -34,8 +34,8 @@ bool is_true(const ports::Row& row) { return row.at(0) == "t"; }
 // postmaster drops the request (RemovePromoteSignalFiles in PostmasterMain).
 Promotion look_at_it(const Context& context, const ports::SqlTarget& target,
                      const std::optional<std::string>& started) {
-  const auto rows =
-      ports::query(context.sql, target, {kPromoted, {}}, context.deadline.within(kToAnswer));
+  const auto rows = ports::query(context.sql, target, {kPromoted, {}},
+                                 context.deadline.within(kPromotionQueryTimeout));
   if (!rows && observe::is_refused(rows.error())) return Promotion::ended;
   if (!rows || rows->rows.empty()) return Promotion::under_way;
   const auto& row = rows->rows.front();

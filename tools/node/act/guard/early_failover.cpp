@@ -13,7 +13,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToFailOver{60000};
+constexpr ports::Duration kEarlyFailoverTimeout{60000};
 constexpr ports::Duration kToFindOut{1000};
 
 // A host counts as unreachable after the watchdog's deadtime, but the failover profile may tolerate
@@ -60,7 +60,7 @@ void EarlyFailover::replace_one_of(const std::set<int>& gone) {
   if (!call || !gone.contains(call->node_id)) return;
   context_.log.warn("{} and the watchdog leader are unreachable: this node starts the failover",
                     context_.cluster.nodes.at(static_cast<std::size_t>(call->node_id)).name);
-  const auto done = automatic_failover(within(context_, kToFailOver), *call);
+  const auto done = automatic_failover(within(context_, kEarlyFailoverTimeout), *call);
   if (!done) context_.log.error("{}", to_string(done.error()));
 }
 

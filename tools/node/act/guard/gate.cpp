@@ -14,7 +14,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToSay{1500};
+constexpr ports::Duration kPeerQueryTimeout{1500};
 constexpr ports::Duration kAskAgain{500};
 // Longer than a standby with complete WAL needs. Other standbys come up only beside a primary.
 constexpr ports::Duration kToStart{10000};
@@ -29,16 +29,16 @@ model::NodeState ask_peer(const Context& context, const model::Node& node) {
   const auto ask_server = [&] {
     return observe::node_state(context.cluster, node,
                                observe::ask_server(context.sql, superuser_at(context, node),
-                                                   context.deadline.within(kToSay)));
+                                                   context.deadline.within(kPeerQueryTimeout)));
   };
   auto state = ask_server();
   if (state.silence && observe::is_refused(*state.silence)) {
-    state.stopped = ask_stopped_server(context, node, 2 * kToSay);
+    state.stopped = ask_stopped_server(context, node, 2 * kPeerQueryTimeout);
     if (state.stopped) return state;
     state = ask_server();
   }
   if (state.silence && !is_starting(state))
-    state.stopped = ask_stopped_server(context, node, 2 * kToSay);
+    state.stopped = ask_stopped_server(context, node, 2 * kPeerQueryTimeout);
   return state;
 }
 

@@ -11,7 +11,8 @@ std::unexpected<model::Error> invalid_wish(std::string what) {
   return std::unexpected(model::Error{.kind = model::ErrorKind::invalid, .what = std::move(what)});
 }
 
-model::Result<act::clone::Request> read(const Request& request, const act::Context& context) {
+model::Result<act::clone::Request> read_clone_request(const Request& request,
+                                                      const act::Context& context) {
   const auto name = request.text("primary");
   const auto replace = request.boolean("replace", false);
   const auto start = request.boolean("start", false);
@@ -45,7 +46,7 @@ model::Result<nlohmann::json> foresee(const act::clone::Request& wish, const Ses
 }  // namespace
 
 model::Result<nlohmann::json> clone(const Request& request, const Session& session) {
-  auto wish = read(request, session.context);
+  auto wish = read_clone_request(request, session.context);
   if (!wish) return std::unexpected(wish.error());
   const auto dry_run = request.boolean("dry_run", false);
   if (!dry_run) return std::unexpected(dry_run.error());
