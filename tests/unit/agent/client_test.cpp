@@ -85,6 +85,7 @@ TEST_CASE("a server's state with a number that does not fit is an error") {
 
 TEST_CASE("a running server's answer has its lineage, beside the fields of older controllers") {
   const model::ServerState state{.in_recovery = true,
+                                 .system_identifier = {7},
                                  .timeline = {2},
                                  .receive = {0x6000},
                                  .history = {.timeline = {2}, .ancestors = {{{1}, {0x5000}}}},

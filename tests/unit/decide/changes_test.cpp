@@ -120,7 +120,7 @@ TEST_CASE("each failed precondition prevents a switchover") {
          "knows the role of every node");
   broken([](auto& told) { told.node(0).beliefs->at(2).primary = true; },
          "knows the role of every node");
-  broken([](auto& told) { told.node(1).pause = model::Pause{}; }, "not paused");
+  broken([](auto& told) { told.node(1).pause = model::Pause{}; }, "failover is on");
   broken([](auto& told) { told.server(1).state.in_turn = true; }, "no failover");
   broken([](auto& told) { told.server(1).state.promoting = true; }, "no failover");
   broken([](auto& told) { told.server(1).state.frozen = true; }, "no failover");

@@ -179,7 +179,7 @@ TEST_CASE("each failed precondition prevents a restart") {
   broken([](auto& told) { told.node(2).units.clear(); }, "run on every node");
   broken([](auto& told) { told.server(1).state.in_turn = true; }, "no failover");
   broken([](auto& told) { told.node(0).watchdog->quorum = false; }, "with a quorum");
-  broken([](auto& told) { told.node(1).pause = model::Pause{}; }, "not paused");
+  broken([](auto& told) { told.node(1).pause = model::Pause{}; }, "failover is on");
   Reported paused;
   paused.node(1).pause = model::Pause{};
   CHECK(restart_of(paused, {"n1"}).allowed());

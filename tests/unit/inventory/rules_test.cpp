@@ -384,7 +384,7 @@ std::vector<Violation> about_backups() {
             "    pgmahout_postgresql_settings: {Archive_Command: cp %p /mnt/wal/%f}\n"),
        "Archive_Command would keep WAL"},
       {"backups-lie-apart", with("    pgmahout_backup_target: /data1/pgsql/15/archive/b\n"),
-       "lies in /data1/pgsql/15/archive"},
+       "is inside /data1/pgsql/15/archive"},
   };
 }
 

@@ -70,8 +70,8 @@ TEST_CASE("a reserved parameter is refused with the setting to use instead") {
   CHECK(has(error_of_postgresql("PORT"), "pgmahout_postgresql_port"));
   CHECK(has(error_of_postgresql("data_directory"), "pgmahout_postgresql_data_directory"));
   CHECK(has(error_of_postgresql("hba_file"), "pgmahout_postgresql_hba"));
-  CHECK(has(error_of_postgresql("primary_conninfo"), "state"));
-  CHECK(has(error_of_postgresql("synchronous_standby_names"), "state"));
+  CHECK(has(error_of_postgresql("primary_conninfo"), "set at runtime"));
+  CHECK(has(error_of_postgresql("synchronous_standby_names"), "set at runtime"));
   CHECK(has(error_of_postgresql("synchronous_standby_names"), "pgmahout_synchronous"));
   CHECK(has(error_of_postgresql("restart_after_crash"), "pgmahout_restart"));
   for (const char* timeout : {"wal_sender_timeout", "wal_receiver_timeout"})

@@ -61,10 +61,10 @@ TEST_CASE("an ambiguous value gets no suggestion") {
 TEST_CASE("a value out of range is reported with a readable limit") {
   CHECK(about("shared_buffers", "64kB") == "\"64kB\" is too small; PostgreSQL takes 128kB or more");
   CHECK(about("max_wal_size", "1") == "\"1\" is too small; PostgreSQL takes 2MB or more");
-  CHECK(about("checkpoint_timeout", "2d") == "\"2d\" is too great; PostgreSQL takes 1d at most");
+  CHECK(about("checkpoint_timeout", "2d") == "\"2d\" is too large; PostgreSQL takes 1d at most");
   CHECK(about("autovacuum_naptime", "-1") == "\"-1\" is too small; PostgreSQL takes 1s or more");
   CHECK(about("checkpoint_completion_target", "90") ==
-        "\"90\" is too great; PostgreSQL takes 1 at most");
+        "\"90\" is too large; PostgreSQL takes 1 at most");
 }
 
 TEST_CASE("every value that PostgreSQL accepts is accepted, however odd") {

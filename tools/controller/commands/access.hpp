@@ -4,7 +4,7 @@
 #include <memory>
 #include <mutex>
 
-#include "CLI/CLI.hpp"
+#include <CLI/CLI.hpp>
 #include "controller/agent/reach.hpp"
 #include "controller/inventory/load.hpp"
 #include "model/node_report.hpp"

@@ -4,7 +4,7 @@
 #include <stop_token>
 #include <string>
 
-#include "CLI/CLI.hpp"
+#include <CLI/CLI.hpp>
 #include "access.hpp"
 #include "model/change.hpp"
 #include "model/exit_code.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "CLI/CLI.hpp"
+#include <CLI/CLI.hpp>
 #include "model/command_line.hpp"
 
 namespace pgmahout::cli {

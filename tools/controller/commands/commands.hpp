@@ -2,7 +2,7 @@
 
 #include <functional>
 
-#include "CLI/CLI.hpp"
+#include <CLI/CLI.hpp>
 #include "model/error.hpp"
 #include "model/exit_code.hpp"
 

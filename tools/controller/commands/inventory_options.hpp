@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "CLI/CLI.hpp"
+#include <CLI/CLI.hpp>
 #include "controller/inventory/ask.hpp"
 #include "controller/inventory/load.hpp"
 #include "ports/shell.hpp"

@@ -57,7 +57,7 @@ TEST_CASE("each obstacle to a drill has its own message") {
   broken([](auto& world) { world.node(0).watchdog->quorum = false; }, "with a quorum");
   broken([](auto& world) { world.node(0).beliefs->at(2).up = false; },
          "knows the role of every node");
-  broken([](auto& world) { world.node(1).pause = model::Pause{}; }, "is not paused");
+  broken([](auto& world) { world.node(1).pause = model::Pause{}; }, "failover is on");
   broken([](auto& world) { world.server(1).state.in_turn = true; }, "no failover is at work");
   broken([](auto& world) { world.server(1).replay_paused = true; }, "pgmahout status finds");
 }

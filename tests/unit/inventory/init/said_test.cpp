@@ -47,7 +47,7 @@ TEST_CASE("invalid nodes are refused with the reason") {
   CHECK(contains(why_no_nodes("a=10.0.0.1,b=10.0.0.256"),
                  "\"10.0.0.256\" of b is not an IP address"));
   CHECK(contains(why_no_nodes("a=10.0.0.1,b=db.example"), "is not an IP address"));
-  CHECK(contains(why_no_nodes("a=10.0.0.1,a=10.0.0.2"), "two nodes a"));
+  CHECK(contains(why_no_nodes("a=10.0.0.1,a=10.0.0.2"), "two nodes named a"));
   CHECK(contains(why_no_nodes("db-1=10.0.0.1,DB.1=10.0.0.2"),
                  "db-1 and DB.1 would share the replication slot db_1"));
   CHECK(contains(why_no_nodes("a=10.0.0.1,b=10.0.0.1"), "10.0.0.1 is the address of a and of b"));
