@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "node/act/failover/failover.hpp"
-#include "node/act/follow.hpp"
+#include "node/act/pgpool/follow.hpp"
 #include "ports.hpp"
 
 namespace pgmahout::simulate {

@@ -1,6 +1,6 @@
 #include <fmt/format.h>
 
-#include "node/act/escalation.hpp"
+#include "node/act/pgpool/escalation.hpp"
 #include "pgpool.hpp"
 #include "ports.hpp"
 

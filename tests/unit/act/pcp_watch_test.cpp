@@ -9,8 +9,8 @@
 #include <thread>
 
 #include "fake_node.hpp"
-#include "node/act/guard/leader_repair.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/pgpool/leader_repair.hpp"
 #include "temporary_directory.hpp"
 
 using namespace pgmahout;

@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "fake_node.hpp"
-#include "node/act/pcp.hpp"
+#include "node/act/pgpool/pcp.hpp"
 
 using namespace pgmahout;
 

@@ -1,5 +1,5 @@
 // What the guard does when Pgpool-II terminates every session.
-#include "node/act/guard/session_watch.hpp"
+#include "node/act/pgpool/session_watch.hpp"
 
 #include <doctest/doctest.h>
 

@@ -12,7 +12,7 @@ namespace {
 
 using ports::Duration;
 
-constexpr ports::TimePoint kNow{std::chrono::seconds{100}};
+constexpr ports::TimePoint kObservedAt{std::chrono::seconds{100}};
 constexpr Duration kTimeout{3000};
 
 model::NodeState silent_standby(int id) {
@@ -72,41 +72,41 @@ struct Orphans : FakeNode {
 
 act::Silence after(std::vector<model::NodeState> nodes) {
   act::Silence silence(kTimeout);
-  silence.take_in({std::move(nodes)}, kNow);
+  silence.take_in({std::move(nodes)}, kObservedAt);
   return silence;
 }
 
 }  // namespace
 
 TEST_CASE("the old primary's silence counts from when any standby last heard it") {
-  CHECK(after({hearing(0, 1200), noted(1, 2500)}).since() == kNow - Duration{1200});
-  CHECK(after({noted(1, 2500)}).since() == kNow - Duration{2500});
+  CHECK(after({hearing(0, 1200), noted(1, 2500)}).since() == kObservedAt - Duration{1200});
+  CHECK(after({noted(1, 2500)}).since() == kObservedAt - Duration{2500});
   // A primary is no witness of itself; without a witness nothing is known.
   model::NodeState primary{.id = 0};
   primary.server = model::ServerState{};
-  CHECK(after({primary, noted(1, 2500)}).since() == kNow - Duration{2500});
-  CHECK(after({}).since() == kNow);
+  CHECK(after({primary, noted(1, 2500)}).since() == kObservedAt - Duration{2500});
+  CHECK(after({}).since() == kObservedAt);
   // Clocks that were changed.
-  CHECK(after({hearing(0, 90000)}).since() == kNow - kTimeout);
-  CHECK(after({hearing(0, -90000)}).since() == kNow);
+  CHECK(after({hearing(0, 90000)}).since() == kObservedAt - kTimeout);
+  CHECK(after({hearing(0, -90000)}).since() == kObservedAt);
 }
 
 TEST_CASE("a standby that cannot tell yet is asked again") {
   auto silence = after({silent_standby(0), hearing(1, 2900), noted(2, 3000)});
   CHECK(silence.is_doubtful());
-  CHECK(silence.since() == kNow);
-  const auto later = kNow + Duration{1000};
+  CHECK(silence.since() == kObservedAt);
+  const auto later = kObservedAt + Duration{1000};
   silence.fill_in({{silent_standby(0)}}, later);
-  CHECK(silence.since() == kNow);
+  CHECK(silence.since() == kObservedAt);
   // We stopped the second standby's WAL receiver, so its guard's report is ignored.
   silence.fill_in({{noted(0, 4100), noted(1, 4200)}}, later);
   CHECK_FALSE(silence.is_doubtful());
-  CHECK(silence.since() == kNow - Duration{2900});
+  CHECK(silence.since() == kObservedAt - Duration{2900});
 }
 
 TEST_CASE("the time when the old primary was last heard is reported only if a standby knows it") {
-  CHECK(after({hearing(0, 1200), noted(1, 2500)}).told() == kNow - Duration{1200});
-  CHECK(after({silent_standby(0), noted(1, 2500)}).told() == kNow - Duration{2500});
+  CHECK(after({hearing(0, 1200), noted(1, 2500)}).told() == kObservedAt - Duration{1200});
+  CHECK(after({silent_standby(0), noted(1, 2500)}).told() == kObservedAt - Duration{2500});
   CHECK_FALSE(after({silent_standby(0)}).told());
   CHECK_FALSE(after({}).told());
 }

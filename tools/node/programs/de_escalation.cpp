@@ -1,4 +1,4 @@
-#include "node/act/escalation.hpp"
+#include "node/act/pgpool/escalation.hpp"
 #include "node/act/tool.hpp"
 #include "programs.hpp"
 

@@ -1,6 +1,6 @@
 #include "node/act/failover/failover.hpp"
 
-#include "node/act/pgpool_call.hpp"
+#include "node/act/pgpool/pgpool_call.hpp"
 #include "node/act/tool.hpp"
 #include "programs.hpp"
 

@@ -1,5 +1,5 @@
-#include "node/act/follow.hpp"
-#include "node/act/pgpool_call.hpp"
+#include "node/act/pgpool/follow.hpp"
+#include "node/act/pgpool/pgpool_call.hpp"
 #include "node/act/tool.hpp"
 #include "programs.hpp"
 

@@ -1,4 +1,4 @@
-#include "node/act/online_recovery.hpp"
+#include "node/act/pgpool/online_recovery.hpp"
 #include "node/act/tool.hpp"
 #include "programs.hpp"
 

@@ -6,7 +6,7 @@
 #include "decide/present_primary.hpp"
 #include "node/act/failover/failover_run.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/pcp.hpp"
+#include "node/act/pgpool/pcp.hpp"
 #include "node/act/poll_servers.hpp"
 #include "node/act/report_self.hpp"
 

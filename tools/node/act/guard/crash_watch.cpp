@@ -11,7 +11,7 @@
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/pcp.hpp"
+#include "node/act/pgpool/pcp.hpp"
 #include "node/act/poll_servers.hpp"
 
 namespace pgmahout::act {

@@ -1,13 +1,13 @@
 #include "node/act/guard/heal.hpp"
 
-#include "node/act/guard/early_failover.hpp"
-#include "node/act/guard/health_check_trigger.hpp"
-#include "node/act/guard/leader_repair.hpp"
 #include "node/act/guard/node_role_repair.hpp"
-#include "node/act/guard/pgpool_view_repair.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/guard/reachability_watch.hpp"
-#include "node/act/guard/session_watch.hpp"
+#include "node/act/pgpool/early_failover.hpp"
+#include "node/act/pgpool/health_check_trigger.hpp"
+#include "node/act/pgpool/leader_repair.hpp"
+#include "node/act/pgpool/pgpool_view_repair.hpp"
+#include "node/act/pgpool/session_watch.hpp"
 
 namespace pgmahout::act {
 

@@ -7,8 +7,8 @@
 #include "node/act/connections.hpp"
 #include "node/act/lost_hosts.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/pcp.hpp"
-#include "node/act/watchdog.hpp"
+#include "node/act/pgpool/pcp.hpp"
+#include "node/act/pgpool/watchdog.hpp"
 
 namespace pgmahout::act {
 

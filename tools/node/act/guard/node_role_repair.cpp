@@ -6,11 +6,11 @@
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/guard/standby_limits.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/pcp.hpp"
+#include "node/act/pgpool/pcp.hpp"
+#include "node/act/pgpool/watchdog.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 #include "node/act/repoint.hpp"
 #include "node/act/synchronous.hpp"
-#include "node/act/watchdog.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {

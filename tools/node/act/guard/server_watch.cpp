@@ -7,7 +7,7 @@
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/watchdog.hpp"
+#include "node/act/pgpool/watchdog.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {

@@ -7,7 +7,7 @@
 #include "model/node_state.hpp"
 #include "node/act/context.hpp"
 #include "node/act/guard/last_observation.hpp"
-#include "node/act/watchdog.hpp"
+#include "node/act/pgpool/watchdog.hpp"
 #include "node/decide/isolation.hpp"
 #include "ports/session_pool.hpp"
 #include "settings/timers.hpp"

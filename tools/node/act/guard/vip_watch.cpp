@@ -1,7 +1,7 @@
 #include "node/act/guard/vip_watch.hpp"
 
+#include "node/act/pgpool/watchdog.hpp"
 #include "node/act/vip.hpp"
-#include "node/act/watchdog.hpp"
 #include "node/decide/vip.hpp"
 
 namespace pgmahout::act {

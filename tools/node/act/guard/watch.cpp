@@ -1,11 +1,11 @@
 #include "node/act/guard/watch.hpp"
 
 #include "node/act/guard/crash_watch.hpp"
-#include "node/act/guard/early_vip_takeover.hpp"
 #include "node/act/guard/host_watch.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/guard/server_watch.hpp"
 #include "node/act/guard/vip_watch.hpp"
+#include "node/act/pgpool/early_vip_takeover.hpp"
 
 namespace pgmahout::act {
 

@@ -1,7 +1,7 @@
 #include "node/act/evidence.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/pcp.hpp"
+#include "node/act/pgpool/pcp.hpp"
 #include "node/act/reachability.hpp"
 #include "node/act/rehearse.hpp"
 #include "node/act/report_self.hpp"

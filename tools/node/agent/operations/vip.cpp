@@ -1,7 +1,7 @@
 #include "node/act/vip.hpp"
 
-#include "node/act/escalation.hpp"
 #include "node/act/lost_hosts.hpp"
+#include "node/act/pgpool/escalation.hpp"
 #include "node/agent/operations/nodes.hpp"
 #include "node/agent/operations/operations.hpp"
 

@@ -1,9 +1,9 @@
-#include "node/act/escalation.hpp"
+#include "node/act/pgpool/escalation.hpp"
 
 #include "model/json.hpp"
 #include "node/act/lost_hosts.hpp"
+#include "node/act/pgpool/watchdog.hpp"
 #include "node/act/vip.hpp"
-#include "node/act/watchdog.hpp"
 #include "node/decide/vip.hpp"
 #include "ports/agent/client.hpp"
 

@@ -1,6 +1,6 @@
-#include "node/act/guard/early_vip_takeover.hpp"
+#include "node/act/pgpool/early_vip_takeover.hpp"
 
-#include "node/act/escalation.hpp"
+#include "node/act/pgpool/escalation.hpp"
 
 namespace pgmahout::act {
 

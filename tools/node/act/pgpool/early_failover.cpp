@@ -1,13 +1,13 @@
-#include "node/act/guard/early_failover.hpp"
+#include "node/act/pgpool/early_failover.hpp"
 
 #include <algorithm>
 
 #include "decide/retry.hpp"
-#include "node/act/escalation.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/lost_hosts.hpp"
+#include "node/act/pgpool/escalation.hpp"
+#include "node/act/pgpool/watchdog.hpp"
 #include "node/act/poll_servers.hpp"
-#include "node/act/watchdog.hpp"
 
 namespace pgmahout::act {
 

@@ -1,8 +1,9 @@
 // The guard compares the local Pgpool-II's view with the leader's.
+#include "node/act/pgpool/pgpool_view_repair.hpp"
+
 #include <doctest/doctest.h>
 
 #include "fake_node.hpp"
-#include "node/act/guard/pgpool_view_repair.hpp"
 #include "node/act/journal.hpp"
 
 using namespace pgmahout;

@@ -1,3 +1,5 @@
+#include "node/act/rejoin/discarded_timelines.hpp"
+
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -6,7 +8,6 @@
 #include <set>
 
 #include "fake_node.hpp"
-#include "node/act/rejoin/discarded_timelines.hpp"
 #include "temporary_directory.hpp"
 
 using namespace pgmahout;

@@ -1,10 +1,10 @@
-#include "node/act/guard/pgpool_view_repair.hpp"
+#include "node/act/pgpool/pgpool_view_repair.hpp"
 
 #include <algorithm>
 
-#include "node/act/guard/pgpool_remedies.hpp"
-#include "node/act/pcp.hpp"
-#include "node/act/watchdog.hpp"
+#include "node/act/pgpool/pcp.hpp"
+#include "node/act/pgpool/pgpool_remedies.hpp"
+#include "node/act/pgpool/watchdog.hpp"
 
 namespace pgmahout::act {
 

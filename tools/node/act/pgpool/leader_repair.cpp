@@ -1,14 +1,14 @@
-#include "node/act/guard/leader_repair.hpp"
+#include "node/act/pgpool/leader_repair.hpp"
 
 #include <algorithm>
 
 #include "decide/present_primary.hpp"
 #include "decide/retry.hpp"
 #include "node/act/failover/failover.hpp"
-#include "node/act/guard/pgpool_remedies.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/pcp.hpp"
-#include "node/act/watchdog.hpp"
+#include "node/act/pgpool/pcp.hpp"
+#include "node/act/pgpool/pgpool_remedies.hpp"
+#include "node/act/pgpool/watchdog.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::act {

@@ -1,8 +1,9 @@
 // When a health check is triggered for a silent server.
+#include "node/act/pgpool/health_check_trigger.hpp"
+
 #include <doctest/doctest.h>
 
 #include "fake_node.hpp"
-#include "node/act/guard/health_check_trigger.hpp"
 
 using namespace pgmahout;
 using ports::Duration;

@@ -1,4 +1,4 @@
-#include "node/act/watchdog.hpp"
+#include "node/act/pgpool/watchdog.hpp"
 
 #include <algorithm>
 

@@ -3,9 +3,9 @@
 #include "node/act/guard/gate.hpp"
 #include "node/act/guard/watch.hpp"
 #include "node/act/manager.hpp"
-#include "node/act/pcp.hpp"
+#include "node/act/pgpool/pcp.hpp"
+#include "node/act/pgpool/watchdog.hpp"
 #include "node/act/poll_servers.hpp"
-#include "node/act/watchdog.hpp"
 
 namespace pgmahout::act {
 

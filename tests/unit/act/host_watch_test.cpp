@@ -1,10 +1,11 @@
 // The guard's life check, against hosts that fall silent on demand.
+#include "node/act/guard/host_watch.hpp"
+
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
 #include "fake_node.hpp"
-#include "node/act/guard/host_watch.hpp"
 #include "node/act/lost_hosts.hpp"
 
 using namespace pgmahout;

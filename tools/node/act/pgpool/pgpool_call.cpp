@@ -1,4 +1,4 @@
-#include "node/act/pgpool_call.hpp"
+#include "node/act/pgpool/pgpool_call.hpp"
 
 #include <charconv>
 

@@ -1,4 +1,6 @@
 // Checks that a node can receive and send orders, without a real order.
+#include "node/act/reachability.hpp"
+
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -8,7 +10,6 @@
 #include "fake_node.hpp"
 #include "model/json.hpp"
 #include "node/act/guard/reachability_watch.hpp"
-#include "node/act/reachability.hpp"
 #include "node/act/rehearse.hpp"
 #include "node/act/report_self.hpp"
 #include "ports/agent/wire.hpp"
@@ -38,7 +39,7 @@ struct Sudo : ports::Shell {
 };
 
 // The agents of other nodes, by their address: what each answers to a rehearsal.
-struct Agents : ports::Shell {
+struct ReachableAgents : ports::Shell {
   std::map<std::string, model::Error> refusals;
   std::map<std::string, int> only_so_often;  // then it succeeds
   int asked = 0;
@@ -156,7 +157,7 @@ TEST_CASE(
 
 TEST_CASE("a node can send orders to every node that accepts its login, even with an older agent") {
   auto node = a_node();
-  Agents agents;
+  ReachableAgents agents;
   agents.refusals["192.0.2.2"] = kTurnedAway;
   agents.refusals["192.0.2.3"] = {.kind = model::ErrorKind::invalid,
                                   .what = "this agent knows no operation \"rehearse\""};
@@ -188,7 +189,7 @@ TEST_CASE("a rejected password is an obstacle, a server that is down is not") {
 
 TEST_CASE("an obstacle is recorded with its time, and cleared when it is gone") {
   auto node = a_node();
-  Agents agents;
+  ReachableAgents agents;
   const auto context = with(node, node.store, agents);
   const act::ReachabilityWatch watch(context);
   const auto noted = [&] { return act::report_self(node.context()).ways; };
@@ -226,7 +227,7 @@ TEST_CASE("an obstacle is recorded with its time, and cleared when it is gone") 
 
 TEST_CASE("a machine that is briefly busy is not reported") {
   auto node = a_node();
-  Agents agents;
+  ReachableAgents agents;
   const auto context = with(node, node.store, agents);
   const act::ReachabilityWatch watch(context);
   agents.refusals["192.0.2.2"] = {.kind = model::ErrorKind::no_answer, .what = "not in time"};

@@ -1,4 +1,4 @@
-#include "node/act/guard/health_check_trigger.hpp"
+#include "node/act/pgpool/health_check_trigger.hpp"
 
 namespace pgmahout::act {
 

@@ -1,11 +1,11 @@
-#include "node/act/guard/pgpool_remedies.hpp"
+#include "node/act/pgpool/pgpool_remedies.hpp"
 
 #include <algorithm>
 #include <memory>
 
 #include "decide/present_primary.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/pcp.hpp"
+#include "node/act/pgpool/pcp.hpp"
 #include "node/act/poll_servers.hpp"
 
 namespace pgmahout::act {

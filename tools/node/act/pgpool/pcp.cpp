@@ -1,4 +1,4 @@
-#include "node/act/pcp.hpp"
+#include "node/act/pgpool/pcp.hpp"
 
 #include <algorithm>
 #include <sstream>

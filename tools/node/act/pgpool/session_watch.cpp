@@ -1,8 +1,8 @@
-#include "node/act/guard/session_watch.hpp"
+#include "node/act/pgpool/session_watch.hpp"
 
 #include "decide/present_primary.hpp"
-#include "node/act/guard/pgpool_remedies.hpp"
-#include "node/act/pcp.hpp"
+#include "node/act/pgpool/pcp.hpp"
+#include "node/act/pgpool/pgpool_remedies.hpp"
 #include "node/act/poll_servers.hpp"
 
 namespace pgmahout::act {

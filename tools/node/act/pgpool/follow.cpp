@@ -1,9 +1,9 @@
-#include "node/act/follow.hpp"
+#include "node/act/pgpool/follow.hpp"
 
 #include <algorithm>
 
 #include "model/json.hpp"
-#include "node/act/pcp.hpp"
+#include "node/act/pgpool/pcp.hpp"
 #include "node/act/repoint.hpp"
 #include "node/act/streaming.hpp"
 #include "node/observe/server.hpp"
