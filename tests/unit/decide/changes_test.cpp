@@ -224,10 +224,10 @@ TEST_CASE("which nodes may rejoin") {
   CHECK(is_missing(decide::propose_rejoin(told.cluster, told.reports, "n1"), "exactly one node"));
 }
 
-TEST_CASE("a pause is for those that are not paused") {
+TEST_CASE("pause and resume change only the nodes that need it") {
   Reported told;
   CHECK(decide::propose_pause(told.cluster, told.reports, false).nothing_to_do ==
-        "automatic failover is on");
+        "automatic failover is not paused");
   for (int id = 0; id < 3; ++id) told.node(id).pause = model::Pause{.reason = "a new switch"};
   CHECK_FALSE(decide::propose_pause(told.cluster, told.reports, true).nothing_to_do.empty());
   told.node(1).pause.reset();

@@ -1,10 +1,10 @@
 #pragma once
 
+#include <CLI/CLI.hpp>
 #include <expected>
 #include <memory>
 #include <mutex>
 
-#include <CLI/CLI.hpp>
 #include "controller/agent/reach.hpp"
 #include "controller/inventory/load.hpp"
 #include "model/node_report.hpp"

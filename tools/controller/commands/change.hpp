@@ -1,10 +1,10 @@
 #pragma once
 
+#include <CLI/CLI.hpp>
 #include <functional>
 #include <stop_token>
 #include <string>
 
-#include <CLI/CLI.hpp>
 #include "access.hpp"
 #include "model/change.hpp"
 #include "model/exit_code.hpp"

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
+
 #include "model/command_line.hpp"
 
 namespace pgmahout::cli {

@@ -1,8 +1,8 @@
 #pragma once
 
+#include <CLI/CLI.hpp>
 #include <functional>
 
-#include <CLI/CLI.hpp>
 #include "model/error.hpp"
 #include "model/exit_code.hpp"
 

@@ -1,10 +1,10 @@
 #pragma once
 
+#include <CLI/CLI.hpp>
 #include <expected>
 #include <string>
 #include <vector>
 
-#include <CLI/CLI.hpp>
 #include "controller/inventory/ask.hpp"
 #include "controller/inventory/load.hpp"
 #include "ports/shell.hpp"
