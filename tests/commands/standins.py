@@ -15,15 +15,17 @@ from pathlib import Path
 
 NODES = ("n1", "n2", "n3")
 RESERVED = []
+# pg_dump leaves these bytes of a table as they are, and a terminal would obey some of them.
+DUMP_LINE = b"1\t\x01\x1b[2J\x7f\xc2\x85\xff"
 
 
 def address(name):
-    """192.0.2.0/24 is nobody's (RFC 5737)."""
+    """192.0.2.0/24 is reserved for documentation (RFC 5737)."""
     return f"192.0.2.{name[1:]}"
 
 
 def inventory_of(names=NODES, settings=""):
-    """A whole one, of nodes that nobody reaches. `settings` are lines of its variables."""
+    """A complete inventory of unreachable nodes. `settings` are lines of its variables."""
     hosts = "".join(f"    {name}: {{ansible_host: {address(name)}}}\n" for name in names[1:])
     return f"""
 postgres:
@@ -98,6 +100,13 @@ def answer(folder, port):
         return {"result": status_of(name, primary)}
     if question["operation"] == "ways":
         return ways_of(folder)
+    if question["operation"] == "observe":
+        return {"result": {"running": True, "state": state_of(name, primary)}}
+    if question["operation"] == "given-up":
+        return {"result": {"cluster": state_of(name, primary)["system_identifier"], "history": ""}}
+    if question["operation"] == "restore-dump":
+        print(json.dumps({"progress": {"line": DUMP_LINE.decode("latin-1")}}))
+        return {"result": {"last_commit": ""}}
     with open(folder / "orders", "a", encoding="utf-8") as orders:
         orders.write(f"{question['operation']} {question.get('from')} {question.get('to')}\n")
     (folder / "primary").write_text(question.get("to", primary), encoding="utf-8")
@@ -177,7 +186,7 @@ class Cluster:
         (self.folder / "primary").write_text(primary, encoding="utf-8")
 
     def end(self):
-        """Nobody answers any more. What they were told to do besides saying how they are."""
+        """Stops the stand-ins, and returns the requests they got other than status."""
         self.sshd.terminate()
         self.sshd.wait()
         return (self.folder / "orders").read_text(encoding="utf-8")

@@ -1,24 +1,22 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "act/fence.hpp"
-#include "act/stopped_server.hpp"
-#include "agent/controller.hpp"
-#include "decide/diagnose/diagnose.hpp"
-#include "decide/history/history.hpp"
+#include "controller/agent/controller.hpp"
+#include "controller/decide/diagnose/diagnose.hpp"
+#include "controller/decide/history/history.hpp"
+#include "controller/observe/history_json.hpp"
+#include "controller/report/diagnosis.hpp"
+#include "controller/report/history.hpp"
 #include "decide/status/status.hpp"
 #include "model/json.hpp"
+#include "node/act/fence.hpp"
 #include "observe/evidence_json.hpp"
-#include "observe/history_json.hpp"
 #include "observe/inspection_json.hpp"
 #include "observe/report_json.hpp"
 #include "ports/agent/client.hpp"
 #include "ports/agent/wire.hpp"
 #include "ports/fake_clock.hpp"
 #include "readers.hpp"
-#include "report/diagnosis.hpp"
-#include "report/history_json.hpp"
-#include "report/history_text.hpp"
 #include "report/status.hpp"
 
 namespace pgmahout::fuzz {
@@ -58,7 +56,7 @@ void check_facts(const nlohmann::json& answer) {
   require(again && observe::facts_to_json(*again) == written);
 }
 
-// As one node of three of which another says the same, whatever that is.
+// Reads the answer as that of two nodes out of three.
 void check_history(const nlohmann::json& answer) {
   const auto history = observe::history_from_json(answer, "n1");
   if (!history) return only_read(to_string(history.error()));
@@ -71,7 +69,7 @@ void check_history(const nlohmann::json& answer) {
   require(nlohmann::json::accept(report::history_json(merged)));
 }
 
-// As what each of three nodes knows that say nothing of how they are.
+// Reads the answer as the knowledge of each of three nodes that report no status.
 void check_evidence(const nlohmann::json& answer) {
   const auto evidence = observe::evidence_from_json(answer);
   if (!evidence) return only_read(to_string(evidence.error()));
@@ -87,7 +85,7 @@ void check_evidence(const nlohmann::json& answer) {
   require(nlohmann::json::accept(report::diagnosis_json(diagnoses)));
 }
 
-// As one node of three of which another says the same, and the third nothing.
+// Reads the answer as that of two nodes out of three; the third does not answer.
 void check_report(const nlohmann::json& answer) {
   const auto report = observe::report_from_json(answer);
   if (!report) return only_read(to_string(report.error()));
@@ -108,8 +106,8 @@ void check_report(const nlohmann::json& answer) {
 void check_outcome(const nlohmann::json& answer) {
   const auto outcome = act::outcome_from_json(answer);
   if (outcome.end) require(outcome.end->timeline.number != 0);
-  const auto server = act::stopped_server_from_json(answer);
-  if (server) require(!model::field(answer, "running", true));
+  const auto server = observe::server_from_json(answer);
+  if (server) require(server->stopped.has_value() != model::field(answer, "running", true));
 }
 
 void check_error(const model::Error& error) {
@@ -133,7 +131,6 @@ void read_agent(const std::string& text) {
   if (!answer) return check_error(answer.error());
   require(answer->is_object());
   only_read(model::to_line(*answer));
-  only_read(agent::server_from_json(*answer));
   check_inspection(*answer);
   check_facts(*answer);
   check_history(*answer);

@@ -1,5 +1,5 @@
-// Feeds arbitrary bytes to everything that reads what other nodes, programs and files say. The
-// first line names the reader. Where something is written back, it must read the same again.
+// Feeds arbitrary bytes to every parser of input from other nodes, programs and files. The first
+// line names the parser. A value that is written back must parse to the same value.
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -8,27 +8,26 @@
 #include <string>
 #include <string_view>
 
-#include "act/clone/base_backup.hpp"
-#include "act/pcp.hpp"
-#include "act/pgpool_call.hpp"
-#include "act/rejoin/diverged.hpp"
-#include "agent/request.hpp"
+#include "controller/observe/controller_probe.hpp"
+#include "controller/observe/machine_probe.hpp"
+#include "controller/observe/playbook_event.hpp"
 #include "model/control_data.hpp"
 #include "model/description.hpp"
 #include "model/fence.hpp"
 #include "model/json.hpp"
-#include "model/lsn.hpp"
 #include "model/scrub.hpp"
-#include "model/timeline.hpp"
 #include "model/version.hpp"
 #include "model/wal_file.hpp"
-#include "observe/config_text.hpp"
-#include "observe/controller_probe.hpp"
-#include "observe/inspect_parts.hpp"
+#include "model/wal_position.hpp"
+#include "node/act/clone/base_backup.hpp"
+#include "node/act/pgpool/pcp.hpp"
+#include "node/act/pgpool/pgpool_call.hpp"
+#include "node/act/rejoin/diverged.hpp"
+#include "node/agent/request.hpp"
+#include "node/observe/config_text.hpp"
+#include "node/observe/inspect_parts.hpp"
+#include "node/observe/server.hpp"
 #include "observe/inspect_request.hpp"
-#include "observe/machine_probe.hpp"
-#include "observe/playbook_event.hpp"
-#include "observe/server.hpp"
 #include "readers.hpp"
 
 namespace {
@@ -106,7 +105,7 @@ void read_server(const std::string& text) {
 void read_words(const std::string& text) {
   only_read(model::parse_wal_name(text, 16U << 20U));
   only_read(act::rejoin::is_commit(text, {0x3000000}));
-  only_read(act::rejoin::end_in_words(text));
+  only_read(act::rejoin::wal_end_from_error(text));
   only_read(act::clone::parse_progress(text));
   only_read(act::parse_node_info(1, text));
   only_read(act::parse_health_check_stats(1, text));
@@ -122,7 +121,7 @@ void read_inspected(const std::string& text) {
   only_read(observe::parse_udp_sockets(text, 9694));
 }
 
-// What bare machines, Ansible and our callback plugin say: each line has to be survived.
+// Output of bare machines, Ansible and our callback plugin: no line may crash the parser.
 void read_fresh(const std::string& text) {
   only_read(observe::read_machine_probe(text));
   only_read(observe::read_ansible_version(text));

@@ -1,13 +1,13 @@
 #include <nlohmann/json.hpp>
 
-#include "act/clone/workplace.hpp"
 #include "act/fake_node.hpp"
-#include "act/fence.hpp"
-#include "act/guard/primary_record.hpp"
-#include "act/journal.hpp"
-#include "act/lost_hosts.hpp"
-#include "act/rejoin/marker.hpp"
 #include "model/json.hpp"
+#include "node/act/clone/workplace.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/guard/primary_record.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/lost_hosts.hpp"
+#include "node/act/rejoin/facts.hpp"
 #include "observe/journal.hpp"
 #include "readers.hpp"
 
@@ -77,7 +77,7 @@ void read_journal(const std::string& text) {
       [&](const std::string& part) -> model::Result<std::optional<std::string>> {
         return part.ends_with(".24") ? std::nullopt : std::optional(text);
       });
-  for (const auto& line : read.lines) require(observe::tells_of_a_change(line));
+  for (const auto& line : read.lines) require(observe::is_primary_change(line));
 }
 
 void read_clone_journal(const std::string& text) {

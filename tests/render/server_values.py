@@ -18,7 +18,7 @@ ODD = ["", " ", "on", "OFF", "of", "o", "tru", "Y", "no", "2", "0x10", "0640", "
 def refused(world, values):
     """The parameters whose values the inventory is refused for."""
     done = subprocess.run(world.inventory(**{KEY: values}), capture_output=True, text=True, timeout=60)
-    return set(re.findall(rf'{KEY}: (\w+): (?:"|what stands there)', done.stderr))
+    return set(re.findall(rf'{KEY}: (\w+): (?:"|the given value)', done.stderr))
 
 
 def limits(kind, least, most, words):
@@ -38,7 +38,7 @@ def parameters(world):
 
 
 def check_limits(world, same):
-    """Holds our table to pg_settings."""
+    """Compares our table with pg_settings."""
     known = parameters(world)
     for index in range(max(len(good) for good, _ in known.values())):
         values = {name: good[index % len(good)] for name, (good, _) in known.items()}

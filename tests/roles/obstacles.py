@@ -1,4 +1,4 @@
-"""What on a node is in the way of site.yml: real directories and files, with stand-ins for programs of servers."""
+"""Obstacles to site.yml on a node: real directories and files, with stand-ins for server programs."""
 import os
 import subprocess
 import sys
@@ -169,7 +169,7 @@ def adopted_with_data_elsewhere(here: Path, wanted: Wanted) -> None:
 
 
 def nothing_to_adopt(_here: Path, wanted: Wanted) -> None:
-    """A machine that was made anew, long after."""
+    """A machine that was reinstalled much later."""
     wanted["adopt"] = True
 
 
@@ -270,7 +270,7 @@ CASES: tuple[tuple[Callable[[Path, Wanted], object], str], ...] = (
     (adopted_at_another_port, "has the port 5433, and the inventory says 5432"),
     (adopted_but_stopped, "none runs on HERE/var/15/main. Start it"),
     (adopted_but_started_by_hand, "is not the service 15/main"),
-    (adopted_standby, "Take that one's host for pgmahout_adopt"),
+    (adopted_standby, "Use the primary's host for pgmahout_adopt"),
     (standby_made_by_hand, ""),
     (standby_with_data_elsewhere, "all nodes need them in HERE/disk/pgsql/15/data"),
     (primary_beside_the_adopted, "was not made by pgmahout"),
@@ -285,7 +285,7 @@ CASES: tuple[tuple[Callable[[Path, Wanted], object], str], ...] = (
     (another_version_on_its_own, ""),
     (another_version_that_never_starts, ""),
     (server_of_no_package, f"The PostgreSQL whose data are in {os.getcwd()} has the port 5432"),
-    (pool_in_use, "HERE/pgpool.conf is of a Pgpool-II that pgmahout has not set up"),
+    (pool_in_use, "HERE/pgpool.conf belongs to a Pgpool-II that pgmahout has not set up"),
     (pool_as_packaged, ""),
     (passwords, "HERE/home/.pgpass has passwords that pgmahout would replace"),
     (our_passwords, ""),
@@ -294,6 +294,7 @@ CASES: tuple[tuple[Callable[[Path, Wanted], object], str], ...] = (
     (tls(key_mode=0o640), "may be read by others"),
     (tls(cert="none.crt"), "ssl_cert_file is HERE/tls/none.crt, which is not there"),
     (tls(ssl_ca_file="/none/ca.crt"), "ssl_ca_file is /none/ca.crt, which is not there"),
+    (tls(SSL_CA_File="/none/ca.crt"), "ssl_ca_file is /none/ca.crt"),
     (tls(ssl_crl_file=""), ""),
     (only_ssl, "ssl_cert_file is HERE/disk/pgsql/15/data/server.crt, which is not there; ssl_key_file is"),
     (ssl_is_off, ""),

@@ -1,4 +1,4 @@
-"""What module pgmahout_place does where somebody else than root may write: as root, in directories of user nobody."""
+"""Module pgmahout_place where other users may write: it runs as root in directories of user nobody."""
 import base64
 import json
 import os
@@ -73,9 +73,9 @@ def nothing_twice(here: Path) -> str:
 
 
 def refused_content(here: Path) -> str:
-    """A file that its command does not like is not put in place."""
+    """A file that fails validation is not installed."""
     said = place(here / "his/script", "if", validate="sh -n %s")
-    return "" if "does not take it" in said["msg"] and not os.listdir(here / "his") else str(said)
+    return "" if "rejects it" in said["msg"] and not os.listdir(here / "his") else str(said)
 
 
 # Modules that believe a path twice, and the directories that PostgreSQL's user may write.

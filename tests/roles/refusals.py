@@ -19,7 +19,7 @@ def facts(wanted: str, words: tuple[str, ...] = (), hosts: tuple[str, ...] = ONE
 RENDERED = json.dumps({"cluster": {"postgresql": {"version": "15"}, "pgpool": {"version": "4.3"}},
                        "hosts": {"p1": {"node": {"name": "p1", "initial_primary": True}}}})
 SILENT = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1, "ansible_ssh_retries": 0}
-# Nothing is told of a password between the task that cannot read it and the one that says so.
+# No password is shown between the task that cannot read it and the task that reports this.
 HIDDEN = "was specified for this result' TASK [Say what is wrong with them]"
 FACTS = (
     Row("playbooks/facts.yml", 'The inventory has 1 host(s) in group "postgres"', hosts=ONE),
@@ -182,8 +182,8 @@ OTHERS = (
     guards("+", "ANY 1 (p2)"),
     guards('After 1 s synchronous_standby_names on the primary p1 is "ANY 1 (p3)"', "ANY 1 (p3)"),
     pools("+", "0,p1,5432,up"),
-    pools("does not call every backend up", "0,p1,5432,down"),
-    pools("does not call every backend up", "0,p1,5432,up", "1,p2,5432,up"),
+    pools("does not report every backend as up", "0,p1,5432,down"),
+    pools("does not report every backend as up", "0,p1,5432,up", "1,p2,5432,up"),
     asks("a slot is missing", "verify", {"verify_command": CALLS, "verify_facts": {}},
          {"pgmahout": "cat >/dev/null; echo a slot is missing; exit 1"}),
     asks("+", "verify", {"verify_command": CALLS, "verify_facts": {}}, {"pgmahout": "cat >/dev/null"}),
@@ -193,7 +193,7 @@ OTHERS = (
 # Words that are missing, or that another playbook knows.
 WORDS = (
     Row("playbooks/rejoin.yml", "say which with -e node=NAME", hosts=ONE),
-    Row("playbooks/switchover.yml", "Say who is to be primary with -e to=NAME", {"node": "p2"}, hosts=TWO),
+    Row("playbooks/switchover.yml", "Name the new primary with -e to=NAME", {"node": "p2"}, hosts=TWO),
     Row("playbooks/rolling_restart.yml", "with -e nodes=NAME,NAME or -e nodes=all", {"node": "p2"}, hosts=TWO),
     Row("playbooks/retire_node.yml", "Say which node with -e node=NAME", hosts=TWO),
     Row("playbooks/remove_node.yml", "Say which node with -e node=NAME", hosts=TWO),

@@ -3,18 +3,18 @@
 #include <memory>
 #include <utility>
 
-#include "act/context.hpp"
+#include "node/act/context.hpp"
 #include "ports/echo.hpp"
 #include "ports/watchdog.hpp"
 #include "world.hpp"
 
 namespace pgmahout::simulate {
 
-/// What one gets who waits in vain.
+/// The error of a wait that times out.
 [[nodiscard]] std::unexpected<model::Error> no_answer(const std::string& what);
 
-/// The ways to the world of one process on one host: what the code under test takes for machines.
-/// Every call takes some time, in which anything may happen.
+/// The simulated ports of one process on one host. Every call takes time, in which anything may
+/// happen.
 struct Ports {
   Ports(World& world, int host, ProcessPtr process);
 
@@ -84,7 +84,7 @@ struct Ports {
   struct LocalPgpool : ports::LocalPgpool {
     explicit LocalPgpool(Ports& owner) : owner_(owner) {}
     bool runs() override;
-    std::optional<ports::NotedNodes> noted_nodes() override;
+    std::optional<ports::PgpoolStatusFile> noted_nodes() override;
     model::Result<void> end() override;
     int end_conversations() override;
     int wake_idle_half() override;
@@ -123,8 +123,8 @@ struct Ports {
     Ports& owner_;
   };
 
-  struct Crew : ports::Crew {
-    explicit Crew(Ports& owner) : owner_(owner) {}
+  struct TaskRunner : ports::TaskRunner {
+    explicit TaskRunner(Ports& owner) : owner_(owner) {}
     void run(const std::vector<std::function<void()>>& pieces) override;
 
    private:
@@ -155,12 +155,12 @@ struct Ports {
 
   /// Lets time pass, as a piece of work does, up to the deadline.
   void spend(Time least, Time most);
-  /// Waits until that host hears us and is heard, or nobody is to wait any longer. The error of one
-  /// that is dark: no_answer with these words, or what the kernel says when nobody answers its ARP
-  /// requests, which may be sooner.
+  /// Waits until that host is reachable in both directions, or until the deadline. For an
+  /// unreachable host it returns no_answer with this text, or the kernel's error for unanswered ARP
+  /// requests, which may come sooner.
   model::Result<void> get_through(int node, const ports::Deadline& deadline,
                                   const std::string& words);
-  /// Waits until the deadline is over, as one does who gets no answer.
+  /// Waits until the deadline, like a caller that gets no answer.
   void wait_out(const ports::Deadline& deadline);
   [[nodiscard]] Postgres& own_server() { return *world.servers.at(static_cast<std::size_t>(host)); }
   [[nodiscard]] Pgpool& own_pgpool() { return *world.pgpools.at(static_cast<std::size_t>(host)); }
@@ -176,7 +176,7 @@ struct Ports {
   LocalPgpool pgpool{*this};
   Addresses addresses{*this};
   Store store{*this};
-  Crew crew{*this};
+  TaskRunner runner{*this};
   Echo echo{*this};
   Watchdog watchdog{*this};
   std::shared_ptr<spdlog::logger> log;

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "act/guard/gate.hpp"
-#include "act/guard/heal.hpp"
-#include "act/guard/look_all_the_time.hpp"
-#include "act/guard/watch.hpp"
 #include "data_directory.hpp"
 #include "model/synchronous.hpp"
+#include "node/act/guard/gate.hpp"
+#include "node/act/guard/heal.hpp"
+#include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/guard/watch.hpp"
 #include "pgpool.hpp"
 #include "ports.hpp"
 #include "rejoin.hpp"
@@ -157,7 +157,7 @@ void World::start_programs(int host) {
   if (!runs(host, "watch"))
     run(host, "watch", [this](Ports& ports) {
       const auto context = ports.context(kAlways);
-      act::LastLook last_look;
+      act::LastObservation last_look;
       const auto ended = act::watch(context, ports.echo, last_look);
       if (!ended) throw std::logic_error(to_string(ended.error()));
     });
@@ -165,13 +165,13 @@ void World::start_programs(int host) {
     run(host, "heal", [](Ports& ports) {
       const auto context = ports.context(kAlways);
       Rejoiner rejoiner(ports, context);
-      context.crew.run(
+      context.runner.run(
           {[&] {
              const auto ended =
                  act::heal(context, [&] { return std::make_unique<Ports::Shell>(ports); });
              if (!ended) throw std::logic_error(to_string(ended.error()));
            },
-           [&] { act::look_all_the_time(rejoiner, context.deadline, ports::Duration{1000}); }});
+           [&] { act::poll_until_stopped(rejoiner, context.deadline, ports::Duration{1000}); }});
     });
 }
 
@@ -216,7 +216,7 @@ void World::resume(int host) {
   machine.resumed = now();
 }
 
-// systemd does it, and goes on when whoever asked for it is killed.
+// systemd starts the server, and continues when the caller is killed.
 model::Result<void> World::start_service(int host, const ports::Deadline& deadline) {
   auto& server = *servers.at(static_cast<std::size_t>(host));
   if (server.runs()) return {};

@@ -1,17 +1,19 @@
+#include "decide/clone.hpp"
+
 #include <doctest/doctest.h>
 
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 
-#include "act/clone/base_backup.hpp"
-#include "act/clone/standby_files.hpp"
-#include "act/clone/tablespaces.hpp"
-#include "act/clone/workplace.hpp"
-#include "act/conninfo.hpp"
-#include "act/pcp.hpp"
-#include "act/pgpool_call.hpp"
 #include "model/control_data.hpp"
+#include "node/act/clone/base_backup.hpp"
+#include "node/act/clone/standby_files.hpp"
+#include "node/act/clone/tablespaces.hpp"
+#include "node/act/clone/workplace.hpp"
+#include "node/act/conninfo.hpp"
+#include "node/act/pgpool/pcp.hpp"
+#include "node/act/pgpool/pgpool_call.hpp"
 #include "ports/files.hpp"
 #include "ports/local/systemd_server.hpp"
 #include "temporary_directory.hpp"
@@ -40,12 +42,12 @@ TEST_CASE("pg_basebackup's progress") {
 }
 
 TEST_CASE("rates that pg_basebackup takes") {
-  for (const char* good : {"32", "1024k", "10M", "1024M"}) CHECK(act::clone::is_valid_rate(good));
+  for (const char* good : {"32", "1024k", "10M", "1024M"}) CHECK(decide::is_valid_rate(good));
   for (const char* bad : {"", "31", "1025M", "-5", "10G", "10 M", "M", "1e3", "99999999999M"})
-    CHECK_MESSAGE(!act::clone::is_valid_rate(bad), bad);
+    CHECK_MESSAGE(!decide::is_valid_rate(bad), bad);
 }
 
-TEST_CASE("the state of a standby replaces what was copied, once") {
+TEST_CASE("the standby settings replace the copied ones, without duplicates") {
   const auto text = act::clone::standby_auto_conf(
       "# Do not edit\nwork_mem = '7MB'\nPRIMARY_conninfo = 'host=old'\n  primary_slot_name='x'\n"
       "recovery_target_lsn = '0/1'\nprimary_conninfo_like.mine = 'stays'",
@@ -60,7 +62,7 @@ TEST_CASE("values of a connection string") {
   CHECK(act::conninfo_value("it's a\\b") == "'it\\'s a\\\\b'");
 }
 
-TEST_CASE("where a tablespace goes") {
+TEST_CASE("a tablespace is copied to a free location") {
   const test::TemporaryDirectory scratch;
   const auto base = (scratch / "ts").string();
   CHECK(*act::clone::free_location(base) == base);
@@ -73,7 +75,7 @@ TEST_CASE("where a tablespace goes") {
   CHECK_FALSE(act::clone::free_location(base).has_value());
 }
 
-TEST_CASE("clearing a location takes only what is PostgreSQL's of that version") {
+TEST_CASE("clearing a location removes only the files of that PostgreSQL version") {
   const test::TemporaryDirectory scratch;
   put(scratch / "ts/PG_15_1/file");
   put(scratch / "ts/PG_14_1/file");
@@ -85,7 +87,7 @@ TEST_CASE("clearing a location takes only what is PostgreSQL's of that version")
   CHECK(act::clone::clear_location((scratch / "nowhere").string(), 15).has_value());
 }
 
-TEST_CASE("a finished copy takes the place of the data directory") {
+TEST_CASE("a finished copy replaces the data directory") {
   const test::TemporaryDirectory scratch;
   const act::clone::Workplace place((scratch / "data").string(), 15);
   put(scratch / "data/old");
@@ -154,7 +156,7 @@ TEST_CASE("pg_controldata's values") {
   CHECK(model::control_value(output, "Last").empty());
 }
 
-TEST_CASE("a postmaster.pid whose process is another program counts for nothing") {
+TEST_CASE("a postmaster.pid whose process is another program is ignored") {
   const test::TemporaryDirectory scratch;
   fs::create_directories(scratch / "data");
   std::ofstream(scratch / "data/postmaster.pid") << getpid() << "\n";
@@ -163,7 +165,7 @@ TEST_CASE("a postmaster.pid whose process is another program counts for nothing"
   CHECK_FALSE(ports::local::find_postmaster((scratch / "data").string()).has_value());
 }
 
-TEST_CASE("what Pgpool-II calls with") {
+TEST_CASE("the arguments of a call from Pgpool-II are parsed") {
   const auto call = act::parse_pgpool_call(
       {" 0", "192.0.2.1", " 5432", "", " 1", "192.0.2.2", "0", "0", "5432", "/data", "", ""});
   REQUIRE(call.has_value());
@@ -176,25 +178,25 @@ TEST_CASE("what Pgpool-II calls with") {
   CHECK_FALSE(act::parse_pgpool_call({"x", "", "", "", "1", "", "", "0", "", ""}).has_value());
 }
 
-TEST_CASE("what Pgpool-II believes of a node, by pcp_node_info") {
+TEST_CASE("Pgpool-II's view of a node is read from pcp_node_info") {
   const auto belief = [](const char* line) { return act::parse_node_info(1, line).value(); };
   CHECK(belief("192.0.2.1 5432 2 0.333333 up up primary primary 0\n") ==
-        model::BackendBelief{.id = 1, .up = true, .primary = true});
+        model::BackendView{.id = 1, .up = true, .primary = true});
   CHECK(belief("192.0.2.1 5432 3 0.3 down up standby primary 0 none none") ==
-        model::BackendBelief{.id = 1, .up = false, .primary = false});
+        model::BackendView{.id = 1, .up = false, .primary = false});
   CHECK(belief("192.0.2.1 5432 1 0.3 waiting standby 0") ==
-        model::BackendBelief{.id = 1, .up = true, .primary = false});
+        model::BackendView{.id = 1, .up = true, .primary = false});
   CHECK_FALSE(act::parse_node_info(1, "ERROR: connection").has_value());
   CHECK_FALSE(act::parse_node_info(1, "").has_value());
 }
 
-TEST_CASE("what Pgpool-II believes of a node, by pcp_health_check_stats") {
+TEST_CASE("Pgpool-II's view of a node is read from pcp_health_check_stats") {
   const auto belief = [](const char* line) { return act::parse_health_check_stats(1, line); };
   CHECK(belief("1 192.0.2.1 5432 up primary 2026-01-02 03:04:05 9 9 0 0 0 0.000000 0 3 1 1.5\n") ==
-        model::BackendBelief{.id = 1, .up = true, .primary = true});
-  CHECK(belief("1 192.0.2.1 5432 waiting standby") == model::BackendBelief{.id = 1, .up = true});
-  CHECK(belief("1 192.0.2.1 5432 down standby") == model::BackendBelief{.id = 1});
-  CHECK(belief("1 192.0.2.1 5432 quarantine standby") == model::BackendBelief{.id = 1});
+        model::BackendView{.id = 1, .up = true, .primary = true});
+  CHECK(belief("1 192.0.2.1 5432 waiting standby") == model::BackendView{.id = 1, .up = true});
+  CHECK(belief("1 192.0.2.1 5432 down standby") == model::BackendView{.id = 1});
+  CHECK(belief("1 192.0.2.1 5432 quarantine standby") == model::BackendView{.id = 1});
   CHECK_FALSE(belief("2 192.0.2.1 5432 up primary").has_value());
   CHECK_FALSE(belief("1 192.0.2.1 5432 up").has_value());
   CHECK_FALSE(belief("ERROR: connection").has_value());

@@ -1,18 +1,16 @@
-// The guard's watch, against a node whose faults are made on demand.
+// The guard's server watch, against a node with faults on demand.
 #include <doctest/doctest.h>
 
-#include "act/fence.hpp"
-#include "act/guard/mender.hpp"
-#include "act/guard/own_offer.hpp"
-#include "act/guard/primary_record.hpp"
-#include "act/guard/replay_speed.hpp"
-#include "act/guard/restarter.hpp"
-#include "act/guard/unheard.hpp"
-#include "act/guard/vital_watch.hpp"
-#include "act/pause.hpp"
-#include "act/rejoin/rejoin.hpp"
 #include "fake_node.hpp"
 #include "model/fence.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/guard/crash_watch.hpp"
+#include "node/act/guard/health_answer.hpp"
+#include "node/act/guard/node_role_repair.hpp"
+#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/server_watch.hpp"
+#include "node/act/pause.hpp"
+#include "node/act/rejoin/rejoin.hpp"
 
 using namespace pgmahout;
 using model::ServiceState;
@@ -26,7 +24,7 @@ void crash(FakeNode& node) {
   node.server.service = ServiceState::failed;
 }
 
-// The server of this node has been primary, and says so.
+// Records that this node's server has been primary.
 void make_primary(FakeNode& node) {
   const auto identifier = model::parse_system_identifier("7000000000000000001").value();
   node.server.control.system_identifier = identifier;
@@ -43,7 +41,7 @@ void look_for(Watcher& watcher, FakeNode& node, Duration time, Duration pause) {
   }
 }
 
-// A standby that goes on replying, as long as the test calls this between two looks.
+// A standby that keeps replying, as long as the test calls this between two checks.
 void reply(FakeNode& node) {
   node.sql.replies["n1"] = std::to_string(node.clock.now().time_since_epoch().count());
 }
@@ -52,45 +50,45 @@ settings::Timers fast() { return settings::timers_of(model::FailoverProfile::fas
 
 }  // namespace
 
-TEST_CASE("a crashed server is started at the first look, a stopped one never") {
+TEST_CASE("a crashed server is started at the first check, a stopped server never") {
   FakeNode node;
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
-  restarter.look();
+  act::CrashWatch crash_watch(context, *node.last_look);
+  crash_watch.look();
   CHECK(node.server.done.empty());
   crash(node);
-  restarter.look();
+  crash_watch.look();
   CHECK(node.server.done == Done{"start"});
   node.server.runs = false;
   node.server.service = ServiceState::stopped;
-  look_for(restarter, node, Duration{60000}, Duration{50});
+  look_for(crash_watch, node, Duration{60000}, Duration{50});
   CHECK(node.server.done == Done{"start"});
 }
 
-TEST_CASE("a server that does not come up is started again, ever more seldom") {
+TEST_CASE("a server that does not come up is started again at growing intervals") {
   FakeNode node;
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_look);
   crash(node);
   node.server.starts = false;
-  look_for(restarter, node, Duration{60000}, Duration{50});
+  look_for(crash_watch, node, Duration{60000}, Duration{50});
   const auto tries = node.server.done.size();
   CHECK(tries >= 5);
   CHECK(tries <= 8);
 }
 
-TEST_CASE("a fenced server stays down, one that fenced itself asks the gate") {
+TEST_CASE("a fenced server stays down, a self-fenced server is started through the gate") {
   FakeNode node;
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_look);
   crash(node);
   node.store.records[model::kFenceRecord] = to_text(model::Fence{.reason = "replaced"});
-  look_for(restarter, node, Duration{10000}, Duration{50});
+  look_for(crash_watch, node, Duration{10000}, Duration{50});
   CHECK(node.server.done.empty());
   node.store.records[model::kFenceRecord] =
       to_text(model::Fence{.reason = "cut off", .isolated = true});
   node.server.service = ServiceState::stopped;
-  look_for(restarter, node, Duration{1000}, Duration{50});
+  look_for(crash_watch, node, Duration{1000}, Duration{50});
   CHECK(node.server.done == Done{"start"});
 }
 
@@ -99,12 +97,12 @@ TEST_CASE("a crashed primary that is to be replaced is handed over once, then st
   node.cluster.restart = model::Restart::never;
   make_primary(node);
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_look);
   crash(node);
-  look_for(restarter, node, Duration{15000}, Duration{50});
+  look_for(crash_watch, node, Duration{15000}, Duration{50});
   CHECK(node.shell.ran == Done{"pcp_detach_node 0"});
   CHECK(node.server.done.empty());
-  look_for(restarter, node, Duration{10000}, Duration{50});
+  look_for(crash_watch, node, Duration{10000}, Duration{50});
   CHECK(node.server.done == Done{"start"});
 }
 
@@ -123,20 +121,21 @@ void crash_with_backlog(FakeNode& node, std::uint64_t segments) {
 
 }  // namespace
 
-TEST_CASE("a primary that would replay for long is handed over, one with little to do is started") {
+TEST_CASE("a primary with much WAL to replay is handed over, a primary with little is started") {
   for (const bool much : {true, false}) {
     CAPTURE(much);
     FakeNode node;
     crash_with_backlog(node, much ? 64 : 1);
     const auto context = node.context();
-    act::Restarter restarter(context, *node.last_look);
-    look_for(restarter, node, Duration{1000}, Duration{50});
+    act::CrashWatch crash_watch(context, *node.last_look);
+    look_for(crash_watch, node, Duration{1000}, Duration{50});
     CHECK((node.shell.ran == Done{"pcp_detach_node 0"}) == much);
     CHECK((node.server.done == Done{"start"}) == !much);
   }
 }
 
-TEST_CASE("a primary that was well a moment ago is handed over by what was heard until then") {
+TEST_CASE(
+    "a primary that has just crashed is handed over based on the last replies of its standbys") {
   for (const int standbys : {2, 1}) {
     CAPTURE(standbys);
     FakeNode node;
@@ -144,13 +143,13 @@ TEST_CASE("a primary that was well a moment ago is handed over by what was heard
     node.server.took_to_start = Duration{4000};
     node.server.runs = true;
     const auto context = node.context();
-    act::Restarter restarter(context, *node.last_look);
-    restarter.look();
+    act::CrashWatch crash_watch(context, *node.last_look);
+    crash_watch.look();
     node.last_look->set({.is_primary = true, .standbys_heard = standbys, .when = node.clock.now()});
     crash(node);
-    // Nobody would answer now.
+    // No standby would answer now.
     node.sql.silent = true;
-    restarter.look();
+    crash_watch.look();
     CHECK((node.shell.ran == Done{"pcp_detach_node 0"}) == (standbys == 2));
     CHECK((node.server.done == Done{"start"}) == (standbys == 1));
   }
@@ -161,8 +160,8 @@ TEST_CASE("a primary is handed over on a machine that takes long to start a serv
   crash_with_backlog(node, 1);
   node.server.took_to_start = Duration{2500};
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
-  restarter.look();
+  act::CrashWatch crash_watch(context, *node.last_look);
+  crash_watch.look();
   CHECK(node.shell.ran == Done{"pcp_detach_node 0"});
 }
 
@@ -177,24 +176,24 @@ TEST_CASE("a primary is started, however much it replays, where a takeover could
     crash_with_backlog(node, 64);
     doubt(node);
     const auto context = node.context();
-    act::Restarter restarter(context, *node.last_look);
-    look_for(restarter, node, Duration{1000}, Duration{50});
+    act::CrashWatch crash_watch(context, *node.last_look);
+    look_for(crash_watch, node, Duration{1000}, Duration{50});
     CHECK(node.server.done == Done{"start"});
   }
 }
 
-TEST_CASE("a primary that was handed over to save time is started soon when nobody replaced it") {
+TEST_CASE("a primary that was handed over to save time is started soon if no standby replaced it") {
   FakeNode node;
   crash_with_backlog(node, 64);
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
-  look_for(restarter, node, Duration{4000}, Duration{50});
+  act::CrashWatch crash_watch(context, *node.last_look);
+  look_for(crash_watch, node, Duration{4000}, Duration{50});
   CHECK(node.server.done.empty());
-  look_for(restarter, node, Duration{2000}, Duration{50});
+  look_for(crash_watch, node, Duration{2000}, Duration{50});
   CHECK(node.server.done == Done{"start"});
 }
 
-TEST_CASE("what a machine replayed after one crash tells how long it will replay after the next") {
+TEST_CASE("the replay speed after one crash predicts the replay time after the next") {
   FakeNode node;
   const auto context = node.context();
   const std::uint64_t bytes = 1U << 30U;
@@ -212,33 +211,33 @@ TEST_CASE("a crashed primary without room for a WAL segment is handed over") {
   FakeNode node;
   make_primary(node);
   const auto context = node.context();
-  act::Restarter restarter(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_look);
   crash(node);
   node.server.control.wal_segment_bytes = 16U << 20U;
   node.server.free = (16U << 20U) - 1;
-  look_for(restarter, node, Duration{1000}, Duration{50});
+  look_for(crash_watch, node, Duration{1000}, Duration{50});
   CHECK(node.shell.ran == Done{"pcp_detach_node 0"});
   CHECK(node.server.done.empty());
 }
 
-TEST_CASE("a crashed primary with room, or nobody knows how much, is started") {
+TEST_CASE("a crashed primary with enough or unknown free space is started") {
   for (const auto free : {std::optional<std::uint64_t>{16U << 20U}, {}}) {
     FakeNode node;
     make_primary(node);
     const auto context = node.context();
-    act::Restarter restarter(context, *node.last_look);
+    act::CrashWatch crash_watch(context, *node.last_look);
     crash(node);
     node.server.control.wal_segment_bytes = 16U << 20U;
     node.server.free = free;
-    look_for(restarter, node, Duration{1000}, Duration{50});
+    look_for(crash_watch, node, Duration{1000}, Duration{50});
     CHECK(node.server.done == Done{"start"});
   }
 }
 
-TEST_CASE("a running primary notes that it is one, and is left alone while a standby replies") {
+TEST_CASE("a running primary records its role, and is left alone while a standby replies") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   node.watchdog.quorum = "QUORUM ABSENT";
   for (int look = 0; look < 40; ++look) {
     reply(node);
@@ -251,18 +250,18 @@ TEST_CASE("a running primary notes that it is one, and is left alone while a sta
   CHECK(act::read_primary_record(context)->has_value());
 }
 
-TEST_CASE("a node says what its server is, from what its guard saw last") {
+TEST_CASE("a node reports its server's role from the guard's last check") {
   FakeNode node;
   const auto context = node.context();
   const auto told = [&](const char* path) {
-    return act::own_offer(context, *node.last_look, path, 0).value();
+    return act::answer_health_check(context, *node.last_look, path, 0).value();
   };
   CHECK(told("/primary") == decide::Offer::unknown);
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   node.sql.names = "ANY 1 (n1, n2)";
   node.sql.elected = false;
   watch.look();
-  CHECK(told("/primary") == decide::Offer::no);  // somebody's hand has promoted it
+  CHECK(told("/primary") == decide::Offer::no);  // it was promoted by hand
   reply(node);
   watch.look();
   CHECK(told("/primary") == decide::Offer::yes);
@@ -278,7 +277,7 @@ TEST_CASE("a node says what its server is, from what its guard saw last") {
 TEST_CASE("a primary without quorum and standbys fences itself, one with a quorum does not") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   reply(node);
   look_for(watch, node, Duration{10000}, Duration{250});
   CHECK(node.server.done.empty());
@@ -288,10 +287,10 @@ TEST_CASE("a primary without quorum and standbys fences itself, one with a quoru
   CHECK(model::parse_fence(node.store.records.at(model::kFenceRecord)).isolated);
 }
 
-TEST_CASE("a primary that waits for standbys is given time until one has found it") {
+TEST_CASE("a primary that waits for standbys gets a grace period until the first one connects") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   node.sql.names = R"(ANY 1 ("postgres2", "postgres3"))";
   node.watchdog.quorum = "QUORUM ABSENT";
   node.server.runs = false;
@@ -306,10 +305,10 @@ TEST_CASE("a primary that waits for standbys is given time until one has found i
   CHECK(node.server.done == Done{"stop at once"});
 }
 
-TEST_CASE("a guard that was started anew knows of no reason for patience") {
+TEST_CASE("a restarted guard grants no grace period") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   node.sql.names = R"(ANY 1 ("postgres2", "postgres3"))";
   node.watchdog.quorum = "QUORUM ABSENT";
   look_for(watch, node, Duration{1000}, Duration{250});
@@ -319,7 +318,7 @@ TEST_CASE("a guard that was started anew knows of no reason for patience") {
 TEST_CASE("a primary that is cut off is stopped also when its disk is full") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   node.watchdog.quorum = "QUORUM ABSENT";
   watch.look();
   node.store.full = true;
@@ -327,7 +326,7 @@ TEST_CASE("a primary that is cut off is stopped also when its disk is full") {
   CHECK(node.server.done == Done{"stop at once"});
 }
 
-TEST_CASE("who is cut off while somebody fences it for good stays fenced") {
+TEST_CASE("a self-fence does not replace a permanent fence") {
   FakeNode node;
   const auto context = node.context();
   REQUIRE(act::fence(context, {.reason = "replaced"}, ports::StopMode::immediate).has_value());
@@ -338,7 +337,7 @@ TEST_CASE("who is cut off while somebody fences it for good stays fenced") {
   CHECK(model::parse_fence(node.store.records.at(model::kFenceRecord)).keeps_down());
 }
 
-TEST_CASE("who became primary meanwhile is not held down") {
+TEST_CASE("a node that has become primary meanwhile is not held down") {
   FakeNode node;
   const auto held = act::hold(node.context(), "a new disk", nullptr);
   REQUIRE_FALSE(held.has_value());
@@ -360,7 +359,7 @@ TEST_CASE("one of two writers is held down at once, as long as the other writes"
   CHECK(node.server.done == Done{"stop at once"});
 }
 
-TEST_CASE("what a person holds stays down until a person lets it go") {
+TEST_CASE("a node that a user holds down stays down until a user releases it") {
   FakeNode node;
   auto context = node.context();
   node.server.standby_signal = true;
@@ -379,7 +378,7 @@ TEST_CASE("what a person holds stays down until a person lets it go") {
     CHECK(record().keeps_down());
     CHECK_FALSE(act::lift_answered_fence(context).value());
   }
-  SUBCASE("nobody makes it a standby meanwhile") {
+  SUBCASE("it cannot rejoin meanwhile") {
     const auto rejoined = act::rejoin::preview(context, {.primary = node.cluster.nodes.at(1)});
     REQUIRE_FALSE(rejoined.has_value());
     CHECK(rejoined.error().hint.contains("unfence n0"));
@@ -390,7 +389,7 @@ TEST_CASE("what a person holds stays down until a person lets it go") {
   CHECK_FALSE(act::let_go(context).value());
 }
 
-TEST_CASE("a primary on a full disk is not stopped in order: nobody could tell that it is fenced") {
+TEST_CASE("a primary on a full disk is not shut down cleanly, because its fence cannot be stored") {
   FakeNode node;
   const auto context = node.context();
   node.store.full = true;
@@ -401,13 +400,13 @@ TEST_CASE("a primary on a full disk is not stopped in order: nobody could tell t
   CHECK(node.server.standby_signal);
 }
 
-TEST_CASE("a primary that hangs is ended without a fence, a standby that hangs is not") {
+TEST_CASE("a hanging primary is stopped without a fence, a hanging standby is not stopped") {
   FakeNode node;
   const auto context = node.context();
-  act::VitalWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_look);
   reply(node);
   watch.look();
-  // Its open session is served on, but the kernel shows that the postmaster is held.
+  // Its open session still works, but the kernel shows that the postmaster is blocked.
   node.sql.silent = node.server.held = true;
   look_for(watch, node, Duration{2900}, Duration{250});
   CHECK(node.server.done.empty());
@@ -417,7 +416,7 @@ TEST_CASE("a primary that hangs is ended without a fence, a standby that hangs i
 
   FakeNode standby;
   const auto there = standby.context();
-  act::VitalWatch other(there, fast(), *node.last_look);
+  act::ServerWatch other(there, fast(), *node.last_look);
   standby.sql.in_recovery = true;
   other.look();
   standby.sql.silent = true;
@@ -432,30 +431,31 @@ TEST_CASE("a primary that runs outside of its service is brought back into it") 
   node.sql.standbys = {"n1", "n2"};
   node.sql.resume_refused = "recovery is not in progress";
   const auto context = node.context();
-  act::SharedLook around(context);
-  act::Mender mender(context, around);
-  look_for(mender, node, Duration{5000}, Duration{1000});
+  act::ClusterPoller around(context);
+  act::NodeRoleRepair node_role_repair(context, around);
+  look_for(node_role_repair, node, Duration{5000}, Duration{1000});
   CHECK(node.server.done.empty());
-  look_for(mender, node, Duration{15000}, Duration{1000});
+  look_for(node_role_repair, node, Duration{15000}, Duration{1000});
   CHECK(node.server.done == Done{"stop", "start"});
 }
 
-TEST_CASE("who led, comes up in recovery and follows nobody is started through the gate") {
+TEST_CASE(
+    "a former primary that is in recovery and follows no node is restarted through the gate") {
   FakeNode node;
   make_primary(node);
   node.sql.in_recovery = true;
   node.sql.frozen = true;
   const auto context = node.context();
-  act::SharedLook around(context);
-  act::Mender mender(context, around);
+  act::ClusterPoller around(context);
+  act::NodeRoleRepair node_role_repair(context, around);
   // It is promoting itself, or has just done it: the promotion must end undisturbed.
   for (const auto* refused : {"standby promotion is ongoing", "recovery is not in progress"}) {
     node.sql.resume_refused = refused;
-    look_for(mender, node, Duration{30000}, Duration{1000});
+    look_for(node_role_repair, node, Duration{30000}, Duration{1000});
     CHECK(node.server.done.empty());
   }
   node.sql.resume_refused.clear();
-  look_for(mender, node, Duration{2000}, Duration{1000});
+  look_for(node_role_repair, node, Duration{2000}, Duration{1000});
   CHECK(node.server.done == Done{"stop", "start"});
 }
 
@@ -465,27 +465,27 @@ TEST_CASE(
   make_primary(node);
   node.sql.standbys = {"n1", "n2"};
   const auto context = node.context();
-  act::SharedLook around(context);
-  act::Mender mender(context, around);
+  act::ClusterPoller around(context);
+  act::NodeRoleRepair node_role_repair(context, around);
   const auto attached = [&] {
     return std::ranges::find(node.shell.ran, "pcp_attach_node 0") != node.shell.ran.end();
   };
-  look_for(mender, node, Duration{30000}, Duration{1000});
+  look_for(node_role_repair, node, Duration{30000}, Duration{1000});
   node.shell.down_at["127.0.0.1"] = "0";
-  look_for(mender, node, Duration{2000}, Duration{1000});
+  look_for(node_role_repair, node, Duration{2000}, Duration{1000});
   CHECK_FALSE(attached());
-  look_for(mender, node, Duration{4000}, Duration{1000});
+  look_for(node_role_repair, node, Duration{4000}, Duration{1000});
   CHECK(attached());
 }
 
 TEST_CASE(
-    "a host that answers again speaks for its server only when that has had time to come up") {
+    "a host that answers again counts as evidence only after its server has had time to start") {
   const auto seen = [](const char* silence) {
     model::NodeState other{.name = "n1", .id = 1};
     other.silence = model::Error{.what = silence};
     return model::Observation{{{.name = "n0", .id = 0}, other}};
   };
-  act::Unheard unheard;
+  act::UnheardNodeTracker unheard;
   const ports::TimePoint begin{std::chrono::seconds{100}};
   CHECK(unheard.look(seen("No route to host"), 0, begin) == "n1");
   CHECK(unheard.look(seen("Connection refused"), 0, begin + Duration{1000}) == "n1");

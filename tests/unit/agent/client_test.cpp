@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "agent/controller.hpp"
+#include "observe/report_json.hpp"
 #include "ports/fake_clock.hpp"
 
 using namespace pgmahout;
@@ -38,13 +38,13 @@ model::Result<nlohmann::json> answer_of(const std::vector<std::string>& lines) {
 
 }  // namespace
 
-TEST_CASE("what is printed before the answer is not heard") {
+TEST_CASE("output before the answer is ignored") {
   const auto answer = answer_of({"Last login: Sun", "{", "[1]", "{}", R"({"result":{"a":1}})"});
   REQUIRE(answer);
   CHECK(answer->at("a") == 1);
 }
 
-TEST_CASE("no answer, or none that is understood, is an error that names the node") {
+TEST_CASE("a missing or unparsable answer is an error that names the node") {
   for (const char* line : {"motd", "{\"result\":{\"a\":", R"({"result":7})", R"({"result":null})",
                            R"({"result":[]})", R"({"error":"text"})"}) {
     CAPTURE(line);
@@ -54,13 +54,13 @@ TEST_CASE("no answer, or none that is understood, is an error that names the nod
   }
 }
 
-TEST_CASE("an answer that is nested without end is not heard") {
+TEST_CASE("an answer that is nested too deeply is rejected") {
   const std::size_t depth = 500'000;
   const auto deep = std::string(depth, '[') + std::string(depth, ']');
   CHECK_FALSE(answer_of({R"({"result":{"a":)" + deep + "}}"}));
 }
 
-TEST_CASE("a request with words in another encoding is sent") {
+TEST_CASE("a request with text in another encoding is sent") {
   PrintingShell shell({R"({"result":{}})"});
   FakeClock clock;
   const auto answer = agent::Client(shell, {"node"})
@@ -75,10 +75,25 @@ TEST_CASE("a server's state with a number that does not fit is an error") {
                         {"timeline", 3},       {"write_lsn", "0/1"},  {"receive_lsn", "0/1"},
                         {"replay_lsn", "0/1"}, {"receiving", true},   {"sender_host", "h"},
                         {"sender_port", 5432}};
-  CHECK(agent::server_from_json(answer)->value().timeline.number == 3);
+  CHECK(observe::server_from_json(answer)->server->timeline.number == 3);
   for (const auto& wrong : {nlohmann::json(-1), nlohmann::json(1e300), nlohmann::json("3")}) {
     auto other = answer;
     other["timeline"] = wrong;
-    CHECK_FALSE(agent::server_from_json(other));
+    CHECK_FALSE(observe::server_from_json(other));
   }
+}
+
+TEST_CASE("a running server's answer has its lineage, beside the fields of older controllers") {
+  const model::ServerState state{.in_recovery = true,
+                                 .system_identifier = {7},
+                                 .timeline = {2},
+                                 .receive = {0x6000},
+                                 .history = {.timeline = {2}, .ancestors = {{{1}, {0x5000}}}},
+                                 .follows = "n0"};
+  auto answer = observe::server_to_json(state);
+  const auto read = observe::server_from_json(answer).value().server.value();
+  CHECK(read.history == state.history);
+  CHECK(read.follows == "n0");
+  answer.erase("state");
+  CHECK(observe::server_from_json(answer).value().server.value().position() == state.position());
 }

@@ -5,14 +5,14 @@
 #include <string>
 #include <vector>
 
-#include "agent/drill/breaks.hpp"
+#include "controller/agent/drill/breaks.hpp"
 #include "ports/fake_clock.hpp"
 
 namespace pgmahout::test {
 
 using ShellAnswer = model::Result<ports::ShellResult>;
 
-/// A shell that writes down what it is to run, and answers as it is told to.
+/// A shell that records its commands and returns prepared answers.
 class RecordingShell : public ports::Shell {
  public:
   [[nodiscard]] ShellAnswer run(const ports::Target& target, const ports::Command& command,
@@ -33,7 +33,7 @@ class RecordingShell : public ports::Shell {
   std::vector<std::string> inputs;
   std::vector<bool> stoppable;
   std::function<ShellAnswer(const ports::Command&)> answer;
-  /// Answers instead, as that node, and may take its time.
+  /// Overrides the answer of that node; may block.
   std::function<ShellAnswer(const ports::Target&, const ports::Command&, const ports::Deadline&)>
       node;
 
@@ -41,18 +41,18 @@ class RecordingShell : public ports::Shell {
   std::mutex mutex_;
 };
 
-/// Two nodes behind it, with time that passes only when somebody sleeps.
+/// Two nodes behind that shell. Time passes only during a sleep.
 struct DrillStage {
   model::Cluster cluster;
   FakeClock clock;
   RecordingShell shell;
-  ports::Threads crew;
+  ports::ThreadRunner runner;
   std::stop_source stop;
 
   DrillStage() { cluster.nodes = {{.name = "n0", .id = 0}, {.name = "n1", .id = 1}}; }
 
-  [[nodiscard]] agent::DrillWorld drill(ports::Sql& sql) { return drill(sql, clock); }
-  [[nodiscard]] agent::DrillWorld drill(ports::Sql& sql, ports::Clock& its_clock) {
+  [[nodiscard]] agent::DrillContext drill(ports::Sql& sql) { return drill(sql, clock); }
+  [[nodiscard]] agent::DrillContext drill(ports::Sql& sql, ports::Clock& its_clock) {
     return {.cluster = cluster,
             .reach = {.shell = shell,
                       .target_of =
@@ -62,7 +62,7 @@ struct DrillStage {
                       .argv = {"agent"}},
             .sql = sql,
             .clock = its_clock,
-            .crew = crew,
+            .runner = runner,
             .stop = stop.get_token(),
             .tell = [](const std::string& /*line*/) {}};
   }
@@ -74,7 +74,7 @@ struct DrillStage {
   }
 };
 
-/// Nobody lets in.
+/// Refuses every connection.
 class NoSql : public ports::Sql {
  public:
   [[nodiscard]] model::Result<std::unique_ptr<ports::SqlSession>> connect(

@@ -1,12 +1,12 @@
 #include <doctest/doctest.h>
 
+#include "decide/backup/abandoned_timelines.hpp"
+#include "decide/backup/backup_node.hpp"
 #include "decide/backup/choice.hpp"
 #include "decide/backup/due.hpp"
 #include "decide/backup/fate.hpp"
-#include "decide/backup/given_up.hpp"
 #include "decide/backup/holes.hpp"
 #include "decide/backup/lost.hpp"
-#include "decide/backup/place.hpp"
 #include "model/moment.hpp"
 #include "observed.hpp"
 
@@ -45,7 +45,7 @@ std::int64_t wall(std::int64_t seconds) { return seconds / 60; }
 
 std::int64_t at(const char* moment) { return model::parse_moment(moment).value(); }
 
-std::optional<model::BackupKind> due(const model::KeptBackups& there, const char* now,
+std::optional<model::BackupKind> due(const model::StoredBackups& there, const char* now,
                                      const char* full = "Sun 01:00") {
   return decide::due_backup({.target = "/mnt",
                              .full = model::parse_schedule(full).value(),
@@ -55,7 +55,7 @@ std::optional<model::BackupKind> due(const model::KeptBackups& there, const char
 
 }  // namespace
 
-TEST_CASE("WAL of the cluster's way comes to the backups") {
+TEST_CASE("WAL of the cluster's timeline history is archived") {
   for (const char* file :
        {"000000030000000000000009", "00000003.history", "00000002.history",
         "000000010000000000000004", "000000020000000000000007", "000000020000000000000008.partial",
@@ -63,7 +63,7 @@ TEST_CASE("WAL of the cluster's way comes to the backups") {
     CHECK_MESSAGE(fate(file) == WalFate::push, file);
 }
 
-TEST_CASE("WAL of another way does not") {
+TEST_CASE("WAL of another timeline history is not archived") {
   for (const char* file :
        {"000000010000000000000005",  // written after the first failover, by who was left behind
         "000000020000000000000008",  // whole, so it goes on where the cluster did not
@@ -72,31 +72,31 @@ TEST_CASE("WAL of another way does not") {
     CHECK_MESSAGE(fate(file) == WalFate::discard, file);
 }
 
-TEST_CASE("what a server has written that the cluster has not accepted waits") {
+TEST_CASE("WAL that the cluster has not accepted is held back") {
   CHECK(fate("000000030000000000000009", false) == WalFate::wait);
   CHECK(fate("00000003.history", false) == WalFate::wait);
 }
 
 TEST_CASE("the standby with the highest number makes the backup, else the primary") {
-  CHECK(decide::choose_for_backup({{writing(0), streaming(1), streaming(2)}}).value() ==
+  CHECK(decide::choose_for_backup({{writing(0), streaming(1), streaming(2)}}, {}).value() ==
         decide::BackupPair{.maker = "n2", .primary = "n0"});
-  CHECK(decide::choose_for_backup({{writing(0), streaming(1), observed::silent(2)}}).value() ==
+  CHECK(decide::choose_for_backup({{writing(0), streaming(1), observed::silent(2)}}, {}).value() ==
         decide::BackupPair{.maker = "n1", .primary = "n0"});
   auto stranger = streaming(2);
   stranger.server->system_identifier = {8};
-  CHECK(decide::choose_for_backup({{writing(0), observed::standby(1, 5), stranger}}).value() ==
+  CHECK(decide::choose_for_backup({{writing(0), observed::standby(1, 5), stranger}}, {}).value() ==
         decide::BackupPair{.maker = "n0", .primary = "n0"});
 }
 
-TEST_CASE("nobody makes a backup while it is not clear who is primary") {
-  CHECK(!decide::choose_for_backup({{streaming(1), streaming(2)}}).has_value());
-  CHECK(!decide::choose_for_backup({{writing(0), writing(1)}}).has_value());
+TEST_CASE("no node makes a backup while the primary is unclear") {
+  CHECK(!decide::choose_for_backup({{streaming(1), streaming(2)}}, {}).has_value());
+  CHECK(!decide::choose_for_backup({{writing(0), writing(1)}}, {}).has_value());
 }
 
-TEST_CASE("a restore begins with the last backup before it that lies on its way") {
+TEST_CASE("a restore starts from the last earlier backup in its timeline history") {
   using By = model::RestoreTarget::By;
   const auto way = observed::history(3, {{1, 500}, {2, 800}});
-  const model::KeptBackups there{
+  const model::StoredBackups there{
       {.label = "first", .ended = at("2026-12-20 01:00Z"), .end = {{1}, {400}}},
       {.label = "second", .ended = at("2026-12-21 01:00Z"), .end = {{2}, {700}}},
       {.label = "left behind", .ended = at("2026-12-22 01:00Z"), .end = {{2}, {900}}}};
@@ -115,9 +115,9 @@ TEST_CASE("a restore begins with the last backup before it that lies on its way"
 }
 
 TEST_CASE("a backup is due when its last moment has brought none") {
-  const model::KeptBackup full{.kind = model::BackupKind::full, .began = at("2026-12-20 01:02Z")};
-  const model::KeptBackup diff{.kind = model::BackupKind::difference,
-                               .began = at("2026-12-21 01:02Z")};
+  const model::StoredBackup full{.kind = model::BackupKind::full, .began = at("2026-12-20 01:02Z")};
+  const model::StoredBackup diff{.kind = model::BackupKind::difference,
+                                 .began = at("2026-12-21 01:02Z")};
   CHECK(due({}, "2026-12-16 12:00Z") == model::BackupKind::full);
   CHECK(due({full}, "2026-12-20 23:00Z") == std::nullopt);
   CHECK(due({full}, "2026-12-21 01:00Z") == model::BackupKind::difference);
@@ -126,20 +126,20 @@ TEST_CASE("a backup is due when its last moment has brought none") {
   CHECK(due({full, diff}, "2026-12-27 01:00Z") == model::BackupKind::full);
 }
 
-TEST_CASE("who wants no full backups gets none, and no differences to nothing") {
+TEST_CASE("without scheduled full backups, neither full nor differential backups are due") {
   CHECK(due({}, "2026-12-21 12:00Z", "never") == std::nullopt);
 }
 
 TEST_CASE("missing WAL makes a hole, up to the next backup behind it") {
   const auto way = observed::history(2, {{1, 5 * kSegment + 9}});
   const auto backup = [](std::int64_t ended, std::uint64_t segment, std::uint32_t timeline) {
-    return model::KeptBackup{.began = ended - 1,
-                             .ended = ended,
-                             .begin = {segment * kSegment},
-                             .end = {{timeline}, {segment * kSegment + 1}}};
+    return model::StoredBackup{.began = ended - 1,
+                               .ended = ended,
+                               .begin = {segment * kSegment},
+                               .end = {{timeline}, {segment * kSegment + 1}}};
   };
-  const model::KeptBackups there{backup(20, 2, 1), backup(90, 9, 2)};
-  std::vector<model::KeptWal> wal{
+  const model::StoredBackups there{backup(20, 2, 1), backup(90, 9, 2)};
+  std::vector<model::ArchivedWal> wal{
       {"000000010000000000000002", 20}, {"000000010000000000000003", 30},
       {"000000010000000000000004", 40}, {"000000010000000000000005", 49},  // left there: not whole
       {"000000020000000000000005", 50}, {"000000020000000000000006", 60},
@@ -174,8 +174,7 @@ TEST_CASE("the lost cluster is the last that was made before this one") {
   CHECK(decide::made_at({7721786479489117513U}) == at("2026-12-21 15:55:16Z"));
 }
 
-TEST_CASE(
-    "a trial is due when its moment has come since the last, and at once when there was none") {
+TEST_CASE("a test restore is due on schedule, and at once if there was none") {
   const auto saturdays = model::parse_schedule("Sat 03:00").value();
   const auto minute = [](const char* time) { return wall(at(time)); };
   CHECK(decide::is_due(saturdays, std::nullopt, minute("2026-12-21 12:00Z")));
@@ -184,7 +183,7 @@ TEST_CASE(
   CHECK(!decide::is_due(model::parse_schedule("never").value(), std::nullopt, 0));
 }
 
-TEST_CASE("no restore and no trial goes into a hole") {
+TEST_CASE("neither a restore nor a test restore targets a gap in the WAL") {
   using By = model::RestoreTarget::By;
   model::BackupSurvey survey{
       .backups = {{.label = "first", .ended = at("2026-12-20 01:00Z"), .end = {{1}, {0x100}}},
@@ -195,7 +194,7 @@ TEST_CASE("no restore and no trial goes into a hole") {
     return decide::choose_source(survey, {by, text});
   };
   CHECK(source(By::time, "2026-12-20 13:00Z").error().hint ==
-        "the last moment before it is --to-lsn 0/500, the first behind it --to-time '2026-12-21 "
+        "the last moment before it is --to-lsn 0/500, the first after it --to-time '2026-12-21 "
         "01:00:01Z'");
   CHECK(source(By::lsn, "0/500").value().target.by == By::latest);
   CHECK(source(By::lsn, "0/500").value().timeline == model::Timeline{1});
@@ -214,21 +213,22 @@ TEST_CASE("no restore and no trial goes into a hole") {
 TEST_CASE("a cluster that went back over a failover has left the backups between behind") {
   // PostgreSQL keeps timeline 2 in the history, though 3 begins before it.
   const auto way = observed::history(3, {{1, 800}, {2, 500}});
-  const model::KeptBackups there{{.end = {{1}, {400}}}, {.end = {{1}, {700}}}};
-  CHECK(decide::on_the_way(there, way) == model::KeptBackups{there.front()});
+  const model::StoredBackups there{{.end = {{1}, {400}}}, {.end = {{1}, {700}}}};
+  CHECK(decide::backups_on_history(there, way) == model::StoredBackups{there.front()});
 }
 
-TEST_CASE("a moment lies on the way that the cluster went then") {
-  const std::vector<decide::GivenUp> ways{{300, {5}, "7"}, {100, {1}, "8"}, {200, {2}, "7"}};
+TEST_CASE("a point in time is on the timeline that the cluster used then") {
+  const std::vector<decide::AbandonedTimeline> ways{
+      {300, {5}, "7"}, {100, {1}, "8"}, {200, {2}, "7"}};
   CHECK(decide::timeline_of(ways, "7", 50) == model::Timeline{2});
   CHECK(decide::timeline_of(ways, "7", 250) == model::Timeline{5});
   CHECK(decide::timeline_of(ways, "7", 350) == std::nullopt);
 }
 
-TEST_CASE("a history names each way that was given up once, and stays a history") {
+TEST_CASE("a history lists each abandoned timeline once, and stays valid") {
   const std::string plain = "1\t0/3000000\tno recovery target specified\n";
-  const decide::GivenUp first{100, {1}, "7"};
-  const decide::GivenUp second{200, {12}, "8"};
+  const decide::AbandonedTimeline first{100, {1}, "7"};
+  const decide::AbandonedTimeline second{200, {12}, "8"};
   const auto text = decide::with_given_up(decide::with_given_up(plain, {first}), {first, second});
   CHECK(decide::given_up_in(text) == std::vector{second, first});
   CHECK(model::parse_history({2}, text).value().ancestors.size() == 1);

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "decide/clone_change.hpp"
+#include "controller/decide/clone_change.hpp"
 
 using namespace pgmahout;
 using decide::CloneAction;
@@ -41,7 +41,7 @@ bool refused(const decide::CloneFacts& seen, const decide::CloneWish& wish) {
 
 }  // namespace
 
-TEST_CASE("nothing in the way: copy") {
+TEST_CASE("without an obstacle the data is copied") {
   CHECK(decide::decide_clone(facts(), {})->action == CloneAction::copy);
 }
 
@@ -106,7 +106,7 @@ TEST_CASE("a mount point cannot be swapped") {
   CHECK(refused(seen, {.replace = true}));
 }
 
-TEST_CASE("what a clone would do is told by the nodes themselves, and sent as a word") {
+TEST_CASE("each node forecasts what a clone would do, and sends the action by name") {
   for (const auto action :
        {CloneAction::nothing, CloneAction::start, CloneAction::copy, CloneAction::stop_and_copy})
     CHECK(decide::clone_action(to_string(action)) == action);
@@ -125,7 +125,7 @@ TEST_CASE("a clone is proposed when all of its nodes can be copied to") {
   CHECK(proposal.nothing_to_do.empty());
   CHECK(proposal.steps ==
         std::vector<std::string>{"leave it alone, it streams: n2",
-                                 "copy the data of n1, in the place of what is there: n3"});
+                                 "copy the data of n1, replacing the existing data: n3"});
   CHECK(decide::propose_clone(cluster, "n1", {whole}).nothing_to_do == "n2: it streams");
   const auto refused = decide::propose_clone(cluster, "n1", {whole, bare, barred});
   CHECK_FALSE(refused.allowed());

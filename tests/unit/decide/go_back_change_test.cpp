@@ -1,9 +1,8 @@
-#include "decide/go_back_change.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
+#include "controller/decide/restore_change.hpp"
 #include "reported.hpp"
 
 using namespace pgmahout;
@@ -35,16 +34,16 @@ TEST_CASE("a standby prepares the data while the primary serves") {
   CHECK(told.back("n1").to == "n1");
 }
 
-TEST_CASE("who has begun goes on, and nobody else") {
+TEST_CASE("a restore continues only on the node that started it") {
   BackedUp told;
   told.stop(1);
-  told.node(1).going_back = model::GoingBack{.moment = "yesterday"};
+  told.node(1).going_back = model::PendingRestore{.moment = "yesterday"};
   CHECK(told.back().to == "n1");
   CHECK(told.back().allowed());
-  CHECK(missing(told.back("n2")) == "no other node has begun to go back");
+  CHECK(missing(told.back("n2")) == "no other node has started a restore");
 }
 
-TEST_CASE("a cluster goes back without a primary, too, when all nodes say that they have none") {
+TEST_CASE("a cluster can be restored when all nodes report that there is no primary") {
   BackedUp told;
   told.stop(0);
   CHECK(told.back().allowed());
@@ -53,13 +52,14 @@ TEST_CASE("a cluster goes back without a primary, too, when all nodes say that t
   CHECK(missing(told.back()) == "the primary and most nodes answer, or all do");
 }
 
-TEST_CASE("a dark host of a standby does not keep the others from going back") {
+TEST_CASE("an unreachable standby does not prevent a restore") {
   BackedUp told;
   told.silence(1);
   const auto proposal = told.back();
   CHECK(proposal.allowed());
   CHECK(proposal.to == "n2");
-  CHECK(proposal.steps.back() == "leave n1 out, silent now: it becomes a standby when it is back");
+  CHECK(proposal.steps.back() ==
+        "leave n1 out: a node that does not answer becomes a standby when it is back");
   told.silence(2);
   CHECK(missing(told.back("n0")) == "the primary and most nodes answer, or all do");
 }
@@ -72,15 +72,15 @@ TEST_CASE("the last standby stays with its primary while the watchdog has no lea
   CHECK(missing(told.back()) == "a Pgpool-II leads, with a quorum");
 }
 
-TEST_CASE("without a place for backups there is nothing to go back to") {
+TEST_CASE("without a backup repository there is nothing to go back to") {
   CHECK(missing(decide::propose_to_go_back(Reported().cluster, Reported().reports, "", "")) ==
-        "the cluster has a place for backups");
+        "the cluster has a backup repository");
 }
 
-TEST_CASE("who has begun can be copied anew instead") {
+TEST_CASE("the node of a cancelled restore is copied again") {
   BackedUp told;
   CHECK(!decide::propose_to_stay(told.cluster, told.reports).nothing_to_do.empty());
-  told.node(2).going_back = model::GoingBack{.moment = "yesterday"};
+  told.node(2).going_back = model::PendingRestore{.moment = "yesterday"};
   CHECK(!decide::propose_to_stay(told.cluster, told.reports).nothing_to_do.empty());  // it serves
   told.stop(2);
   const auto proposal = decide::propose_to_stay(told.cluster, told.reports);
@@ -90,13 +90,13 @@ TEST_CASE("who has begun can be copied anew instead") {
   CHECK(!decide::propose_to_stay(told.cluster, told.reports).allowed());
 }
 
-TEST_CASE("a restore that was cut off goes on at its step") {
+TEST_CASE("an interrupted restore continues at its step") {
   using Stage = decide::GoingBackStage;
   BackedUp told;
   const auto stage = [&](const char* moment) {
     return decide::left_to_do(told.cluster, told.reports, moment);
   };
-  const model::GoingBack data{.moment = "yesterday", .ready = true};
+  const model::PendingRestore data{.moment = "yesterday", .ready = true};
   SUBCASE("behind the promotion, where its node must not be thrown away") {
     told.node(0).going_back = data;
     CHECK(stage("today") == Stage::tidy_up);

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "decide/attach_change.hpp"
-#include "decide/hold_change.hpp"
-#include "decide/reload_change.hpp"
-#include "decide/restart_change.hpp"
+#include "controller/decide/attach_change.hpp"
+#include "controller/decide/hold_change.hpp"
+#include "controller/decide/reload_change.hpp"
+#include "controller/decide/restart_change.hpp"
 #include "reported.hpp"
 
 using namespace pgmahout;
@@ -67,11 +67,11 @@ TEST_CASE("a standby may be held down as long as commits are confirmed") {
   CHECK(lacks(hold_of(told, "n2"), "and answers"));
 }
 
-TEST_CASE("of two that accept writes a person may hold one down") {
+TEST_CASE("one of two writers may be fenced by hand") {
   Reported told;
   told.forget(1);
   told.server(1).state = *observed::primary(1, observed::history(2, {{1, 900}})).server;
-  // n2 follows n0, and clients were told of what it has confirmed.
+  // n2 follows n0 and has confirmed acknowledged commits.
   CHECK(hold_of(told, "n1").allowed());
   CHECK(hold_of(told, "n1").steps.back().ends_with("a standby of n0: it is kept there as WAL"));
   CHECK(beside(told, "n1") == "n0");
@@ -89,7 +89,7 @@ TEST_CASE("of two that accept writes a person may hold one down") {
   CHECK(beside(told, "n0").empty());
 }
 
-TEST_CASE("who is not known to be a standby is not held down when nobody else is primary") {
+TEST_CASE("a node of unknown role is not fenced while no other node is primary") {
   Reported told;
   told.cluster.replication.synchronous = model::Synchronous::off;
   told.stop(0);
@@ -98,7 +98,7 @@ TEST_CASE("who is not known to be a standby is not held down when nobody else is
   CHECK(hold_of(told, "n1").allowed());
 }
 
-TEST_CASE("only what a person holds is let go by a person") {
+TEST_CASE("only a fence set by hand is lifted by hand") {
   Reported told;
   CHECK(let_go_of(told, "n2").nothing_to_do == "n2 is not fenced");
   told.stop(2);
@@ -112,7 +112,7 @@ TEST_CASE("only what a person holds is let go by a person") {
   CHECK(hold_of(told, "n2").nothing_to_do.empty());
 }
 
-TEST_CASE("who may be attached") {
+TEST_CASE("which nodes may be attached") {
   Reported told;
   CHECK(lacks(attach_of(told, "n7"), "n7 is a node"));
   CHECK(attach_of(told, "n1").nothing_to_do == "n1 is attached already");
@@ -135,7 +135,7 @@ TEST_CASE("a restart goes from standby to standby, and to the primary last") {
   CHECK(restart_of(told).steps.back() == "make n1 primary, which restarts n0 as a standby");
 }
 
-TEST_CASE("what an earlier restart left stopped is started first") {
+TEST_CASE("a node that an earlier restart left stopped is started first") {
   Reported told;
   told.stop(2);
   told.forget(2);
@@ -144,7 +144,7 @@ TEST_CASE("what an earlier restart left stopped is started first") {
   CHECK(lacks(restart_of(told, {"n1"}), "every other node streams"));
 }
 
-TEST_CASE("a standby that does not stream is restarted when somebody names it") {
+TEST_CASE("a standby that does not stream is restarted when it is named") {
   Reported told;
   told.forget(2);
   told.server(2).state.receiving = false;
@@ -155,7 +155,7 @@ TEST_CASE("a standby that does not stream is restarted when somebody names it") 
   CHECK(lacks(restart_of(told), "every other node streams"));
 }
 
-TEST_CASE("nobody restarts a primary whose place no standby can take") {
+TEST_CASE("a primary without a successor is not restarted") {
   Reported told;
   for (const int id : {1, 2}) {
     told.stop(id);
@@ -165,7 +165,7 @@ TEST_CASE("nobody restarts a primary whose place no standby can take") {
   CHECK(restart_of(told, {"n1", "n2"}).allowed());
 }
 
-TEST_CASE("what keeps nodes from being restarted") {
+TEST_CASE("each failed precondition prevents a restart") {
   const auto broken = [](auto&& breaking, const std::string& words) {
     Reported told;
     breaking(told);
@@ -179,7 +179,7 @@ TEST_CASE("what keeps nodes from being restarted") {
   broken([](auto& told) { told.node(2).units.clear(); }, "run on every node");
   broken([](auto& told) { told.server(1).state.in_turn = true; }, "no failover");
   broken([](auto& told) { told.node(0).watchdog->quorum = false; }, "with a quorum");
-  broken([](auto& told) { told.node(1).pause = model::Pause{}; }, "not paused");
+  broken([](auto& told) { told.node(1).pause = model::Pause{}; }, "failover is on");
   Reported paused;
   paused.node(1).pause = model::Pause{};
   CHECK(restart_of(paused, {"n1"}).allowed());

@@ -6,8 +6,8 @@
 #include "model/node_report.hpp"
 #include "observed.hpp"
 
-/// A cluster of three in which all is well, for tests to break one thing of: n0 is primary, the
-/// others stream from it; n0's Pgpool-II leads and has the virtual IP.
+/// A healthy cluster of three; each test breaks one thing. n0 is primary and the others stream from
+/// it. n0's Pgpool-II is the leader and has the virtual IP.
 struct Reported {
   pgmahout::model::Cluster cluster;
   pgmahout::model::Reports reports;
@@ -67,7 +67,7 @@ struct Reported {
     report.holds_vip = id == 0;
     report.watchdog = pgmahout::model::WatchdogView{
         .quorum = true, .leader = id == 0, .leader_host = "192.0.2.1"};
-    report.beliefs = pgmahout::model::Beliefs{
+    report.beliefs = pgmahout::model::BackendViews{
         {.id = 0, .up = true, .primary = true}, {.id = 1, .up = true}, {.id = 2, .up = true}};
     return report;
   }

@@ -1,4 +1,4 @@
-#include "decide/update_change.hpp"
+#include "controller/decide/update_change.hpp"
 
 #include <doctest/doctest.h>
 
@@ -13,16 +13,16 @@ namespace {
 constexpr const char* kOld = "15.18-0+deb12u1";
 constexpr const char* kNew = "15.20-0+deb12u1";
 
-/// A cluster that is well, whose nodes have what their sources have.
+/// A healthy cluster whose nodes have the latest packages of their sources.
 struct Sources {
   Reported told;
-  model::PackageLooks looks;
+  model::PackageReports looks;
   model::NodePackage own{.version = "0.1.0-2", .sha256 = "ours"};
 
   Sources() {
     for (const auto& node : told.cluster.nodes) looks.emplace(node.name, look());
   }
-  model::PackageLook& at(const std::string& node) { return *looks.at(node); }
+  model::PackageReport& at(const std::string& node) { return *looks.at(node); }
   void offer(const std::string& node, const std::string& package, const std::string& version) {
     at(node).changes.push_back({package, at(node).installed[package], version, "Debian"});
   }
@@ -40,7 +40,7 @@ struct Sources {
   }
 
  private:
-  static model::PackageLook look() {
+  static model::PackageReport look() {
     return {.manager = "apt",
             .is_root = true,
             .installed = {{"postgresql-15", kOld},
@@ -69,7 +69,7 @@ TEST_CASE("there is nothing to update") {
   CHECK(proposal.update->nodes.empty());
 }
 
-TEST_CASE("the standbys are updated first, and the primary gives its place up") {
+TEST_CASE("the standbys are updated first, then the primary switches over") {
   Sources sources;
   sources.offer_all("postgresql-15", kNew);
   const auto proposal = sources.propose();
@@ -106,7 +106,7 @@ TEST_CASE("only what was started from a package restarts for it") {
   CHECK(sources.propose().update->gives_place == "n0");
 }
 
-TEST_CASE("what was installed and not restarted is restarted") {
+TEST_CASE("a service that was updated but not restarted is restarted") {
   Sources sources;
   sources.at("n2").postgresql.outdated = true;
   sources.at("n1").pgpool.outdated = true;
@@ -122,7 +122,7 @@ TEST_CASE("a standby may be away when its update had begun") {
   sources.offer_all("postgresql-15", kNew);
   sources.told.stop(2);
   sources.told.forget(2);
-  CHECK(sources.why_not() == "every other node streams from the primary: n2 do not");
+  CHECK(sources.why_not() == "every other node streams from the primary: n2 does not stream");
   sources.at("n2").installed["postgresql-15"] = "15.19-0+deb12u1";
   CHECK(sources.why_not().empty());
   CHECK(order_of(sources.propose()) == std::vector<std::string>{"n2", "n1", "n0"});
@@ -134,7 +134,7 @@ TEST_CASE("a standby may be away when its update had begun") {
   CHECK(sources.propose().update->nodes.front().postgresql);
 }
 
-TEST_CASE("what a cut run has left is completed") {
+TEST_CASE("an interrupted installation is completed") {
   Sources sources;
   sources.at("n2").interrupted = true;
   sources.at("n2").apt_error = "E: Unmet dependencies";

@@ -13,7 +13,7 @@ using namespace pgmahout;
 
 namespace {
 
-// What one end of a pipe hears until nobody holds the other any more.
+// A pipe that is read until every writer has closed it.
 struct Pipe {
   std::array<int, 2> ends{};
   Pipe() { REQUIRE(pipe(ends.data()) == 0); }
@@ -29,10 +29,10 @@ struct Pipe {
 
 }  // namespace
 
-TEST_CASE("whoever waits for work goes on when it lets go, and the rest is still done") {
+TEST_CASE("the caller continues when the work detaches, and the work still finishes") {
   Pipe pipe;
   Pipe gate;
-  const int status = ports::run_ahead([&](const std::function<void()>& let_go) -> int {
+  const int status = ports::run_detachable([&](const std::function<void()>& let_go) -> int {
     pipe.say('a');
     let_go();
     char word = 0;
@@ -44,20 +44,20 @@ TEST_CASE("whoever waits for work goes on when it lets go, and the rest is still
   CHECK(pipe.heard() == "ab");
 }
 
-TEST_CASE("work that does not let go is waited for, with its exit status") {
-  CHECK(ports::run_ahead([](const std::function<void()>&) -> int { std::_Exit(5); }) == 5);
-  CHECK(ports::run_ahead([](const std::function<void()>&) -> int {
+TEST_CASE("work that does not detach is waited for, with its exit status") {
+  CHECK(ports::run_detachable([](const std::function<void()>&) -> int { std::_Exit(5); }) == 5);
+  CHECK(ports::run_detachable([](const std::function<void()>&) -> int {
           (void)std::raise(SIGKILL);
           return 0;
         }) == 137);
 }
 
-TEST_CASE("work is told to stop when nobody waits for it any more and it has not let go") {
+TEST_CASE("work that has not detached is asked to stop when its caller is gone") {
   Pipe pipe;
   const pid_t caller = fork();
   REQUIRE(caller >= 0);
   if (caller == 0)
-    std::_Exit(ports::run_ahead([&](const std::function<void()>&) -> int {
+    std::_Exit(ports::run_detachable([&](const std::function<void()>&) -> int {
       static int told = pipe.ends[1];
       (void)std::signal(SIGTERM, [](int) {
         (void)!write(told, "t", 1);

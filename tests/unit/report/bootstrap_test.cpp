@@ -1,11 +1,11 @@
-#include "report/bootstrap.hpp"
+#include "controller/report/bootstrap.hpp"
 
 #include <doctest/doctest.h>
 
+#include "controller/report/connection.hpp"
+#include "controller/report/playbook_progress.hpp"
+#include "controller/report/verification.hpp"
 #include "golden.hpp"
-#include "report/connection.hpp"
-#include "report/playbook_progress.hpp"
-#include "report/verification.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;
@@ -30,7 +30,7 @@ model::PlaybookRun failed_run() {
 
 }  // namespace
 
-TEST_CASE("of a failed run the last words of each host are told, and the log") {
+TEST_CASE("a failed run shows the last error of each host, and the log") {
   const auto text = report::playbook_text(failed_run(), false);
   CHECK(text ==
         "  n1: 2 changed, 1 failed\n"

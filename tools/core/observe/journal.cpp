@@ -8,18 +8,18 @@ namespace pgmahout::observe {
 
 namespace {
 
-// What logrotate keeps (on_node/logrotate.conf) and the one that is written.
+// The files that logrotate keeps (node/programs/logrotate.conf), plus the current one.
 constexpr int kParts = 25;
 constexpr std::size_t kMostBytes = std::size_t{768} << 10U;
 constexpr std::size_t kLongestLine = std::size_t{64} << 10U;
-// A failover that is refused is tried again every few seconds, for days: its words must not push
-// out the certificates.
+// A refused failover is retried every few seconds, possibly for days. Refusals have their own limit
+// so that they do not push out the certificates.
 constexpr std::size_t kMostRefusals = 1000;
 constexpr std::size_t kMostOthers = 2000;
 
 class Reader {
  public:
-  // False when nothing more is taken.
+  // Returns false once a limit is reached.
   bool take_part(std::string_view text) {
     while (!text.empty()) {
       if (text.ends_with('\n')) text.remove_suffix(1);
@@ -44,7 +44,7 @@ class Reader {
       skip();
       return true;
     }
-    if (tells_of_a_change(line) && !take(line, text.size())) return false;
+    if (is_primary_change(line) && !take(line, text.size())) return false;
     read_.since = at;
     return true;
   }
@@ -77,7 +77,7 @@ bool is_time(std::string_view text) {
   return std::ranges::equal(kShape, text, is_like);
 }
 
-bool tells_of_a_change(const nlohmann::json& line) {
+bool is_primary_change(const nlohmann::json& line) {
   const auto operation = model::field<std::string>(line, "operation", "");
   if (operation == "failover")
     return line.contains("certificate") || line.contains("refused") || is_promotion(line);

@@ -1,7 +1,7 @@
 #include "observe/report_json.hpp"
 
+#include "model/json.hpp"
 #include "observe/json_codec.hpp"
-#include "observe/ways_json.hpp"
 
 namespace pgmahout::model {
 
@@ -15,16 +15,16 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(SlotUse, name, active, wal_status, retained_b
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServerReport, state, version, replay_paused, replay_age_ms,
                                    synchronous_names, standbys, slots)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangeNote, at, from, to, loss)
-// An older agent tells less of it.
+// Older agents omit some of these fields.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(BackupNote, kind, ended, failing_since, why,
                                                 wal_waits_since, why_it_waits, waiting_bytes,
                                                 room_ends, dropped, surveyed, since, hole_from,
                                                 hole_to, now)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TrialNote, at, moment, seconds, wrong)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(GoingBack, moment, ready, left, of)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TestRestoreNote, at, moment, seconds, wrong)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PendingRestore, moment, ready, left, of)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fence, reason, operation, since, isolated, released, held)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Pause, reason, since)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BackendBelief, id, up, primary)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BackendView, id, up, primary)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WatchdogView, quorum, leader, leader_host)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(NodeReport, agent_version, postmaster, server, fence, pause,
                                    units, holds_vip, watchdog, beliefs, last_change)
@@ -33,80 +33,139 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(NodeReport, agent_version, postmaster, server
 
 namespace pgmahout::observe {
 
-nlohmann::json report_to_json(const model::NodeReport& report) {
-  nlohmann::json document = report;
-  document["ways"] = report.ways;
-  document["keeps_out"] = report.keeps_out;
-  if (!report.settings.empty()) document["settings"] = report.settings;
-  if (report.certificate_days) document["certificate_days"] = *report.certificate_days;
-  if (report.backup) document["backup"] = *report.backup;
-  if (report.trial) document["trial"] = *report.trial;
-  if (report.going_back) document["going_back"] = *report.going_back;
-  if (report.server) document["in_clear"] = report.server->in_clear;
-  if (report.pool_free) document["pool_free"] = *report.pool_free;
-  if (report.last_change && report.last_change->gap_ms)
-    document["last_gap_ms"] = *report.last_change->gap_ms;
-  return document;
-}
-
 namespace {
 
-// Older agents say less.
-template <typename Part>
-model::Result<void> take_if_there(const nlohmann::json& document, const char* name,
-                                  std::optional<Part>& part) {
-  if (!document.contains(name)) return {};
-  auto read = read_part<Part>(document[name]);
-  if (!read) return std::unexpected(read.error());
-  part = *std::move(read);
-  return {};
+// The parts of a report that came after version 1 of the protocol. An older agent omits them. Both
+// directions use this list, so a new part is one line here.
+template <typename Report, typename Visit>
+void each_later_part(Report& report, const Visit& visit) {
+  visit("ways", report.ways);
+  visit("keeps_out", report.keeps_out);
+  visit("settings", report.settings);
+  visit("certificate_days", report.certificate_days);
+  visit("backup", report.backup);
+  visit("trial", report.trial);
+  visit("going_back", report.going_back);
+  visit("pool_free", report.pool_free);
+  if (report.server) visit("in_clear", report.server->in_clear);
+  if (report.last_change) visit("last_gap_ms", report.last_change->gap_ms);
+}
+
+template <typename Value>
+Value exact_field(const nlohmann::json& answer, const char* name) {
+  auto value = model::exactly<Value>(answer.at(name));
+  if (!value) throw std::out_of_range(std::string(name) + " has the wrong type or range");
+  return *std::move(value);
+}
+
+template <typename Value>
+Value exact_field_if_any(const nlohmann::json& answer, const char* name) {
+  return answer.contains(name) ? exact_field<Value>(answer, name) : Value{};
+}
+
+// Version 1 of the protocol has only these fields of a running server. They lack its lineage.
+model::ServerState first_fields_of(const nlohmann::json& answer) {
+  return {.in_recovery = answer.at("in_recovery"),
+          .system_identifier = answer.at("system_identifier"),
+          .timeline = {exact_field<std::uint32_t>(answer, "timeline")},
+          .write = answer.at("write_lsn"),
+          .receive = answer.at("receive_lsn"),
+          .replay = answer.at("replay_lsn"),
+          .receiving = answer.at("receiving"),
+          .sender_host = answer.at("sender_host"),
+          .sender_port = exact_field<int>(answer, "sender_port")};
+}
+
+model::StoppedServer stopped_server_of(const nlohmann::json& answer) {
+  model::StoppedServer server{
+      .has_data = exact_field_if_any<bool>(answer, "has_data"),
+      .standby_signal = exact_field_if_any<bool>(answer, "standby_signal"),
+      .fenced = exact_field_if_any<bool>(answer, "fenced"),
+      .timeline = {exact_field_if_any<std::uint32_t>(answer, "timeline")},
+      .follows_host = exact_field_if_any<std::string>(answer, "follows_host")};
+  if (answer.contains("system_identifier"))
+    server.system_identifier = answer["system_identifier"].get<model::SystemIdentifier>();
+  return server;
+}
+
+// Gives read_part() a type for the answer of "observe".
+struct ServerAnswer {
+  model::NodeState node;
+};
+
+void from_json(const nlohmann::json& answer, ServerAnswer& to) {
+  if (!exact_field<bool>(answer, "running"))
+    to.node.stopped = stopped_server_of(answer);
+  else if (answer.contains("state"))
+    to.node.server = answer["state"].get<model::ServerState>();
+  else
+    to.node.server = first_fields_of(answer);
+}
+
+struct ReportAnswer {
+  model::NodeReport report;
+};
+
+void from_json(const nlohmann::json& answer, ReportAnswer& to) {
+  answer.get_to(to.report);
+  each_later_part(to.report, [&](const char* name, auto& part) {
+    if (answer.contains(name)) answer[name].get_to(part);
+  });
 }
 
 }  // namespace
 
-// An agent of before knows nothing of ways, and one of a little later nothing of encryption.
-model::Result<model::NodeReport> report_from_json(const nlohmann::json& document) {
-  auto report = read_part<model::NodeReport>(document);
-  if (!report) return report;
-  auto settings =
-      read_part<decltype(report->settings)>(document.value("settings", nlohmann::json::object()));
-  if (!settings) return std::unexpected(settings.error());
-  report->settings = *std::move(settings);
-  if (!document.contains("ways")) return report;
-  auto ways = ways_from_json(document["ways"]);
-  if (!ways) return std::unexpected(ways.error());
-  auto keeps_out =
-      read_part<std::vector<std::string>>(document.value("keeps_out", nlohmann::json::array()));
-  if (!keeps_out) return std::unexpected(keeps_out.error());
-  if (document.contains("certificate_days")) {
-    const auto days = read_part<std::int64_t>(document["certificate_days"]);
-    if (!days) return std::unexpected(days.error());
-    report->certificate_days = *days;
-  }
-  if (auto done = take_if_there(document, "backup", report->backup); !done)
-    return std::unexpected(done.error());
-  if (auto done = take_if_there(document, "trial", report->trial); !done)
-    return std::unexpected(done.error());
-  if (auto done = take_if_there(document, "going_back", report->going_back); !done)
-    return std::unexpected(done.error());
-  if (auto done = take_if_there(document, "pool_free", report->pool_free); !done)
-    return std::unexpected(done.error());
-  if (report->last_change)
-    if (auto done = take_if_there(document, "last_gap_ms", report->last_change->gap_ms); !done)
-      return std::unexpected(done.error());
-  auto in_clear =
-      read_part<std::vector<std::string>>(document.value("in_clear", nlohmann::json::array()));
-  if (!in_clear) return std::unexpected(in_clear.error());
-  if (report->server) report->server->in_clear = std::move(*in_clear);
-  report->ways = std::move(*ways);
-  report->keeps_out = std::move(*keeps_out);
-  return report;
+nlohmann::json server_to_json(const model::ServerState& state) {
+  return {{"running", true},
+          {"in_recovery", state.in_recovery},
+          {"system_identifier", state.system_identifier},
+          {"timeline", state.timeline.number},
+          {"write_lsn", state.write},
+          {"receive_lsn", state.receive},
+          {"replay_lsn", state.replay},
+          {"receiving", state.receiving},
+          {"sender_host", state.sender_host},
+          {"sender_port", state.sender_port},
+          {"state", state}};
 }
 
-nlohmann::json beliefs_to_json(const model::Beliefs& beliefs) { return {{"beliefs", beliefs}}; }
+nlohmann::json server_to_json(const model::StoppedServer& server) {
+  nlohmann::json answer{{"running", false},
+                        {"has_data", server.has_data},
+                        {"standby_signal", server.standby_signal},
+                        {"fenced", server.fenced}};
+  if (server.system_identifier) answer["system_identifier"] = *server.system_identifier;
+  if (server.timeline.number != 0) answer["timeline"] = server.timeline.number;
+  if (server.standby_signal) answer["follows_host"] = server.follows_host;
+  return answer;
+}
 
-model::Result<model::Beliefs> beliefs_from_json(const nlohmann::json& document) {
-  return read_part<model::Beliefs>(document.value("beliefs", nlohmann::json()));
+model::Result<model::NodeState> server_from_json(const nlohmann::json& document) {
+  auto answer = read_part<ServerAnswer>(document);
+  if (!answer) return std::unexpected(answer.error());
+  return std::move(answer->node);
+}
+
+nlohmann::json report_to_json(const model::NodeReport& report) {
+  nlohmann::json document = report;
+  each_later_part(report, [&](const char* name, const auto& part) {
+    if (nlohmann::json value = part; !value.is_null()) document[name] = std::move(value);
+  });
+  return document;
+}
+
+model::Result<model::NodeReport> report_from_json(const nlohmann::json& document) {
+  auto answer = read_part<ReportAnswer>(document);
+  if (!answer) return std::unexpected(answer.error());
+  return std::move(answer->report);
+}
+
+nlohmann::json beliefs_to_json(const model::BackendViews& beliefs) {
+  return {{"beliefs", beliefs}};
+}
+
+model::Result<model::BackendViews> beliefs_from_json(const nlohmann::json& document) {
+  return read_part<model::BackendViews>(document.value("beliefs", nlohmann::json()));
 }
 
 }  // namespace pgmahout::observe

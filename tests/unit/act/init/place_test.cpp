@@ -1,4 +1,4 @@
-#include "act/init/place.hpp"
+#include "controller/act/init/place.hpp"
 
 #include <doctest/doctest.h>
 #include <sys/stat.h>
@@ -24,7 +24,7 @@ unsigned int mode_bits(const fs::path& path) {
 }
 
 model::ErrorKind kind_of_no_place(const fs::path& directory) {
-  const auto place = act::free_place(directory);
+  const auto place = act::free_directory(directory);
   return place ? model::ErrorKind::internal : place.error().kind;
 }
 
@@ -35,17 +35,17 @@ std::size_t entries(const fs::path& directory) {
 
 }  // namespace
 
-TEST_CASE("a place is free when there is nothing, or an empty directory") {
+TEST_CASE("a target is free if it does not exist or is an empty directory") {
   const TemporaryDirectory directory;
-  CHECK(act::free_place(directory / "mine").value() == directory / "mine");
-  CHECK(act::free_place(directory / "mine/").value() == directory / "mine");
+  CHECK(act::free_directory(directory / "mine").value() == directory / "mine");
+  CHECK(act::free_directory(directory / "mine/").value() == directory / "mine");
   fs::create_directory(directory / "empty");
-  CHECK(act::free_place(directory / "empty/").value() == directory / "empty");
+  CHECK(act::free_directory(directory / "empty/").value() == directory / "empty");
   fs::create_directory_symlink(directory / "empty", directory / "link");
-  CHECK(act::free_place(directory / "link").value() == directory / "empty");
+  CHECK(act::free_directory(directory / "link").value() == directory / "empty");
 }
 
-TEST_CASE("whatever is there is refused") {
+TEST_CASE("any other existing target is refused") {
   const TemporaryDirectory directory;
   directory.write("full/.hidden", "");
   directory.write("file", "");
@@ -114,7 +114,7 @@ TEST_CASE("a signal leaves nothing, whether it comes before or during the check"
   }
 }
 
-TEST_CASE("what came into the place meanwhile is not touched") {
+TEST_CASE("files that appeared in the target meanwhile are not touched") {
   const TemporaryDirectory directory;
   const auto check = [&](const fs::path& /*written*/) {
     directory.write("mine/other", "theirs\n");

@@ -3,18 +3,19 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "decide/cases/fields.hpp"
 #include "decide/failover.hpp"
-#include "decide/gate.hpp"
-#include "decide/isolation.hpp"
-#include "decide/rejoin.hpp"
+#include "node/decide/gate.hpp"
+#include "node/decide/isolation.hpp"
+#include "node/decide/rejoin.hpp"
 
 namespace cases {
 
-/// cluster.yml: who there is, and what the cluster promises.
+/// cluster.yml: the nodes and the replication settings.
 struct Scene {
   std::vector<std::string> nodes;  ///< by id
   model::Replication replication;
@@ -24,18 +25,28 @@ struct Scene {
   [[nodiscard]] int id_of(const std::string& name) const;  ///< -1: none of them
 };
 
-/// observation.yml: what the nodes and Pgpool-II say, and what the questions are about.
+/// What a failover has learned between its first observation and its election.
+struct Run {
+  std::set<int> silent_hosts;
+  std::set<int> unfrozen;
+  std::set<int> fell_silent;
+  std::string just_started;
+  bool lost_is_fenced = false;
+  bool lost_was_fenced_before = false;
+};
+
+/// observation.yml: the reports of the nodes and Pgpool-II, and the facts for the questions.
 struct Seen {
   model::Observation nodes;
-  std::vector<decide::PeerWord> words;  ///< what each node would say to one that wants to start
   std::optional<decide::PgpoolCall> pgpool;
   std::optional<model::WalPosition> stopped_at;  ///< the old primary, in order
+  std::optional<Run> run;
   std::optional<decide::GateQuestion> gate;
   std::optional<decide::Contact> contact;
   std::optional<decide::RejoinFacts> rejoin;
 };
 
-/// expect.yml: the answers, as words; empty: not asked.
+/// expect.yml: the expected answers; empty: not asked.
 struct Expected {
   std::string why;
   std::string failover;
@@ -45,6 +56,8 @@ struct Expected {
   std::vector<std::string> elect;  ///< empty: nobody is promoted
   std::vector<std::string> excluded;
   std::string loss;
+  std::optional<bool> veto;
+  std::string copy_from;
   std::string gate;
   std::optional<bool> may_be_replaced;
   std::string rejoin;

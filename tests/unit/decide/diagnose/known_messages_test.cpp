@@ -1,4 +1,4 @@
-#include "decide/diagnose/known_messages.hpp"
+#include "controller/decide/diagnose/known_messages.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,12 +8,12 @@ namespace {
 
 std::string_view streaming_of(const std::string& line) {
   const auto found = decide::last_message({line}, decide::streaming_messages(), "");
-  return found ? found->diagnosis : "";
+  return found ? found->diagnosis->id : "";
 }
 
 }  // namespace
 
-TEST_CASE("an SQLSTATE counts as a word of its own, in any language") {
+TEST_CASE("an SQLSTATE is recognised as a whole word, in any language") {
   CHECK(streaming_of("[7] 28P01 FATAL:  Passwort-Authentifizierung fehlgeschlagen") ==
         "replication.password");
   CHECK(streaming_of("[7] 128P01 FATAL:  etwas") == "");
@@ -21,18 +21,18 @@ TEST_CASE("an SQLSTATE counts as a word of its own, in any language") {
   CHECK(streaming_of("28P01") == "replication.password");
 }
 
-TEST_CASE("a slot that is used, as it is in every log, is no fault") {
+TEST_CASE("the ordinary log message about a slot in use is not a fault") {
   CHECK(streaming_of("LOG:  acquired physical replication slot \"slot1\"") == "");
   CHECK(streaming_of("ERROR:  replication slot \"slot1\" is active for PID 12") ==
         "replication.slot_gone");
 }
 
-TEST_CASE("the last message counts, unless all is well behind it") {
+TEST_CASE("the last message counts, unless a later line shows recovery") {
   const std::vector<std::string> lines{"password authentication failed", "no pg_hba.conf entry",
                                        "something else"};
   const auto found = decide::last_message(lines, decide::streaming_messages(), "streaming");
   REQUIRE(found);
-  CHECK(found->diagnosis == "replication.hba");
+  CHECK(found->diagnosis->id == "replication.hba");
   CHECK(found->line == lines.at(1));
   CHECK_FALSE(decide::last_message(lines, decide::streaming_messages(), "something"));
   CHECK_FALSE(decide::last_message({}, decide::streaming_messages(), ""));

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "decide/history/history.hpp"
+#include "controller/decide/history/history.hpp"
 
-// What nodes may say of the past; n1 was primary first, and n2 after it.
+// Sample history reports of nodes; n1 was primary first, then n2.
 namespace pgmahout::test {
 
 using model::TimelineSwitch;

@@ -3,11 +3,11 @@
 #include <string>
 #include <vector>
 
-#include "decide/verify/verify.hpp"
+#include "controller/decide/verify/verify.hpp"
 
 namespace pgmahout::test {
 
-/// A healthy cluster of three, and what its nodes say: tests break one thing in it and look.
+/// A healthy cluster of three and the reports of its nodes. Each test breaks one thing.
 struct World {
   model::Cluster cluster;
   model::Expectation expectation;

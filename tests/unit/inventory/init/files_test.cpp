@@ -1,12 +1,12 @@
-#include "inventory/init/files.hpp"
+#include "controller/inventory/init/files.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <sstream>
 
-#include "inventory/init/secrets.hpp"
-#include "inventory/load.hpp"
+#include "controller/inventory/init/secrets.hpp"
+#include "controller/inventory/load.hpp"
 #include "temporary_directory.hpp"
 #include "text.hpp"
 
@@ -79,7 +79,7 @@ TEST_CASE("IPv6 addresses that YAML could take for something else are read as th
   asked.vip = "10:20:30:40::180";
   asked.network = "10:20:30:40::/64";
   const auto read = loaded(asked);
-  // The second is the network's own address, which only a rule finds out, after reading it well.
+  // The second is the network's own address. It parses, and only a rule rejects it.
   REQUIRE_FALSE(read);
   REQUIRE(read.error().size() == 1);
   CHECK(contains(read.error()[0].what, "10:20:30:40:: is the network's own"));

@@ -9,7 +9,7 @@ namespace pgmahout::agent {
 
 namespace {
 
-// What the agent's lines have said so far.
+// Parses the agent's output line by line.
 class Conversation {
  public:
   Conversation(const std::string& node, const OnProgress& on_progress)
@@ -29,11 +29,11 @@ class Conversation {
   }
 
  private:
-  // Every operation answers an object, and whoever asked looks for its fields.
+  // Every operation returns an object, and callers rely on that.
   [[nodiscard]] model::Result<nlohmann::json> result(const nlohmann::json& found) const {
     if (found.is_object()) return model::Result<nlohmann::json>(std::in_place, found);
     return std::unexpected(
-        model::Error{.what = "the agent's answer is not understood: it is no object",
+        model::Error{.what = "the agent's answer is invalid: it is not a JSON object",
                      .node = node_,
                      .hint = "is the same version of pgmahout installed on every node?"});
   }
@@ -47,7 +47,7 @@ model::Error no_agent(const ports::ShellResult& result, const ports::Target& tar
                       const ports::Command& command) {
   auto failed = ports::expect_success(result, target, command);
   model::Error error = failed ? model::Error{.kind = model::ErrorKind::no_answer,
-                                             .what = "the agent ended without an answer",
+                                             .what = "the agent exited without an answer",
                                              .node = target.node}
                               : failed.error();
   error.hint = "is pgmahout installed there, and may this user run it as postgres?";
@@ -70,6 +70,20 @@ model::Result<nlohmann::json> Client::call(const ports::Target& target, nlohmann
   if (const auto& answer = conversation.answer()) return *answer;
   if (!result) return std::unexpected(result.error());
   return std::unexpected(no_agent(*result, target, command));
+}
+
+bool is_unknown_operation(const model::Error& error) {
+  return error.kind == model::ErrorKind::invalid && error.what.contains("knows no operation");
+}
+
+ports::Target peer_target(const model::Layout& layout, const model::Node& node) {
+  const std::string ssh = layout.postgres_home + "/.ssh";
+  return {.node = node.name,
+          .ssh = ports::SshEndpoint{.host = node.address,
+                                    .port = node.ssh_port,
+                                    .user = "postgres",
+                                    .private_key_file = ssh + "/id_ed25519_pgmahout",
+                                    .known_hosts_file = ssh + "/known_hosts"}};
 }
 
 }  // namespace pgmahout::agent

@@ -3,15 +3,15 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
+#include "model/layout.hpp"
 #include "ports/shell.hpp"
 
 namespace pgmahout::agent {
 
 using OnProgress = std::function<void(const nlohmann::json&)>;
 
-/// Asks the agent of a machine: sends one request over the command line that runs the agent there,
-/// hands out its progress, and returns its result or its error. Version and deadline (what is left
-/// of ours, in whole seconds) are filled into the request.
+/// Runs a host's agent for one request, passes on its progress, and returns its result or error. It
+/// adds the protocol version and the remaining time, in whole seconds, to the request.
 class Client {
  public:
   Client(ports::Shell& shell, std::vector<std::string> agent_argv)
@@ -26,5 +26,11 @@ class Client {
   ports::Shell& shell_;
   std::vector<std::string> argv_;
 };
+
+/// Whether the agent answered that it does not know the operation, because its version is older.
+[[nodiscard]] bool is_unknown_operation(const model::Error& error);
+
+/// A node as the other nodes reach it: with the key of the OS user postgres.
+[[nodiscard]] ports::Target peer_target(const model::Layout& layout, const model::Node& node);
 
 }  // namespace pgmahout::agent

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
+#include <string>
 #include <string_view>
 
 #include "model/error.hpp"
@@ -13,10 +14,17 @@ inline constexpr int kProtocolVersion = 1;
 /// The name of a kind of error on the wire, e.g. "no_answer".
 [[nodiscard]] std::string_view kind_name(model::ErrorKind kind);
 
-/// {"kind","what","node","command","hint"}: what an agent answers when it could not.
+/// {"kind","what","node","command","hint"}: the agent's answer to a failed request.
 [[nodiscard]] nlohmann::json to_json(const model::Error& error);
 
-/// The error again, on the side that asked; `node` fills in a node that the answer leaves out.
+/// The inverse of to_json(). `node` is used if the answer names no node.
 [[nodiscard]] model::Error error_from_json(const nlohmann::json& json, const std::string& node);
+
+/// Encodes bytes as text for JSON. Each byte becomes the code point of its value, so ASCII is
+/// unchanged.
+[[nodiscard]] std::string bytes_to_text(std::string_view bytes);
+
+/// The inverse of bytes_to_text(). Code points above 255 are dropped.
+[[nodiscard]] std::string text_to_bytes(std::string_view text);
 
 }  // namespace pgmahout::agent

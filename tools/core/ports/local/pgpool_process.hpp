@@ -7,14 +7,13 @@
 
 namespace pgmahout::ports::local {
 
-/// Pgpool-II by the file that its process id stands in. It refers to the layout, which must outlive
-/// it.
+/// Finds Pgpool-II by its pid file. The layout must outlive this object.
 class PgpoolProcess : public LocalPgpool {
  public:
   explicit PgpoolProcess(const model::Layout& layout) : layout_(layout) {}
 
   [[nodiscard]] bool runs() override;
-  [[nodiscard]] std::optional<NotedNodes> noted_nodes() override;
+  [[nodiscard]] std::optional<PgpoolStatusFile> noted_nodes() override;
   [[nodiscard]] model::Result<void> end() override;
   int end_conversations() override;
   int wake_idle_half() override;

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <filesystem>
+#include <vector>
+
+#include "model/bootstrap.hpp"
+#include "ports/host_probe.hpp"
+#include "ports/task_runner.hpp"
+
+namespace pgmahout::act {
+
+/// Fetches the host key of every machine, in parallel.
+[[nodiscard]] std::vector<model::Result<model::HostKey>> look_at_host_keys(
+    ports::HostProbe& door, ports::TaskRunner& runner, const std::vector<ports::Target>& targets,
+    const ports::Deadline& deadline);
+
+/// Atomically appends the keys to the file, creating it if needed. Existing lines are kept. A
+/// symbolic link is followed, not replaced.
+[[nodiscard]] model::Result<void> pin_host_keys(const std::filesystem::path& file,
+                                                const std::vector<model::HostKey>& keys);
+
+}  // namespace pgmahout::act

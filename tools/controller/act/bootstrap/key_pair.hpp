@@ -1,0 +1,17 @@
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include "ports/shell.hpp"
+
+namespace pgmahout::act {
+
+/// Returns the public key ("ssh-ed25519 AAAA... comment", no newline) of the private key in that
+/// file. A missing key is created atomically (ed25519, no passphrase, mode 0600), with its
+/// directory. Errors: the key needs a passphrase, or ssh-keygen is not installed.
+[[nodiscard]] model::Result<std::string> ensure_key_pair(ports::Shell& shell,
+                                                         const std::filesystem::path& file,
+                                                         const ports::Deadline& deadline);
+
+}  // namespace pgmahout::act

@@ -1,0 +1,37 @@
+#pragma once
+
+#include <functional>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "model/cluster.hpp"
+#include "model/error.hpp"
+#include "ports/agent/client.hpp"
+#include "ports/shell.hpp"
+
+namespace pgmahout::agent {
+
+/// How a command reaches the nodes' agents: from the controller with Ansible's connection
+/// variables, or from a node with the key of the OS user postgres.
+struct Reach {
+  ports::Shell& shell;
+  std::function<ports::Target(const model::Node&)> target_of;
+  std::vector<std::string> argv;  ///< the command line that runs the agent there
+};
+
+/// The route from the controller.
+[[nodiscard]] Reach from_controller(ports::Shell& shell, const model::Cluster& cluster);
+
+/// The same route with a connect timeout of one second, so that an unreachable host does not delay
+/// a query of all nodes. A host in the cluster's own network that takes longer counts as
+/// unreachable.
+[[nodiscard]] Reach impatient(const Reach& reach);
+
+/// Asks the agent of one node.
+[[nodiscard]] model::Result<nlohmann::json> call(const Reach& reach, const model::Node& node,
+                                                 const nlohmann::json& request,
+                                                 const ports::Deadline& deadline,
+                                                 const OnProgress& on_progress = {});
+
+}  // namespace pgmahout::agent

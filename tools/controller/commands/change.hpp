@@ -1,0 +1,59 @@
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <functional>
+#include <stop_token>
+#include <string>
+
+#include "access.hpp"
+#include "model/change.hpp"
+#include "model/exit_code.hpp"
+
+namespace pgmahout::cli {
+
+/// Options common to all commands that change a cluster.
+struct ChangeOptions {
+  AccessOptions access;
+  bool dry_run = false;
+  bool yes = false;
+  bool json = false;
+};
+
+/// Adds these options to a command.
+void add_change_options(CLI::App& command, ChangeOptions& options);
+
+/// A change as a command defines it: the proposal, the confirmation question and the action.
+struct Change {
+  model::Proposal proposal;
+  std::string question;
+  std::function<model::Result<model::ChangeResult>()> make;
+  std::stop_token stop;  ///< cancels the wait for the user's answer
+  std::string word;      ///< the user must type this to confirm; empty: y or yes
+};
+
+/// Shows the proposal and refuses if a precondition fails. Otherwise asks for confirmation, makes
+/// the change and reports the result. --yes skips the question; with neither --yes nor a terminal
+/// it is a usage error. --dry-run only shows the proposal.
+[[nodiscard]] model::ExitCode confirm_and_apply(const ChangeOptions& options, const Change& change);
+
+/// Tests whether `node` can send commands to all other nodes now, and adds the result as a
+/// precondition. Skipped if the proposal is already refused or has nothing to do.
+void rehearse_from(Access& access, const model::Node& node, const std::stop_token& stop,
+                   model::Proposal& proposal);
+
+/// The same for whether PostgreSQL on `node` can be stopped and started now.
+void rehearse_at(Access& access, const model::Node& node, const std::stop_token& stop,
+                 model::Proposal& proposal);
+
+/// Prints the proposal, except with --json. Errors: refused, if a precondition fails.
+[[nodiscard]] model::Result<void> show_proposal(const ChangeOptions& options,
+                                                const model::Proposal& proposal);
+
+/// Asks the user on the terminal. Returns an error unless the answer is yes, or `word` if given.
+[[nodiscard]] model::Result<void> ask(const std::string& question, const std::stop_token& stop,
+                                      const std::string& word = "");
+
+/// Prints a progress message, except with --json.
+void print_step(const ChangeOptions& options, const std::string& step);
+
+}  // namespace pgmahout::cli

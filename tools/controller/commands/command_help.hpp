@@ -1,0 +1,12 @@
+#pragma once
+
+#include <CLI/CLI.hpp>
+
+#include "model/command_line.hpp"
+
+namespace pgmahout::cli {
+
+/// The names, options and help texts of all commands that are not hidden.
+[[nodiscard]] model::CommandLine command_line(const CLI::App& app);
+
+}  // namespace pgmahout::cli

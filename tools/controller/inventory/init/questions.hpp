@@ -1,0 +1,54 @@
+#pragma once
+
+#include <expected>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/error.hpp"
+#include "model/new_inventory.hpp"
+
+namespace pgmahout::inventory {
+
+/// The user's input for a new inventory, from options or prompts; empty: not given.
+struct InitInput {
+  std::string cluster_name;
+  std::string nodes;  ///< NAME=ADDRESS,...
+  std::string vip;
+  std::string network;
+  std::string postgresql_version;
+  std::string profile;
+  std::string synchronous;
+  std::string stack;
+  std::string ssh_user;
+};
+
+/// One value that a new inventory needs.
+struct Question {
+  std::string_view option;   ///< of the command line
+  std::string_view key;      ///< the setting that it becomes
+  std::string_view text;     ///< the prompt; empty: not asked, the suggestion is used
+  std::string_view example;  ///< of an answer
+  std::string InitInput::*answer;
+  /// The default answer; null: there is none and the user must answer.
+  std::string (*suggestion)(const InitInput& said);
+  /// Why the answer is invalid, in one line; empty: it is valid. Uses no later answers.
+  std::string (*objection)(const InitInput& said);
+};
+
+/// Every question, in the order in which they are asked.
+[[nodiscard]] std::span<const Question> questions();
+
+/// Parses "NAME=ADDRESS,NAME=ADDRESS". The error is a message for the user.
+[[nodiscard]] std::expected<std::vector<model::NewNode>, std::string> parse_nodes(
+    const std::string& text);
+
+/// Converts the answers. Every question must have a valid answer.
+[[nodiscard]] model::NewInventory new_inventory(const InitInput& said);
+
+/// The error with setting names replaced by option names. The position is dropped, because the file
+/// has been removed.
+[[nodiscard]] model::Error with_option_names(model::Error error);
+
+}  // namespace pgmahout::inventory

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "model/bootstrap.hpp"
+#include "model/cluster.hpp"
+
+namespace pgmahout::report {
+
+/// Connection strings through the virtual IP, for the inventory's first user and database, or else
+/// the superuser and the database postgres. Passwords are masked or omitted. The timers let clients
+/// notice that the host with the virtual IP has lost power; JDBC supports only the connect timeout
+/// and turning on TCP keepalive.
+[[nodiscard]] model::ConnectionText connection_text(const model::Cluster& cluster,
+                                                    const model::ClientTimers& timers);
+
+}  // namespace pgmahout::report

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+
+#include "model/verification.hpp"
+#include "report/text_style.hpp"
+
+namespace pgmahout::report {
+
+/// The checks that are not ok, each with its evidence and remedy, then a line of counts. `verbose`
+/// lists the ok checks too.
+[[nodiscard]] std::string verification_text(const model::Verification& verification,
+                                            const TextStyle& style, bool verbose = false);
+
+/// The same as a JSON value, for use inside another document.
+[[nodiscard]] nlohmann::ordered_json verification_document(const model::Verification& verification);
+
+/// The same as JSON text, which ends with a newline.
+[[nodiscard]] std::string verification_json(const model::Verification& verification);
+
+}  // namespace pgmahout::report

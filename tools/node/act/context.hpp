@@ -1,0 +1,68 @@
+#pragma once
+
+#include <spdlog/logger.h>
+
+#include <functional>
+#include <vector>
+
+#include "model/cluster.hpp"
+#include "model/layout.hpp"
+#include "ports/addresses.hpp"
+#include "ports/http.hpp"
+#include "ports/local_pgpool.hpp"
+#include "ports/local_server.hpp"
+#include "ports/shell.hpp"
+#include "ports/sql.hpp"
+#include "ports/store.hpp"
+#include "ports/task_runner.hpp"
+#include "ports/watchdog.hpp"
+
+namespace pgmahout::act {
+
+/// Everything an operation on a node needs: the cluster, the local node, the ports for I/O, and the
+/// deadline. The referenced objects must outlive it.
+struct Context {
+  const model::Cluster& cluster;
+  const model::Node& self;
+  const model::Layout& layout;  ///< of self
+  ports::Shell& shell;
+  ports::Sql& sql;
+  ports::LocalServer& server;
+  ports::LocalPgpool& pgpool;
+  ports::Watchdog& watchdog;
+  ports::Addresses& addresses;
+  ports::Store& store;
+  ports::TaskRunner& runner;
+  ports::Deadline deadline;
+  spdlog::logger& log;
+  /// Called as soon as the cluster has a primary again. The process waiting for this tool may then
+  /// continue while the remaining work is finished.
+  std::function<void()> on_primary = [] {};
+  ports::Http* http = nullptr;  ///< may be null where the stack is not Patroni
+};
+
+/// A copy of the context whose deadline is at most `cap` from now.
+[[nodiscard]] Context within(const Context& context, ports::Duration cap);
+
+/// A copy of the context that uses another SQL port. `sql` must outlive it.
+[[nodiscard]] Context with_sql_port(const Context& context, ports::Sql& sql);
+
+/// The node's PostgreSQL over the network, as the superuser, with the password from ~/.pgpass.
+[[nodiscard]] ports::SqlTarget superuser_at(const Context& context, const model::Node& node);
+
+/// This node's PostgreSQL over its Unix-domain socket, as the superuser.
+[[nodiscard]] ports::SqlTarget local_superuser(const Context& context);
+
+/// The node's agent, over SSH with the key that is restricted to it.
+[[nodiscard]] ports::Target agent_of(const Context& context, const model::Node& node);
+
+/// Every node but this one.
+[[nodiscard]] std::vector<const model::Node*> peers(const Context& context);
+
+/// The passfile of the OS user postgres.
+[[nodiscard]] std::string passfile(const Context& context);
+
+/// The CA file for verifying the other nodes' servers; empty: servers are not verified.
+[[nodiscard]] std::string authorities_file(const Context& context);
+
+}  // namespace pgmahout::act

@@ -1,0 +1,30 @@
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string>
+
+#include "model/loss.hpp"
+#include "model/wal_position.hpp"
+#include "ports/clock.hpp"
+
+namespace pgmahout::act {
+
+/// The journal's record of a finished failover.
+struct Certificate {
+  std::string from;
+  std::string to;
+  std::string why;  ///< why the old primary was replaced
+  model::LossVerdict verdict;
+  std::optional<model::TimelineHistory> way;  ///< of the new primary, if it answered
+  std::optional<ports::TimePoint> heard;      ///< when a standby heard the old primary last
+  ports::TimePoint began;
+  ports::TimePoint ended;
+};
+
+/// The journal entry, without unknown fields. "gap_ms" runs from the last message of the old
+/// primary to the end of the failover. An idle primary sends only every few seconds, so this is an
+/// upper bound.
+[[nodiscard]] nlohmann::json to_json(const Certificate& certificate);
+
+}  // namespace pgmahout::act

@@ -1,0 +1,39 @@
+#pragma once
+
+#include <cstdint>
+#include <mutex>
+
+#include "ports/clock.hpp"
+
+namespace pgmahout::act {
+
+/// The guard's latest observation of the running local server.
+struct Look {
+  int postmaster = 0;  ///< process id; the observation is void after a restart
+  bool is_primary = false;
+  int standbys_heard = 0;    ///< standbys that replied just now
+  bool is_accepted = false;  ///< as primary: by a failover, or by standbys that confirm its commits
+  std::int64_t behind = 0;   ///< as standby: bytes of WAL received and not yet replayed
+  std::int64_t without_primary_ms = 0;  ///< as standby: time since the primary's last message
+  ports::TimePoint when;
+};
+
+/// Shares that observation with the thread that sees the server exit. Clients are waiting then, and
+/// each query would cost a process.
+class LastObservation {
+ public:
+  void set(const Look& look) {
+    const std::lock_guard lock(mutex_);
+    look_ = look;
+  }
+  [[nodiscard]] Look get() const {
+    const std::lock_guard lock(mutex_);
+    return look_;
+  }
+
+ private:
+  mutable std::mutex mutex_;
+  Look look_;
+};
+
+}  // namespace pgmahout::act

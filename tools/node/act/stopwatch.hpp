@@ -1,0 +1,25 @@
+#pragma once
+
+#include <optional>
+
+#include "ports/clock.hpp"
+
+namespace pgmahout::act {
+
+/// Measures how long a condition has held without interruption.
+class Stopwatch {
+ public:
+  /// Call at every poll. Returns how long the condition has held; zero if it does not hold.
+  ports::Duration look(bool is_so, ports::TimePoint now) {
+    if (!is_so) since_.reset();
+    if (is_so && !since_) since_ = now;
+    return since_ ? std::chrono::duration_cast<ports::Duration>(now - *since_)
+                  : ports::Duration::zero();
+  }
+  void restart() { since_.reset(); }
+
+ private:
+  std::optional<ports::TimePoint> since_;
+};
+
+}  // namespace pgmahout::act

@@ -1,0 +1,58 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "model/replication.hpp"
+
+namespace pgmahout::decide {
+
+/// A primary's contact with the rest of the cluster, as its guard sees it.
+struct Contact {
+  bool quorum = false;     ///< the watchdog of this node sees a quorum
+  int standbys_heard = 0;  ///< standbys that replied to their WAL sender just now
+  int other_nodes = 0;     ///< nodes of the cluster besides this one
+};
+
+/// Whether the other nodes may promote a standby behind this primary's back. If this side has no
+/// quorum, theirs may have one. With k standbys here they have at most N - k, and their proof needs
+/// N - k + W > N, so k < W. Without required durability one standby is enough for them.
+[[nodiscard]] bool may_be_replaced(const Contact& contact, const model::Replication& replication);
+
+/// Whether enough standbys reply to make the question to the watchdog unnecessary.
+[[nodiscard]] bool standbys_suffice(const Contact& contact, const model::Replication& replication);
+
+/// A running server, as its guard sees it.
+struct VitalSigns {
+  std::int64_t silent_ms = 0;    ///< since it answered last; 0: it answers
+  std::int64_t isolated_ms = 0;  ///< for how long it has been replaceable; 0: it is not
+  bool was_primary = false;      ///< when it answered last
+  bool found = true;             ///< a standby has connected since the start, or none is needed
+};
+
+/// How long the guard waits before it acts.
+struct Patience {
+  std::int64_t silence_ms = 0;      ///< for a server that takes connections and does not answer
+  std::int64_t isolation_ms = 0;    ///< for a primary that may be replaced
+  std::int64_t to_be_found_ms = 0;  ///< the same, before any standby has connected
+};
+
+enum class VitalAction : std::uint8_t {
+  nothing,
+  end,    ///< stop it at once; it then counts as crashed
+  fence,  ///< stop it at once, and keep it down until the primary is known
+};
+
+struct VitalDecision {
+  VitalAction action = VitalAction::nothing;
+  std::string reason;
+
+  bool operator==(const VitalDecision&) const = default;
+};
+
+/// Whether the guard must stop a running primary. A standby that hangs does no harm. A synchronous
+/// primary gets more time until its first standby connects: it acknowledges nothing before that,
+/// and after a power cut it would otherwise stop itself again and again.
+[[nodiscard]] VitalDecision decide_vital(const VitalSigns& signs, const Patience& patience);
+
+}  // namespace pgmahout::decide

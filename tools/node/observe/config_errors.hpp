@@ -1,0 +1,29 @@
+#pragma once
+
+namespace pgmahout::observe {
+
+/// Lists the errors in the configuration files that a reload would hit, one row "FILE:LINE:
+/// PARAMETER: WHAT" each. Parameters that need a restart are left out: before a reload,
+/// pg_file_settings reports "setting could not be applied" for their valid values too
+/// (ProcessConfigFile in guc-file.l).
+inline constexpr const char* kErrorsBeforeReload = R"(
+  SELECT coalesce(f.sourcefile, '') || ':' || coalesce(f.sourceline, 0) || ': ' ||
+         coalesce(f.name || ': ', '') || f.error
+    FROM pg_file_settings f LEFT JOIN pg_settings s ON s.name = f.name
+   WHERE f.error IS NOT NULL AND s.context IS DISTINCT FROM 'postmaster'
+  UNION ALL
+  SELECT 'pg_hba.conf:' || line_number || ': ' || error
+    FROM pg_hba_file_rules WHERE error IS NOT NULL)";
+
+/// The same after a reload. pg_settings.pending_restart then marks the valid values that wait for a
+/// restart, so only those are left out.
+inline constexpr const char* kConfigErrors = R"(
+  SELECT coalesce(f.sourcefile, '') || ':' || coalesce(f.sourceline, 0) || ': ' ||
+         coalesce(f.name || ': ', '') || f.error
+    FROM pg_file_settings f LEFT JOIN pg_settings s ON s.name = f.name
+   WHERE f.error IS NOT NULL AND NOT coalesce(s.context = 'postmaster' AND s.pending_restart, false)
+  UNION ALL
+  SELECT 'pg_hba.conf:' || line_number || ': ' || error
+    FROM pg_hba_file_rules WHERE error IS NOT NULL)";
+
+}  // namespace pgmahout::observe
