@@ -36,7 +36,8 @@ def writes_rules(udp_ports: list[int]) -> Row:
     return Row("firewall/nftables", "+", {
         "firewall_network": "10.0.0.0/24", "firewall_tcp_ports": [5432], "firewall_udp_ports": udp_ports,
         "firewall_nftables_conf": "{{ here }}/nftables.conf", "__firewall_nftables_file": "{{ here }}/rules/ours.nft"},
-        programs={"systemctl": SYSTEMCTL, "nft": 'exec unshare --net /usr/sbin/nft "$@"',
+        # The stage gives every file the two first lines of a shell script.
+        programs={"systemctl": SYSTEMCTL, "nft": 'tail -n +3 "$3" | unshare --net /usr/sbin/nft -c -f -',
                   "nftables.conf": "table inet filter { chain input { type filter hook input priority 0; }; }"},
         hosts=("p1",), done="reload nftables.service")
 

@@ -85,7 +85,7 @@ def judges(work_mem: str, wanted: str, known: str = "") -> Row:
 
 JUDGED = (
     judges("4MB", "+"),
-    judges("wrong", 'every node keeps the one that it has: invalid value for parameter "work_mem": "wrong". Set'),
+    judges("wrong", 'every node keeps the one that it has: invalid value for parameter "work_mem": "wrong". Correct'),
     # PostgreSQL has judged the file of a node before.
     judges("wrong", "+", known=hashlib.sha1(b"work_mem = wrong\n").hexdigest()),
 )
