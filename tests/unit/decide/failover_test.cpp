@@ -153,6 +153,12 @@ TEST_CASE("Pgpool-II reports all nodes down, or an unknown node") {
             .action == FailoverAction::nothing);
 }
 
+TEST_CASE("a clone copies from a primary that was left behind only if it is named") {
+  const model::Observation seen{{primary(0), standby(1, 200, history(2, {{1, 100}}))}};
+  CHECK_FALSE(decide::sole_primary(seen, {}, "").has_value());
+  CHECK(decide::sole_primary(seen, {}, "n0").value() == "n0");
+}
+
 TEST_CASE("a clone copies from the only writer") {
   CHECK(*decide::sole_primary({{primary(0), standby(1, 1)}}, {}, "") == "n0");
   CHECK(*decide::sole_primary({{primary(0), {.name = "bare", .id = 1}}}, {}, "") == "n0");

@@ -116,9 +116,9 @@ model::Result<std::string> sole_primary(const model::Observation& observation,
         "no node is primary" + (silent.empty() ? "" : "; these did not answer: " + silent),
         "start the primary, or bring the silent nodes back");
   const auto& name = writers.front();
-  if (present_primary(observation, replication) == nullptr)
+  if (wanted.empty() && present_primary(observation, replication) == nullptr)
     return refuse(name + " accepts writes, but other nodes have WAL that it lacks",
-                  "it is not the rightful primary; see pgmahout diagnose --all");
+                  "see pgmahout diagnose --all; to copy from it all the same: --from " + name);
   if (!wanted.empty() && name != wanted)
     return refuse(wanted + " is not the primary: " + name + " is",
                   "leave --from out, or name " + name);

@@ -53,8 +53,8 @@ namespace pgmahout::decide {
                                                       const model::Replication& replication,
                                                       int lost_id = -1);
 
-/// The node to copy data from: the rightful primary, if it is the only writer. A silent node may be
-/// a writer too, so it causes a refusal unless `wanted` names the primary.
+/// The node to copy data from: the only writer. Unless `wanted` names it, it must also be the
+/// rightful primary, and no node may be silent.
 [[nodiscard]] model::Result<std::string> sole_primary(const model::Observation& observation,
                                                       const model::Replication& replication,
                                                       const std::string& wanted);

@@ -15,7 +15,7 @@
 
 namespace pgmahout::act {
 
-/// One run of a failover. run.cpp has its sequence, steps.cpp the steps of its plans.
+/// One run of a failover: its sequence, and the steps of its plans.
 class FailoverRun {
  public:
   FailoverRun(const Context& context, const decide::PgpoolCall& call,
