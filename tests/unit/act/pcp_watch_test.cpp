@@ -1,4 +1,4 @@
-// What the guard does when Pgpool-II stops answering PCP.
+// The guard's repair of a Pgpool-II that stops answering PCP.
 #include <doctest/doctest.h>
 #include <sys/wait.h>
 #include <unistd.h>

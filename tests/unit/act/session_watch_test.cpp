@@ -1,4 +1,4 @@
-// What the guard does when Pgpool-II terminates every session.
+// The guard's repair of a Pgpool-II that terminates every session.
 #include "node/act/pgpool/session_watch.hpp"
 
 #include <doctest/doctest.h>

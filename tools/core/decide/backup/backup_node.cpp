@@ -10,7 +10,7 @@ model::Result<BackupPair> choose_for_backup(const model::Observation& seen,
                                             const model::Replication& replication) {
   const auto primary = std::ranges::find_if(
       seen.nodes, [](const model::NodeState& node) { return node.accepts_writes(); });
-  // Naming the primary makes live_primary() accept it while another node is silent, so that backups
+  // Naming the primary makes sole_primary() accept it while another node is silent, so that backups
   // continue.
   const auto agreed =
       sole_primary(seen, replication, primary == seen.nodes.end() ? "" : primary->name);
