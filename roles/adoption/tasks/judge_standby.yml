@@ -15,11 +15,11 @@
         recovery_min_apply_delay, or use another host for the cluster.
     - holds: "{{ not __adoption_answer.synchronous }}"
       otherwise: >-
-        Commits on {{ adoption_host }} would wait while its standby restarts and gets the node's name. Empty
-        synchronous_standby_names there and reload; the cluster sets its own.
+        Commits on {{ adoption_host }} would wait while its standby restarts with the node's name as application_name.
+        Clear synchronous_standby_names on the primary and reload; the cluster sets its own value.
     - holds: "{{ __adoption_answer.can_be_copied }}"
       otherwise: >-
-        Before its standby is taken over {{ adoption_host }} needs {{ adoption_address }} in listen_addresses, and for
-        each node two max_wal_senders and one of max_replication_slots.
+        Before its standby can be adopted, {{ adoption_host }} needs {{ adoption_address }} in listen_addresses,
+        max_wal_senders of at least two per node, and max_replication_slots of at least one per node.
   loop_control:
     label: "{{ inventory_hostname }}"

@@ -16,10 +16,11 @@
     fail_msg: >-
       The server on {{ adoption_host }} was not touched. {% if __adoption_lacking | length > 0 -%}
       {{ inventory_hostname }} lacks {{ __adoption_lacking | join(', ') }}, which {{ adoption_host }} loads. Add its
-      package (there: dpkg -S) to pgmahout_packages, or copy the file; then run again.{% else -%}
-      {{ adoption_host }} sorts text by {{ __adoption_there[0] }} and {{ inventory_hostname }} by
-      {{ __adoption_here[0] }}, so after a failover indexes would miss rows. Install the same release of the system
-      here.{% endif %}
+      package to pgmahout_packages (dpkg -S on the adopted server names it), or copy the file; then run
+      again.{% else -%}
+      {{ adoption_host }} sorts text with {{ __adoption_there[0] }} and {{ inventory_hostname }} with
+      {{ __adoption_here[0] }}, so after a failover indexes would miss rows. Install the same operating system
+      release on both hosts.{% endif %}
     quiet: true
   vars:
     __adoption_here: "{{ __adoption_machine.stdout_lines }}"

@@ -19,7 +19,7 @@
 - name: Stop because the restart was not confirmed
   ansible.builtin.fail:
     msg: >-
-      No client of PostgreSQL on {{ adoption_host }} has been disturbed, and {{ 'its copies follow it' if not
+      No client of PostgreSQL on {{ adoption_host }} has been disturbed, and {{ 'its standbys follow it' if not
       adoption_restarts_first | default(false) else 'nothing is copied yet' }}. One restart remains, which ends its
       sessions and takes some seconds.{{ __adoption_forgotten }}{{ __adoption_of_standbys }} When that is acceptable,
       run again with -e pgmahout_adopt_restart=true.

@@ -66,8 +66,8 @@ __adoption_way_to_primary:
     | replace("'", "''") }}'
     primary_slot_name = '{{ __adoption_slot }}'
 __adoption_of_standbys: >-
-  {{ '' if adoption_standbys | length == 0 else ' Before it the standby on ' ~ adoption_standbys | join(', ')
-  ~ ' restarts, with the same parameters and access rules instead of its own.' }}
+  {{ '' if adoption_standbys | length == 0 else ' The standby on ' ~ adoption_standbys | join(', ')
+  ~ ' restarts first; the parameters and access rules of the cluster replace its own.' }}
 __adoption_roles:
   - {database: all, name: "{{ __adoption_superuser }}"}
   - {database: all, name: "{{ adoption_cluster.pgpool.user }}"}
@@ -87,8 +87,8 @@ __adoption_lost: >-
   {{ __adoption_answer.set | difference(hostvars[adoption_host].adoption_parameters | default([])) | reject('match',
   '^(primary_|recovery_|archive_cleanup|synchronous_standby|config_file|promote_trigger)') | list }}
 __adoption_forgotten: >-
-  {{ '' if __adoption_lost | length == 0 else ' It loses ' ~ __adoption_lost | join(', ')
-  ~ ', set there and not in pgmahout_postgresql_settings.' }}
+  {{ '' if __adoption_lost | length == 0 else ' The restart resets ' ~ __adoption_lost | join(', ')
+  ~ ' (set on the server, but missing from pgmahout_postgresql_settings).' }}
 __adoption_files: "{{ adoption_manifest | selectattr('stage', 'equalto', 'postgresql') | list }}"
 __adoption_kept: "/var/backups/pgmahout/{{ adoption_layout.postgresql_conf | dirname | basename }}-{{
   adoption_layout.postgresql_conf | basename }}"

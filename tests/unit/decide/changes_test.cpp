@@ -78,7 +78,7 @@ TEST_CASE("the standby that a switchover promotes by default") {
 TEST_CASE("no standby is named, and none can be promoted") {
   Reported told;
   for (const int id : {1, 2}) told.forget(id);
-  CHECK(is_missing(switchover_of(told), "can take its place"));
+  CHECK(is_missing(switchover_of(told), "a standby can be promoted"));
 }
 
 TEST_CASE("a node is away: neither command sends to the other") {
@@ -139,8 +139,8 @@ TEST_CASE("only the confirmed switchover is made") {
   CHECK(missing(again({}, "n0", "n1")).empty());
   CHECK(again({}, "n0", "n2").to == "n2");
   CHECK(again({}, "n0", "n2").allowed());
-  CHECK(is_missing(again({}, "n2", "n1"), "n1 takes the place of n2, as was agreed to"));
-  CHECK(is_missing(again({}, "n1", "n0"), "as was agreed to"));
+  CHECK(is_missing(again({}, "n2", "n1"), "n1 replaces n2 as primary, as confirmed earlier"));
+  CHECK(is_missing(again({}, "n1", "n0"), "as confirmed earlier"));
   CHECK(again({}, "n1", "n0").nothing_to_do.empty());
 }
 
@@ -158,10 +158,11 @@ TEST_CASE("the node that steps down must still be primary, with no failover in p
                     &model::ServerState::frozen}) {
     auto busy = seen;
     (*busy.nodes[2].server).*part = true;
-    CHECK(why_not("n0", busy) == "a failover is at work: n2 is part of it");
+    CHECK(why_not("n0", busy) == "a failover is in progress: n2 is involved");
   }
   seen.nodes[0] = silent(0);
-  CHECK(why_not("n0", seen) == "n0 is not primary any more, and nobody is at this moment");
+  CHECK(why_not("n0", seen) ==
+        "n0 is not primary any more, and the cluster has no primary right now");
 }
 
 TEST_CASE("a failover by hand when the primary is gone") {

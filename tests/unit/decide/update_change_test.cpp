@@ -80,7 +80,7 @@ TEST_CASE("the standbys are updated first, then the primary switches over") {
   CHECK(std::ranges::all_of(proposal.update->nodes, &model::NodeUpdate::postgresql));
   CHECK(std::ranges::none_of(proposal.update->nodes, &model::NodeUpdate::pgpool));
   REQUIRE(proposal.steps.size() == 4);
-  CHECK(proposal.steps[2].starts_with("make n1 primary in the place of n0"));
+  CHECK(proposal.steps[2].starts_with("make n1 primary instead of n0"));
 }
 
 TEST_CASE("only what was started from a package restarts for it") {
@@ -90,7 +90,7 @@ TEST_CASE("only what was started from a package restarts for it") {
   CHECK(proposal.allowed());
   CHECK(proposal.update->gives_place.empty());
   CHECK(std::ranges::none_of(proposal.update->nodes, &model::NodeUpdate::postgresql));
-  CHECK(proposal.steps.back().starts_with("restart Pgpool-II, one after the other"));
+  CHECK(proposal.steps.back().starts_with("restart Pgpool-II one node at a time"));
 
   sources = Sources();
   sources.own.sha256 = "another build";
@@ -175,10 +175,10 @@ TEST_CASE("an update is refused before anything is touched") {
         }).contains("Pgpool-II stays at 4.3: n0: it would become 4.7.2-1"));
   CHECK(refused([](Sources& s) { s.at("n1").manager = "dnf"; }).contains("n1: it has dnf"));
   CHECK(refused([](Sources& s) { s.at("n1").is_root = false; }).contains("become root"));
-  CHECK(refused([](Sources& s) { s.at("n1").whole = false; }).contains("broke off"));
+  CHECK(refused([](Sources& s) { s.at("n1").whole = false; }).contains("report is incomplete"));
   CHECK(refused([](Sources& s) {
           s.at("n1").installed["pgmahout-node"] = "0.10.0-1";
-        }).contains("n1: it has 0.10.0-1, here is 0.1.0-2"));
+        }).contains("n1: it has 0.10.0-1, this machine has 0.1.0-2"));
   CHECK(refused([](Sources& s) {
           s.looks.at("n1") = std::unexpected(model::Error{.what = "no route"});
         }).contains("n1: no route"));

@@ -36,23 +36,25 @@ std::string joined(const std::vector<std::string>& words) {
 // Why the server could not be inspected.
 Error nothing_known(const FoundServer& found, const std::string& node) {
   if (!found.sudo_error.empty())
-    return cannot("the login to " + node +
-                      " may not become root, who alone sees everything: " + found.sudo_error,
-                  "name one who may with --ssh-user, or let this one use sudo without a password");
+    return cannot(
+        "the SSH user on " + node +
+            " cannot become root, which is needed to inspect the server: " + found.sudo_error,
+        "name another user with --ssh-user, or give this user passwordless sudo");
   if (!found.error.empty())
     return cannot("PostgreSQL " + found.instance.title() + " on " + node +
-                      " did not tell how it is set up: " + found.error,
-                  "the OS user postgres has to be let in as superuser by its pg_hba.conf: local "
-                  "all postgres peer");
+                      " did not report its configuration: " + found.error,
+                  "its pg_hba.conf must let the OS user postgres connect as superuser: local all "
+                  "postgres peer");
   std::vector<std::string> running;
   for (const auto& instance : found.instances)
     if (instance.state.starts_with("online")) running.push_back(instance.title());
   if (running.empty())
-    return cannot("no PostgreSQL of the packages of Debian or Ubuntu runs on " + node,
-                  "start it; one in a container, or installed otherwise, has to be copied to such "
-                  "a server first");
-  return cannot(node + " has the running servers " + joined(running),
-                "say which with --instance " + running.front());
+    return cannot(
+        "no PostgreSQL server installed from Debian or Ubuntu packages is running on " + node,
+        "start it; if it runs in a container or was installed another way, first copy its data to "
+        "a server installed from packages");
+  return cannot(node + " runs several PostgreSQL instances: " + joined(running),
+                "choose one, for example with --instance " + running.front());
 }
 
 void about_slots(const FoundServer& found, const AdoptionWish& wish, model::Errors& errors) {
@@ -67,13 +69,13 @@ void about_rules(const FoundServer& found, const AdoptionWish& wish, model::Erro
   for (const auto& rule : found.rules) {
     const std::string who = rule.type + " " + rule.database + " " + rule.user + " " + rule.address;
     if (rule.method == "trust" && !wish.keeps_trust)
-      errors.push_back(
-          cannot("the pg_hba.conf of " + wish.node + " lets in without a password: " + who,
-                 "accept it with --keep-trust, or ask for a password there first"));
+      errors.push_back(cannot(
+          "the pg_hba.conf of " + wish.node + " has a trust rule, which needs no password: " + who,
+          "accept it with --keep-trust, or first change the rule to require a password"));
     if (rule.options.contains("map="))
-      errors.push_back(
-          cannot("the pg_hba.conf of " + wish.node + " uses a map of pg_ident.conf: " + who,
-                 "the cluster has a pg_ident.conf of its own: let these in without a map first"));
+      errors.push_back(cannot(
+          "the pg_hba.conf of " + wish.node + " uses a map of pg_ident.conf: " + who,
+          "the cluster replaces pg_ident.conf; first change the rule so that it needs no map"));
   }
 }
 
@@ -118,8 +120,8 @@ void add_users(const FoundServer& found, const AdoptionWish& wish, model::Adopte
   }
   if (!left_out.empty())
     adopted.notes.push_back(joined(left_out) +
-                            ": can connect to the servers as before, but not through the virtual "
-                            "address, until pgmahout_users has the password");
+                            ": can connect directly to the servers as before; to connect through "
+                            "the virtual IP, add the password to pgmahout_users");
 }
 
 void add_rules(const FoundServer& found, model::AdoptedServer& adopted) {
@@ -130,8 +132,9 @@ void add_rules(const FoundServer& found, model::AdoptedServer& adopted) {
   };
   if (std::cmp_less(adopted.pool_rules.size(), std::ranges::count_if(found.rules, is_remote)))
     adopted.notes.emplace_back(
-        "some rules of pg_hba.conf are none for Pgpool-II (groups, host names, TLS, methods "
-        "without a password): see who may use the virtual address in pgmahout_pool_hba");
+        "some pg_hba.conf rules cannot be carried over to Pgpool-II (groups, host names, TLS, "
+        "methods without a password): review pgmahout_pool_hba, which controls access through the "
+        "virtual IP");
 }
 
 int number_in(const std::string& text) {
@@ -173,13 +176,13 @@ void add_changes(const FoundServer& found, model::AdoptedServer& adopted) {
 void add_notes(const FoundServer& found, model::AdoptedServer& adopted) {
   if (!found.standbys.empty())
     adopted.notes.push_back(joined(found.standbys) +
-                            ": streams from it; on a node it is taken over without a new copy, "
-                            "elsewhere it stays outside of the cluster");
+                            ": streams from this server; a standby on one of the nodes is adopted "
+                            "without a new copy, and any other standby stays outside the cluster");
   if (!found.logical_slots.empty())
     adopted.notes.push_back("a failover loses the logical slots " + joined(found.logical_slots));
   if (!found.unpackaged_files.empty())
     adopted.notes.push_back(
-        "its databases need files of no package; copy them to the other hosts: " +
+        "the databases need files that belong to no package; copy them to the other hosts: " +
         joined(found.unpackaged_files));
   if (!found.unread_databases.empty())
     adopted.notes.push_back("the OS user postgres cannot connect to " +
@@ -187,10 +190,10 @@ void add_notes(const FoundServer& found, model::AdoptedServer& adopted) {
                             ": add the packages of the extensions there to pgmahout_packages");
   if (found.pgpool_runs)
     adopted.notes.emplace_back(
-        "a Pgpool-II runs there and is not taken over: stop it and move its files away, and write "
-        "what you need of them into pgmahout_pgpool_settings");
+        "the Pgpool-II running on this host is not adopted: stop it, move its configuration files "
+        "away, and copy the settings you need into pgmahout_pgpool_settings");
   if (!found.checksums)
-    adopted.notes.emplace_back("its data have no checksums, so damage by a disk is not noticed");
+    adopted.notes.emplace_back("data checksums are off, so corruption on disk goes undetected");
 }
 
 // 4.3.5-1 is of the branch 4.3.
@@ -291,7 +294,7 @@ model::Errors objections_to_adoption(const FoundServer& found, const AdoptionWis
   if (found.in_recovery)
     return {cannot("PostgreSQL " + found.instance.title() + " on " + wish.node + " is a standby" +
                        (found.follows.empty() ? "" : " of " + found.follows),
-                   "take over its primary")};
+                   "adopt its primary instead")};
   model::Errors errors;
   about_slots(found, wish, errors);
   about_rules(found, wish, errors);

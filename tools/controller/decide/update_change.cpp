@@ -155,25 +155,27 @@ Precondition machines_answer(const UpdateSituation& situation) {
               .next = look.error().hint.empty() ? "see pgmahout preflight" : look.error().hint};
     if (!look->is_root)
       return {.what = what,
-              .evidence = node + ": the login does not become root",
-              .next = "let it use sudo without a password; see pgmahout preflight"};
+              .evidence = node + ": the SSH user cannot become root",
+              .next = "give that user passwordless sudo; see pgmahout preflight"};
     if (!look->whole)
-      return {.what = what, .evidence = node + ": its answer broke off", .next = "run it again"};
+      return {.what = what,
+              .evidence = node + ": its package report is incomplete",
+              .next = "run it again"};
   }
   return {.what = what, .holds = true};
 }
 
 Precondition apt_works(const UpdateSituation& situation) {
-  return on_each_machine(situation, "apt installs the packages on every node",
-                         "by hand: on a standby \"dnf update\" of the packages, then pgmahout "
-                         "restart NODE; the primary last, after a pgmahout switchover",
-                         [](const PackageReport& look) {
-                           if (look.manager == "apt") return std::string();
-                           return look.manager.empty()
-                                      ? std::string("it has no apt")
-                                      : "it has " + look.manager +
-                                            ", whose packages restart servers as they like";
-                         });
+  return on_each_machine(
+      situation, "apt installs the packages on every node",
+      "update by hand: on each standby run \"dnf update\" for the packages, then pgmahout restart "
+      "NODE; update the primary last, after pgmahout switchover",
+      [](const PackageReport& look) {
+        if (look.manager == "apt") return std::string();
+        return look.manager.empty()
+                   ? std::string("it has no apt")
+                   : "it has " + look.manager + ", whose packages restart the servers on their own";
+      });
 }
 
 Precondition sources_answer(const UpdateSituation& situation) {
@@ -186,29 +188,30 @@ Precondition sources_answer(const UpdateSituation& situation) {
 // An interrupted installation is completed first, and checked again then.
 Precondition apt_agrees(const UpdateSituation& situation) {
   return on_each_machine(
-      situation, "apt would install them", "\"apt-get --simulate upgrade\" there says more",
+      situation, "apt can install the updates",
+      "run \"apt-get --simulate upgrade\" on that node for details",
       [](const PackageReport& look) { return look.interrupted ? std::string() : look.apt_error; });
 }
 
 Precondition others_stay(const UpdateSituation& situation) {
-  return on_each_machine(
-      situation, "no other package is changed, and none is removed",
-      "install these on every node first, by apt-get install, or correct the sources",
-      [](const PackageReport& look) {
-        PackageNames others;
-        for (const auto& change : look.changes)
-          if (change.candidate.empty())
-            others.push_back(change.name + " would be removed");
-          else if (!is_of_servers(change.name))
-            others.push_back(change.name + " would become " + change.candidate);
-        return others.empty() ? "" : listed(others);
-      });
+  return on_each_machine(situation, "no other package is changed, and none is removed",
+                         "first install these packages on every node with apt-get install, or "
+                         "correct the package sources",
+                         [](const PackageReport& look) {
+                           PackageNames others;
+                           for (const auto& change : look.changes)
+                             if (change.candidate.empty())
+                               others.push_back(change.name + " would be removed");
+                             else if (!is_of_servers(change.name))
+                               others.push_back(change.name + " would become " + change.candidate);
+                           return others.empty() ? "" : listed(others);
+                         });
 }
 
 Precondition nothing_is_held(const UpdateSituation& situation) {
   return on_each_machine(
-      situation, "none of them is held",
-      "apt-mark unhold releases it; apt-mark hold afterwards, if it is still wanted",
+      situation, "no package to be updated is held",
+      "release the package with apt-mark unhold; if needed, run apt-mark hold after the update",
       [](const PackageReport& look) {
         PackageNames held;
         for (const auto& change : look.changes)
@@ -234,15 +237,16 @@ Precondition branch_stays(const UpdateSituation& situation) {
 }
 
 Precondition there_is_space(const UpdateSituation& situation) {
-  return on_each_machine(
-      situation, "there is space for them", "\"apt-get clean\" there, or make space otherwise",
-      [](const PackageReport& look) {
-        for (const auto& [path, free_kb] : look.free_kb)
-          if (!look.changes.empty() && free_kb < look.needs_kb + kSpareKb)
-            return std::to_string(free_kb / 1024) + " MiB are free in " + path + ", " +
-                   std::to_string((look.needs_kb + kSpareKb) / 1024) + " are needed";
-        return std::string();
-      });
+  return on_each_machine(situation, "there is space on disk for the updates",
+                         "free disk space on that node, for example with \"apt-get clean\"",
+                         [](const PackageReport& look) {
+                           for (const auto& [path, free_kb] : look.free_kb)
+                             if (!look.changes.empty() && free_kb < look.needs_kb + kSpareKb)
+                               return std::to_string(free_kb / 1024) + " MiB are free in " + path +
+                                      ", " + std::to_string((look.needs_kb + kSpareKb) / 1024) +
+                                      " are needed";
+                           return std::string();
+                         });
 }
 
 // With different versions, a standby might replay WAL that a newer primary wrote for a fixed bug.
@@ -264,21 +268,21 @@ Precondition all_get_the_same(const UpdateSituation& situation) {
     for (const auto& [version, names] : versions) found.push_back(version + " on " + listed(names));
     return {.what = what,
             .evidence = package + " would be " + listed(found),
-            .next = "\"apt-cache policy " + package + "\" on the nodes tells their sources"};
+            .next = "\"apt-cache policy " + package + "\" shows each node's package sources"};
   }
   return {.what = what, .holds = true};
 }
 
 Precondition ours_is_newer(const UpdateSituation& situation) {
   const auto& own = situation.wish.own;
-  return on_each_machine(situation, "no node has a newer pgmahout than this machine",
-                         "install that here first", [&](const PackageReport& look) {
-                           const auto version = own_package_version(look);
-                           const bool newer =
-                               !own.version.empty() &&
-                               version_numbers(version) > version_numbers(own.version);
-                           return newer ? "it has " + version + ", here is " + own.version : "";
-                         });
+  return on_each_machine(
+      situation, "no node has a newer pgmahout than this machine",
+      "install that version on this machine first", [&](const PackageReport& look) {
+        const auto version = own_package_version(look);
+        const bool newer =
+            !own.version.empty() && version_numbers(version) > version_numbers(own.version);
+        return newer ? "it has " + version + ", this machine has " + own.version : "";
+      });
 }
 
 Precondition standbys_are_there(const UpdateSituation& situation) {
@@ -324,7 +328,7 @@ std::vector<Precondition> cluster_conditions(const UpdateSituation& situation) {
 
 std::string update_step(const NodeUpdate& update) {
   const std::string what = update.completes ? "complete the interrupted installation, and install"
-                           : update.packages.empty() ? "what is installed already"
+                           : update.packages.empty() ? "keep the installed packages"
                                                      : "install";
   if (update.postgresql)
     return what +
@@ -339,16 +343,14 @@ PackageNames update_steps(const UpdateSituation& situation, const model::Update&
     if (update.node == plan.gives_place) {
       const auto* successor = best_candidate(situation.evidence);
       steps.push_back("make " + (successor == nullptr ? "a standby" : successor->name) +
-                      " primary in the place of " + update.node +
-                      ": clients have to connect again");
+                      " primary instead of " + update.node + ": clients must reconnect");
     }
     steps.push_back(update_step(update));
     if (update.pgpool) pools.push_back(update.node);
   }
   if (!pools.empty())
     steps.push_back(
-        "restart Pgpool-II, one after the other, the leader last, with which the virtual IP "
-        "moves: " +
+        "restart Pgpool-II one node at a time, the leader last (this moves the virtual IP): " +
         listed(pools));
   return steps;
 }

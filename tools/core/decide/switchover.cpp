@@ -19,7 +19,7 @@ constexpr std::int64_t kWalSegmentBytes = std::int64_t{16} << 20U;
 
 Precondition candidate_is_known(const SwitchoverWish& wish, const model::Node* candidate) {
   if (wish.to.empty())
-    return {.what = "a standby can take its place",
+    return {.what = "a standby can be promoted",
             .holds = candidate != nullptr,
             .evidence = candidate == nullptr ? "no standby streams" : "",
             .next = candidate == nullptr ? "see pgmahout status" : ""};
@@ -42,18 +42,20 @@ const model::Node* candidate_of(const SwitchoverWish& wish, const Evidence& evid
 
 // How the situation differs from what the user confirmed; empty if it does not.
 std::string difference(const model::Proposal& now, const model::Proposal& agreed) {
-  if (now.from.empty()) return "nobody is primary";
+  if (now.from.empty()) return "no node is primary";
   if (now.from != agreed.from) return now.from + " is primary";
   if (now.to == agreed.to) return "";
-  return (now.to.empty() ? "nobody" : now.to) + " would be promoted";
+  return (now.to.empty() ? "no node" : now.to) + " would be promoted";
 }
 
 Precondition is_as_agreed(const model::Proposal& now, const model::Proposal& agreed) {
   const auto other = difference(now, agreed);
-  return {.what = agreed.to + " takes the place of " + agreed.from + ", as was agreed to",
+  return {.what = agreed.to + " replaces " + agreed.from + " as primary, as confirmed earlier",
           .holds = other.empty(),
           .evidence = other,
-          .next = other.empty() ? "" : "see pgmahout status, and ask again if it is still wanted"};
+          .next = other.empty()
+                      ? ""
+                      : "see pgmahout status, and repeat the switchover if you still need it"};
 }
 
 }  // namespace
@@ -63,11 +65,12 @@ model::Result<void> gives_up_its_place(const std::string& from, const model::Obs
   const auto* primary = present_primary(seen, replication);
   if (primary == nullptr || primary->name != from)
     return refuse(from + " is not primary any more, " +
-                      (primary == nullptr ? "and nobody is at this moment" : primary->name + " is"),
-                  "see pgmahout status, and ask again if it is still wanted");
+                      (primary == nullptr ? "and the cluster has no primary right now"
+                                          : primary->name + " is"),
+                  "see pgmahout status, and repeat the switchover if you still need it");
   const auto part = std::ranges::find_if(seen.nodes, is_part_of_failover);
   if (part == seen.nodes.end()) return {};
-  return refuse("a failover is at work: " + part->name + " is part of it",
+  return refuse("a failover is in progress: " + part->name + " is involved",
                 "wait until it is over, half a minute at most");
 }
 

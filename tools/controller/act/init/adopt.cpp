@@ -80,8 +80,9 @@ model::Errors objections_to_passwords(const model::FoundServer& found, const Pas
     const auto role = std::ranges::find(found.roles, name, &model::FoundRole::name);
     if (role == found.roles.end() || !inventory::is_password_of(name, role->stored, password))
       errors.push_back({.kind = ErrorKind::invalid,
-                        .what = "the password that is given for " + name + " is not the role's",
-                        .hint = "give the one that its applications use"});
+                        .what = "the password given for " + name +
+                                " does not match the role's password on the server",
+                        .hint = "give the password that the role's applications use"});
   }
   return errors;
 }
@@ -142,9 +143,10 @@ std::expected<void, model::Errors> describe_server(model::NewInventory& inventor
                                                    const ports::Deadline& deadline) {
   const auto* node = find_node(inventory, request.host);
   if (node == nullptr)
-    return failed({.kind = ErrorKind::usage,
-                   .what = "--adopt: " + request.host + " is not one of the nodes",
-                   .hint = "name the host whose PostgreSQL is in use, as --nodes does"});
+    return failed(
+        {.kind = ErrorKind::usage,
+         .what = "--adopt: " + request.host + " is not one of the nodes",
+         .hint = "give the name or address of the existing server as it appears in --nodes"});
   const auto found = look_at(*node, inventory.ssh_user, request.instance, shell, deadline);
   if (!found) return failed(found.error());
   decide::AdoptionWish wish{.node = node->name,

@@ -48,7 +48,8 @@ model::Result<void> ask_until_possible(const Question& question, ports::Terminal
 
 model::Error missing(const Question& question) {
   return {.kind = model::ErrorKind::usage,
-          .what = fmt::format("{} is missing, and there is no terminal to ask at", question.option),
+          .what = fmt::format("{} is missing, and there is no terminal to prompt for it",
+                              question.option),
           .hint = fmt::format("for instance: {} {}", question.option, question.example)};
 }
 

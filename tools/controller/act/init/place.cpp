@@ -87,7 +87,7 @@ model::Result<void> sync_directories(const fs::path& root,
 
 model::Result<void> not_stopped(const Placement& placement) {
   if (!placement.stop.stop_requested()) return {};
-  return no_place(ErrorKind::interrupted, "a signal ended it; nothing was written");
+  return no_place(ErrorKind::interrupted, "interrupted by a signal; nothing was written");
 }
 
 model::Result<void> write_all_files(const Placement& placement, const fs::path& root) {
@@ -116,8 +116,10 @@ model::Result<void> check_name(const fs::path& directory) {
   const std::string& name = directory.native();
   if (name.empty()) return no_place(ErrorKind::usage, "the directory has no name");
   if (name.find(',') != std::string::npos)
-    return no_place(ErrorKind::usage, "Ansible takes a name with a comma for a list of hosts",
-                    "name the directory without one");
+    return no_place(
+        ErrorKind::usage,
+        "the directory's name contains a comma, so Ansible would read it as a list of hosts",
+        "choose a name without a comma");
   return {};
 }
 
@@ -125,7 +127,7 @@ model::Result<void> check_name(const fs::path& directory) {
 model::Result<fs::path> empty_place(const fs::path& directory) {
   std::error_code failure;
   const bool empty = fs::is_empty(directory, failure);
-  if (failure) return cannot_place("look into", directory, failure.value());
+  if (failure) return cannot_place("read the directory", directory, failure.value());
   if (!empty)
     return no_place(ErrorKind::refused, directory.string() + " is not empty",
                     "name a directory that is not there yet; nothing is ever overwritten");
@@ -134,7 +136,7 @@ model::Result<fs::path> empty_place(const fs::path& directory) {
     return no_place(ErrorKind::refused, directory.string() + " is the directory that you are in",
                     "name a directory below it");
   fs::path whole = fs::canonical(directory, failure);
-  if (failure) return cannot_place("look at", directory, failure.value());
+  if (failure) return cannot_place("resolve the path", directory, failure.value());
   return whole;
 }
 

@@ -108,7 +108,7 @@ std::string objection_to_vip(const InitInput& said) {
   const auto vip = settings::parse_address(said.vip);
   for (const auto& node : nodes_of(said))
     if (settings::parse_address(node.address) == vip)
-      return fmt::format("{} is the address of {}: choose a free one of the nodes' network",
+      return fmt::format("{} is the address of {}: choose an unused address in the nodes' network",
                          said.vip, node.name);
   return {};
 }
