@@ -15,15 +15,16 @@ REFUSED = json.dumps({
 
 
 def node(wanted: str, done: str, recovery: str, restarts: tuple[str, ...], packages: tuple[dict, ...] = (NEWER,),
-         commands: str = COMMANDS, words: tuple[str, ...] = ()) -> Row:
-    """A node whose server says whether it is in recovery; in place of its Python, which asks."""
+         commands: str = COMMANDS, words: tuple[str, ...] = (), error: str = "") -> Row:
+    """A node whose server says whether it is in recovery, or psql's error; in place of its Python, which asks."""
+    answer = json.dumps({"rc": 2 if error else 0, "stdout": recovery, "stderr": error})
     return Row("update", wanted, {
         "update_node": {"node": "p1", "interrupted": False, "packages": list(packages), "restarts": list(restarts)},
         "update_cluster": {"postgresql": SERVER}, "update_layout": dict(LAYOUT, pgpool_conf="/pool"),
         "update_command": CALLS}, hosts=ONE,
         machine={"os_family": "Debian"}, done=done, words=words,
         programs={"pgmahout": commands, "python": INSTALLS.replace(
-            "in\n", f"""in\n  *pg_is_in_recovery*) echo '{json.dumps(dict(rc=0, stdout=recovery))}' ;;\n""", 1)})
+            "in\n", f"""in\n  *pg_is_in_recovery*) echo '{answer}' ;;\n""", 1)})
 
 
 ANSWER = json.dumps({"error": None, "nothing_to_do": None, "update": {"gives_place": None, "nodes": [
@@ -34,7 +35,8 @@ UPDATES = (
         programs={"pgmahout": f"echo \"$1\" >>$here/done; echo '{ANSWER}'"}),
     node("+", "install restart", "t", ("postgresql",)),
     node("+", "switchover install restart", "f", ("postgresql",)),
-    node("+", "install restart", "", ("postgresql",)),
+    node("+", "install restart", "", ("postgresql",), error="connection failed: No such file or directory"),
+    node("does not say whether it is the primary (too many clients)", "", "", ("postgresql",), error="too many clients"),
     node("+", "install", "f", ("pgpool",)),
     node("+", "restart", "t", ("postgresql",), ()),
     node("+Would install postgresql-15=15.2, and restart postgresql.", "", "f", ("postgresql",), words=("--check",)),

@@ -5,12 +5,24 @@
     argv: "{{ __update_is_in_recovery }}"
     chdir: /
   environment:
+    LC_ALL: C
     PGCONNECT_TIMEOUT: "5"
   become: true
   become_user: "{{ update_os_user }}"
   register: __update_recovery
   changed_when: false
   failed_when: false # a stopped server is not the primary, and is started below
+  when: "'postgresql' in update_node.restarts"
+
+# A server that is busy or refuses the login may well be the primary.
+- name: Check that PostgreSQL answered or is stopped
+  ansible.builtin.assert:
+    that:
+      - __update_recovery.rc == 0 or __update_recovery.stderr is search('No such file or directory|Connection refused')
+    fail_msg: >-
+      {{ inventory_hostname }} was not updated: its PostgreSQL runs and does not say whether it is the primary
+      ({{ __update_recovery.stderr }}). See pgmahout diagnose, then run the update again.
+    quiet: true
   when: "'postgresql' in update_node.restarts"
 
 # The files of a running primary are never replaced: new sessions load libraries, which must fit the server.
