@@ -153,3 +153,26 @@ TEST_CASE("extra variables win, and group_vars beside the playbook over those of
   CHECK(cluster.pgpool.pcp_port == 9897);
   CHECK(cluster.postgresql.port == 6432);
 }
+
+TEST_CASE("with Ansible's settings among the facts, the files are opened only to place an error") {
+  const TemporaryDirectory directory;
+  const auto load = [&](const json& settings, bool needs_positions) {
+    json facts;
+    for (const char* host : {"n1", "n2", "n3"}) facts[host]["settings"] = answer_of(host, settings);
+    return inventory::load(
+        {.inventory = directory.write("hosts.yml", text_of({}) + "other:\n  vars: {a: 1, a: 2}\n"),
+         .facts = directory.write("facts.json", facts.dump()),
+         .needs_positions = needs_positions});
+  };
+  const auto warns_of_the_file = [](const inventory::Loaded& loaded) {
+    return std::ranges::any_of(loaded.warnings,
+                               [](const std::string& line) { return line.contains("hosts.yml"); });
+  };
+  CHECK(warns_of_the_file(load(json::object(), true).value()));
+  const auto unread = load({{"pgmahout_postgresql_port", 6432}}, false).value();
+  CHECK_FALSE(warns_of_the_file(unread));
+  CHECK(unread.cluster.postgresql.port == 6432);
+  const json wrong{{"pgmahout_vip", "10.9.9.9"}};
+  CHECK(told(load(wrong, false)) == told(load(wrong, true)));
+  CHECK_FALSE(told(load(wrong, false)).empty());
+}

@@ -144,8 +144,8 @@ CLI::Option* add_inventory_options(CLI::App& command, inventory::LoadOptions& lo
   return inventory;
 }
 
-std::expected<inventory::Loaded, model::Errors> load_reachable(
-    const inventory::LoadOptions& options) {
+std::expected<inventory::Loaded, model::Errors> load_reachable(inventory::LoadOptions options) {
+  options.needs_positions = false;
   auto loaded = inventory::load(options);
   if (!loaded) return loaded;
   ports::SystemClock clock;

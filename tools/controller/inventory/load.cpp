@@ -89,6 +89,24 @@ std::unexpected<model::Errors> sorted(model::Errors errors) {
   return std::unexpected(std::move(errors));
 }
 
+std::expected<Loaded, model::Errors> checked_cluster(const LoadOptions& options,
+                                                     const std::vector<HostSettings>& hosts,
+                                                     const settings::ValuePtr& facts,
+                                                     Diagnostics& diagnostics) {
+  BoundCluster bound = bind(hosts, diagnostics);
+  look_up_names(options, bound.cluster);
+  if (facts) add_facts(*facts, bound.cluster, diagnostics);
+  complete(bound);
+  if (!hosts.empty()) check_rules(bound, diagnostics);
+  // A reference may have put a secret where a name or an address belongs.
+  for (const auto& secret : model::secrets_of(bound.cluster))
+    diagnostics.concealed.add_secret(secret.reveal());
+  diagnostics.conceal();
+  if (!diagnostics.errors.empty()) return sorted(std::move(diagnostics.errors));
+  std::ranges::sort(bound.cluster.nodes, {}, &model::Node::id);
+  return Loaded{std::move(bound.cluster), std::move(diagnostics.warnings)};
+}
+
 }  // namespace
 
 std::optional<std::filesystem::path> vault_password_file(const LoadOptions& options) {
@@ -109,21 +127,16 @@ std::expected<Loaded, model::Errors> load(const LoadOptions& options) {
   Diagnostics diagnostics;
   const auto facts = options.facts ? read_facts(*options.facts, diagnostics) : nullptr;
   if (!diagnostics.errors.empty()) return sorted(std::move(diagnostics.errors));
+  if (!options.needs_positions) {
+    Diagnostics unplaced = diagnostics;
+    const auto hosts = settings_from_ansible(facts, unplaced);
+    if (!hosts.empty())
+      if (auto loaded = checked_cluster(options, hosts, facts, unplaced)) return loaded;
+  }
   const auto hosts = settings_of_nodes(options, facts, diagnostics);
   if (hosts.empty() && !diagnostics.errors.empty()) return sorted(std::move(diagnostics.errors));
   if (hosts.empty()) refuse_empty(options, diagnostics);
-  BoundCluster bound = bind(hosts, diagnostics);
-  look_up_names(options, bound.cluster);
-  if (facts) add_facts(*facts, bound.cluster, diagnostics);
-  complete(bound);
-  if (!hosts.empty()) check_rules(bound, diagnostics);
-  // A reference may have put a secret where a name or an address belongs.
-  for (const auto& secret : model::secrets_of(bound.cluster))
-    diagnostics.concealed.add_secret(secret.reveal());
-  diagnostics.conceal();
-  if (!diagnostics.errors.empty()) return sorted(std::move(diagnostics.errors));
-  std::ranges::sort(bound.cluster.nodes, {}, &model::Node::id);
-  return Loaded{std::move(bound.cluster), std::move(diagnostics.warnings)};
+  return checked_cluster(options, hosts, facts, diagnostics);
 }
 
 std::expected<model::Cluster, model::Errors> load_cluster(const LoadOptions& options) {

@@ -25,6 +25,9 @@ struct LoadOptions {
   std::vector<std::string> vault_ids;                   ///< --vault-id; only passed on to Ansible
   std::filesystem::path playbook_directory;  ///< of site.yml: group_vars there count as well
   AskAnsible ask;                            ///< resolves what only Ansible can; empty: do not ask
+  /// With Ansible's settings among the facts, the files add only positions and some warnings.
+  /// False: they are read only to place an error.
+  bool needs_positions = true;
   /// Gives the IP addresses of a host name; empty: names are not looked up.
   std::function<std::vector<std::string>(const std::string&)> addresses_of;
 };

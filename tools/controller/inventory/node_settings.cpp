@@ -123,18 +123,20 @@ Variable placed(const settings::Entry& said, const std::string& host, const Host
   return {place, at_place(*said.value, place)};
 }
 
-HostSettings settings_in(const Answer& answer, const Files& files, const LoadOptions& options) {
+HostSettings settings_in(const Answer& answer, const Files& files,
+                         const std::vector<fs::path>& inventories) {
   const HostVariables* written = host_of(files.written, answer.host);
   const HostSettings* read = host_of(files.settings, answer.host);
   HostSettings host{
       .name = answer.host,
       .place = written != nullptr
                    ? written->place
-                   : Place{std::make_shared<const std::string>(options.inventory.string())}};
+                   : Place{std::make_shared<const std::string>(
+                         inventories.empty() ? kAnsiblePlace : inventories.front().string())}};
   for (const settings::Entry& said : answer.settings)
     // Ansible reports the host name as ansible_host when the inventory sets none.
     if (said.key != "ansible_host" || !said.value->text() || *said.value->text() != answer.host)
-      host.variables[said.key] = placed(said, answer.host, written, read, inventories_of(options));
+      host.variables[said.key] = placed(said, answer.host, written, read, inventories);
   normalize_connection_variables(host.variables);
   return host;
 }
@@ -165,7 +167,8 @@ std::vector<HostSettings> settings_in(const std::vector<std::string>& texts, Fil
   if (files.written.empty()) files = read_beside(answers, options, vault);
   std::vector<HostSettings> hosts;
   hosts.reserve(answers.size());
-  for (const Answer& answer : answers) hosts.push_back(settings_in(answer, files, options));
+  for (const Answer& answer : answers)
+    hosts.push_back(settings_in(answer, files, inventories_of(options)));
   return hosts;
 }
 
@@ -224,6 +227,16 @@ void add_reason(const std::string& reason, model::Errors& errors) {
 }
 
 }  // namespace
+
+std::vector<HostSettings> settings_from_ansible(const settings::ValuePtr& facts,
+                                                Diagnostics& diagnostics) {
+  const Told told = told_by(facts);
+  if (!told.unresolved.empty()) return {};
+  std::vector<HostSettings> hosts;
+  for (const Answer& answer : read_answers(told.answers, diagnostics))
+    hosts.push_back(settings_in(answer, {}, {}));
+  return hosts;
+}
 
 std::vector<HostSettings> settings_of_nodes(const LoadOptions& options,
                                             const settings::ValuePtr& facts,

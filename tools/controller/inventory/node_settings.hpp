@@ -14,4 +14,9 @@ namespace pgmahout::inventory {
                                                           const settings::ValuePtr& facts,
                                                           Diagnostics& diagnostics);
 
+/// The same from Ansible's answers among the facts alone, without opening a file of the inventory.
+/// Empty if the facts have none.
+[[nodiscard]] std::vector<HostSettings> settings_from_ansible(const settings::ValuePtr& facts,
+                                                              Diagnostics& diagnostics);
+
 }  // namespace pgmahout::inventory
