@@ -1,9 +1,8 @@
-"""Role cluster_state goes on, or refuses because a run could build a cluster from the wrong data."""
-from stage import Row
+"""Role cluster_state hands the probe's results to pgmahout, and its answer to later plays. The rules themselves are
+tested in tests/unit/decide/site_test.cpp."""
+from stage import DESCRIPTION, Row
 
 GIVEN = {
-    "cluster_state_cluster": {"postgresql": {"version": "15", "data_directory": "/none", "archive_directory": "/none",
-                                             "port": 5432, "superuser": "postgres"}},
     "cluster_state_layout": dict.fromkeys(("postgresql_bin", "postgresql_socket", "state", "etc", "postgresql_service",
                                            "pgpool_service", "guard_service", "heal_service"), "none"),
     "cluster_state_initial_primary": "p1",
@@ -11,52 +10,41 @@ GIVEN = {
 }
 
 
-def node(state: str = "cluster", standby: bool = True, server: dict | None = None, members: dict | None = None,
-         **data: object) -> dict:
+def node(state: str = "cluster", server: dict | None = None, members: dict | None = None, **data: object) -> dict:
     """The probe's result for one node."""
-    return {"data": dict({"standby": standby, "system_identifier": "71", "timeline": 2}, state=state, **data),
-            "server": server or {}, "packages": {}, "files": {},
+    return {"data": dict({"standby_signal": True, "system_identifier": "71", "timeline": 2}, state=state, **data),
+            "server": server or {}, "packages": {}, "files": {}, "deployed": {"name": "shop"} if members else {},
             "members": {name: {"id": number} for name, number in (members or {}).items()}}
 
 
-BARE = node("missing", standby=False)
-STOPPED = node()
+RECORD = {"system_identifier": "71", "timeline": 2}
+BARE = node("missing")
 STANDBY = node(server={"in_recovery": True})
-PRIMARY = node(standby=False, server={"in_recovery": False})
-LAST = node(standby=False)  # a stopped primary, which would come up as one
-KNOWS_P3 = node(standby=False, server={"in_recovery": False}, members={"p1": 0, "p2": 1, "p3": 2})
-RENUMBERED = node(standby=False, server={"in_recovery": False}, members={"p1": 1, "p2": 0, "p3": 2})
+PRIMARY = node(server={"in_recovery": False})
+RENUMBERED = node(server={"in_recovery": False}, members={"p1": 1, "p2": 0, "p3": 2})
 
 
-def sees(wanted: str, *nodes: dict, leaving: str = "", adopt: str = "") -> Row:
+def sees(wanted: str, *nodes: dict, adopt: str = "", **given: object) -> Row:
     names = ("p1", "p2", "p4")[:len(nodes)]
-    cluster = dict(GIVEN["cluster_state_cluster"], adopt=adopt)
-    return Row("cluster_state", wanted, dict(GIVEN, cluster_state_leaving=leaving, cluster_state_cluster=cluster),
-               hosts=names,
-               of={name: {"probe": said} for name, said in zip(names, nodes)})
+    return Row("cluster_state", wanted, dict(GIVEN, cluster_state_cluster=dict(DESCRIPTION, adopt=adopt), **given),
+               hosts=names, of={name: {"probe": said} for name, said in zip(names, nodes)}, words=("-v",))
 
 
 STATES = (
-    # Also where it would be one primary too many.
-    sees("Nothing was changed. move it away", PRIMARY, dict(PRIMARY, obstacles=["move it away"])),
-    sees("+", BARE, BARE),
-    sees("The cluster is to be made from the PostgreSQL on p1, and none has its data", BARE, BARE, adopt="p1"),
-    sees("+", dict(PRIMARY, adopting=True), BARE, adopt="p1"),
-    sees("+", dict(PRIMARY, adopting=True), dict(STANDBY, adopting=True), adopt="p1"),
-    sees("The standby on p2 was made by hand", PRIMARY, dict(STANDBY, adopting=True), adopt="p1"),
-    sees("+", PRIMARY, STANDBY),
-    sees("+", LAST, STOPPED),
-    sees("no PostgreSQL cluster on p2: move", PRIMARY, node("foreign")),
-    sees("the status query failed on p2: starting up", PRIMARY, node(server={"error": "starting up"})),
-    sees("data of different clusters (system identifiers 71, 72)", PRIMARY, node(system_identifier="72")),
-    # With only two primaries, the last one would be uncertain too.
-    sees("p1 and p2 are primaries at the same time", PRIMARY, PRIMARY, LAST),
-    sees("every node that holds data is a standby", STOPPED, STOPPED),
-    sees("p1 and p2 would each come up as one", LAST, LAST),
-    sees("p1, which would come up as one, is on an older timeline", LAST, node(timeline=3)),
-    sees("p1, which was the last one, is fenced: cut off", node(standby=False, fence="cut off"), STOPPED),
-    sees("The running cluster has p3, and the inventory has not", KNOWS_P3, STANDBY),
-    sees("+", RENUMBERED, STANDBY, leaving="p3"),
-    sees("p1, p2 would get another number", node(standby=False, server={"in_recovery": False},
-                                                 members={"p1": 1, "p2": 0}), STANDBY),
+    sees("Nothing was changed: p2: Move it away.", PRIMARY, dict(PRIMARY, obstacles=["Move it away."])),
+    sees("+cluster_state_exists: false", BARE, BARE),
+    sees("+cluster_state_adopted: p1 cluster_state_adopted_standbys: - p2", dict(PRIMARY, adopting=True),
+         dict(STANDBY, adopting=True), adopt="p1"),
+    sees("+cluster_state_primary: p2", node(), node(primary_record=RECORD)),
+    sees("every node that holds data is a standby", node(), node(primary_record=RECORD, fresh_copy=True)),
+    sees("every node that holds data is a standby", node(), node(primary_record=RECORD,
+                                                                 cluster_state="in archive recovery")),
+    # The reason is the user's text.
+    sees("is fenced: {{ cut }} off", node(standby_signal=False, fence={"__ansible_unsafe": "{{ cut }} off"}), node()),
+    sees("the status query failed: starting up", PRIMARY, node(server={"error": "starting up"})),
+    sees("the running cluster has p3, and the inventory has not", RENUMBERED, STANDBY),
+    sees("+missing: - p3", RENUMBERED, STANDBY, cluster_state_leaving="p3"),
+    sees("p1, p2 would get another number", node(server={"in_recovery": False}, members={"p1": 1, "p2": 0}), STANDBY),
+    sees("playbooks/convert.yml", dict(PRIMARY, files={"/etc/pgmahout/converting": {}}), STANDBY),
+    sees("+", dict(PRIMARY, files={"/etc/pgmahout/converting": {}}), STANDBY, cluster_state_converting="yes"),
 )

@@ -32,7 +32,7 @@ FOUND = {
 def restarts(pauses: list[str], done: str, answer: str = "null", wanted: str = "+") -> Row:
     """What is done about pauses that the nodes have, when "pgmahout pause" says that there is something to do, or
     why not."""
-    given = dict(GIVEN, postgresql_pauses=pauses, postgresql_turn="p1", __postgresql_order=["p1"])
+    given = dict(GIVEN, postgresql_pauses=pauses, postgresql_turn="p1", __postgresql_turns={"order": ["p1"]})
     return Row("postgresql/turn", wanted, given, done=done, programs={
         "systemctl": SYSTEMCTL.format(code=0 if wanted == "+" else 1), "psql": "echo t",
         "pgmahout": PGMAHOUT.format(paused=answer)}, hosts=("p1",))

@@ -1,7 +1,7 @@
 """What the other roles refuse, each by the smallest set of facts that they refuse for."""
 import json
 
-from stage import Row
+from stage import DESCRIPTION, Row
 
 ONE, TWO = ("p1",), ("p1", "p2")
 CALLS = "{{ here }}/pgmahout"
@@ -43,38 +43,35 @@ CLUSTER = {"vip": "10.0.0.9", "network": "10.0.0.0/24", "postgresql": SERVER,
            "pgpool": {"port": 9999, "pcp_port": 9898, "watchdog_port": 9000, "heartbeat_port": 9694, "user": "pgpool"}}
 
 
-def machine(wanted: str, hosts: tuple[str, ...] = ONE, of: dict | None = None, neighbour: str = "", **other) -> Row:
-    """A machine that is as it must be, but for what is given."""
-    probe = {"free_mb": {"/data": other.pop("free", 5000)}, "listening": other.pop("listening", [])}
-    given = {"preflight_cluster": dict(CLUSTER, vip=other.pop("vip", "10.0.0.9"), **other.pop("more", {})),
-             "preflight_probe": probe,
-             "preflight_node": {"address": other.pop("address", "10.0.0.1")},
-             "preflight_interface": other.pop("interface", "eth0"),
-             "preflight_own_package": other.pop("own_package", False)}
-    return Row("preflight", wanted, given, {"cluster_state_probe": {"machine_id": "{{ inventory_hostname }}"}},
-               of or {}, dict(MACHINE, **other), {"ip": f"echo '{neighbour}'"}, hosts=hosts)
+def machine(wanted: str, hosts: tuple[str, ...] = ONE, of: dict | None = None, neighbour: str = "",
+            given: dict | None = None, **other) -> Row:
+    """A machine that is as it must be, but for what is given. The rules are tested in tests/unit/decide/preflight."""
+    probe = {"free_mb": {"/data": other.pop("free", 5000)}, "listening": other.pop("listening", []),
+             "units": other.pop("units", {}), "machine_id": other.pop("machine_id", "{{ inventory_hostname }}")}
+    variables = {"preflight_cluster": dict(DESCRIPTION, vip=other.pop("vip", "10.0.0.9"), **other.pop("more", {})),
+                 "preflight_probe": probe, "preflight_node": {"address": "10.0.0.1"}, "preflight_interface": "eth0"}
+    return Row("preflight", wanted, dict(variables, **given or {}), {}, of or {}, dict(MACHINE, **other),
+               {"ip": f"echo '{neighbour}'"}, hosts=hosts)
 
 
-# The host's own, for something else.
-BALANCER = {"protocol": "tcp", "port": 5000, "process": "haproxy"}
+BALANCER = {"listening": [{"protocol": "tcp", "port": 5000, "process": "haproxy"}], "more": {"proxy": {
+    "write_port": 5000, "read_port": 5001, "handover_port": 5002, "statistics_port": 8404, "health_port": 8008,
+    "most_behind": "10MB", "networks": []}}}
 PREFLIGHT = (
     machine("+", TWO),
-    machine("p1 runs Slackware", distribution="Slackware"),
-    machine("p1 runs Debian 11.1", distribution_major_version="11", distribution_version="11.1"),
-    machine("+", own_package=True, distribution_major_version="11"),
-    machine("with openrc on", service_mgr="openrc"),
-    machine("on riscv64", architecture="riscv64"),
-    machine("Machine ids x, x", TWO, dict.fromkeys(TWO, {"cluster_state_probe": {"machine_id": "x"}})),
-    machine("host names debian, debian", TWO, fqdn="debian"),
-    machine("differ by 11 s", TWO, {"p2": {"clock": 1011}}),
-    machine("10.0.0.2 is not an address of p1", address="10.0.0.2"),
-    machine("the VIP will be held by the device that has it", interface=""),
-    machine("p1 has 800 MiB of memory", memtotal_mb=800),
-    machine("1000} (at least 1024 each)", free=1000),
-    machine("at 9999/tcp by nginx", listening=[{"protocol": "tcp", "port": 9999, "process": "nginx"}]),
-    machine("at 5000/tcp by haproxy", more={"proxy": {"write_port": 5000}}, listening=[BALANCER]),
-    machine("+", listening=[BALANCER]),
-    machine("Another machine answers at the VIP 127.0.0.2", vip="127.0.0.2", neighbour="dev eth0 lladdr 52:54"),
+    machine("p1: it runs Debian 11.1", distribution_major_version="11", distribution_version="11.1"),
+    machine("+", given={"preflight_own_package": True}, distribution_major_version="11"),
+    machine("architecture is riscv64; p1: its init process is openrc", service_mgr="openrc", architecture="riscv64"),
+    machine("same machine id x; p1 and p2 have the same host name debian", TWO, machine_id="x", fqdn="debian"),
+    machine("the clock of p2 is 11.0 s ahead", TWO, {"p2": {"clock": 1011}}),
+    machine("+", TWO, {"p2": {"clock": 1011}}, given={"preflight_maximum_time_difference": "11"}),
+    machine("it does not have the address 10.0.0.1", given={"preflight_interface": ""}),
+    machine("800 MiB of memory, 900 are needed; p1: /data has 1000 MiB free", memtotal_mb=800, free=1000),
+    machine("+", memtotal_mb=800, free=1000,
+            given={"preflight_minimum_memory_mb": 800, "preflight_minimum_free_mb": 1000}),
+    machine("haproxy listens at 5000/tcp", **BALANCER),
+    machine("+", units={"pgmahout-proxy": {"active": "active"}}, **BALANCER),
+    machine("address 52:54 answers at 127.0.0.2", vip="127.0.0.2", neighbour="dev eth0 lladdr 52:54"),
     machine("+", vip="127.0.0.2", neighbour="dev eth0 FAILED"),
 )
 

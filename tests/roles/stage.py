@@ -10,6 +10,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
+PGMAHOUT = ROOT / "build/check/tools/pgmahout"
+DESCRIPTION = json.loads((ROOT / "tests/release/stored/cluster.json").read_text("utf-8"))
 # Says what the variable "probe" of a host holds, in place of the module that asks it.
 PROBE = """
 from ansible.plugins.action import ActionBase
@@ -53,7 +55,7 @@ class Row:
 
 def _inventory(row: Row, here: Path) -> dict:
     return {"postgres": {"hosts": {name: row.of.get(name, {}) for name in row.hosts}, "vars": dict(
-        row.facts, here=str(here), ansible_connection="local",
+        row.facts, here=str(here), cluster_facts_binary=str(PGMAHOUT), ansible_connection="local",
         **({} if row.become else {"ansible_become": False}),
         ansible_python_interpreter=str(here / "python") if "python" in row.programs
         else "/usr/bin/python3" if row.become else sys.executable)}}

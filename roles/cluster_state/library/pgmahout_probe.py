@@ -127,7 +127,8 @@ firewall:
 data:
   description:
     - What the data directory holds; C(state) is missing, empty, foreign or cluster.
-    - C(standby) says that it would start as a standby, C(fence) why the node is fenced, empty when it is not.
+    - C(standby_signal), C(fresh_copy) and C(primary_record) show how it would start; the role adds C(standby) from them.
+    - C(fence) says why the node is fenced, and is empty when it is not.
   returned: always
   type: dict
 obstacles:
@@ -397,17 +398,6 @@ def deployed(path: str) -> dict:
         return {}
 
 
-def was_primary(module, entries, data):
-    """Whether the server was primary when it last ran. A primary always has standby.signal, in case it is started
-    without the gate, so primary.json records its role. The record is ignored if the server has become a standby
-    since."""
-    record = note(module, "primary.json")
-    return bool(record and "backup_label" not in entries
-                and data.get("cluster_state") not in ("shut down in recovery", "in archive recovery")
-                and record.get("system_identifier") == data.get("system_identifier")
-                and data.get("timeline", 0) <= record.get("timeline", 0))
-
-
 def reason(module, name):
     """The reason in a record such as a fence; empty if there is no record. An unreadable record still applies."""
     record = note(module, name)
@@ -418,16 +408,18 @@ def data_directory(module):
     """State of the data directory: missing, empty, foreign (no PostgreSQL data) or cluster."""
     path = module.params["data_directory"]
     if not os.path.isdir(path):
-        return {"state": "missing", "standby": False}
+        return {"state": "missing"}
     entries = set(os.listdir(path)) - {"lost+found"}
     if not entries:
-        return {"state": "empty", "standby": False}
+        return {"state": "empty"}
     if "PG_VERSION" not in entries:
-        return {"state": "foreign", "standby": False}
+        return {"state": "foreign"}
     with open(os.path.join(path, "PG_VERSION")) as version:
         data = {"state": "cluster", "version": version.read().strip()}
     data.update(control_data(module))
-    data["standby"] = "standby.signal" in entries and not was_primary(module, entries, data)
+    data["standby_signal"] = "standby.signal" in entries
+    data["fresh_copy"] = "backup_label" in entries
+    data["primary_record"] = note(module, "primary.json") or {}
     data["fence"] = reason(module, "fence.json")
     return data
 

@@ -12,18 +12,13 @@
   when: inventory_hostname == membership_primary
 
 - name: Check that the node is fenced or permanently lost
-  ansible.builtin.assert:
-    that:
-      - __membership_told.nodes is defined
-      - "'node.held' in __membership_findings or (membership_gone and 'node.silent' in __membership_findings)"
-    fail_msg: >-
-      Nothing was changed. {{ 'pgmahout status on ' ~ membership_primary ~ ' gave no answer: '
-      ~ __membership_status.stderr | default('') if __membership_told.nodes is not defined
-      else membership_node ~ ' does not answer. If it never comes back: -e node_is_gone=true.'
-      if 'node.silent' in __membership_findings
-      else membership_node ~ ' answers and was not stopped: put it back into the inventory and run'
-      ~ ' playbooks/retire_node.yml first.' }}
-    quiet: true
+  pgmahout_decide:
+    question: leaving
+    given:
+      node: "{{ membership_node | string }}"
+      primary: "{{ membership_primary }}"
+      gone: "{{ membership_gone | bool }}"
+      status: "{{ __membership_status }}"
   when: inventory_hostname == membership_primary
 
 - name: Read the primary's WAL position

@@ -1,9 +1,4 @@
 ---
-__membership_state: "{{ hostvars[membership_node].cluster_state_summary }}"
-# Nodes, other than the joining one, that are neither primary nor streaming.
-__membership_absent: >-
-  {{ groups['postgres'] | difference([membership_node] + cluster_state_seen.primaries
-  + hostvars[cluster_state_primary].cluster_state_probe.server.streaming | default([])) }}
 __membership_fence:
   - "{{ membership_command }}"
   - fence
@@ -27,10 +22,6 @@ __membership_of_root:
   - /var/backups/pgmahout/replaced # by role rendered_files
 # The forced command of the nodes' SSH keys.
 __membership_agent: "{{ membership_layout.libexec }}/node"
-__membership_told: "{{ __membership_status.stdout | default('{}', true) | from_json }}"
-__membership_findings: >-
-  {{ __membership_told.findings | default([]) | selectattr('node', 'equalto', membership_node) | map(attribute='id')
-  | list }}
 __membership_psql:
   - "{{ membership_layout.postgresql_bin }}/psql"
   - -XAtqw

@@ -40,6 +40,15 @@
     fail_msg: "{{ rendered_files_refused | default('') }}"
     quiet: true
 
+- name: Decide the order of the restarts
+  pgmahout_decide:
+    question: restarts
+    of_nodes: postgresql_pending
+    given:
+      primary: "{{ postgresql_primary }}"
+      restart_primary: "{{ postgresql_restart_primary | bool }}"
+  register: __postgresql_turns
+
 - name: List the parameters that need a restart of the primary
   ansible.builtin.debug:
     msg: >-
@@ -47,7 +56,7 @@
       {{ postgresql_primary }} when it restarts, which interrupts writes for some seconds. Run again with
       -e pgmahout_restart_primary=true to do it now.{{
       ' Until then the standbys keep the old values too, because theirs may not be lower.'
-      if __postgresql_lowered | bool else '' }}
+      if __postgresql_turns.lowered else '' }}
   vars:
     __postgresql_waiting: "{{ hostvars[postgresql_primary].postgresql_pending | default([]) }}"
   run_once: true
@@ -59,6 +68,6 @@
 # on the include itself, nodes would go in the order in which they answered.
 - name: Restart PostgreSQL, one node at a time
   ansible.builtin.include_tasks: turn.yml
-  loop: "{{ __postgresql_order }}"
+  loop: "{{ __postgresql_turns.order }}"
   loop_control:
     loop_var: postgresql_turn

@@ -11,7 +11,7 @@
     tasks_from: end_turn
   vars:
     rendered_files_turn: "{{ postgresql_turn }}"
-    rendered_files_order: "{{ __postgresql_order }}"
+    rendered_files_order: "{{ __postgresql_turns.order }}"
     rendered_files_stage: postgresql
     rendered_files_manifest: "{{ postgresql_manifest }}"
     rendered_files_unit: "{{ __postgresql_unit }}"

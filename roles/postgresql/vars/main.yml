@@ -120,27 +120,3 @@ __postgresql_back_query: >-
 # This reason lets a run tell a pause left by an earlier run from any other pause.
 __postgresql_pause_reason: site.yml restarts the primary for its new parameters
 __postgresql_was_left_paused: "{{ postgresql_pauses | unique | list == [__postgresql_pause_reason] }}"
-# A standby does not start with one of these lower than on its primary; so when one is lowered, the primary goes first.
-__postgresql_floor_parameters:
-  - max_connections
-  - max_locks_per_transaction
-  - max_prepared_transactions
-  - max_wal_senders
-  - max_worker_processes
-__postgresql_pending_nodes: >-
-  {{ ansible_play_hosts | map('extract', hostvars) | selectattr('postgresql_pending', 'defined')
-  | selectattr('postgresql_pending') | map(attribute='inventory_hostname') | list }}
-__postgresql_lowered: >-
-  {%- set found = namespace(lowered=false) -%}
-  {%- for parameter in hostvars[postgresql_primary].postgresql_pending | default([]) -%}
-  {%- if parameter.name in __postgresql_floor_parameters and parameter.file | int < parameter.live | int -%}
-  {%- set found.lowered = true -%}
-  {%- endif -%}
-  {%- endfor -%}
-  {{- found.lowered -}}
-__postgresql_pending_standbys: "{{ __postgresql_pending_nodes | difference([postgresql_primary]) }}"
-__postgresql_pending_primary: >-
-  {{ __postgresql_pending_nodes | intersect([postgresql_primary]) if postgresql_restart_primary else [] }}
-__postgresql_order: >-
-  {{ (__postgresql_pending_primary + __postgresql_pending_standbys if __postgresql_pending_primary | length > 0 else [])
-  if __postgresql_lowered | bool else __postgresql_pending_standbys + __postgresql_pending_primary }}

@@ -19,14 +19,3 @@
   changed_when: false
   check_mode: false
   run_once: true
-
-- name: Check that no machine answered at the VIP
-  ansible.builtin.assert:
-    that:
-      - "'lladdr' not in __preflight_neighbour.stdout"
-    fail_msg: >-
-      Another machine answers at the VIP {{ preflight_cluster.vip }} ({{ __preflight_neighbour.stdout }}), and none
-      of the
-      nodes holds it. Choose a free address for pgmahout_vip, outside of any DHCP range.
-    quiet: true
-  run_once: true

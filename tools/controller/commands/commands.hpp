@@ -15,6 +15,7 @@ using Action = std::function<model::ExitCode()>;
 [[nodiscard]] model::ExitCode refuse(const model::Errors& errors);
 
 // Each adds one subcommand, whose callback sets `action`. Each command has its own file.
+void add_answer_role(CLI::App& app, Action& action);
 void add_attach(CLI::App& app, Action& action);
 void add_backup(CLI::App& app, Action& action);
 void add_bootstrap(CLI::App& app, Action& action);

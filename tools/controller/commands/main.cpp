@@ -12,6 +12,7 @@ int run(int argc, char** argv) {
   app.set_version_flag("--version", PGMAHOUT_VERSION);
   app.require_subcommand(1);
   cli::Action action;
+  cli::add_answer_role(app, action);
   cli::add_attach(app, action);
   cli::add_backup(app, action);
   cli::add_bootstrap(app, action);

@@ -160,6 +160,7 @@ constexpr std::array kAnswerKeys{
     AnswerKey{"obstacles", [](MachineProbe& p, Value v) { p.obstacles_known = v == "known"; }},
     AnswerKey{"obstacle", [](MachineProbe& p, Value v) { keep(p.obstacles, v); }},
     AnswerKey{"time", [](MachineProbe& p, Value v) { keep(p.time_services, v); }},
+    AnswerKey{"unit", [](MachineProbe& p, Value v) { keep(p.running_units, v); }},
     AnswerKey{"remove_ipc", [](MachineProbe& p, Value v) { keep(p.remove_ipc, v); }},
     AnswerKey{"manager", [](MachineProbe& p, Value v) { keep(p.packages.manager, v); }},
     AnswerKey{"half", [](MachineProbe& p, Value v) { keep(p.packages.half_installed, v); }},
@@ -280,6 +281,8 @@ services() {
     id=$(systemctl show -P Id "$unit.service" 2>/dev/null)
     systemctl is-active --quiet "$unit.service" 2>/dev/null && say time "${id%.service}"
   done
+  systemctl list-units --plain --no-legend --state=active,activating 'pgmahout-*.service' \
+    2>/dev/null | while read -r unit _; do say unit "${unit%.service}"; done
   for file in /etc/systemd/logind.conf.d/*.conf; do
     [ -e "$file" ] && [ "$(basename "$file")" \> pgmahout.conf ] &&
       grep -qiE '^ *RemoveIPC *= *(yes|true|1|on) *$' "$file" && say remove_ipc "$file"

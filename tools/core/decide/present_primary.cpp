@@ -128,4 +128,25 @@ model::Result<std::string> sole_primary(const model::Observation& observation,
   return name;
 }
 
+// After a crash right after the promotion, the new timeline may have no checkpoint yet. So the
+// control file may lag behind the record, but never be ahead of it.
+bool was_primary(const model::PrimaryRecord& record, const model::ControlData& control,
+                 bool is_fresh_copy) {
+  return !is_fresh_copy && record.system_identifier == control.system_identifier &&
+         control.timeline() <= record.timeline;
+}
+
+model::Observation observation_of(const std::vector<ServerSketch>& servers) {
+  model::Observation observation;
+  for (const ServerSketch& sketch : servers) {
+    model::ServerState server;
+    server.in_recovery = sketch.in_recovery;
+    server.timeline = server.history.timeline = sketch.timeline;
+    server.follows = sketch.follows;
+    const auto id = static_cast<int>(observation.nodes.size());
+    observation.nodes.push_back({.name = sketch.name, .id = id, .server = std::move(server)});
+  }
+  return observation;
+}
+
 }  // namespace pgmahout::decide

@@ -1,11 +1,15 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
+#include "model/control_data.hpp"
 #include "model/node_state.hpp"
+#include "model/primary_record.hpp"
 #include "model/replication.hpp"
 
-// Which node is the primary. The gate, failover, rejoin, clone, backups and status all ask here.
+// Which node is the primary. The gate, failover, rejoin, clone, backups, status, verify and the
+// playbooks all ask here.
 //
 // The proofs use N for the number of standbys, W for the number that confirm each commit, and R for
 // the number that a failover has frozen. Under strict replication a failover promotes only if
@@ -58,5 +62,22 @@ namespace pgmahout::decide {
 [[nodiscard]] model::Result<std::string> sole_primary(const model::Observation& observation,
                                                       const model::Replication& replication,
                                                       const std::string& wanted);
+
+/// Whether a stopped server last ran as primary, by its record and control file. False if it has
+/// been recreated since, or has moved on to another node's timeline.
+[[nodiscard]] bool was_primary(const model::PrimaryRecord& record,
+                               const model::ControlData& control, bool is_fresh_copy);
+
+/// The little that verify and the playbooks know of a running server.
+struct ServerSketch {
+  std::string name;
+  bool in_recovery = false;
+  model::Timeline timeline;
+  std::string follows;  ///< the writer that it streams from; empty: none
+};
+
+/// An observation for the rules above. It has no WAL positions, so only timelines and followers can
+/// speak against a writer.
+[[nodiscard]] model::Observation observation_of(const std::vector<ServerSketch>& servers);
 
 }  // namespace pgmahout::decide

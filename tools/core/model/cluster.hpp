@@ -180,6 +180,8 @@ struct Patroni {
   std::uint16_t port = 8009;  ///< of its REST API
   std::uint16_t etcd_port = 2379;
   std::uint16_t etcd_peer_port = 2380;
+
+  bool operator==(const Patroni&) const = default;
 };
 
 /// HAProxy on every node. Its ports follow the servers' current roles.

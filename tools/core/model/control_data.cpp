@@ -30,15 +30,17 @@ std::uint64_t parse_segment_size(const std::string& output) {
   return bytes;
 }
 
+// Each limit with its label in the output of pg_controldata.
+constexpr std::array<std::pair<const char*, const char*>, 5> kLimitLabels{
+    {{"max_connections", "max_connections setting"},
+     {"max_worker_processes", "max_worker_processes setting"},
+     {"max_wal_senders", "max_wal_senders setting"},
+     {"max_prepared_transactions", "max_prepared_xacts setting"},
+     {"max_locks_per_transaction", "max_locks_per_xact setting"}}};
+
 std::map<std::string, std::int64_t> parse_limits(const std::string& output) {
-  constexpr std::array<std::pair<const char*, const char*>, 5> kLabels{
-      {{"max_connections", "max_connections setting"},
-       {"max_worker_processes", "max_worker_processes setting"},
-       {"max_wal_senders", "max_wal_senders setting"},
-       {"max_prepared_transactions", "max_prepared_xacts setting"},
-       {"max_locks_per_transaction", "max_locks_per_xact setting"}}};
   std::map<std::string, std::int64_t> limits;
-  for (const auto& [name, label] : kLabels) {
+  for (const auto& [name, label] : kLimitLabels) {
     const std::string text = control_value(output, label);
     std::int64_t value = 0;
     const auto parsed = std::from_chars(text.data(), text.data() + text.size(), value);
@@ -64,6 +66,15 @@ std::string control_value(const std::string& output, const std::string& label) {
   return output.substr(first, end - first);
 }
 
+bool is_state_of_standby(const std::string& state) {
+  return state == "shut down in recovery" || state == "in archive recovery";
+}
+
+bool is_standby_limit(const std::string& parameter) {
+  return std::ranges::any_of(kLimitLabels,
+                             [&](const auto& limit) { return limit.first == parameter; });
+}
+
 Result<ControlData> parse_control_data(const std::string& output) {
   const auto identifier =
       parse_system_identifier(control_value(output, "Database system identifier"));
@@ -78,19 +89,18 @@ Result<ControlData> parse_control_data(const std::string& output) {
   if (state.empty()) return std::unexpected(missing("Database cluster state"));
   const auto segment = parse_segment_size(output);
   if (segment == 0) return std::unexpected(missing("Bytes per WAL segment"));
-  return ControlData{
-      .system_identifier = *identifier,
-      .shut_down = state == "shut down",
-      .was_standby = state == "shut down in recovery" || state == "in archive recovery",
-      .consistent = state == "shut down" || state == "shut down in recovery",
-      .checkpoint = {*timeline, *checkpoint},
-      .redo = parse_lsn(control_value(output, "Latest checkpoint's REDO location"))
-                  .value_or(*checkpoint),
-      .min_recovery = parse_min_recovery(output),
-      .wal_segment_bytes = segment,
-      .checksums = control_value(output, "Data page checksum version") != "0",
-      .hint_bits_logged = control_value(output, "wal_log_hints setting") == "on",
-      .limits = parse_limits(output)};
+  return ControlData{.system_identifier = *identifier,
+                     .shut_down = state == "shut down",
+                     .was_standby = is_state_of_standby(state),
+                     .consistent = state == "shut down" || state == "shut down in recovery",
+                     .checkpoint = {*timeline, *checkpoint},
+                     .redo = parse_lsn(control_value(output, "Latest checkpoint's REDO location"))
+                                 .value_or(*checkpoint),
+                     .min_recovery = parse_min_recovery(output),
+                     .wal_segment_bytes = segment,
+                     .checksums = control_value(output, "Data page checksum version") != "0",
+                     .hint_bits_logged = control_value(output, "wal_log_hints setting") == "on",
+                     .limits = parse_limits(output)};
 }
 
 }  // namespace pgmahout::model

@@ -40,6 +40,12 @@ struct ControlData {
 /// naming the line that is missing or not understood.
 [[nodiscard]] Result<ControlData> parse_control_data(const std::string& output);
 
+/// Whether that "Database cluster state" belongs to a server that last ran in recovery.
+[[nodiscard]] bool is_state_of_standby(const std::string& state);
+
+/// Whether a hot standby refuses to start with this parameter lower than on its primary.
+[[nodiscard]] bool is_standby_limit(const std::string& parameter);
+
 /// The value after "label:" in that output; empty if there is none.
 [[nodiscard]] std::string control_value(const std::string& output, const std::string& label);
 

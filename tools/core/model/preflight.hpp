@@ -57,7 +57,7 @@ struct MachineProbe {
   std::string user;
   std::string sudo_error;  ///< sudo's own message
   std::string python;      ///< "3.11"; empty: none
-  std::string os_id;       ///< ID of /etc/os-release: "debian"
+  std::string os_id;       ///< ID of /etc/os-release, or Ansible's name: "debian"
   std::string os_version;  ///< VERSION_ID: "12", "22.04"
   std::string os_name;     ///< PRETTY_NAME
   std::string architecture;
@@ -71,7 +71,8 @@ struct MachineProbe {
   std::int64_t memory_mb = 0;
   std::map<std::string, std::int64_t> free_mb;  ///< of the nearest directory that exists, by path
   std::vector<ListeningSocket> sockets;
-  std::string system_identifier;  ///< empty: not known
+  std::vector<std::string> running_units;  ///< at least those of pgmahout, without ".service"
+  std::string system_identifier;           ///< empty: not known
   PackageState packages;
   std::vector<std::string> obstacles;        ///< what site.yml must not take over, with a remedy
   std::vector<std::string> remove_ipc;       ///< files that override ours so logind removes IPC

@@ -11,17 +11,11 @@
 
 using namespace pgmahout;
 
-// The roles repeat these checks, so both must use the same limits.
+// The roles' defaults and the command's limits must agree.
 namespace {
 
 YAML::Node role_file(const std::string& path) {
   return YAML::LoadFile(source_directory() + "/" + path);
-}
-
-std::string joined(const YAML::Node& words) {
-  std::string text;
-  for (const auto& word : words) text += (text.empty() ? "" : " ") + word.as<std::string>();
-  return text;
 }
 
 std::string requirement_of(const decide::NeededCollection& needed) {
@@ -33,17 +27,6 @@ std::string requirement_of(const decide::NeededCollection& needed) {
 }
 
 }  // namespace
-
-TEST_CASE("the supported systems are those of the role preflight") {
-  const auto role = role_file("roles/preflight/vars/main.yml")["__preflight_supported"];
-  const auto older = role_file("roles/preflight/vars/main.yml")["__preflight_older"];
-  CHECK(role.size() == decide::supported_systems().size());
-  for (const auto& system : decide::supported_systems()) {
-    CAPTURE(system.distribution);
-    CHECK(joined(role[std::string(system.distribution)]) == system.versions);
-    CHECK(joined(older[std::string(system.distribution)]) == system.older);
-  }
-}
 
 TEST_CASE("the least memory and space, and what clocks may differ, are those of the role") {
   const auto role = role_file("roles/preflight/defaults/main.yml");

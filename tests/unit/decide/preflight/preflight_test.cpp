@@ -294,6 +294,40 @@ TEST_CASE("a running cluster is fit: our programs on our ports, one cluster's da
   CHECK(not_fit(fleet) == std::vector<std::string>{});
 }
 
+TEST_CASE("a program that the host runs for itself blocks the port of ours") {
+  const std::vector<std::pair<model::ListeningSocket, std::string>> programs{
+      {{"tcp", "*", 5000, "haproxy"}, "pgmahout-proxy"},
+      {{"tcp", "*", 9100, "prometheus-node"}, "pgmahout-node-exporter"},
+      {{"tcp", "*", 2379, "etcd"}, "pgmahout-etcd"},
+      {{"tcp", "*", 8009, "patroni"}, "pgmahout-patroni"}};
+  for (const auto& [socket, unit] : programs) {
+    Fleet fleet;
+    fleet.cluster.stack = model::Stack::patroni;
+    fleet.cluster.proxy.wanted = true;
+    fleet.cluster.monitoring.kind = model::Monitors::exporters;
+    fleet.at("n2").sockets.push_back(socket);
+    CHECK(evidence(fleet, "node.ports") == std::vector{"n2: " + socket.process + " listens at " +
+                                                       std::to_string(socket.port) + "/tcp"});
+    fleet.at("n2").running_units = {unit};
+    CHECK(evidence(fleet, "node.ports").empty());
+  }
+}
+
+TEST_CASE("the role refuses for its own rules, all at once, and ignores the others") {
+  Fleet fleet;
+  fleet.at("n1").python.clear();
+  fleet.at("n1").os_id = "Debian";
+  fleet.at("n1").os_version = "11";
+  CHECK(decide::machines_are_fit({fleet.cluster, fleet.seen, {}}));
+  CHECK_FALSE(decide::machines_are_fit({fleet.cluster, fleet.seen, {.older_system_fails = true}}));
+  fleet.at("n2").memory_mb = 100;
+  fleet.at("n3").free_mb = {{"/data", 5}};
+  const auto refused = decide::machines_are_fit({fleet.cluster, fleet.seen, {}});
+  REQUIRE_FALSE(refused);
+  CHECK(refused.error().what ==
+        "n2: it has 100 MiB of memory, 900 are needed; n3: /data has 5 MiB free, 1024 are needed");
+}
+
 TEST_CASE("extreme clock values do not overflow") {
   Fleet fleet;
   fleet.at("n1").clock_offset_ms = INT64_MIN;

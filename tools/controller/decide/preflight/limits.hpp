@@ -25,12 +25,12 @@ struct NeededCollection {
   int below = 0;
 };
 
-/// The same limits as in roles/preflight, roles/cluster_facts and requirements.yml. A unit test
-/// reads those files and checks that they agree.
+/// The roles pass their own limits. A unit test checks that their defaults are the same as these.
 struct PreflightLimits {
   std::int64_t memory_mb = 900;            ///< preflight_minimum_memory_mb
   std::int64_t free_mb = 1024;             ///< preflight_minimum_free_mb
   std::int64_t clocks_apart_ms = 10'000;   ///< preflight_maximum_time_difference
+  bool older_system_fails = false;         ///< known: pgmahout_package names no package of the user
   model::Version ansible_at_least{2, 14};  ///< cluster_facts_ansible_minimum
   model::Version ansible_below{2, 22};     ///< cluster_facts_ansible_below
 };

@@ -53,13 +53,13 @@ bool has_word(std::string_view words, const std::string& word) {
   return (" " + std::string(words) + " ").contains(" " + word + " ");
 }
 
-void judge_release(const MachineProbe& probe, Outcome& outcome) {
+void judge_release(const MachineProbe& probe, const PreflightLimits& limits, Outcome& outcome) {
   const std::string release = major_of(probe.os_version);
   for (const auto& system : supported_systems()) {
-    if (system.os_id != probe.os_id) continue;
+    if (system.os_id != probe.os_id && system.distribution != probe.os_id) continue;
     if (has_word(system.versions, release)) return;
     if (has_word(system.older, release))
-      return outcome.add(Verdict::warn,
+      return outcome.add(limits.older_system_fails ? Verdict::fail : Verdict::warn,
                          "it runs " + probe.os_name +
                              ": pgmahout_package has to name a package that was built there");
   }
@@ -72,9 +72,9 @@ bool is_supported_architecture(const std::string& architecture) {
 }
 
 Outcome judge_system(const PreflightSituation& situation) {
-  return each_machine(situation, [](const Node& /*node*/, const MachineProbe& probe) {
+  return each_machine(situation, [&](const Node& /*node*/, const MachineProbe& probe) {
     Outcome outcome;
-    judge_release(probe, outcome);
+    judge_release(probe, situation.limits, outcome);
     if (!is_supported_architecture(probe.architecture))
       outcome.fail("its architecture is " + probe.architecture);
     if (probe.init != "systemd") outcome.fail("its init process is " + probe.init);
@@ -198,15 +198,20 @@ bool is_postgresql(const model::ListeningSocket& socket) {
   return socket.process == "postgres" || socket.process == "postmaster";
 }
 
-// A PostgreSQL with another data directory blocks the port like any other program.
-bool is_ours(const model::Cluster& cluster, const model::ListeningSocket& socket) {
+// The host may have an HAProxy, an exporter, an etcd or a Patroni of its own, so ours must run. A
+// PostgreSQL with another data directory blocks the port like any other program.
+bool is_ours(const model::Cluster& cluster, const MachineProbe& probe,
+             const model::ListeningSocket& socket) {
   const auto& postgresql = cluster.postgresql;
+  const auto runs = [&](const std::string& unit) {
+    return std::ranges::count(probe.running_units, "pgmahout-" + unit) > 0;
+  };
   if (is_port_of_proxy(cluster.proxy, socket.port))
-    return socket.process == "haproxy" || socket.process == "guard";
+    return socket.process == "guard" || (socket.process == "haproxy" && runs("proxy"));
   if (is_port_of_monitoring(cluster.monitoring, socket.port))
-    return socket.process.starts_with("prometheus");
+    return socket.process.starts_with("prometheus") && runs("node-exporter");
   if (const auto program = manager_at(cluster, socket); !program.empty())
-    return socket.process == program;
+    return socket.process == program && (program == "pgpool" || runs(socket.process));
   return is_postgresql(socket) &&
          (socket.directory.empty() || socket.directory == postgresql.data_directory);
 }
@@ -221,7 +226,8 @@ Outcome judge_ports(const PreflightSituation& situation) {
     Outcome outcome;
     if (!probe.sockets_known) outcome.add(Verdict::skipped, "ss(8) is not installed");
     for (const auto& socket : probe.sockets) {
-      if (!is_wanted(situation.cluster, socket) || is_ours(situation.cluster, socket)) continue;
+      if (!is_wanted(situation.cluster, socket) || is_ours(situation.cluster, probe, socket))
+        continue;
       // Without root the socket's owner is unknown, and it may be ours.
       const bool unknown = socket.process.empty();
       if (unknown && probe.privilege == model::Privilege::refused) continue;
@@ -354,7 +360,8 @@ constexpr auto kMachineChecks = std::to_array<PreflightRule>({
      judge_space},
     {"node.ports", "the cluster's ports are free or used by the cluster",
      "stop that program, or set other ports (pgmahout_postgresql_port, pgmahout_pgpool_port, "
-     "pgmahout_pcp_port, pgmahout_watchdog_port, pgmahout_heartbeat_port)",
+     "pgmahout_pcp_port, pgmahout_watchdog_port, pgmahout_heartbeat_port; docs/settings.md has "
+     "those of HAProxy, Patroni and the monitoring)",
      judge_ports},
     {"node.data", "the data directories are empty, or hold one cluster",
      "move the contents away, or set another pgmahout_postgresql_data_directory", judge_data},

@@ -1,7 +1,13 @@
 #include "controller/decide/preflight/preflight.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
+#include <array>
 #include <vector>
+
+#include "decide/refuse.hpp"
 
 namespace pgmahout::decide {
 
@@ -33,6 +39,24 @@ std::span<const PreflightRule> preflight_rules() {
 
 model::Verification judge_preflight(const PreflightSituation& situation) {
   return run_checks(preflight_rules(), situation);
+}
+
+model::Result<void> machines_are_fit(const PreflightSituation& situation) {
+  constexpr auto kOfTheRole = std::to_array<std::string_view>(
+      {"node.system", "node.identity", "node.address", "node.memory", "node.space", "node.ports",
+       "time.agree", "network.vip"});
+  std::vector<std::string> evidence;
+  std::vector<std::string_view> remedies;
+  for (const PreflightRule& rule : preflight_rules()) {
+    if (std::ranges::count(kOfTheRole, rule.id) == 0) continue;
+    const Outcome outcome = rule.judge(situation);
+    if (outcome.verdict != model::Verdict::fail) continue;
+    evidence.insert(evidence.end(), outcome.evidence.begin(), outcome.evidence.end());
+    remedies.push_back(rule.remedy);
+  }
+  if (evidence.empty()) return {};
+  return refuse(fmt::format("{}", fmt::join(evidence, "; ")),
+                fmt::format("{}", fmt::join(remedies, "; ")));
 }
 
 }  // namespace pgmahout::decide

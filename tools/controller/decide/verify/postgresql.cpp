@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "controller/decide/verify/rule.hpp"
+#include "decide/present_primary.hpp"
 #include "model/synchronous.hpp"
 
 namespace pgmahout::decide {
@@ -48,12 +49,34 @@ Outcome judge_postgresql_version(const Situation& situation) {
   });
 }
 
+const model::ReplicationRow* row_of(const PostgresqlState& primary, const std::string& name) {
+  const auto row =
+      std::ranges::find(primary.replication, name, &model::ReplicationRow::application_name);
+  return row == primary.replication.end() ? nullptr : &*row;
+}
+
+bool is_rightful(const Situation& situation, const Answered& writer) {
+  std::vector<ServerSketch> servers;
+  for (const Answered& answered : answered_nodes(situation)) {
+    const auto& state = answered.state.postgresql;
+    if (!state) continue;
+    const bool follows = row_of(*writer.state.postgresql, answered.node.name) != nullptr;
+    servers.push_back({answered.node.name,
+                       state->in_recovery,
+                       {state->timeline},
+                       follows ? writer.node.name : ""});
+  }
+  return present_primary(observation_of(servers), situation.cluster.replication) != nullptr;
+}
+
 Outcome judge_one_primary(const Situation& situation) {
   Outcome outcome =
       each_postgresql(situation, [](const Answered&, const PostgresqlState&) { return Outcome{}; });
   const std::vector<Answered> found = primaries(situation);
   for (const Answered& primary : found) outcome.note(primary.node.name + " is primary");
   if (found.size() > 1) outcome.fail("more than one node is out of recovery: split brain");
+  if (found.size() == 1 && !is_rightful(situation, found.front()))
+    outcome.fail("other nodes have WAL that it lacks");
   // A node that did not answer may be the primary, so "none" is known only when all answered.
   if (found.empty() && outcome.verdict != Verdict::no_answer)
     outcome.fail("every PostgreSQL that answered is in recovery: there is no primary");
@@ -92,12 +115,6 @@ std::vector<const model::Node*> others(const Situation& situation, const model::
   for (const model::Node& node : situation.cluster.nodes)
     if (node.name != primary.name) found.push_back(&node);
   return found;
-}
-
-const model::ReplicationRow* row_of(const PostgresqlState& primary, const std::string& name) {
-  const auto row =
-      std::ranges::find(primary.replication, name, &model::ReplicationRow::application_name);
-  return row == primary.replication.end() ? nullptr : &*row;
 }
 
 Outcome judge_streaming(const Situation& situation) {

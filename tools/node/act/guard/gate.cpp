@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "decide/present_primary.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/guard/standby_limits.hpp"
@@ -83,7 +84,8 @@ model::Result<decide::GateQuestion> what_is_here(const Context& context,
   if (*fence && (*fence)->keeps_down()) question.fence = (*fence)->reason;
   const auto record = read_primary_record(context);
   if (!record) return std::unexpected(record.error());
-  const bool armed = *record && was_primary(**record, control, context.server.is_fresh_copy());
+  const bool armed =
+      *record && decide::was_primary(**record, control, context.server.is_fresh_copy());
   question.as_standby = context.server.has_standby_signal() && !armed;
   question.has_led = armed;
   question.history = read_history(

@@ -1,5 +1,6 @@
 #include "node/act/guard/primary_record.hpp"
 
+#include "decide/present_primary.hpp"
 #include "model/json.hpp"
 
 namespace pgmahout::act {
@@ -13,12 +14,7 @@ constexpr const char* kRecordName = "primary.json";
 model::Result<std::optional<PrimaryRecord>> read_primary_record(const Context& context) {
   const auto text = context.store.read(kRecordName);
   if (!text) return std::unexpected(text.error());
-  const auto json = model::parse_json(text->value_or(""));
-  const auto identifier =
-      model::parse_system_identifier(model::field<std::string>(json, "system_identifier", ""));
-  const auto timeline = model::field<std::uint32_t>(json, "timeline", 0);
-  if (!identifier || timeline == 0) return std::nullopt;
-  return PrimaryRecord{*identifier, {timeline}};
+  return model::parse_primary_record(model::parse_json(text->value_or("")));
 }
 
 model::Result<void> arm_primary(const Context& context, const PrimaryRecord& record) {
@@ -43,17 +39,10 @@ bool has_led(const Context& context, const model::ServerState& server) {
          (*record)->timeline == server.timeline;
 }
 
-// After a crash right after the promotion, the new timeline may have no checkpoint yet. So the
-// control file may lag behind the record, but never be ahead of it.
-bool was_primary(const PrimaryRecord& record, const model::ControlData& control,
-                 bool is_fresh_copy) {
-  return !is_fresh_copy && record.system_identifier == control.system_identifier &&
-         control.timeline() <= record.timeline;
-}
-
 bool is_noted_as_primary(const Context& context, const model::ControlData& control) {
   const auto record = read_primary_record(context);
-  return record && *record && was_primary(**record, control, context.server.is_fresh_copy());
+  return record && *record &&
+         decide::was_primary(**record, control, context.server.is_fresh_copy());
 }
 
 }  // namespace pgmahout::act

@@ -3,18 +3,12 @@
 #include <optional>
 
 #include "model/node_state.hpp"
+#include "model/primary_record.hpp"
 #include "node/act/context.hpp"
 
 namespace pgmahout::act {
 
-/// Lets a node know after a crash that it was primary. Its data directory cannot tell: it always
-/// contains standby.signal, in case the server is started without the gate.
-struct PrimaryRecord {
-  model::SystemIdentifier system_identifier;
-  model::Timeline timeline;
-
-  bool operator==(const PrimaryRecord&) const = default;
-};
+using model::PrimaryRecord;
 
 /// The record, or nothing. A malformed record counts as none.
 [[nodiscard]] model::Result<std::optional<PrimaryRecord>> read_primary_record(
@@ -30,12 +24,7 @@ struct PrimaryRecord {
 /// Whether the running local server was recorded as primary on its current timeline.
 [[nodiscard]] bool has_led(const Context& context, const model::ServerState& server);
 
-/// Whether the stopped local server last ran as primary, by its record and control file. False if
-/// it has been recreated since, or has moved on to another node's timeline.
-[[nodiscard]] bool was_primary(const PrimaryRecord& record, const model::ControlData& control,
-                               bool is_fresh_copy);
-
-/// was_primary() with this node's own record and files.
+/// decide::was_primary() with this node's own record and files.
 [[nodiscard]] bool is_noted_as_primary(const Context& context, const model::ControlData& control);
 
 }  // namespace pgmahout::act

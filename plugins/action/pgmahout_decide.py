@@ -1,0 +1,1 @@
+../../roles/cluster_state/action_plugins/pgmahout_decide.py

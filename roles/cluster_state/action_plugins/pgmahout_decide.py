@@ -1,0 +1,60 @@
+"""Lets the pgmahout command decide a question of a role, on the controller.
+
+Arguments: `question`; `given`, a mapping of facts; and optionally `of_nodes`, the name of a variable to send for every
+host of the play. The answer is the task's result, and a refusal fails the task. This is an action because the facts may
+hold secrets, and a module's arguments are logged.
+"""
+from __future__ import annotations
+
+import json
+import subprocess
+from pathlib import Path
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible.plugins.filter.core import to_json
+
+SECONDS = 60
+REFUSED = 4
+
+
+def find_command(variables: dict[str, Any]) -> str:
+    """The command that rendered the files; without the role cluster_facts, the first in that role's search order."""
+    if variables.get("cluster_facts_binary"):
+        return str(variables["cluster_facts_binary"])
+    built = Path(variables["role_path"]).parents[1] / "build/release/tools/pgmahout"
+    return next((str(path) for path in (built, Path("/usr/local/bin/pgmahout")) if path.is_file()), "/usr/bin/pgmahout")
+
+
+def complaint(done: subprocess.CompletedProcess[str]) -> str:
+    """The command's error on one line."""
+    what, _, hint = done.stderr.strip().replace("pgmahout: ", "", 1).partition("\n  hint: ")
+    text = " ".join(f"{what.rstrip('.')}. What next: {hint}.".split() if hint else what.split())
+    if done.returncode == REFUSED:
+        return f"Nothing was changed: {text}"
+    return f"{done.args[0]} could not decide (exit code {done.returncode}); is it of the roles' version? {text}"
+
+
+class ActionModule(ActionBase):
+    """Changes nothing, so it also runs in check mode."""
+
+    _requires_connection = False
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        result = dict(super().run(tmp, task_vars), changed=False)
+        variables = task_vars or {}
+        arguments = self._task.args
+        given = dict(arguments.get("given", {}))
+        if name := arguments.get("of_nodes"):
+            hosts = variables["hostvars"]
+            given["nodes"] = [{"name": host, "value": hosts[host][name]} for host in variables["ansible_play_hosts"]
+                              if name in hosts[host]]
+        argv = [find_command(variables), "answer-role", arguments["question"]]
+        try:
+            done = subprocess.run(argv, input=to_json(given), capture_output=True, encoding="utf-8", errors="replace",
+                                  timeout=SECONDS, check=False)
+        except (OSError, subprocess.TimeoutExpired) as error:
+            return dict(result, failed=True, msg=f"Cannot run pgmahout on the controller: {error}")
+        if done.returncode != 0:
+            return dict(result, failed=True, msg=complaint(done))
+        return dict(result, **json.loads(done.stdout))

@@ -1,0 +1,1 @@
+../../cluster_state/action_plugins/pgmahout_decide.py
