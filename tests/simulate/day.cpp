@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "majority.hpp"
 #include "pgpool.hpp"
 
 namespace pgmahout::simulate {
@@ -22,6 +23,11 @@ constexpr Time kBetweenVisits{500'000};
 constexpr Time kWithoutRows{5'000'000};
 // Faults have their own generator, so that removing one changes nothing else in the day.
 constexpr std::uint64_t kOfFaults = 0x6661756C74;
+constexpr std::uint64_t kFirstDayOfMajority = 1'000'000'000;
+
+const act::Manager& manager_of(std::uint64_t number) {
+  return number < kFirstDayOfMajority ? act::pgpool_manager() : majority_manager();
+}
 
 int hosts_of(std::uint64_t number) { return number % 8 == 7 ? 5 : 3; }
 
@@ -86,13 +92,18 @@ Time end_of(const Schedule& schedule) {
 }
 
 bool writes_come_in(const World& world) {
-  return world.now() - world.ledger.last_acknowledged() <= kWithoutRows &&
-         world.now() - world.ledger.last_through_address() <= kWithoutRows;
+  return world.now() - world.ledger.last_acknowledged() <= kWithoutRows;
+}
+
+bool writes_come_through_address(const World& world) {
+  return world.now() - world.ledger.last_through_address() <= kWithoutRows;
 }
 
 // One server accepts writes, all others stream from it, no failover runs, and the virtual IP works.
 bool is_whole(const World& world) {
-  if (!world.virtual_ip.is_at_home() || !writes_come_in(world)) return false;
+  if (!writes_come_in(world)) return false;
+  if (world.has_pgpool() && !(world.virtual_ip.is_at_home() && writes_come_through_address(world)))
+    return false;
   const auto primary = std::ranges::find(world.servers, Phase::primary,
                                          [](const auto& server) { return server->phase; });
   if (primary == world.servers.end()) return false;
@@ -123,10 +134,10 @@ Schedule schedule_of(std::uint64_t number) {
 }
 
 Day live(std::uint64_t number, const Schedule& schedule, const Telling& telling) {
-  World world(number, cluster_of(number), telling);
+  World world(number, cluster_of(number), manager_of(number), telling);
   world.icmp_passes = number % 4 != 1;
   write(world);
-  write_through_address(world);
+  if (world.has_pgpool()) write_through_address(world);
   play(world, schedule);
   world.scheduler.run_until(end_of(schedule));
   heal(world);
@@ -137,11 +148,11 @@ Day live(std::uint64_t number, const Schedule& schedule, const Telling& telling)
           .seen = world.seen(),
           .acknowledged = world.ledger.acknowledged(),
           .promotions = world.ledger.promotions()};
-  if (world.now() - world.ledger.last_acknowledged() > kWithoutRows)
+  if (!writes_come_in(world))
     day.broken.push_back(
         fmt::format("in the end nobody can write, since {:.1f} s",
                     static_cast<double>(world.ledger.last_acknowledged().count()) / 1e6));
-  if (world.now() - world.ledger.last_through_address() > kWithoutRows)
+  if (world.has_pgpool() && !writes_come_through_address(world))
     day.broken.push_back(
         fmt::format("in the end nobody can write through the virtual IP, since {:.1f} s",
                     static_cast<double>(world.ledger.last_through_address().count()) / 1e6));

@@ -163,6 +163,15 @@ void Ledger::attached(int node, int primary) {
     break_promise(fmt::format("{} is attached before it has streamed from whom it follows", node));
 }
 
+void Ledger::changed_without_lock(int node) {
+  break_promise(fmt::format("a failover repoints {} without holding its lock", node));
+}
+
+void Ledger::asked_pgpool(int node) {
+  if (!world_.has_pgpool())
+    break_promise(fmt::format("{} asks Pgpool-II, which is not its manager", node));
+}
+
 void Ledger::look_at_address() {
   const auto& holders = world_.virtual_ip.holders();
   if (holders.size() < 2) return both_have_address_.clear();
@@ -215,6 +224,7 @@ void Ledger::audit() {
   }
   if (primaries != 1) break_promise(fmt::format("in the end {} servers are primary", primaries));
   audit_standbys();
+  if (!world_.has_pgpool()) return;
   const auto holders = world_.virtual_ip.holders().size();
   if (holders != 1)
     break_promise(fmt::format("in the end {} hosts have the virtual IP", holders));

@@ -35,6 +35,10 @@ class Ledger {
   void attached(int node, int primary);
   /// A record that was reported as durable is missing after a power loss.
   void lost(int node, const std::string& record);
+  /// A failover changed whom that standby follows, over a session without the failover lock.
+  void changed_without_lock(int node);
+  /// The product called a PCP program or the watchdog.
+  void asked_pgpool(int node);
   /// Called periodically with the current holders of the virtual IP.
   void look_at_address();
   /// At the end, when all faults are over.

@@ -77,6 +77,7 @@ act::Context Ports::context(ports::Duration deadline) {
           .addresses = addresses,
           .store = store,
           .runner = runner,
+          .manager = world.manager,
           .deadline = {clock, deadline},
           .log = *log};
 }
@@ -278,6 +279,7 @@ bool Ports::Echo::answers(const std::string& address, std::uint16_t /*port*/,
 
 model::Result<void> Ports::Watchdog::report(const ports::LifeReport& report,
                                             const ports::Deadline& /*deadline*/) {
+  owner_.world.ledger.asked_pgpool(owner_.host);
   owner_.spend(Time{500}, Time{3000});
   auto& pgpool = owner_.own_pgpool();
   if (!pgpool.runs()) return std::unexpected(Error{.what = "Pgpool-II does not run"});
@@ -285,6 +287,7 @@ model::Result<void> Ports::Watchdog::report(const ports::LifeReport& report,
   return {};
 }
 model::Result<model::WatchdogState> Ports::Watchdog::state(const ports::Deadline& /*deadline*/) {
+  owner_.world.ledger.asked_pgpool(owner_.host);
   owner_.spend(Time{500}, Time{3000});
   const auto& pgpool = owner_.own_pgpool();
   if (!pgpool.runs()) return std::unexpected(Error{.what = "Pgpool-II does not run"});

@@ -99,6 +99,7 @@ void Ports::Shell::note_attached(int node) const {
 model::Result<ports::ShellResult> Ports::Shell::call_pgpool(const ports::Command& command,
                                                             const ports::Deadline& deadline) {
   auto& world = owner_.world;
+  world.ledger.asked_pgpool(owner_.host);
   const int node =
       command.argv.at(2) == "127.0.0.1" ? owner_.host : world.at_address(command.argv.at(2));
   owner_.spend(Time{5000}, Time{40'000});

@@ -7,10 +7,7 @@
 
 #include "data_directory.hpp"
 #include "model/synchronous.hpp"
-#include "node/act/guard/gate.hpp"
-#include "node/act/guard/heal.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
-#include "node/act/guard/watch.hpp"
 #include "pgpool.hpp"
 #include "ports.hpp"
 #include "rejoin.hpp"
@@ -26,8 +23,14 @@ constexpr model::Lsn kFirst{0x3000000};
 
 }  // namespace
 
-World::World(std::uint64_t seed, const model::Cluster& made, const Telling& telling)
-    : random(seed), cluster(made), virtual_ip(*this), ledger(*this), telling_(telling) {
+World::World(std::uint64_t seed, const model::Cluster& made, const act::Manager& its_manager,
+             const Telling& telling)
+    : random(seed),
+      cluster(made),
+      manager(its_manager),
+      virtual_ip(*this),
+      ledger(*this),
+      telling_(telling) {
   const auto effective = settings::effective_timers(cluster);
   if (!effective) throw std::logic_error(to_string(effective.error()));
   timers = *effective;
@@ -66,7 +69,7 @@ World::World(std::uint64_t seed, const model::Cluster& made, const Telling& tell
   every(kTick, [this] {
     for (auto& server : servers) server->tick();
     for (auto& pgpool : pgpools) pgpool->tick();
-    ledger.look_at_address();
+    if (has_pgpool()) ledger.look_at_address();
   });
 }
 
@@ -150,7 +153,7 @@ void World::boot(int host) {
     if (!started) ports.log->error("{}", to_string(started.error()));
   });
   start_programs(host);
-  pgpools.at(static_cast<std::size_t>(host))->start();
+  if (has_pgpool()) pgpools.at(static_cast<std::size_t>(host))->start();
 }
 
 void World::start_programs(int host) {
@@ -158,7 +161,7 @@ void World::start_programs(int host) {
     run(host, "watch", [this](Ports& ports) {
       const auto context = ports.context(kAlways);
       act::LastObservation last_look;
-      const auto ended = act::watch(context, ports.echo, last_look);
+      const auto ended = manager.watch(context, ports.echo, last_look);
       if (!ended) throw std::logic_error(to_string(ended.error()));
     });
   if (!runs(host, "heal"))
@@ -167,8 +170,8 @@ void World::start_programs(int host) {
       Rejoiner rejoiner(ports, context);
       context.runner.run(
           {[&] {
-             const auto ended =
-                 act::heal(context, [&] { return std::make_unique<Ports::Shell>(ports); });
+             const auto ended = context.manager.heal(
+                 context, [&] { return std::make_unique<Ports::Shell>(ports); });
              if (!ended) throw std::logic_error(to_string(ended.error()));
            },
            [&] { act::poll_until_stopped(rejoiner, context.deadline, ports::Duration{1000}); }});
@@ -187,6 +190,7 @@ void World::end_pgpool(int host) {
 
 void World::restart_programs(int host) {
   if (hosts.at(static_cast<std::size_t>(host)).powered) start_programs(host);
+  if (!has_pgpool()) return;
   auto& pgpool = *pgpools.at(static_cast<std::size_t>(host));
   if (hosts.at(static_cast<std::size_t>(host)).powered && !pgpool.runs()) pgpool.start();
 }
@@ -235,8 +239,9 @@ model::Result<void> World::start_service(int host, const ports::Deadline& deadli
 model::Result<void> World::start_unit(int host) {
   auto& server = *servers.at(static_cast<std::size_t>(host));
   const auto passed = std::make_shared<std::optional<model::Result<void>>>();
-  const auto gate =
-      run(host, "gate", [passed](Ports& ports) { *passed = act::pass_gate(ports.context(kGate)); });
+  const auto gate = run(host, "gate", [this, passed](Ports& ports) {
+    *passed = manager.pass_gate(ports.context(kGate));
+  });
   while (gate->alive()) scheduler.sleep(Time{10'000});
   const bool open = *passed && **passed;
   if (!open) {

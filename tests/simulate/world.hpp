@@ -15,6 +15,7 @@
 #include "ledger.hpp"
 #include "model/cluster.hpp"
 #include "model/layout.hpp"
+#include "node/act/manager.hpp"
 #include "ports/clock.hpp"
 #include "postgres.hpp"
 #include "random.hpp"
@@ -67,7 +68,8 @@ struct Telling {
 /// Three or five machines, their network, and everything that runs on them.
 class World {
  public:
-  World(std::uint64_t seed, const model::Cluster& made, const Telling& telling);
+  World(std::uint64_t seed, const model::Cluster& made, const act::Manager& its_manager,
+        const Telling& telling);
   ~World();
   World(const World&) = delete;
   World& operator=(const World&) = delete;
@@ -75,6 +77,7 @@ class World {
   Scheduler scheduler;
   Random random;
   model::Cluster cluster;
+  const act::Manager& manager;
   model::Layout layout;  ///< of each host
   settings::Timers timers;
   std::vector<Host> hosts;
@@ -87,6 +90,8 @@ class World {
 
   [[nodiscard]] Time now() const { return scheduler.now(); }
   [[nodiscard]] int size() const { return static_cast<int>(hosts.size()); }
+  /// Without Pgpool-II there is no virtual IP either, and clients connect to the servers.
+  [[nodiscard]] bool has_pgpool() const { return &manager == &act::pgpool_manager(); }
   [[nodiscard]] bool is_up(int host) const;  ///< it has power and time
   void cut(int from, int to, bool cut) { cut_[{from, to}] = cut; }
   void mend_network() { cut_.clear(); }

@@ -176,6 +176,16 @@ TEST_CASE("model, decide, plan and render have no clock, files, log or network")
   CHECK(impurities(tools(), {"model", "decide", "plan", "render"}) == std::vector<std::string>{});
 }
 
+TEST_CASE("a node's common code reaches a cluster manager only through its port") {
+  Rooms outsiders;
+  for (const fs::path& file : sources_below(tools() / "node/act"))
+    for (const Include& include : includes_of(file))
+      for (const std::string manager : {"node/act/pgpool/", "node/act/patroni/"})
+        if (include.header.starts_with(manager) && !file.string().contains(manager))
+          outsiders.insert(file.string());
+  CHECK(outsiders == Rooms{});
+}
+
 // Nodes test each other in turns by the calendar, which is the only time that they share.
 TEST_CASE("the wall clock is read only for people, certificates, backups and those turns") {
   const auto found = clock_readers(tools());

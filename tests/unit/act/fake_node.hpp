@@ -12,6 +12,7 @@
 #include "model/node_state.hpp"
 #include "node/act/context.hpp"
 #include "node/act/guard/last_observation.hpp"
+#include "node/act/manager.hpp"
 #include "observe/report_json.hpp"
 #include "ports/local/network_devices.hpp"
 #include "ports/local/pgpool_process.hpp"
@@ -46,6 +47,7 @@ class FakeNode {
             .addresses = addresses,
             .store = store,
             .runner = runner,
+            .manager = pgmahout::act::manager_of(cluster),
             .deadline = {clock, std::chrono::hours(24)},
             .log = log};
   }

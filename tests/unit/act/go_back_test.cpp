@@ -71,6 +71,7 @@ struct Ready {
                                .addresses = fake.addresses,
                                .store = fake.store,
                                .runner = fake.runner,
+                               .manager = act::manager_of(fake.cluster),
                                .deadline = fake.deadline,
                                .log = fake.log};
     return act::go_back::lead(context, &node.cluster.nodes[1], moment, [](const std::string&) {});

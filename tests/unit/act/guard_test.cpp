@@ -10,6 +10,7 @@
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/guard/server_watch.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/pgpool/self_attach.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 
 using namespace pgmahout;
@@ -466,7 +467,9 @@ TEST_CASE(
   node.sql.standbys = {"n1", "n2"};
   const auto context = node.context();
   act::ClusterPoller around(context);
-  act::NodeRoleRepair node_role_repair(context, around);
+  act::SelfAttach self_attach(context);
+  act::NodeRoleRepair node_role_repair(
+      context, around, [&](Duration settled, int primary) { self_attach.look(settled, primary); });
   const auto attached = [&] {
     return std::ranges::find(node.shell.ran, "pcp_attach_node 0") != node.shell.ran.end();
   };

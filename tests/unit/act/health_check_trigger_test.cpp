@@ -32,6 +32,7 @@ struct Checked {
                         .addresses = whole.addresses,
                         .store = whole.store,
                         .runner = whole.runner,
+                        .manager = whole.manager,
                         .deadline = whole.deadline,
                         .log = whole.log};
   }();

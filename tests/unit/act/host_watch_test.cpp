@@ -1,5 +1,5 @@
 // The guard's life check, against hosts that fall silent on demand.
-#include "node/act/guard/host_watch.hpp"
+#include "node/act/pgpool/host_watch.hpp"
 
 #include <doctest/doctest.h>
 

@@ -3,8 +3,8 @@
 #include <doctest/doctest.h>
 
 #include "fake_node.hpp"
-#include "node/act/failover/failover.hpp"
-#include "node/act/guard/host_watch.hpp"
+#include "node/act/pgpool/automatic_failover.hpp"
+#include "node/act/pgpool/host_watch.hpp"
 #include "node/act/report_self.hpp"
 #include "node/act/switchover.hpp"
 

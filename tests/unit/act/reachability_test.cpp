@@ -72,6 +72,7 @@ act::Context with(FakeNode& node, ports::Store& store, ports::Shell& shell) {
           .addresses = node.addresses,
           .store = store,
           .runner = node.runner,
+          .manager = act::manager_of(node.cluster),
           .deadline = {node.clock, std::chrono::hours(24)},
           .log = node.log};
 }

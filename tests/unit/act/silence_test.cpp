@@ -63,6 +63,7 @@ struct Orphans : FakeNode {
                             .addresses = whole.addresses,
                             .store = whole.store,
                             .runner = whole.runner,
+                            .manager = whole.manager,
                             .deadline = whole.deadline.within(time),
                             .log = whole.log};
     const auto done = act::failover(here, {.node_id = 0, .new_main_id = 1, .old_primary_id = 0});

@@ -1,6 +1,6 @@
 // The guard's watch over the virtual IP. A loopback address stands for a virtual IP on this node.
 // Pgpool-II is not running unless a test says so.
-#include "node/act/guard/vip_watch.hpp"
+#include "node/act/pgpool/vip_watch.hpp"
 
 #include <doctest/doctest.h>
 #include <sys/prctl.h>

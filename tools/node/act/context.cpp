@@ -22,6 +22,7 @@ Context with_sql_port(const Context& context, ports::Sql& sql) {
           .addresses = context.addresses,
           .store = context.store,
           .runner = context.runner,
+          .manager = context.manager,
           .deadline = context.deadline,
           .log = context.log,
           .on_primary = context.on_primary,

@@ -19,6 +19,8 @@
 
 namespace pgmahout::act {
 
+struct Manager;
+
 /// Everything an operation on a node needs: the cluster, the local node, the ports for I/O, and the
 /// deadline. The referenced objects must outlive it.
 struct Context {
@@ -33,6 +35,7 @@ struct Context {
   ports::Addresses& addresses;
   ports::Store& store;
   ports::TaskRunner& runner;
+  const Manager& manager;
   ports::Deadline deadline;
   spdlog::logger& log;
   /// Called as soon as the cluster has a primary again. The process waiting for this tool may then

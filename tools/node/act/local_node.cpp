@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "model/stack.hpp"
+#include "node/act/manager.hpp"
 #include "node/observe/config_text.hpp"
 #include "observe/description.hpp"
 #include "ports/files.hpp"
@@ -109,6 +110,7 @@ Context LocalNode::context(const ports::Deadline& deadline) {
           .addresses = addresses_,
           .store = store_,
           .runner = runner_,
+          .manager = manager_of(cluster_),
           .deadline = deadline,
           .log = log_,
           .http = &http_};

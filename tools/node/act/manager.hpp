@@ -4,8 +4,8 @@
 #include "model/pgpool_view.hpp"
 #include "node/act/context.hpp"
 #include "node/act/failover/failover.hpp"
-#include "node/act/guard/heal.hpp"
 #include "node/act/guard/last_observation.hpp"
+#include "node/act/guard/reachability_watch.hpp"
 #include "node/act/switchover.hpp"
 #include "ports/echo.hpp"
 
@@ -29,6 +29,8 @@ struct Manager {
   model::Result<ByHandOutcome> (*fail_over)(const Context&, const ByHand&);
   /// Returns once the manager uses that node again.
   Done (*attach)(const Context&, const model::Node&);
+  /// Reports that the node's server is down, so that it is replaced without waiting for checks.
+  Done (*detach)(const Context&, const model::Node&);
   /// Pauses or resumes the manager itself, in addition to the node's own pause record.
   Done (*set_paused)(const Context&, bool);
   /// Called before a restore promotes older data, while the manager is paused and all servers are
@@ -43,8 +45,8 @@ struct Manager {
 [[nodiscard]] const Manager& pgpool_manager();
 [[nodiscard]] const Manager& patroni_manager();
 
-[[nodiscard]] inline const Manager& manager_of(const Context& context) {
-  return context.cluster.stack == model::Stack::patroni ? patroni_manager() : pgpool_manager();
+[[nodiscard]] inline const Manager& manager_of(const model::Cluster& cluster) {
+  return cluster.stack == model::Stack::patroni ? patroni_manager() : pgpool_manager();
 }
 
 }  // namespace pgmahout::act

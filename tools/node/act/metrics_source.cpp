@@ -71,7 +71,7 @@ model::NodeMetrics MetricsSource::gather() {
 
 void MetricsSource::look_at_all() {
   const Context context = within(asking_, kForAllNodes);
-  const auto watchdog = manager_of(context).leadership(context);
+  const auto watchdog = context.manager.leadership(context);
   std::optional<model::ClusterStatus> status;
   if (watchdog && watchdog->leader) {
     const model::Reports reports{

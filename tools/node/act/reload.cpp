@@ -62,7 +62,7 @@ model::Result<Texts> reload(const Context& context) {
   if (auto done = reload_postgresql(context); !done) return std::unexpected(done.error());
   if (auto well = check_files(context, observe::kConfigErrors, kAtRestart); !well)
     return std::unexpected(well.error());
-  if (auto done = manager_of(context).reload(context); !done) return std::unexpected(done.error());
+  if (auto done = context.manager.reload(context); !done) return std::unexpected(done.error());
   return first_column(context, "SELECT name FROM pg_settings WHERE pending_restart ORDER BY name");
 }
 

@@ -107,7 +107,7 @@ void renew_report(const Context& context, model::NodeReport& report) {
   report.holds_vip = vip_is_here(context);
   report.pool_free = sessions_left(context);
   context.runner.run({[&] { report.server = report_server(bounded); },
-                      [&] { report.watchdog = manager_of(context).leadership(bounded); }});
+                      [&] { report.watchdog = context.manager.leadership(bounded); }});
 }
 
 model::NodeReport report_own_side(const Context& context) {
@@ -135,7 +135,7 @@ model::NodeReport report_self(const Context& context) {
   model::NodeReport report;
   model::Result<model::BackendViews> beliefs = std::unexpected(model::not_asked());
   context.runner.run({[&] { report = report_own_side(context); },
-                      [&] { beliefs = manager_of(context).members(bounded); }});
+                      [&] { beliefs = context.manager.members(bounded); }});
   report.beliefs = std::move(beliefs);
   return report;
 }

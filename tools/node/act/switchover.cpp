@@ -74,8 +74,8 @@ model::Result<void> Switchover::shorten_stop() const {
 }
 
 model::Result<const model::Node*> Switchover::replace(const model::Node* to) const {
-  const auto done = manager_of(context_).hand_over(within(context_, kToReplace), from_, to,
-                                                   [&](const std::string& step) { tell(step); });
+  const auto done = context_.manager.hand_over(within(context_, kToReplace), from_, to,
+                                               [&](const std::string& step) { tell(step); });
   if (!done) return std::unexpected(done.error());
   const auto seen = poll_servers(context_, kSwitchoverQueryTimeout);
   const auto* found = decide::present_primary(seen, context_.cluster.replication, from_.id);
@@ -98,7 +98,7 @@ bool Switchover::is_home(const model::Node& node, const model::Node& primary,
 
 std::string Switchover::who_is_missing(const model::Node& primary) const {
   const auto seen = poll_servers(context_, kSwitchoverQueryTimeout);
-  const auto beliefs = manager_of(context_).members(context_);
+  const auto beliefs = context_.manager.members(context_);
   if (!beliefs) return manager_;
   for (const auto& node : context_.cluster.nodes)
     if (!is_home(node, primary, seen, *beliefs)) return node.name;
@@ -120,7 +120,7 @@ model::Result<void> Switchover::wait_until_home(const model::Node& primary) cons
 }
 
 model::Result<void> may_begin(const Context& context, const model::Node& from) {
-  if (const auto view = manager_of(context).leadership(context);
+  if (const auto view = context.manager.leadership(context);
       !view || !view->quorum || !view->leader)
     return std::unexpected(model::Error{
         .kind = model::ErrorKind::refused,

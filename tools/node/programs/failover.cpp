@@ -1,5 +1,4 @@
-#include "node/act/failover/failover.hpp"
-
+#include "node/act/pgpool/automatic_failover.hpp"
 #include "node/act/pgpool/pgpool_call.hpp"
 #include "node/act/tool.hpp"
 #include "programs.hpp"

@@ -25,7 +25,7 @@ model::Result<void> watch(const act::Context& context) {
   model::Result<void> ended;
   std::atomic<bool> over = !context.cluster.proxy.wanted;
   context.runner.run({[&] {
-                        ended = act::manager_of(context).watch(context, echo, last_look);
+                        ended = context.manager.watch(context, echo, last_look);
                         over = true;
                       },
                       [&] {
@@ -46,7 +46,7 @@ struct Verb {
 constexpr std::array<Verb, 7> kVerbs{
     {{"gate",
       [](const act::Context& context) {
-        return act::manager_of(context).pass_gate(act::within(context, kGate));
+        return context.manager.pass_gate(act::within(context, kGate));
       }},
      {"promotion", act::patroni::pass_promotion_gate},
      {"started", act::patroni::await_server},
@@ -54,8 +54,8 @@ constexpr std::array<Verb, 7> kVerbs{
      {"reload", act::patroni::reload_service},
      {"watch", watch},
      {"heal", [](const act::Context& context) {
-        return act::manager_of(context).heal(
-            context, [] { return std::make_unique<ports::MachineShell>(); });
+        return context.manager.heal(context,
+                                    [] { return std::make_unique<ports::MachineShell>(); });
       }}}};
 
 model::Result<void> run(const act::Context& context, const std::vector<std::string>& arguments) {

@@ -6,17 +6,13 @@
 
 namespace pgmahout::act {
 
-/// Pgpool-II's failover_command. It checks whether the lost node is the primary, makes sure that it
+/// Checks whether the lost node is the primary, makes sure that it
 /// writes no more, and promotes the best standby. After an interruption any node can run it again.
 /// Error kinds:
 /// - refused: no standby was promoted;
 /// - incomplete: a promotion was ordered and has not finished;
 /// - failed.
 [[nodiscard]] model::Result<void> failover(const Context& context, const decide::PgpoolCall& call);
-
-/// A failover that Pgpool-II or a guard starts. It is refused while this node is paused.
-[[nodiscard]] model::Result<void> automatic_failover(const Context& context,
-                                                     const decide::PgpoolCall& call);
 
 /// A failover that a person asks for.
 struct ByHand {
@@ -30,8 +26,7 @@ struct ByHandOutcome {
   std::optional<model::ChangeNote> certificate;  ///< nothing: another node was primary already
 };
 
-/// Runs failover(), also during a pause. Then detaches the lost node if this node's Pgpool-II still
-/// uses it.
+/// Runs failover(), also during a pause.
 [[nodiscard]] model::Result<ByHandOutcome> failover_by_hand(const Context& context,
                                                             const ByHand& wish);
 

@@ -46,7 +46,7 @@ class Lead {
   [[nodiscard]] model::Result<void> go() {
     auto done = stop_others();
     if (done) done = name_what_is_left();
-    if (done) done = manager_of(context_).forget_leaders(context_);
+    if (done) done = context_.manager.forget_leaders(context_);
     if (done) done = start_and_promote();
     if (!leads_) {
       put_back();

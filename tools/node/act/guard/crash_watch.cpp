@@ -10,8 +10,8 @@
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/pgpool/pcp.hpp"
 #include "node/act/poll_servers.hpp"
 
 namespace pgmahout::act {
@@ -45,7 +45,7 @@ constexpr ports::Duration kChanging{50};
 constexpr ports::Duration kBetweenQuestionsOfStart{2000};
 // The watch over the running server polls four times a second and waits a second for an answer.
 constexpr ports::Duration kGoodOfLastLook{2000};
-// By then Pgpool-II has replaced a detached node, or never will.
+// By then the manager has replaced a detached node, or never will.
 constexpr ports::Duration kToBeReplaced{20000};
 // The same if the node was detached to save time. A failover still running by then keeps this
 // node's gate closed.
@@ -227,13 +227,12 @@ void CrashWatch::start(bool may_be_quicker_elsewhere) {
                      done ? "it exited immediately" : to_string(done.error()));
 }
 
-// The watchdog needs no votes for a node that is detached on purpose.
 void CrashWatch::hand_over() {
   handed_over_ = now();
-  const auto told = pcp(context_, "pcp_detach_node", {"-n", std::to_string(context_.self.id)});
+  const auto told = context_.manager.detach(context_, context_.self);
   if (told) return;
-  // Pgpool-II's health checks will notice, or the server is started after all.
-  context_.log.error("cannot detach the node from Pgpool-II: {}", to_string(told.error()));
+  // The manager's health checks will notice, or the server is started after all.
+  context_.log.error("cannot detach the node: {}", to_string(told.error()));
   const bool is_certain = told.error().kind != model::ErrorKind::no_answer;
   if (is_certain && context_.cluster.restart == model::Restart::quickest)
     handed_over_ = now() - kToBeReplaced;

@@ -6,8 +6,6 @@
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/guard/standby_limits.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/pgpool/pcp.hpp"
-#include "node/act/pgpool/watchdog.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 #include "node/act/repoint.hpp"
 #include "node/act/synchronous.hpp"
@@ -27,20 +25,14 @@ constexpr std::chrono::hours kLongestRejoin{24};
 constexpr ports::Duration kBeforeRejoining{2000};
 constexpr ports::Duration kToSetNames{5000};
 constexpr ports::Duration kBetweenNamesOfStandby{10000};
-constexpr ports::Duration kToAttach{6000};
 constexpr ports::Duration kToRestart{60000};
 constexpr ports::Duration kToFence{10000};
 constexpr ports::Duration kToAskItself{2000};
 constexpr ports::Duration kBetweenAskingService{5000};
 // How long the answer "running" stays valid for the same postmaster.
 constexpr ports::Duration kGoodOfService{30000};
-// A primary that Pgpool-II shows as down may be about to be replaced on purpose. This leaves time
-// for that.
-constexpr ports::Duration kBeforeAttaching{4000};
-// Shorter, because clients wait while a healthy primary is shown as down. A failover that replaces
-// it on purpose has fenced it by then.
-constexpr ports::Duration kBeforeAttachingPrimary{2000};
-constexpr ports::Duration kToCalmDown{30000};
+// How long the node must be a settled standby before it tidies up after its last role.
+constexpr ports::Duration kBeforeTidying{4000};
 
 const model::Node* node_of(const model::Cluster& cluster, int id) {
   const auto found = std::ranges::find(cluster.nodes, id, &model::Node::id);
@@ -94,7 +86,7 @@ void NodeRoleRepair::look() {
   const bool at_home = is_at_home(decision);
   const auto settled = settled_.look(at_home, now());
   if (at_home) see_to_names(decision.action == RepairAction::lead);
-  if (at_home) attach_self(settled, decision.primary);
+  if (at_home) in_role_(settled, decision.primary);
   if (decision.action == RepairAction::follow) {
     drop_orphan_slots(settled);
     release_limits(settled);
@@ -247,7 +239,7 @@ void NodeRoleRepair::restart(const std::string& reason) {
 
 // A former standby of this node may still have held its slot when this node became a standby.
 void NodeRoleRepair::drop_orphan_slots(ports::Duration settled) {
-  if (settled < kBeforeAttaching) return slots_.reset();
+  if (settled < kBeforeTidying) return slots_.reset();
   if (!slots_.is_due(now())) return;
   slots_.failed(now());
   if (const auto done = drop_peer_slots(within(context_, kToSetNames)); !done)
@@ -255,39 +247,9 @@ void NodeRoleRepair::drop_orphan_slots(ports::Duration settled) {
 }
 
 void NodeRoleRepair::release_limits(ports::Duration settled) {
-  if (settled < kBeforeAttaching) return;
+  if (settled < kBeforeTidying) return;
   if (const auto done = release_standby_limits(within(context_, kToSetNames)); !done)
     context_.log.warn("cannot reset the limits taken over from the primary: {}",
-                      to_string(done.error()));
-}
-
-// The primary must be attached first. After each attach Pgpool-II searches for the primary; if that
-// is shown as down, the search lasts search_primary_node_timeout and blocks all other attaches.
-bool NodeRoleRepair::pgpool_calls_down(int primary) const {
-  const model::Node* node = node_of(context_.cluster, primary);
-  const auto belief = node == nullptr ? std::unexpected(model::Error{})
-                                      : ask_backend_view(within(context_, kToAttach), *node);
-  return belief && !belief->up;
-}
-
-void NodeRoleRepair::attach_self(ports::Duration settled, int primary) {
-  const bool leads = primary == context_.self.id;
-  const auto patience = leads ? kBeforeAttachingPrimary : kBeforeAttaching;
-  if (settled < patience) return left_out_.restart();
-  const Context bounded = within(context_, kToAttach);
-  const bool calm = settled > kToCalmDown && belief_.last() && belief_.last()->up;
-  const auto good_for = calm ? kStableCacheLifetime : ports::Duration{0};
-  const auto belief = belief_.get(context_.pgpool, now(), good_for,
-                                  [&] { return ask_backend_view(bounded, context_.self); });
-  if (!belief) return;
-  const auto left_out = left_out_.look(!belief->up, now());
-  if (belief->up) return attach_.reset();
-  if (leads && left_out < patience) return;
-  if (!attach_.is_due(now()) || !has_quorum(bounded)) return;
-  if (!leads && pgpool_calls_down(primary)) return;
-  const auto done = attach(within(context_, kToAttach), context_.self);
-  if (!done)
-    context_.log.warn("not attached, retrying in {} ms: {}", attach_.failed(now()).count(),
                       to_string(done.error()));
 }
 

@@ -1,13 +1,13 @@
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "model/node_state.hpp"
-#include "model/pgpool_view.hpp"
 #include "node/act/context.hpp"
 #include "node/act/guard/back_off.hpp"
-#include "node/act/guard/cached_answer.hpp"
 #include "node/act/guard/cluster_poller.hpp"
 #include "node/act/stopwatch.hpp"
 #include "node/decide/repair.hpp"
@@ -27,12 +27,16 @@ class UnheardNodeTracker {
   Stopwatch all_hosts_answer_;
 };
 
-/// Brings this node into its proper role and keeps it there: fences, rejoins, restarts or attaches
-/// it.
+/// Brings this node into its proper role and keeps it there: fences, rejoins or restarts it.
 class NodeRoleRepair {
  public:
-  NodeRoleRepair(const Context& context, ClusterPoller& around)
-      : context_(context), around_(around) {}
+  /// Called at each poll that finds the node in its role, with the time since it is, and the
+  /// primary's id.
+  using InRole = std::function<void(ports::Duration settled, int primary)>;
+
+  NodeRoleRepair(
+      const Context& context, ClusterPoller& around, InRole in_role = [](ports::Duration, int) {})
+      : context_(context), around_(around), in_role_(std::move(in_role)) {}
 
   /// One poll and the resulting repair. A clone blocks until it is complete.
   void look();
@@ -48,14 +52,13 @@ class NodeRoleRepair {
   void rejoin(const model::Node& primary, const decide::RepairDecision& decision);
   [[nodiscard]] bool stays_in_recovery() const;
   void restart(const std::string& reason);
-  void attach_self(ports::Duration settled, int primary);
-  [[nodiscard]] bool pgpool_calls_down(int primary) const;
   void drop_orphan_slots(ports::Duration settled);
   void release_limits(ports::Duration settled);
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   const Context& context_;
   ClusterPoller& around_;
+  InRole in_role_;
   std::string told_;
   Stopwatch astray_;
   Stopwatch leaderless_;
@@ -65,15 +68,12 @@ class NodeRoleRepair {
   ports::TimePoint next_look_at_service_;
   std::optional<int> postmaster_;  ///< at the last check of the service
   Stopwatch settled_;
-  Stopwatch left_out_;  ///< shown as down by Pgpool-II although it is in its proper role
-  CachedPgpoolView<model::BackendView> belief_;
   Stopwatch short_of_standbys_;
   ports::TimePoint next_look_at_names_;
   Stopwatch astray_beside_primary_;
   BackOff rejoin_{ports::Duration{2000}, ports::Duration{60000}};
   BackOff restart_{ports::Duration{10000}, ports::Duration{60000}};
   BackOff slots_{ports::Duration{5000}, ports::Duration{60000}};
-  BackOff attach_{ports::Duration{2000}, ports::Duration{30000}};
 };
 
 }  // namespace pgmahout::act

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/reachability.hpp"
 
 namespace pgmahout::act {
@@ -27,6 +28,16 @@ const model::Way* like(const std::vector<model::Way>& ways, const std::string& t
       std::ranges::find_if(ways, [&](const auto& way) { return way.to == to && way.by == by; });
   return found == ways.end() ? nullptr : &*found;
 }
+
+constexpr ports::Duration kBetweenWays{2000};
+
+// Each poll uses its own logins and closes them: an open login proves nothing and costs the other
+// host a process.
+struct Ways {
+  ReachabilityWatch watch;
+  const NewShell& new_shell;
+  void look() const { watch.look(*new_shell()); }
+};
 
 }  // namespace
 
@@ -79,6 +90,11 @@ bool ReachabilityWatch::is_due(const model::Way* noted, const model::Node& node)
   if (noted == nullptr) return true;
   const auto since = context_.deadline.clock().uptime() - ports::Duration{noted->tried};
   return since >= pause_after(*noted) && (!noted->is_open() || has_turn(node));
+}
+
+void watch_reachability(const Context& context, const NewShell& new_shell) {
+  Ways ways{.watch = ReachabilityWatch(context), .new_shell = new_shell};
+  poll_until_stopped(ways, context.deadline, kBetweenWays);
 }
 
 }  // namespace pgmahout::act

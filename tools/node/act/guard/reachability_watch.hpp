@@ -1,5 +1,7 @@
 #pragma once
 
+#include <functional>
+#include <memory>
 #include <vector>
 
 #include "model/way.hpp"
@@ -26,5 +28,10 @@ class ReachabilityWatch {
 
   const Context& context_;
 };
+
+using NewShell = std::function<std::unique_ptr<ports::Shell>()>;
+
+/// Runs a ReachabilityWatch until the service is stopped.
+void watch_reachability(const Context& context, const NewShell& new_shell);
 
 }  // namespace pgmahout::act

@@ -7,7 +7,7 @@
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/pgpool/watchdog.hpp"
+#include "node/act/manager.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {
@@ -31,6 +31,11 @@ ports::Duration since(ports::TimePoint then, ports::TimePoint now) {
 }
 
 }  // namespace
+
+bool manager_has_quorum(const Context& context) {
+  const auto view = context.manager.leadership(context);
+  return view && view->quorum;
+}
 
 /// The server's answer. It has no state if the server answered with an error.
 struct ServerWatch::Answer {
@@ -179,7 +184,7 @@ int ServerWatch::standbys_heard() const {
   }));
 }
 
-// Asks the watchdog only if the standbys' replies do not suffice, because that costs a process each
+// Asks the manager only if the standbys' replies do not suffice, because that costs a process each
 // time.
 decide::Contact ServerWatch::contact(const Context& bounded) const {
   decide::Contact contact{.standbys_heard = standbys_heard(),

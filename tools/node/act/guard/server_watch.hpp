@@ -7,12 +7,14 @@
 #include "model/node_state.hpp"
 #include "node/act/context.hpp"
 #include "node/act/guard/last_observation.hpp"
-#include "node/act/pgpool/watchdog.hpp"
 #include "node/decide/isolation.hpp"
 #include "ports/session_pool.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::act {
+
+/// Whether the cluster manager answers here, and sees a quorum.
+[[nodiscard]] bool manager_has_quorum(const Context& context);
 
 /// Watches the running local server and records when it is primary. Stops a primary that is cut off
 /// and may be replaced, or whose postmaster is alive but does not answer.
@@ -22,7 +24,7 @@ class ServerWatch {
   using HasQuorum = std::function<bool(const Context&)>;
 
   ServerWatch(const Context& context, const settings::Timers& timers, LastObservation& last_look,
-              HasQuorum quorum = has_quorum);
+              HasQuorum quorum = manager_has_quorum);
 
   /// One poll. Takes a second at most, unless it stops the server.
   void look();

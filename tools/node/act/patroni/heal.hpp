@@ -1,6 +1,6 @@
 #pragma once
 
-#include "node/act/guard/heal.hpp"
+#include "node/act/guard/reachability_watch.hpp"
 
 namespace pgmahout::act::patroni {
 

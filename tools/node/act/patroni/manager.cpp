@@ -117,18 +117,22 @@ model::Result<void> await_member(const Context& context, const model::Node& node
 }  // namespace
 
 const Manager& patroni_manager() {
-  static constexpr Manager kManager{.pass_gate = patroni::pass_start_gate,
-                                    .watch = patroni::watch,
-                                    .heal = patroni::heal,
-                                    .leadership = patroni::ask_leadership,
-                                    .members = patroni::ask_members,
-                                    .hand_over = order_switchover,
-                                    .fail_over = order_failover,
-                                    .attach = await_member,
-                                    .set_paused = patroni::set_paused,
-                                    .forget_leaders = patroni::forget_leaders,
-                                    .reload = patroni::reload_service,
-                                    .inspect = patroni::inspect};
+  static constexpr Manager kManager{
+      .pass_gate = patroni::pass_start_gate,
+      .watch = patroni::watch,
+      .heal = patroni::heal,
+      .leadership = patroni::ask_leadership,
+      .members = patroni::ask_members,
+      .hand_over = order_switchover,
+      .fail_over = order_failover,
+      .attach = await_member,
+      // Patroni runs the server, and notices its exit itself.
+      .detach = [](const Context& /*context*/,
+                   const model::Node& /*node*/) { return Manager::Done{}; },
+      .set_paused = patroni::set_paused,
+      .forget_leaders = patroni::forget_leaders,
+      .reload = patroni::reload_service,
+      .inspect = patroni::inspect};
   return kManager;
 }
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "decide/retry.hpp"
-#include "node/act/failover/failover.hpp"
 #include "node/act/lost_hosts.hpp"
+#include "node/act/pgpool/automatic_failover.hpp"
 #include "node/act/pgpool/escalation.hpp"
 #include "node/act/pgpool/watchdog.hpp"
 #include "node/act/poll_servers.hpp"

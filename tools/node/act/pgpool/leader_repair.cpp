@@ -4,8 +4,8 @@
 
 #include "decide/present_primary.hpp"
 #include "decide/retry.hpp"
-#include "node/act/failover/failover.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/pgpool/automatic_failover.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/pgpool/pgpool_remedies.hpp"
 #include "node/act/pgpool/watchdog.hpp"

@@ -1,9 +1,9 @@
 #include "decide/present_primary.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/guard/gate.hpp"
-#include "node/act/guard/watch.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pgpool/pcp.hpp"
+#include "node/act/pgpool/services.hpp"
 #include "node/act/pgpool/watchdog.hpp"
 #include "node/act/poll_servers.hpp"
 
@@ -62,6 +62,19 @@ model::Result<void> replace_and_tell(const Context& context, const model::Node& 
   return {};
 }
 
+model::Result<ByHandOutcome> fail_over_and_tell(const Context& context, const ByHand& wish) {
+  auto outcome = failover_by_hand(context, wish);
+  if (outcome) (void)detach_replaced(context, wish.lost);
+  return outcome;
+}
+
+// The watchdog needs no votes for a node that is detached on purpose.
+model::Result<void> detach_now(const Context& context, const model::Node& node) {
+  const auto told = pcp(context, "pcp_detach_node", {"-n", std::to_string(node.id)});
+  if (!told) return std::unexpected(told.error());
+  return {};
+}
+
 }  // namespace
 
 const Manager& pgpool_manager() {
@@ -72,9 +85,10 @@ const Manager& pgpool_manager() {
       .leadership = ask_watchdog,
       .members = ask_all_beliefs,
       .hand_over = replace_and_tell,
-      .fail_over = failover_by_hand,
+      .fail_over = fail_over_and_tell,
       .attach = [](const Context& context,
                    const model::Node& node) { return attach(context, node); },
+      .detach = detach_now,
       // pgmahout's failover reads the pause record itself.
       .set_paused = [](const Context& /*context*/, bool /*paused*/) { return Manager::Done{}; },
       // Pgpool-II finds the primary by querying the servers.

@@ -33,10 +33,8 @@ model::Result<nlohmann::json> failover(const Request& request, const Session& se
   if (*lost == nullptr || *lost == *to)
     return std::unexpected(model::Error{.kind = model::ErrorKind::invalid,
                                         .what = "\"lost\" must name another node than \"to\""});
-  const auto outcome =
-      act::manager_of(session.context)
-          .fail_over(session.context,
-                     {.lost = **lost, .to = *to, .allow_data_loss = *allow_data_loss});
+  const auto outcome = session.context.manager.fail_over(
+      session.context, {.lost = **lost, .to = *to, .allow_data_loss = *allow_data_loss});
   if (!outcome) return std::unexpected(outcome.error());
   nlohmann::json answer{{"primary", outcome->primary->name}, {"loss", nullptr}};
   if (outcome->certificate) answer["loss"] = outcome->certificate->loss;
@@ -90,7 +88,7 @@ model::Result<nlohmann::json> fence(const Request& request, const Session& sessi
 model::Result<nlohmann::json> pause(const Request& request, const Session& session) {
   const auto reason = request.text("reason");
   if (!reason) return std::unexpected(reason.error());
-  if (auto done = act::manager_of(session.context).set_paused(session.context, true); !done)
+  if (auto done = session.context.manager.set_paused(session.context, true); !done)
     return std::unexpected(done.error());
   const auto changed = act::pause(session.context, *reason);
   if (!changed) return std::unexpected(changed.error());
@@ -100,7 +98,7 @@ model::Result<nlohmann::json> pause(const Request& request, const Session& sessi
 }
 
 model::Result<nlohmann::json> resume(const Request& /*request*/, const Session& session) {
-  if (auto done = act::manager_of(session.context).set_paused(session.context, false); !done)
+  if (auto done = session.context.manager.set_paused(session.context, false); !done)
     return std::unexpected(done.error());
   const auto changed = act::resume(session.context);
   if (!changed) return std::unexpected(changed.error());

@@ -39,7 +39,7 @@ model::Result<nlohmann::json> inspect(const Request& request, const Session& ses
   act::Context bounded = session.context;
   bounded.deadline = before_the_answer(session.context);
   auto node = observe::inspect(*question, ports, bounded.deadline);
-  act::manager_of(bounded).inspect(bounded, node);
+  bounded.manager.inspect(bounded, node);
   return observe::node_to_json(node);
 }
 

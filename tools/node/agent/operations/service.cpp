@@ -43,7 +43,7 @@ model::Result<nlohmann::json> attach(const Request& request, const Session& sess
   if (*node == nullptr)
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::invalid, .what = "\"node\" must name a node"});
-  if (auto done = act::manager_of(session.context).attach(session.context, **node); !done)
+  if (auto done = session.context.manager.attach(session.context, **node); !done)
     return std::unexpected(done.error());
   return nlohmann::json::object();
 }

@@ -1,4 +1,4 @@
-#include "node/act/guard/host_watch.hpp"
+#include "node/act/pgpool/host_watch.hpp"
 
 #include <fmt/format.h>
 

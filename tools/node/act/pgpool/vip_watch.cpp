@@ -1,4 +1,4 @@
-#include "node/act/guard/vip_watch.hpp"
+#include "node/act/pgpool/vip_watch.hpp"
 
 #include "node/act/pgpool/watchdog.hpp"
 #include "node/act/vip.hpp"

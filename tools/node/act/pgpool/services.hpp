@@ -2,6 +2,7 @@
 
 #include "node/act/context.hpp"
 #include "node/act/guard/last_observation.hpp"
+#include "node/act/guard/reachability_watch.hpp"
 #include "ports/echo.hpp"
 
 namespace pgmahout::act {
@@ -13,5 +14,12 @@ namespace pgmahout::act {
 /// `last_look` always holds its latest observation of the server.
 [[nodiscard]] model::Result<void> watch(const Context& context, ports::Echo& echo,
                                         LastObservation& last_look);
+
+/// The service pgmahout-heal. Until it is stopped, it
+/// - brings this node into its proper role, and attaches it to Pgpool-II again;
+/// - on the primary, makes commits wait for the standbys;
+/// - on the watchdog leader, retries a refused failover;
+/// - tests whether this node can send orders to every other node, each time with a new login.
+[[nodiscard]] model::Result<void> heal(const Context& context, const NewShell& new_shell);
 
 }  // namespace pgmahout::act

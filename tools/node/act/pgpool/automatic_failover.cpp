@@ -1,0 +1,52 @@
+#include "node/act/pgpool/automatic_failover.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "decide/present_primary.hpp"
+#include "node/act/failover/failover.hpp"
+#include "node/act/pause.hpp"
+#include "node/act/pgpool/pcp.hpp"
+#include "node/act/poll_servers.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kToAskOldPrimary{1000};
+
+model::Result<void> unless_paused(const Context& context, const decide::PgpoolCall& call) {
+  if (!is_paused(context)) return failover(context, call);
+  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                      .what = "nobody is promoted: automatic failover is paused",
+                                      .hint = "pgmahout resume ends that; pgmahout failover "
+                                              "promotes a standby by hand"});
+}
+
+// Pgpool-II has detached the primary and searches the other nodes for one. It takes this request as
+// soon as it gives up, so clients need not wait for a guard. Another failover may be about to
+// replace the node; then it stays detached.
+void attach_if_primary(const Context& context, const model::Node& lost) {
+  const auto seen = poll_servers(context, kToAskOldPrimary);
+  const auto* primary = decide::present_primary(seen, context.cluster.replication);
+  const bool failing_over = std::ranges::any_of(
+      seen.nodes, [](const auto& node) { return node.server && node.server->in_turn; });
+  if (primary == nullptr || primary->id != lost.id || failing_over) return;
+  context.log.info("node={} is primary as before: it is attached again", lost.name);
+  const auto asked = pcp(context, "pcp_attach_node", {"-n", std::to_string(lost.id)});
+  if (!asked) context.log.warn("not attached yet: {}", to_string(asked.error()));
+}
+
+}  // namespace
+
+model::Result<void> automatic_failover(const Context& context, const decide::PgpoolCall& call) {
+  auto done = unless_paused(context, call);
+  const bool is_known =
+      call.node_id >= 0 && std::cmp_less(call.node_id, context.cluster.nodes.size());
+  // After any other error a promotion may still be under way.
+  if (!done && done.error().kind == model::ErrorKind::refused && is_known)
+    attach_if_primary(context, context.cluster.nodes[static_cast<std::size_t>(call.node_id)]);
+  return done;
+}
+
+}  // namespace pgmahout::act
