@@ -22,11 +22,13 @@ struct Options {
   int jobs = std::max(1, static_cast<int>(std::thread::hardware_concurrency()));
   bool stop = false;
   bool shrink = false;
+  std::vector<std::uint64_t> known;  ///< days that show a documented limit
 };
 
 struct Sum {
   std::uint64_t lived = 0;
   std::uint64_t bad = 0;
+  std::uint64_t known = 0;
   std::size_t rows = 0;
   int promotions = 0;
   Counts seen;
@@ -64,14 +66,21 @@ int live_all(const Options& options) {
   live_in_workers(
       options.days, options.jobs,
       [&](std::uint64_t number) { return live(number, schedule_of(number), options.telling); },
-      [&](const Day& day) {
+      [&](Day day) {
+        if (std::ranges::count(options.known, day.number) > 0) {
+          if (!day.broken.empty()) {
+            ++sum.known;
+            return true;
+          }
+          day.broken = {"it is named as a known failure, and passes"};
+        }
         tell(day);
         add(day, sum);
         return !options.stop || sum.bad == 0;
       });
   const bool covered = !options.telling.coverage || tell_coverage(sum.seen);
-  std::puts(fmt::format("{} promotions, {} rows acknowledged\n{} passed, {} failed", sum.promotions,
-                        sum.rows, sum.lived - sum.bad, sum.bad)
+  std::puts(fmt::format("{} promotions, {} rows acknowledged\n{} passed, {} failed, {} skipped",
+                        sum.promotions, sum.rows, sum.lived - sum.bad, sum.bad, sum.known)
                 .c_str());
   return sum.bad == 0 && covered ? 0 : 1;
 }
@@ -85,6 +94,7 @@ int main(int argc, char** argv) {
   app.add_option("--count", options.days.count, "how many days");
   app.add_option("--jobs", options.jobs, "how many processes live them")
       ->check(CLI::PositiveNumber);
+  app.add_option("--known", options.known, "a day that is known to fail");
   app.add_flag("--trace", options.telling.story, "tell the story of each day");
   app.add_flag("--coverage", options.telling.coverage, "tell what happened how often");
   app.add_flag("--stop", options.stop, "end behind the first day that breaks a promise");

@@ -131,6 +131,9 @@ model::Result<Rows> Session::alter(const std::string& text) const {
   if (text.contains("SET pgmahout.promoted")) file.promoted = literal_of(text);
   if (text.contains("SET primary_slot_name")) file.uses_slot = !literal_of(text).empty();
   if (text.contains("SET primary_conninfo")) {
+    if (owner_.process->name == "failover" && server().phase == Phase::recovery &&
+        server().lock != id_)
+      owner_.world.ledger.changed_without_lock(node_);
     const auto conninfo = literal_of(text);
     const auto host = conninfo.find("host='");
     file.follows = host == std::string::npos

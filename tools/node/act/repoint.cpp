@@ -22,17 +22,21 @@ std::string slots_of_all_but(const Context& context, const std::string& name) {
 
 }  // namespace
 
-// Skips settings that are already correct: each ALTER SYSTEM waits for the disk, while clients wait
-// for their commits to be confirmed.
 model::Result<void> repoint(const Context& context, const model::Node& standby,
                             const model::Node& primary) {
   const auto session = context.sql.connect(superuser_at(context, standby), context.deadline);
   if (!session) return std::unexpected(session.error());
-  const auto right =
-      (*session)->run({"SELECT current_setting('primary_slot_name') = $1"
-                       "   AND current_setting('recovery_target_timeline') = 'latest'",
-                       {standby.slot_name}},
-                      context.deadline);
+  return repoint(context, **session, standby, primary);
+}
+
+// Skips settings that are already correct: each ALTER SYSTEM waits for the disk, while clients wait
+// for their commits to be confirmed.
+model::Result<void> repoint(const Context& context, ports::SqlSession& session,
+                            const model::Node& standby, const model::Node& primary) {
+  const auto right = session.run({"SELECT current_setting('primary_slot_name') = $1"
+                                  "   AND current_setting('recovery_target_timeline') = 'latest'",
+                                  {standby.slot_name}},
+                                 context.deadline);
   if (!right) return std::unexpected(right.error());
   const std::string conninfo = primary_conninfo_of(context, standby, primary);
   std::vector<ports::Query> queries{
@@ -44,7 +48,7 @@ model::Result<void> repoint(const Context& context, const model::Node& standby,
   }
   queries.push_back({"SELECT pg_reload_conf()", {}});
   for (const auto& query : queries)
-    if (const auto done = (*session)->run(query, context.deadline); !done)
+    if (const auto done = session.run(query, context.deadline); !done)
       return std::unexpected(done.error());
   return {};
 }

@@ -8,6 +8,10 @@ namespace pgmahout::act {
 [[nodiscard]] model::Result<void> repoint(const Context& context, const model::Node& standby,
                                           const model::Node& primary);
 
+/// The same over an open session to that standby.
+[[nodiscard]] model::Result<void> repoint(const Context& context, ports::SqlSession& session,
+                                          const model::Node& standby, const model::Node& primary);
+
 /// Ensures that a current or future primary has a slot with reserved WAL for every other node, and
 /// none for itself. Stops at the first error.
 [[nodiscard]] model::Result<void> make_peer_slots(const Context& context,

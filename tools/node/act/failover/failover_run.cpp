@@ -349,7 +349,7 @@ model::Result<void> FailoverRun::perform(const plan::Step& step) {
     case plan::StepKind::freeze:
       return freeze_one(step.node);
     case plan::StepKind::unfreeze:
-      return repoint(context_, node(step.node), followed_by(step.node));
+      return repoint_locked(context_, step.node, followed_by(step.node));
     case plan::StepKind::release:
       return release_lost();
     case plan::StepKind::slots:
@@ -374,6 +374,16 @@ model::Result<void> FailoverRun::freeze_one(int id) {
   return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
                                       .what = "it did not answer any more",
                                       .node = node(id).name});
+}
+
+// Only over the session that holds the lock. If that is gone, another failover may have frozen this
+// standby, and rely on it to confirm nothing.
+model::Result<void> FailoverRun::repoint_locked(const Context& context, int id,
+                                                const model::Node& primary) const {
+  if (ports::SqlSession* session = lock_.at(id))
+    return repoint(context, *session, node(id), primary);
+  return std::unexpected(
+      model::Error{.what = "this failover holds no lock on it", .node = node(id).name});
 }
 
 // Without the agent, a primary that answers is known to run. A silent one is known to be stopped
@@ -516,7 +526,7 @@ void FailoverRun::let_others_follow() {
         lock_.at(each.id) != nullptr && !dropped_.contains(each.id) && !unfrozen_.contains(each.id))
       others.push_back(each.id);
   const auto done = ports::at_once(context_.runner, others, [&](int id) {
-    return repoint(bounded, node(id), node(winner_)).has_value();
+    return repoint_locked(bounded, id, node(winner_)).has_value();
   });
   for (std::size_t index = 0; index < others.size(); ++index)
     if (done[index]) following_.insert(others[index]);
@@ -524,7 +534,7 @@ void FailoverRun::let_others_follow() {
 
 model::Result<void> FailoverRun::follow_winner(int id) const {
   if (following_.contains(id)) return {};
-  return repoint(context_, node(id), node(winner_));
+  return repoint_locked(context_, id, node(winner_));
 }
 
 // The winner restarted and forgot its promotion. Its followers are frozen again for the next

@@ -46,6 +46,8 @@ class FailoverRun {
   [[nodiscard]] model::Result<void> perform(const plan::Step& step);
   void tell(const plan::Step& step, const model::Result<void>& result) const;
   [[nodiscard]] model::Result<void> freeze_one(int id);
+  [[nodiscard]] model::Result<void> repoint_locked(const Context& context, int id,
+                                                   const model::Node& primary) const;
   [[nodiscard]] model::Result<void> fence_lost();
   [[nodiscard]] bool fence_otherwise(const model::Node& lost, const nlohmann::json& request) const;
   [[nodiscard]] model::Result<void> release_lost();
