@@ -219,6 +219,8 @@ def _signal_services(cluster: Cluster, signal: str) -> None:
 
 
 _SERVICES = ("pgmahout-guard", "pgmahout-heal")
+# A frozen guard does not answer HAProxy, which closes its ports a moment later.
+_WHILE_FROZEN = {"ports.read", "ports.write"}
 _STATE = "/var/lib/pgmahout"
 
 
@@ -263,11 +265,11 @@ def _guard_breaks() -> list[Break]:
               shell(f"chmod 755 {_STATE}", f"chmod 700 {_STATE}"), {"node.state": "fail"}),
         Break("a node is fenced",
               _frozen(_fence, lambda c, h: c.on(h, "rm", "-f", f"{_STATE}/fence.json") and None,
-                      Cluster.standby), {"node.fence": "fail"}),
+                      Cluster.standby), {"node.fence": "fail"}, _WHILE_FROZEN),
         Break("automatic failover is paused",
               shell(f"""echo '{{"reason": "a test says so"}}' >{_STATE}/paused.json""",
                     f"rm -f {_STATE}/paused.json"), {"failover.paused": "fail"}),
-        Break("commits wait for no standby", _keeping_names, {"postgresql.synchronous": "fail"}),
+        Break("commits wait for no standby", _keeping_names, {"postgresql.synchronous": "fail"}, _WHILE_FROZEN),
     ]
 
 
@@ -334,7 +336,7 @@ def _pgpool_breaks() -> list[Break]:
         Break("a backend is detached",
               _frozen(_detach,
                       lambda c, h: c.pcp("pcp_attach_node", h), Cluster.standby),
-              {"pgpool.backends": "fail"}),
+              {"pgpool.backends": "fail"}, _WHILE_FROZEN),
         Break("Pgpool-II runs with another value than the rendered one",
               undone(_run_with_another_value, _put_value_back),
               {"pgpool.settings": "fail", "node.files": "fail"}),
@@ -363,10 +365,10 @@ def _machine_breaks() -> list[Break]:
               shell(f"echo 'AllowUsers root debian' >{hardened}; systemctl reload ssh",
                     f"rm -f {hardened}; systemctl reload ssh"), {"failover.ways": "fail"}),
         Break("an executable is another build",
-              shell(f"cp -a {tool}/node /root/node; printf x >> {tool}/node",
-                    f"cp -a /root/node {tool}/node"), {"node.executables": "fail"}),
+              shell(f"mv {tool}/on_node {tool}.kept; cp -a {tool}.kept {tool}/on_node; printf x >> {tool}/on_node",
+                    f"mv {tool}.kept {tool}/on_node"), {"node.executables": "fail"}),
         Break("the virtual IP is on a second host",
-              _frozen(_vip("add"), _vip("del"), Cluster.standby), {"vip.holder": "fail"}),
+              _frozen(_vip("add"), _vip("del"), Cluster.standby), {"vip.holder": "fail"}, _WHILE_FROZEN),
         Break("somebody has emptied the tables of nftables",
               shell("nft delete table inet pgmahout", "systemctl restart pgmahout-internal-ports"),
               {"node.internal_ports": "fail"}),
