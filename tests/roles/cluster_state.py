@@ -22,11 +22,13 @@ BARE = node("missing")
 STANDBY = node(server={"in_recovery": True})
 PRIMARY = node(server={"in_recovery": False})
 RENUMBERED = node(server={"in_recovery": False}, members={"p1": 1, "p2": 0, "p3": 2})
+PORTS = {"api_port": 8009, "etcd_port": 2379, "etcd_peer_port": 2380}
+UNDER_PATRONI = dict(PRIMARY, deployed={"name": DESCRIPTION["name"], "patroni": PORTS})
 
 
 def sees(wanted: str, *nodes: dict, adopt: str = "", **given: object) -> Row:
     names = ("p1", "p2", "p4")[:len(nodes)]
-    return Row("cluster_state", wanted, dict(GIVEN, cluster_state_cluster=dict(DESCRIPTION, adopt=adopt), **given),
+    return Row("cluster_state", wanted, {**GIVEN, "cluster_state_cluster": dict(DESCRIPTION, adopt=adopt), **given},
                hosts=names, of={name: {"probe": said} for name, said in zip(names, nodes)}, words=("-v",))
 
 
@@ -45,6 +47,9 @@ STATES = (
     sees("the running cluster has p3, and the inventory has not", RENUMBERED, STANDBY),
     sees("+missing: - p3", RENUMBERED, STANDBY, cluster_state_leaving="p3"),
     sees("p1, p2 would get another number", node(server={"in_recovery": False}, members={"p1": 1, "p2": 0}), STANDBY),
+    sees("+", UNDER_PATRONI, STANDBY, cluster_state_cluster=dict(DESCRIPTION, patroni=PORTS)),
+    sees("pgmahout_etcd_port 2379", UNDER_PATRONI, STANDBY,
+         cluster_state_cluster=dict(DESCRIPTION, patroni=dict(PORTS, etcd_port=2479))),
     sees("playbooks/convert.yml", dict(PRIMARY, files={"/etc/pgmahout/converting": {}}), STANDBY),
     sees("+", dict(PRIMARY, files={"/etc/pgmahout/converting": {}}), STANDBY, cluster_state_converting="yes"),
 )

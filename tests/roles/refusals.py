@@ -57,6 +57,9 @@ def machine(wanted: str, hosts: tuple[str, ...] = ONE, of: dict | None = None, n
 BALANCER = {"listening": [{"protocol": "tcp", "port": 5000, "process": "haproxy"}], "more": {"proxy": {
     "write_port": 5000, "read_port": 5001, "handover_port": 5002, "statistics_port": 8404, "health_port": 8008,
     "most_behind": "10MB", "networks": []}}}
+PATRONI = {"more": {"patroni": {"api_port": 8009, "etcd_port": 2379, "etcd_peer_port": 2380}}, "listening": [
+    {"protocol": "tcp", "port": port, "process": name} for port, name in ((8009, "patroni"), (2380, "etcd"))]}
+RUNS = {"active": "active"}
 PREFLIGHT = (
     machine("+", TWO),
     machine("p1: it runs Debian 11.1", distribution_major_version="11", distribution_version="11.1"),
@@ -70,7 +73,9 @@ PREFLIGHT = (
     machine("+", memtotal_mb=800, free=1000,
             given={"preflight_minimum_memory_mb": 800, "preflight_minimum_free_mb": 1000}),
     machine("haproxy listens at 5000/tcp", **BALANCER),
-    machine("+", units={"pgmahout-proxy": {"active": "active"}}, **BALANCER),
+    machine("+", units={"pgmahout-proxy": RUNS}, **BALANCER),
+    machine("p1: etcd listens at 2380/tcp.", units={"pgmahout-patroni": RUNS}, **PATRONI),
+    machine("+", units={"pgmahout-patroni": RUNS, "pgmahout-etcd": RUNS}, **PATRONI),
     machine("address 52:54 answers at 127.0.0.2", vip="127.0.0.2", neighbour="dev eth0 lladdr 52:54"),
     machine("+", vip="127.0.0.2", neighbour="dev eth0 FAILED"),
 )
