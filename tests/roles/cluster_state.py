@@ -1,5 +1,7 @@
 """Role cluster_state hands the probe's results to pgmahout, and its answer to later plays. The rules themselves are
 tested in tests/unit/decide/site_test.cpp."""
+from dataclasses import replace
+
 from stage import DESCRIPTION, Row
 
 GIVEN = {
@@ -35,6 +37,7 @@ def sees(wanted: str, *nodes: dict, adopt: str = "", **given: object) -> Row:
 STATES = (
     sees("Nothing was changed: p2: Move it away.", PRIMARY, dict(PRIMARY, obstacles=["Move it away."])),
     sees("+cluster_state_exists: false", BARE, BARE),
+    replace(sees("p2 did not take part", BARE, PRIMARY), words=("--limit", "p1")),
     sees("+cluster_state_adopted: p1 cluster_state_adopted_standbys: - p2", dict(PRIMARY, adopting=True),
          dict(STANDBY, adopting=True), adopt="p1"),
     sees("+cluster_state_primary: p2", node(), node(primary_record=RECORD)),

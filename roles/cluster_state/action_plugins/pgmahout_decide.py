@@ -1,8 +1,8 @@
 """Lets the pgmahout command decide a question of a role, on the controller.
 
-Arguments: `question`; `given`, a mapping of facts; and optionally `of_nodes`, the name of a variable to send for every
-host of the play. The answer is the task's result, and a refusal fails the task. This is an action because the facts may
-hold secrets, and a module's arguments are logged.
+Arguments: `question`; `given`, a mapping of facts; `of_nodes`, the name of a variable to send for every node; and
+`optional`, if a node may lack that variable. The answer is the task's result, and a refusal fails the task. This is an
+action because the facts may hold secrets, and a module's arguments are logged.
 """
 from __future__ import annotations
 
@@ -46,9 +46,13 @@ class ActionModule(ActionBase):
         arguments = self._task.args
         given = dict(arguments.get("given", {}))
         if name := arguments.get("of_nodes"):
-            hosts = variables["hostvars"]
-            given["nodes"] = [{"name": host, "value": hosts[host][name]} for host in variables["ansible_play_hosts"]
-                              if name in hosts[host]]
+            hosts, nodes = variables["hostvars"], variables["groups"]["postgres"]
+            unknown = [node for node in nodes if name not in hosts[node]]
+            # A node that was left out may be the one with the data.
+            if unknown and not arguments.get("optional"):
+                return dict(result, failed=True, msg=f"Nothing was changed: {', '.join(unknown)} did not take part. "
+                                                     "What next: run it for the whole group postgres.")
+            given["nodes"] = [{"name": node, "value": hosts[node][name]} for node in nodes if node not in unknown]
         argv = [find_command(variables), "answer-role", arguments["question"]]
         try:
             done = subprocess.run(argv, input=to_json(given), capture_output=True, encoding="utf-8", errors="replace",

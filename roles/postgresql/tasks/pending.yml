@@ -44,6 +44,7 @@
   pgmahout_decide:
     question: restarts
     of_nodes: postgresql_pending
+    optional: true
     given:
       primary: "{{ postgresql_primary }}"
       restart_primary: "{{ postgresql_restart_primary | bool }}"

@@ -15,6 +15,7 @@
   pgmahout_decide:
     question: machines
     of_nodes: preflight_machine
+    optional: true
     given:
       cluster: "{{ preflight_cluster }}"
       neighbour: "{{ __preflight_neighbour.stdout | default('') }}"
