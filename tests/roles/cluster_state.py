@@ -37,6 +37,9 @@ def sees(wanted: str, *nodes: dict, adopt: str = "", **given: object) -> Row:
 STATES = (
     sees("Nothing was changed: p2: Move it away.", PRIMARY, dict(PRIMARY, obstacles=["Move it away."])),
     sees("+cluster_state_exists: false", BARE, BARE),
+    # Without the role cluster_facts, the user's setting names the command.
+    replace(sees("/older exited with 2. It must have the same version as the roles", BARE, BARE),
+            facts={"cluster_facts_binary": "", "pgmahout_command": "{{ here }}/older"}, programs={"older": "exit 2"}),
     replace(sees("p2 did not take part", BARE, PRIMARY), words=("--limit", "p1")),
     sees("+cluster_state_adopted: p1 cluster_state_adopted_standbys: - p2", dict(PRIMARY, adopting=True),
          dict(STANDBY, adopting=True), adopt="p1"),

@@ -55,7 +55,8 @@ class Row:
 
 def _inventory(row: Row, here: Path) -> dict:
     return {"postgres": {"hosts": {name: row.of.get(name, {}) for name in row.hosts}, "vars": dict(
-        row.facts, here=str(here), cluster_facts_binary=str(PGMAHOUT), ansible_connection="local",
+        row.facts, here=str(here), ansible_connection="local",
+        cluster_facts_binary=row.facts.get("cluster_facts_binary", str(PGMAHOUT)),
         **({} if row.become else {"ansible_become": False}),
         ansible_python_interpreter=str(here / "python") if "python" in row.programs
         else "/usr/bin/python3" if row.become else sys.executable)}}

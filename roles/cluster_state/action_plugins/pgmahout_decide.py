@@ -18,21 +18,19 @@ SECONDS = 60
 REFUSED = 4
 
 
-def find_command(variables: dict[str, Any]) -> str:
-    """The command that rendered the files; without the role cluster_facts, the first in that role's search order."""
-    if variables.get("cluster_facts_binary"):
-        return str(variables["cluster_facts_binary"])
-    built = Path(variables["role_path"]).parents[1] / "build/release/tools/pgmahout"
+def installed_command(role_path: str) -> str:
+    """The first command in the search order of the role cluster_facts."""
+    built = Path(role_path).parents[1] / "build/release/tools/pgmahout"
     return next((str(path) for path in (built, Path("/usr/local/bin/pgmahout")) if path.is_file()), "/usr/bin/pgmahout")
 
 
 def complaint(done: subprocess.CompletedProcess[str]) -> str:
     """The command's error on one line."""
-    what, _, hint = done.stderr.strip().replace("pgmahout: ", "", 1).partition("\n  hint: ")
-    text = " ".join(f"{what.rstrip('.')}. What next: {hint}.".split() if hint else what.split())
+    error, _, hint = done.stderr.strip().replace("pgmahout: ", "", 1).partition("\n  hint: ")
+    text = " ".join((f"{error.rstrip('.')}. Hint: {hint}" if hint else error).split())
     if done.returncode == REFUSED:
         return f"Nothing was changed: {text}"
-    return f"{done.args[0]} could not decide (exit code {done.returncode}); is it of the roles' version? {text}"
+    return f"{done.args[0]} exited with {done.returncode}. It must have the same version as the roles. {text}"
 
 
 class ActionModule(ActionBase):
@@ -51,9 +49,10 @@ class ActionModule(ActionBase):
             # A node that was left out may be the one with the data.
             if unknown and not arguments.get("optional"):
                 return dict(result, failed=True, msg=f"Nothing was changed: {', '.join(unknown)} did not take part. "
-                                                     "What next: run it for the whole group postgres.")
+                                                     "Hint: run the play for the whole group postgres.")
             given["nodes"] = [{"name": node, "value": hosts[node][name]} for node in nodes if node not in unknown]
-        argv = [find_command(variables), "answer-role", arguments["question"]]
+        named = self._templar.template(variables.get("cluster_facts_binary") or variables.get("pgmahout_command") or "")
+        argv = [str(named) or installed_command(variables["role_path"]), "answer-role", arguments["question"]]
         try:
             done = subprocess.run(argv, input=to_json(given), capture_output=True, encoding="utf-8", errors="replace",
                                   timeout=SECONDS, check=False)

@@ -198,29 +198,39 @@ def _server_breaks() -> list[Break]:
 
 def _frozen(act: Callable[[Cluster, str], None], undo: Callable[[Cluster, str], None],
             where: Callable[[Cluster], str]) -> Context:
-    """The same as undone() while our own services stand still everywhere, lest they repair it."""
+    """The same as undone() while pgmahout-heal stands still everywhere, lest it repair the break."""
 
     @contextlib.contextmanager
     def context(cluster: Cluster) -> Iterator[None]:
         try:
-            _signal_services(cluster, "STOP")
+            _signal(cluster, cluster.hosts, "pgmahout-heal", "STOP")
             with undone(act, undo, where)(cluster):
                 yield
         finally:
-            _signal_services(cluster, "CONT")
+            _signal(cluster, cluster.hosts, "pgmahout-heal", "CONT")
 
     return context
 
 
-def _signal_services(cluster: Cluster, signal: str) -> None:
-    for host in cluster.hosts:
-        cluster.on(host, "systemctl", "kill", "--kill-whom=main", f"--signal={signal}",
-                   *_SERVICES)
+# The guard removes a stray virtual IP. Only this host's guard stands still, because HAProxy closes
+# its ports when no guard answers.
+@contextlib.contextmanager
+def _stray_vip(cluster: Cluster) -> Iterator[None]:
+    host = cluster.standby()
+    try:
+        _signal(cluster, [host], "pgmahout-guard", "STOP")
+        with _frozen(_vip("add"), _vip("del"), lambda _: host)(cluster):
+            yield
+    finally:
+        _signal(cluster, [host], "pgmahout-guard", "CONT")
+
+
+def _signal(cluster: Cluster, hosts: list[str], service: str, signal: str) -> None:
+    for host in hosts:
+        cluster.on(host, "systemctl", "kill", "--kill-whom=main", f"--signal={signal}", service)
 
 
 _SERVICES = ("pgmahout-guard", "pgmahout-heal")
-# A frozen guard does not answer HAProxy, which closes its ports a moment later.
-_WHILE_FROZEN = {"ports.read", "ports.write"}
 _STATE = "/var/lib/pgmahout"
 
 
@@ -265,11 +275,11 @@ def _guard_breaks() -> list[Break]:
               shell(f"chmod 755 {_STATE}", f"chmod 700 {_STATE}"), {"node.state": "fail"}),
         Break("a node is fenced",
               _frozen(_fence, lambda c, h: c.on(h, "rm", "-f", f"{_STATE}/fence.json") and None,
-                      Cluster.standby), {"node.fence": "fail"}, _WHILE_FROZEN),
+                      Cluster.standby), {"node.fence": "fail"}),
         Break("automatic failover is paused",
               shell(f"""echo '{{"reason": "a test says so"}}' >{_STATE}/paused.json""",
                     f"rm -f {_STATE}/paused.json"), {"failover.paused": "fail"}),
-        Break("commits wait for no standby", _keeping_names, {"postgresql.synchronous": "fail"}, _WHILE_FROZEN),
+        Break("commits wait for no standby", _keeping_names, {"postgresql.synchronous": "fail"}),
     ]
 
 
@@ -336,7 +346,7 @@ def _pgpool_breaks() -> list[Break]:
         Break("a backend is detached",
               _frozen(_detach,
                       lambda c, h: c.pcp("pcp_attach_node", h), Cluster.standby),
-              {"pgpool.backends": "fail"}, _WHILE_FROZEN),
+              {"pgpool.backends": "fail"}),
         Break("Pgpool-II runs with another value than the rendered one",
               undone(_run_with_another_value, _put_value_back),
               {"pgpool.settings": "fail", "node.files": "fail"}),
@@ -367,8 +377,7 @@ def _machine_breaks() -> list[Break]:
         Break("an executable is another build",
               shell(f"mv {tool}/on_node {tool}.kept; cp -a {tool}.kept {tool}/on_node; printf x >> {tool}/on_node",
                     f"mv {tool}.kept {tool}/on_node"), {"node.executables": "fail"}),
-        Break("the virtual IP is on a second host",
-              _frozen(_vip("add"), _vip("del"), Cluster.standby), {"vip.holder": "fail"}, _WHILE_FROZEN),
+        Break("the virtual IP is on a second host", _stray_vip, {"vip.holder": "fail"}),
         Break("somebody has emptied the tables of nftables",
               shell("nft delete table inet pgmahout", "systemctl restart pgmahout-internal-ports"),
               {"node.internal_ports": "fail"}),

@@ -28,8 +28,10 @@ class Report:
         return {check for check, found in self.verdicts.items() if found == verdict}
 
     def bad(self) -> str:
+        """Warnings come last, because callers cut the text short."""
+        found = sorted(self.verdicts.items(), key=lambda pair: pair[1] == "warn")
         return "; ".join(f"{check} {verdict}: {', '.join(self.evidence[check])}"
-                         for check, verdict in self.verdicts.items() if verdict != "ok")
+                         for check, verdict in found if verdict != "ok")
 
 
 class Cluster:

@@ -11,7 +11,7 @@
 #include "model/preflight.hpp"
 #include "model/primary_record.hpp"
 
-// What the roles have found out about the nodes, as the input of their decisions.
+// The roles probe the nodes, and send these results to the command, which decides.
 
 namespace pgmahout::model {
 
@@ -46,7 +46,7 @@ struct ProbedNode {
   std::optional<DeployedCluster> deployed;
 };
 
-/// What a run of the playbooks is about to do.
+/// One run of the playbooks: the inventory's cluster, and the nodes as the run finds them.
 struct SiteRun {
   Cluster cluster;
   std::vector<ProbedNode> nodes;   ///< in the inventory's order

@@ -6,8 +6,8 @@
 
 namespace pgmahout::act {
 
-/// Checks whether the lost node is the primary, makes sure that it
-/// writes no more, and promotes the best standby. After an interruption any node can run it again.
+/// Checks whether the lost node is the primary, makes sure that it writes no more, and promotes the
+/// best standby. After an interruption any node can run it again.
 /// Error kinds:
 /// - refused: no standby was promoted;
 /// - incomplete: a promotion was ordered and has not finished;

@@ -376,8 +376,8 @@ model::Result<void> FailoverRun::freeze_one(int id) {
                                       .node = node(id).name});
 }
 
-// Only over the session that holds the lock. If that is gone, another failover may have frozen this
-// standby, and rely on it to confirm nothing.
+// A failover repoints a standby only over the session that holds its lock. Once that session is
+// gone, a second failover may have frozen the standby, and rely on it to confirm nothing.
 model::Result<void> FailoverRun::repoint_locked(const Context& context, int id,
                                                 const model::Node& primary) const {
   if (ports::SqlSession* session = lock_.at(id))
