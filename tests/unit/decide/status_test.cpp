@@ -234,6 +234,16 @@ TEST_CASE("watchdogs") {
   CHECK(severity_of(judged(told), "watchdog.two_leaders") == Severity::critical);
 }
 
+TEST_CASE("a node that etcd does not let in says why") {
+  Reported told;
+  told.cluster.stack = model::Stack::patroni;
+  told.node(2).watchdog = std::unexpected(model::Error{.what = "certificate has expired"});
+  const auto findings = judged(told).findings;
+  const auto found = std::ranges::find(findings, "etcd.no_quorum", &model::Finding::id);
+  REQUIRE(found != findings.end());
+  CHECK(found->what.ends_with("n2 reaches no member: certificate has expired"));
+}
+
 TEST_CASE("the virtual IP") {
   Reported told;
   told.node(1).holds_vip = true;

@@ -99,6 +99,8 @@ PromotionDecision decide_promotion(const PromotionQuestion& question) {
     if (node.id != self.id && node.server && (node.accepts_writes() || node.server->promoting))
       return unproven(question.waited ? Promotion::give_way : Promotion::wait,
                       node.name + " accepts writes");
+  // A receiver could take another timeline after this look, and the stored line would miss it.
+  const bool stands_still = has_left_for(*self.server, self.name);
   std::string proof = "replication is asynchronous";
   if (question.voters) {
     const auto witnesses = std::ranges::count_if(
@@ -106,11 +108,13 @@ PromotionDecision decide_promotion(const PromotionQuestion& question) {
     proof = std::to_string(witnesses) +
             " voters have left the old primary and have no more WAL than " + self.name + "; " +
             std::to_string(question.voters->needed) + " are needed";
-    if (witnesses >= question.voters->needed) return {Promotion::open, {model::Loss::none, proof}};
+    if (stands_still && witnesses >= question.voters->needed)
+      return {Promotion::open, {model::Loss::none, proof}};
   }
   for (const auto& node : nodes)
     if (stays_ahead(question, node, self))
       return {Promotion::give_way, {model::Loss::unknown, node.name + " has more WAL"}, node.name};
+  if (!stands_still) return unproven(Promotion::wait, self.name + " is not frozen yet");
   // Where a proof may still come, it gets the time to.
   const bool harmless = question.waited || (question.all_known && !question.voters);
   const bool opens = question.may_lose && harmless && !question.before.nodes.empty();

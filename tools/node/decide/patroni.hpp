@@ -58,8 +58,8 @@ struct PromotionDecision {
   std::string better;          ///< the standby to which it gives way
 };
 
-/// Opens when enough voters have left the old primary and none of them has more WAL than this node.
-/// The old primary can then acknowledge nothing more, and nothing acknowledged is missing here.
+/// Opens when this node is frozen, enough voters have left the old primary, and none of them has
+/// more WAL. The old primary can then acknowledge nothing more, and no commit is missing here.
 /// Patroni's own votes do not prove that: its standbys go on confirming commits after they voted.
 [[nodiscard]] PromotionDecision decide_promotion(const PromotionQuestion& question);
 

@@ -58,6 +58,7 @@ model::NodeState Race::answer_of(const Member& member) {
     if (wal[end] != wal[end - 1]) history.ancestors.push_back({{wal[end - 1]}, {end}});
   auto answer = observed::node(member.id, !member.primary, wal.size(), history);
   answer.server->follows = member_name(member.follows);
+  answer.server->frozen = !member.primary && member.follows == kNobody;
   answer.server->sender = member_name(member.sender);
   answer.server->receiving = member.sender != kNobody;
   if (answer.server->receiving) answer.server->heard_ms_ago = 0;
@@ -162,12 +163,16 @@ void Race::look_at_gate(Member& member) {
     if (node.name == better) recommended_ = node.id;
   before_ = std::exchange(seen_, {});
   if (action == decide::Promotion::give_way) return give_key(kNobody);
-  if (action == decide::Promotion::wait) return;
+  if (action == decide::Promotion::wait) {
+    if (std::ranges::none_of(before_.nodes, &model::NodeState::accepts_writes))
+      member.follows = kNobody;
+    return;
+  }
   ++tally_.promotions;
   newest_ = member.id;
-  line_ = {answer_of(member).server->history, before_.nodes.at(static_cast<std::size_t>(member.id))
-                                                  .server.value_or(model::ServerState{})
-                                                  .receive};
+  const auto last_look =
+      before_.nodes.at(static_cast<std::size_t>(member.id)).server.value_or(model::ServerState{});
+  line_ = {last_look.history, last_look.receive};
   member.primary = true;
   member.follows = member.sender = kNobody;
   member.wal.push_back(++timeline_);

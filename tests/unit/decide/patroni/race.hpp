@@ -22,9 +22,8 @@ inline constexpr int kSaysPrimary = -1;
 /// Servers under Patroni whose small steps happen in an order that a seed draws. It has no clock,
 /// so nobody fences itself in time, and a lease may end at any step.
 ///
-/// It takes this for granted: a gate ends when its node loses the key, its server stays on the
-/// timeline of the last look, no two promotions choose the same timeline, and all members stay
-/// voters.
+/// It takes this for granted: a gate opens only while its node holds the key, no two promotions
+/// choose the same timeline, and all members stay voters.
 class Race {
  public:
   using Gate = std::function<decide::PromotionDecision(const decide::PromotionQuestion&)>;

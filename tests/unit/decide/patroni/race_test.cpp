@@ -48,6 +48,26 @@ TEST_CASE(
   }));
 }
 
+// Two of the first 100 000 races show this.
+TEST_CASE("race: a candidate that is not frozen can take a timeline after the gate's last look") {
+  const auto blind_to_its_receiver = [](const decide::PromotionQuestion& question) {
+    auto seen = question.seen;
+    if (auto& own = seen.nodes.at(static_cast<std::size_t>(question.self)).server) {
+      own->frozen = true;
+      own->heard_ms_ago.reset();
+    }
+    return decide::decide_promotion({.seen = seen,
+                                     .before = question.before,
+                                     .self = question.self,
+                                     .voters = question.voters,
+                                     .line = question.line});
+  };
+  for (const std::uint32_t seed : {24661U, 46868U}) {
+    CHECK(test::Race(seed, blind_to_its_receiver).run().lost);
+    CHECK_FALSE(test::Race(seed, decide::decide_promotion).run().lost);
+  }
+}
+
 TEST_CASE("golden: the member that takes the key in the model of Patroni's race") {
   std::string table =
       "# answers of members 0 to 2, then whether 0 takes the key: by last leader 0 to 2 and quorum "

@@ -22,6 +22,8 @@ TEST_CASE("the gate before Patroni's promotion") {
       {observed::silent(0), observed::standby(1, 100), observed::standby(2, 100)}};
   auto& other = seen.nodes[2].server;
   other->follows = "n1";
+  auto& own = seen.nodes[1].server;
+  own->frozen = true;
   decide::PromotionQuestion question{
       .seen = seen, .before = seen, .self = 1, .voters = decide::Voters{{"n0", "n1", "n2"}, 2}};
   CHECK(decide::decide_promotion(question).action == Promotion::open);
@@ -29,6 +31,8 @@ TEST_CASE("the gate before Patroni's promotion") {
   auto expected = Promotion::wait;
   SUBCASE("the witness may return to the old primary") { other->follows = "n0"; }
   SUBCASE("its WAL receiver is connecting to a node") { other->heard_ms_ago = 0; }
+  SUBCASE("the candidate may take more WAL") { own->frozen = false; }
+  SUBCASE("the candidate's WAL receiver has not ended") { own->heard_ms_ago = 0; }
   SUBCASE("it has no vote") { question.voters->names.pop_back(); }
   SUBCASE("it is of another cluster") { other->system_identifier = {7}; }
   SUBCASE("the old primary answers") { seen.nodes[0] = observed::primary(0); }
@@ -42,7 +46,8 @@ TEST_CASE("the gate before Patroni's promotion") {
     SUBCASE("and the old primary may still write") { question.may_lose = true; }
     SUBCASE("for long, and a loss is allowed") {
       question.waited = question.may_lose = true;
-      expected = Promotion::open;
+      SUBCASE("but the candidate may take more WAL") { own->frozen = false; }
+      SUBCASE("and the candidate is frozen") { expected = Promotion::open; }
     }
   }
   CHECK(decide::decide_promotion(question).action == expected);

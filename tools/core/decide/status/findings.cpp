@@ -248,11 +248,14 @@ void find_in_pgpool(const Evidence& evidence, Findings& findings) {
 
 void find_in_patroni(const Evidence& evidence, Findings& findings) {
   std::vector<std::string> without_quorum;
+  std::string causes;
   for (const model::Node& node : evidence.cluster.nodes) {
     const auto* report = evidence.report(node);
     if (report == nullptr) continue;
     const bool has_quorum = report->watchdog && report->watchdog->quorum;
     if (!has_quorum) without_quorum.push_back(node.name);
+    if (!report->watchdog)
+      causes += "; " + node.name + " reaches no member: " + report->watchdog.error().what;
     // Patroni cannot list the members without etcd, and is stopped on a fenced node.
     if (has_quorum && !report->fence && !report->beliefs &&
         report->beliefs.error() != model::not_asked())
@@ -264,10 +267,11 @@ void find_in_patroni(const Evidence& evidence, Findings& findings) {
       findings.add("etcd.stopped", node.name, "its etcd does not run");
   }
   if (!without_quorum.empty())
-    findings.add(
-        "etcd.no_quorum", "",
-        "no quorum of etcd answers " + listed(without_quorum) +
-            ": no failover happens, and the primary writes only while every Patroni answers it");
+    findings.add("etcd.no_quorum", "",
+                 "no quorum of etcd answers " + listed(without_quorum) +
+                     ": no failover happens, and the primary writes only while every Patroni "
+                     "answers it" +
+                     causes);
 }
 
 void find_in_vip(const Evidence& evidence, Findings& findings) {

@@ -59,6 +59,22 @@ json part_of_answer(const json& object, const char* name) {
   return object.contains(name) ? object[name] : json();
 }
 
+json put_of(const Context& context, const std::string& name, const std::string& value) {
+  return {{"key", path_of(context, name)}, {"value", recoded(value, EVP_EncodeBlock)}};
+}
+
+// One transaction: etcd checks the condition and writes at the same moment.
+model::Result<void> put_if(const Context& context, const json& condition, const json& put,
+                           std::string otherwise) {
+  const json request{{"request_put", put}};
+  const auto answer =
+      ask_etcd(context, "kv/txn",
+               {{"compare", json::array({condition})}, {"success", json::array({request})}});
+  if (!answer) return std::unexpected(answer.error());
+  if (model::field(*answer, "succeeded", false)) return {};
+  return std::unexpected(model::Error{.what = std::move(otherwise)});
+}
+
 std::int64_t metric(const std::string& page, const std::string& name) {
   const auto found = page.find("\n" + name + " ");
   double value = 0;
@@ -99,21 +115,22 @@ model::Result<void> replace_key(const Context& context, const std::string& name,
                                 const std::string& value) {
   const json unchanged{
       {"key", path_of(context, name)}, {"target", "MOD"}, {"mod_revision", read.revision}};
-  const json put{{"request_put",
-                  {{"key", path_of(context, name)}, {"value", recoded(value, EVP_EncodeBlock)}}}};
-  const auto answer = ask_etcd(
-      context, "kv/txn", {{"compare", json::array({unchanged})}, {"success", json::array({put})}});
-  if (!answer) return std::unexpected(answer.error());
-  if (model::field(*answer, "succeeded", false)) return {};
-  return std::unexpected(
-      model::Error{.what = "another client has just changed the key " + name + " in etcd"});
+  return put_if(context, unchanged, put_of(context, name, value),
+                "another client has just changed the key " + name + " in etcd");
+}
+
+model::Result<void> write_key_as_leader(const Context& context, const std::string& name,
+                                        const std::string& value) {
+  const json leads{{"key", path_of(context, "leader")},
+                   {"target", "VALUE"},
+                   {"value", recoded(context.self.name, EVP_EncodeBlock)}};
+  return put_if(context, leads, put_of(context, name, value),
+                context.self.name + " does not hold the leader key");
 }
 
 model::Result<void> write_key(const Context& context, const std::string& name,
                               const std::string& value) {
-  const auto answer =
-      ask_etcd(context, "kv/put",
-               {{"key", path_of(context, name)}, {"value", recoded(value, EVP_EncodeBlock)}});
+  const auto answer = ask_etcd(context, "kv/put", put_of(context, name, value));
   if (!answer) return std::unexpected(answer.error());
   return {};
 }
@@ -144,6 +161,10 @@ model::Result<json> ask_patroni(const Context& context, const std::string& metho
 
 model::Result<model::WatchdogView> ask_leadership(const Context& context) {
   const auto key = read_key(context, "leader");
+  // A member without a quorum keeps a read waiting or declines it, but still reports its own state.
+  if (!key && key.error().kind != model::ErrorKind::no_answer &&
+      !ask_etcd(context, "maintenance/status", json::object()))
+    return std::unexpected(key.error());
   const auto* leader = key ? context.cluster.find(key->value) : nullptr;
   return model::WatchdogView{.quorum = key.has_value(),
                              .leader = leader != nullptr && leader->id == context.self.id,

@@ -31,6 +31,11 @@ inline constexpr const char* kLineKey = "pgmahout_line";
 [[nodiscard]] model::Result<void> replace_key(const Context& context, const std::string& name,
                                               const Key& read, const std::string& value);
 
+/// Writes the value. Fails unless this node holds the leader key at that moment.
+[[nodiscard]] model::Result<void> write_key_as_leader(const Context& context,
+                                                      const std::string& name,
+                                                      const std::string& value);
+
 [[nodiscard]] model::Result<void> write_key(const Context& context, const std::string& name,
                                             const std::string& value);
 
@@ -45,7 +50,8 @@ inline constexpr const char* kLineKey = "pgmahout_line";
                                                         const std::string& path,
                                                         const nlohmann::json& request = {});
 
-/// Whether etcd has a quorum, and which node holds the leader key.
+/// Whether etcd has a quorum, and which node holds the leader key. Errors: no member lets this node
+/// in, as with a wrong certificate.
 [[nodiscard]] model::Result<model::WatchdogView> ask_leadership(const Context& context);
 
 /// The members as this node's Patroni sees them.

@@ -34,17 +34,15 @@ model::Result<std::optional<decide::Line>> read_line(const Context& context) {
 model::Result<void> open_line(const Context& context, const model::ServerState& standby) {
   auto line = line_of(standby);
   line["opened_at"] = to_string(standby.replay);
-  return write_key(context, kLineKey, model::to_line(line));
+  return write_key_as_leader(context, kLineKey, model::to_line(line));
 }
 
-// Checks leadership after reading the key, so a successor's history is never overwritten.
 model::Result<void> keep_line(const Context& context, const model::ServerState& primary) {
   const auto key = read_key(context, kLineKey);
   if (!key) return std::unexpected(key.error());
   const std::string line = model::to_line(line_of(primary));
-  if (key->value == line || read_key(context, "leader").value_or(Key{}).value != context.self.name)
-    return {};
-  return replace_key(context, kLineKey, *key, line);
+  if (key->value == line) return {};
+  return write_key_as_leader(context, kLineKey, line);
 }
 
 }  // namespace pgmahout::act::patroni

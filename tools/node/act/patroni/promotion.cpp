@@ -4,6 +4,7 @@
 
 #include "model/json.hpp"
 #include "node/act/failover/certificate.hpp"
+#include "node/act/failover/freeze.hpp"
 #include "node/act/failover/promote.hpp"
 #include "node/act/failover/silence.hpp"
 #include "node/act/journal.hpp"
@@ -87,6 +88,7 @@ class PromotionGate {
       if (decision.action == decide::Promotion::open && open_line(context_, *self().server))
         return leave_certificate();
       call_standbys();
+      freeze_self();
     }
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::refused,
@@ -153,6 +155,15 @@ class PromotionGate {
       if (const auto done = repoint(within(context_, kForOneRound), *node, context_.self); !done)
         context_.log.warn("{} does not follow yet: {}", node->name, done.error().what);
     }
+  }
+
+  // If the gate gives way, Patroni points this node to the next leader.
+  void freeze_self() const {
+    if (anybody_writes() || !self().is_standby() || self().server->frozen) return;
+    const auto deadline = context_.deadline.within(kForOneRound);
+    const auto session = context_.sql.connect(local_superuser(context_), deadline);
+    const auto done = session ? freeze(**session, "", deadline) : std::unexpected(session.error());
+    if (!done) context_.log.warn("{} is not frozen yet: {}", context_.self.name, done.error().what);
   }
 
   // Names the better candidate. Patroni compares bare LSNs, so longer WAL on an abandoned timeline
