@@ -1,5 +1,3 @@
-#include "plan/failover.hpp"
-
 #include <memory>
 
 #include "change.hpp"
@@ -22,19 +20,8 @@ struct FailoverOptions {
   bool allow_data_loss = false;
 };
 
-std::vector<std::string> steps_of(const decide::Evidence& evidence,
-                                  const model::Proposal& proposal) {
-  const auto* lost = evidence.cluster.find(proposal.from);
-  if (lost == nullptr) return {};
-  auto steps = plan::sentences(plan::secure(lost->id, false, evidence.seen), evidence.cluster);
-  steps.push_back("compare the WAL that the standbys have received, and promote " +
-                  (proposal.to.empty() ? std::string("the most advanced one")
-                                       : proposal.to + ", unless another has more"));
-  return steps;
-}
-
-// Prefers the Pgpool-II leader's node, so that the leader learns of the change at once. Any other
-// node that answers can run the failover too.
+// Prefers the leader's node, so that the leader learns of the change at once. Any other node that
+// answers can run the failover too.
 const model::Node* executor(const decide::Evidence& evidence) {
   if (evidence.leader != nullptr && evidence.report(*evidence.leader) != nullptr)
     return evidence.leader;
@@ -78,7 +65,8 @@ model::ExitCode failover(const FailoverOptions& options) {
                                                       .reports = reports,
                                                       .to = options.to,
                                                       .allow_data_loss = options.allow_data_loss})};
-  change.proposal.steps = steps_of(evidence, change.proposal);
+  if (const auto* lost = cluster.find(change.proposal.from))
+    change.proposal.steps = plan::failover_steps(cluster, evidence.seen, *lost, change.proposal.to);
   change.question = "Replace " + change.proposal.from + " as primary of " + cluster.name +
                     (options.allow_data_loss ? ", even if commits are lost?" : "?");
   const auto* where = executor(evidence);

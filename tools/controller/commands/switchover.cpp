@@ -5,8 +5,6 @@
 #include "change.hpp"
 #include "commands.hpp"
 #include "controller/agent/order_switchover.hpp"
-#include "model/stack.hpp"
-#include "plan/failover.hpp"
 #include "plan/sentences.hpp"
 #include "ports/moment.hpp"
 #include "ports/signal_stop.hpp"
@@ -21,22 +19,6 @@ struct SwitchoverOptions {
   std::string at;
   decide::StatusLimits limits;
 };
-
-// Uses the same planning functions as the failover itself.
-std::vector<std::string> steps_of(const model::Cluster& cluster, const model::Reports& reports,
-                                  const model::Proposal& proposal) {
-  const auto* from = cluster.find(proposal.from);
-  const auto* to = cluster.find(proposal.to);
-  if (from == nullptr || to == nullptr) return {};
-  const auto evidence = decide::gather(cluster, reports);
-  auto plan = plan::secure(from->id, true, evidence.seen);
-  const auto promote = plan::promote(to->id, from->id, evidence.seen);
-  plan.steps.insert(plan.steps.end(), promote.steps.begin(), promote.steps.end());
-  auto steps = plan::sentences(plan, cluster);
-  steps.push_back("start as a standby and attach to " + model::traits_of(cluster).manager + ": " +
-                  from->name);
-  return steps;
-}
 
 class Switchover {
  public:
@@ -68,8 +50,12 @@ class Switchover {
                                                 .to = options_.to,
                                                 .limits = options_.limits,
                                                 .agreed = agreed});
-    proposal.steps = steps_of(cluster, reports, proposal);
-    leader_ = decide::gather(cluster, reports).leader;
+    const auto evidence = decide::gather(cluster, reports);
+    const auto* from = cluster.find(proposal.from);
+    const auto* to = cluster.find(proposal.to);
+    if (from != nullptr && to != nullptr)
+      proposal.steps = plan::switchover_steps(cluster, evidence.seen, *from, *to);
+    leader_ = evidence.leader;
     if (leader_ != nullptr) rehearse_from(access_, *leader_, stop_.token(), proposal);
     change_.proposal = std::move(proposal);
   }

@@ -1,5 +1,8 @@
 #include "plan/sentences.hpp"
 
+#include "model/stack.hpp"
+#include "plan/failover.hpp"
+
 namespace pgmahout::plan {
 
 namespace {
@@ -44,6 +47,34 @@ std::vector<std::string> sentences(const Plan& plan, const model::Cluster& clust
     told.push_back(sentence);
   }
   return told;
+}
+
+std::vector<std::string> switchover_steps(const model::Cluster& cluster,
+                                          const model::Observation& seen, const model::Node& from,
+                                          const model::Node& to) {
+  const auto stack = model::traits_of(cluster);
+  if (stack.runs_server)
+    return {stack.manager + " stops the server and gives up the leader key: " + from.name,
+            "take the key, pass the gate and promote: " + to.name,
+            "start as a standby: " + from.name};
+  auto plan = secure(from.id, true, seen);
+  const auto promotion = promote(to.id, from.id, seen);
+  plan.steps.insert(plan.steps.end(), promotion.steps.begin(), promotion.steps.end());
+  auto steps = sentences(plan, cluster);
+  steps.push_back("start as a standby and attach to " + stack.manager + ": " + from.name);
+  return steps;
+}
+
+std::vector<std::string> failover_steps(const model::Cluster& cluster,
+                                        const model::Observation& seen, const model::Node& lost,
+                                        const std::string& preferred) {
+  const auto stack = model::traits_of(cluster);
+  auto steps = stack.runs_server ? std::vector{stack.manager + " gives the leader key to a standby"}
+                                 : sentences(secure(lost.id, false, seen), cluster);
+  steps.push_back(
+      "compare the WAL that the standbys have received, and promote " +
+      (preferred.empty() ? "the most advanced one" : preferred + ", unless another has more"));
+  return steps;
 }
 
 }  // namespace pgmahout::plan

@@ -4,11 +4,24 @@
 #include <vector>
 
 #include "model/cluster.hpp"
+#include "model/node_state.hpp"
 #include "plan/plan.hpp"
 
 namespace pgmahout::plan {
 
 /// Describes the plan for the user, one sentence per stage.
 [[nodiscard]] std::vector<std::string> sentences(const Plan& plan, const model::Cluster& cluster);
+
+/// What the cluster's stack will do in a switchover, for the user to confirm.
+[[nodiscard]] std::vector<std::string> switchover_steps(const model::Cluster& cluster,
+                                                        const model::Observation& seen,
+                                                        const model::Node& from,
+                                                        const model::Node& to);
+
+/// The same for a failover. `preferred` names a standby, or is empty.
+[[nodiscard]] std::vector<std::string> failover_steps(const model::Cluster& cluster,
+                                                      const model::Observation& seen,
+                                                      const model::Node& lost,
+                                                      const std::string& preferred);
 
 }  // namespace pgmahout::plan
