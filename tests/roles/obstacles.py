@@ -228,6 +228,13 @@ def our_passwords(here: Path, _wanted: Wanted) -> None:
     file(here / "home/.pgpass", "# Passwords for libpq (host:port:database:user:password), rendered by pgmahout.\n")
 
 
+def patroni(said: str, is_the_stack: bool = True) -> Callable[[Path, Wanted], None]:
+    def make(here: Path, wanted: Wanted) -> None:
+        file(here / "bin/dpkg-query", f"#!/bin/sh\nprintf '{said}'\n", mode=0o755)
+        wanted["patroni"] = is_the_stack
+    return make
+
+
 def tls(cert: str = "server.crt", key_owner: int = US, key_mode: int = 0o600, **settings: str
         ) -> Callable[[Path, Wanted], None]:
     def make(here: Path, wanted: Wanted) -> None:
@@ -289,6 +296,10 @@ CASES: tuple[tuple[Callable[[Path, Wanted], object], str], ...] = (
     (pool_as_packaged, ""),
     (passwords, "HERE/home/.pgpass has passwords that pgmahout would replace"),
     (our_passwords, ""),
+    (patroni("installed 3.0.2"), "Patroni 3.0.2 is installed, and the stack patroni needs 4.0"),
+    (patroni("installed 3.0.2", is_the_stack=False), ""),
+    (patroni("config-files 3.0.2"), ""),
+    (patroni("installed 4.0.7"), ""),
     (tls(), ""),
     (tls(key_owner=0, key_mode=0o600), "ssl_key_file is HERE/tls/server.key, which cannot be read by PostgreSQL's user"),
     (tls(key_mode=0o640), "may be read by others"),

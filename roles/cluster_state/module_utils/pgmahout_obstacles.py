@@ -357,6 +357,16 @@ def other_files(account: Account) -> List[str]:
     return found
 
 
+def old_patroni() -> List[str]:
+    """A Patroni that is too old for us. An upgrade could restart a cluster that it runs."""
+    said = run("dpkg-query", "-W", "-f", "${db:Status-Status} ${source:Upstream-Version}", "patroni")
+    state, _, version = said.partition(" ")
+    if state != "installed" or not re.match(r"[0-3]\.", version):
+        return []
+    return ["Patroni %s is installed, and the stack patroni needs 4.0 or later. Upgrade it, or remove it if nothing "
+            "uses it: apt-get remove patroni." % version]
+
+
 # Files that settings name
 
 def is_on(value: str) -> bool:
@@ -425,6 +435,8 @@ def look(question: Dict[str, Any]) -> Dict[str, Any]:
     if not is_cluster(wanted.data):
         obstacles += about_data_directory(wanted, account)
     obstacles += about_archive(wanted, account) + about_named_files(wanted, account)
+    if question.get("patroni"):
+        obstacles += old_patroni()
     return {"obstacles": obstacles, "left_alone": left_alone(wanted, account),
             "adopting": adopting and is_cluster(wanted.data)}
 

@@ -196,6 +196,7 @@ std::string inventory_of(const model::Cluster& cluster, const model::Node& node)
                          {"instance", postgresql.instance},
                          {"adopt", cluster.adopt == node.name},
                          {"adopt_standby", !cluster.adopt.empty() && cluster.adopt != node.name},
+                         {"patroni", cluster.stack == model::Stack::patroni},
                          {"port", postgresql.port},
                          {"data_directory", postgresql.data_directory},
                          {"archive_directory", postgresql.archive_directory},
