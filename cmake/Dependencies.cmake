@@ -1,7 +1,7 @@
-# Everything comes from the distribution. libssh, libpq, libcurl and OpenSSL are linked dynamically. yaml-cpp is
-# linked statically, fmt and spdlog are one source each (fmt.cpp, spdlog.cpp), and CLI11, nlohmann-json
-# and mustache are headers only, because their shared libraries change their names between Debian 12,
-# Debian 13 and Ubuntu 24.04, and one package shall run on all three.
+# Everything comes from the distribution. libssh, libpq, libcurl and OpenSSL are linked dynamically. yaml-cpp and
+# libidn are linked statically, fmt and spdlog are one source each (fmt.cpp, spdlog.cpp), and CLI11,
+# nlohmann-json and mustache are headers only, because their shared libraries are missing or change their
+# names between Debian 12, Debian 13 and Ubuntu 24.04, and one package shall run on all three.
 find_package(PkgConfig REQUIRED)
 find_package(OpenSSL REQUIRED)
 find_package(Threads REQUIRED)
@@ -12,6 +12,7 @@ pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET libpq)
 pkg_check_modules(LIBCURL REQUIRED IMPORTED_TARGET libcurl)
 pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd)
 find_library(YAML_CPP_STATIC NAMES libyaml-cpp.a REQUIRED)
+find_library(IDN_STATIC NAMES libidn.a REQUIRED)
 find_path(MUSTACHE_INCLUDE_DIR kainjow/mustache.hpp REQUIRED)
 find_path(SPDLOG_INCLUDE_DIR spdlog/spdlog.h REQUIRED)
 
@@ -23,4 +24,4 @@ target_compile_definitions(pgmahout_dependencies INTERFACE SPDLOG_FMT_EXTERNAL
   YAML_CPP_STATIC_DEFINE)
 target_link_libraries(pgmahout_dependencies INTERFACE
   PkgConfig::LIBSSH PkgConfig::LIBPQ PkgConfig::LIBCURL OpenSSL::Crypto Threads::Threads
-  nlohmann_json::nlohmann_json CLI11::CLI11 ${YAML_CPP_STATIC})
+  nlohmann_json::nlohmann_json CLI11::CLI11 ${YAML_CPP_STATIC} ${IDN_STATIC})

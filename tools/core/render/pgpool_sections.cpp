@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include "render/pg_enc.hpp"
+#include "render/saslprep.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::render {
@@ -140,7 +141,7 @@ model::Result<Section> pgpool_checks(const Subject& subject) {
   const auto timers = settings::timers_of(subject.cluster.failover_profile);
   const auto& pgpool = subject.cluster.pgpool;
   const std::string& user = pgpool.user;
-  const auto password = aes_entry(pgpool.password, pgpool.password_key);
+  const auto password = aes_entry(saslprep(pgpool.password), pgpool.password_key);
   if (!password) return std::unexpected(password.error());
   return Section{
       .title = "Health and replication checks",

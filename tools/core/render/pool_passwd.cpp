@@ -1,5 +1,6 @@
 #include "render/pg_enc.hpp"
 #include "render/quote.hpp"
+#include "render/saslprep.hpp"
 #include "render/subject.hpp"
 #include "render/template.hpp"
 
@@ -41,7 +42,7 @@ Result<std::string> entry(const Secret& password, const Secret& key) {
 
 Result<std::string> line(const std::string& user, const Secret& password, const Secret& key) {
   const auto name = quote_pgpass(user);
-  const auto secret = entry(password, key);
+  const auto secret = entry(saslprep(password), key);
   if (user.size() > kLongestUser)
     return std::unexpected(
         wrong("the name of user " + user + " is too long", "the limit is 63 bytes"));
