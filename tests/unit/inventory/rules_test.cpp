@@ -282,6 +282,11 @@ std::vector<Violation> about_access() {
             "    pgmahout_postgresql_hba: [{database: all, user: all, type: hostssl,"
             " address: 10.0.0.0/24, method: cert}]\n"),
        "ssl is off"},
+      {"hba-behind-pgpool",
+       with("    pgmahout_tls: off\n    pgmahout_postgresql_settings: {ssl: on}\n"
+            "    pgmahout_postgresql_hba: [{database: all, user: all, type: hostnossl,"
+            " address: 0.0.0.0/0, method: reject}]\n"),
+       "rejects every client of Pgpool-II"},
       {"pool-hba-well-formed", pool("type: hostgssenc, address: all, method: md5"), "has the type"},
       {"pool-hba-well-formed", pool("type: host, address: all, method: gss"), "has the method"},
       {"hba-behind-haproxy",

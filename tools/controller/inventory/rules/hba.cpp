@@ -122,19 +122,50 @@ void server_rules_well_formed(const RuleContext& context) {
   check(context, context.cluster().postgresql.hba_rules, kServerTypes, kServerMethods);
 }
 
-bool has_ssl(const model::Cluster& cluster) {
+// PostgreSQL and Pgpool-II have the same parameter.
+bool has_ssl(const model::Cluster& cluster, const model::Parameters& settings) {
   constexpr std::array<std::string_view, 4> kOn{"on", "true", "yes", "1"};
-  const auto parameters = model::with_lower_case_names(cluster.postgresql.settings);
+  const auto parameters = model::with_lower_case_names(settings);
   if (parameters.contains("ssl")) return contains(kOn, model::lower_case(parameters.at("ssl")));
   return cluster.tls.mode != model::TlsMode::off;
 }
 
 void encrypted_rules_can_match(const RuleContext& context) {
-  const auto& rules = context.cluster().postgresql.hba_rules;
-  for (std::size_t index = 0; index < rules.size() && !has_ssl(context.cluster()); ++index)
-    if (rules[index].type == "hostssl")
+  const auto& server = context.cluster().postgresql;
+  if (has_ssl(context.cluster(), server.settings)) return;
+  for (std::size_t index = 0; index < server.hba_rules.size(); ++index)
+    if (server.hba_rules[index].type == "hostssl")
       context.refuse(fmt::format("rule {} is for encrypted connections, and ssl is off", index + 1),
                      "switch it on: pgmahout_tls: offered");
+}
+
+bool matches_a_node(const model::HbaRule& rule, const model::Cluster& cluster) {
+  const auto network = network_of(rule.address);
+  if (!network) return rule.address == "all" || rule.address == "samenet";
+  return std::ranges::any_of(cluster.nodes, [&](const model::Node& node) {
+    const auto address = settings::parse_address(node.address);
+    return address && network->contains(*address);
+  });
+}
+
+// The clients of Pgpool-II come from the nodes. The first rule for all of them decides, and an
+// adopted server has our rule before the user's.
+void pool_is_let_in(const RuleContext& context) {
+  const auto& cluster = context.cluster();
+  if (cluster.stack != model::Stack::pgpool || !cluster.adopt.empty() ||
+      has_ssl(cluster, cluster.pgpool.settings))
+    return;
+  const auto& rules = cluster.postgresql.hba_rules;
+  for (std::size_t index = 0; index < rules.size(); ++index) {
+    const auto& rule = rules[index];
+    const bool in_clear = rule.type == "hostnossl" || rule.type == "host";
+    if (!in_clear || !matches_a_node(rule, cluster)) continue;
+    if (rule.method != "reject") return;
+    if (rule.type == "hostnossl" && rule.database == "all" && rule.user == "all")
+      return context.refuse(
+          fmt::format("rule {} rejects every client of Pgpool-II, whose ssl is off", index + 1),
+          "switch it on with pgmahout_tls: offered, and without ssl in pgmahout_pgpool_settings");
+  }
 }
 
 void pool_rules_well_formed(const RuleContext& context) {
@@ -173,13 +204,15 @@ void rules_hold_behind_proxy(const RuleContext& context) {
   }
 }
 
-constexpr std::array<Rule, 6> kHbaRules{{
+constexpr std::array<Rule, 7> kHbaRules{{
     {"hba-well-formed",
      "Rules of pg_hba.conf have valid, compatible types, addresses and methods: PostgreSQL does "
      "not start with a bad line.",
      kServerHba, server_rules_well_formed},
     {"hba-encryption", "A hostssl rule needs ssl, or it never matches.", kServerAndSettings,
      encrypted_rules_can_match},
+    {"hba-behind-pgpool", "A hostnossl rule that rejects everybody needs ssl in Pgpool-II too.",
+     kServerHba, pool_is_let_in},
     {"hba-behind-haproxy", "No rule of pg_hba.conf depends on a client address that HAProxy hides.",
      kServerAndProxy, rules_hold_behind_proxy},
     {"pool-hba-well-formed", "Rules of pool_hba.conf are valid for Pgpool-II.", kPoolHba,
