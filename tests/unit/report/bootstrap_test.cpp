@@ -56,7 +56,7 @@ TEST_CASE("how clients connect, without any password") {
         "keepalives_idle=5&keepalives_interval=2&keepalives_count=3&tcp_user_timeout=10000");
   CHECK(text.jdbc ==
         "jdbc:postgresql://10.0.0.9:9999/postgres?user=postgres&password=********&"
-        "connectTimeout=10&tcpKeepAlive=true");
+        "connectTimeout=10&socketTimeout=60&tcpKeepAlive=true");
   CHECK(text.reads.empty());
   cluster.nodes = {{.name = "n1", .address = "10.0.0.1"}, {.name = "n2", .address = "10.0.0.2"}};
   cluster.proxy.wanted = true;
@@ -73,6 +73,13 @@ TEST_CASE("how clients connect, without any password") {
   text = report::connection_text(cluster, timers);
   CHECK(text.uri.starts_with("postgresql://a%20b:********@[fd00::9]:9999/x%2Fy?"));
   CHECK(contains(text.psql, "user='a b'"));
+  CHECK(contains(text.npgsql, "Username='a b';"));
+  CHECK(text.go == "postgres://a%20b@[fd00::9]:9999/x%2Fy?connect_timeout=10");
+  cluster.tls.mode = model::TlsMode::required;
+  text = report::connection_text(cluster, timers);
+  for (const auto& words : {text.psql, text.uri, text.jdbc, text.npgsql, text.go, text.node,
+                            text.asyncpg, text.servers})
+    CHECK(contains(words, "=ca.crt"));
 }
 
 TEST_CASE("how far a playbook is, in one line that fits") {
@@ -115,7 +122,14 @@ TEST_CASE("golden: bootstraps for programs") {
   bootstrap.errors.clear();
   bootstrap.exit_code = model::ExitCode::ok;
   bootstrap.verification = looked_at();
-  bootstrap.connection = model::ConnectionText{
-      .psql = "psql x", .uri = "u", .jdbc = "j", .reads = "r", .servers = "s"};
+  bootstrap.connection = model::ConnectionText{.psql = "psql x",
+                                               .uri = "u",
+                                               .jdbc = "j",
+                                               .npgsql = "n",
+                                               .go = "g",
+                                               .node = "o",
+                                               .asyncpg = "a",
+                                               .reads = "r",
+                                               .servers = "s"};
   test::check_golden(report::bootstrap_json(bootstrap), "tests/schemas/bootstrap/done.json");
 }

@@ -10,11 +10,13 @@
 
 #include "access.hpp"
 #include "commands.hpp"
+#include "controller/report/connection.hpp"
 #include "controller/report/plain_stream.hpp"
 #include "decide/status/status.hpp"
 #include "ports/signal_stop.hpp"
 #include "render/template.hpp"
 #include "report/status.hpp"
+#include "settings/timers.hpp"
 
 namespace pgmahout::cli {
 
@@ -54,6 +56,7 @@ struct StatusOptions {
   bool json = false;
   bool nagios = false;
   bool prometheus = false;
+  bool connect = false;
   std::string page;
   double watch_seconds = 0;
   int deadline_seconds = 5;
@@ -119,9 +122,16 @@ void show_again(const std::string& text) {
             << std::flush;
 }
 
+model::ExitCode show_how_to_connect(const model::Cluster& cluster) {
+  const auto timers = settings::client_timers(settings::timers_of(cluster.failover_profile));
+  std::cout << report::connection_lines(report::connection_text(cluster, timers));
+  return model::ExitCode::ok;
+}
+
 model::ExitCode status(const StatusOptions& options) {
   const auto access = Access::open(options.access);
   if (!access) return give_up(access.error(), options.form());
+  if (options.connect) return show_how_to_connect((*access)->cluster());
   ports::SignalStop stop;
   const auto form = options.form();
   auto seen = ask(options, **access, stop.token());
@@ -166,6 +176,8 @@ void add_status(CLI::App& app, Action& action) {
   forms->add_flag("--nagios", options->nagios,
                   "As a Nagios plugin: exit codes 0 ok, 1 warning, 2 critical, 3 unknown");
   forms->add_flag("--prometheus", options->prometheus, "As Prometheus metrics");
+  forms->add_flag("--connect", options->connect,
+                  "Only the connection strings, for each driver; asks no node");
   forms->require_option(0, 1);
   command->add_option("--html", options->page, "Also write an HTML status page to this file");
   command

@@ -99,6 +99,10 @@ Json connection_or_null(const std::optional<model::ConnectionText>& connection) 
   return {{"psql", connection->psql},
           {"uri", connection->uri},
           {"jdbc", connection->jdbc},
+          {"npgsql", connection->npgsql},
+          {"go", connection->go},
+          {"node", connection->node},
+          {"asyncpg", connection->asyncpg},
           {"reads", connection->reads.empty() ? Json() : Json(connection->reads)},
           {"servers", connection->servers}};
 }
@@ -131,17 +135,6 @@ std::string playbook_text(const model::PlaybookRun& run, bool check) {
     for (const auto& failure : last_failures(run))
       text += fmt::format("{}: \"{}\" failed: {}\n", failure.host, failure.task, failure.message);
   return text + "log: " + run.log + "\n";
-}
-
-std::string connection_lines(const model::ConnectionText& connection) {
-  return "Clients connect through the virtual IP:\n  " + connection.psql + "\n  " + connection.uri +
-         "\n  " + connection.jdbc + "\n" +
-         (connection.reads.empty() ? "" : "Read-only clients:\n  " + connection.reads + "\n") +
-         "Directly to the primary, for libpq and drivers built on it:\n  " + connection.servers +
-         "\n" +
-         (connection.authority ? "ca.crt is /etc/pgmahout/tls/ca.crt from any node: clients use it "
-                                 "to verify that they are connected to this cluster.\n"
-                               : "");
 }
 
 std::string bootstrap_json(const model::Bootstrap& bootstrap) {

@@ -12,9 +12,6 @@ namespace pgmahout::report {
 /// A playbook run's summary: changes per host (with `check`: pending ones), failures and log file.
 [[nodiscard]] std::string playbook_text(const model::PlaybookRun& run, bool check);
 
-/// The connection strings for clients, with headings.
-[[nodiscard]] std::string connection_lines(const model::ConnectionText& connection);
-
 /// One JSON object, whose schema is docs/schemas/bootstrap.json. Ends with a newline.
 [[nodiscard]] std::string bootstrap_json(const model::Bootstrap& bootstrap);
 

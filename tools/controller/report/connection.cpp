@@ -56,38 +56,116 @@ std::string addresses(const model::Cluster& cluster) {
   return list;
 }
 
+// A URL's query, from words that each begin with "&".
+std::string query_of(const std::string& words) {
+  return words.empty() ? "" : "?" + words.substr(1);
+}
+
+// ADO.NET's quoting.
+std::string npgsql_value(const std::string& text) {
+  if (text.find_first_of(" ;='\"") == std::string::npos) return text;
+  std::string quoted = "'";
+  for (const char each : text) quoted += std::string(each == '\'' ? 2 : 1, each);
+  return quoted + "'";
+}
+
+// For drivers without tcp_user_timeout. Nothing else ends their wait for a host that has gone.
+constexpr int kStatementSeconds = 60;
+
+/// Where clients connect, and as whom.
+struct Door {
+  std::string user;
+  std::string database;
+  int port = 0;
+  std::string place;  ///< host, port and database, as in a URL
+};
+
+Door door_of(const model::Cluster& cluster) {
+  const auto& server = cluster.postgresql;
+  Door door{.user = server.users.empty() ? server.superuser : server.users.front().name,
+            .database = server.databases.empty() ? "postgres" : server.databases.front().name,
+            .port = cluster.proxy.wanted ? cluster.proxy.write_port : cluster.pgpool.port,
+            .place = cluster.vip.contains(':') ? "[" + cluster.vip + "]" : cluster.vip};
+  door.place += fmt::format(":{}/{}", door.port, uri_part(door.database));
+  return door;
+}
+
+void add_drivers_without_libpq(const model::Cluster& cluster, const Door& door,
+                               std::int64_t connect_seconds, model::ConnectionText& text) {
+  const bool proxied = cluster.proxy.wanted;
+  const std::string verified = encryption_words(cluster, '&');
+  const std::string url = fmt::format("postgres://{}@{}", uri_part(door.user), door.place);
+  text.jdbc = fmt::format(
+      "jdbc:postgresql://{}?user={}&password=********&connectTimeout={}&socketTimeout={}&"
+      "tcpKeepAlive=true{}{}",
+      door.place, uri_part(door.user), connect_seconds, kStatementSeconds, verified,
+      proxied ? "&targetServerType=primary" : "");
+  text.npgsql = fmt::format(
+      "Host={};Port={};Database={};Username={};Timeout={};Command Timeout={};Keepalive=5{}",
+      cluster.vip, door.port, npgsql_value(door.database), npgsql_value(door.user), connect_seconds,
+      kStatementSeconds, verified.empty() ? "" : ";SSL Mode=VerifyFull;Root Certificate=ca.crt");
+  text.go = fmt::format("{}?connect_timeout={}{}{}", url, connect_seconds, verified,
+                        proxied ? "&target_session_attrs=read-write" : "");
+  text.node = fmt::format(
+      R"({{connectionString: "{}{}", connectionTimeoutMillis: {}000, query_timeout: {}000, )"
+      "keepAlive: true}}",
+      url, query_of(verified), connect_seconds, kStatementSeconds);
+  text.asyncpg = fmt::format(R"("{}{}", timeout={}, command_timeout={})", url, query_of(verified),
+                             connect_seconds, kStatementSeconds);
+}
+
 }  // namespace
 
 // Pgpool-II reports the state of its lowest-numbered node to clients, so target_session_attrs works
 // through the virtual IP only with HAProxy.
 model::ConnectionText connection_text(const model::Cluster& cluster,
                                       const model::ClientTimers& timers) {
-  const auto& server = cluster.postgresql;
-  const std::string user = server.users.empty() ? server.superuser : server.users.front().name;
-  const std::string database =
-      server.databases.empty() ? "postgres" : server.databases.front().name;
+  const Door door = door_of(cluster);
   const bool proxied = cluster.proxy.wanted;
-  const auto port = proxied ? cluster.proxy.write_port : cluster.pgpool.port;
-  const bool v6 = cluster.vip.contains(':');
-  const std::string place =
-      fmt::format("{}:{}/{}", v6 ? "[" + cluster.vip + "]" : cluster.vip, port, uri_part(database));
   const std::string who =
-      fmt::format("dbname={} user={} {}", keyword_value(database), keyword_value(user),
+      fmt::format("dbname={} user={} {}", keyword_value(door.database), keyword_value(door.user),
                   timer_words(timers, ' ') + encryption_words(cluster, ' '));
   const std::string writer = " target_session_attrs=read-write";
-  return {
-      .psql = psql(cluster.vip, port, who + (proxied ? writer : "")),
-      .uri = fmt::format("postgresql://{}:********@{}?{}{}", uri_part(user), place,
+  model::ConnectionText text{
+      .psql = psql(cluster.vip, door.port, who + (proxied ? writer : "")),
+      .uri = fmt::format("postgresql://{}:********@{}?{}{}", uri_part(door.user), door.place,
                          timer_words(timers, '&') + encryption_words(cluster, '&'),
                          proxied ? "&target_session_attrs=read-write" : ""),
-      .jdbc =
-          fmt::format(
-              "jdbc:postgresql://{}?user={}&password=********&connectTimeout={}&tcpKeepAlive=true",
-              place, uri_part(user), timers.connect_seconds) +
-          encryption_words(cluster, '&') + (proxied ? "&targetServerType=primary" : ""),
       .reads = proxied ? psql(cluster.vip, cluster.proxy.read_port, who) : "",
       .servers = psql(addresses(cluster), cluster.postgresql.port, who + writer),
       .authority = cluster.tls.mode == model::TlsMode::required};
+  add_drivers_without_libpq(cluster, door, timers.connect_seconds, text);
+  return text;
+}
+
+std::string connection_lines(const model::ConnectionText& connection) {
+  std::string text = "Clients connect through the virtual IP:\n";
+  const auto add = [&](std::string_view client, const std::string& words) {
+    if (!words.empty()) text += fmt::format("  {:<14} {}\n", client, words);
+  };
+  add("libpq", connection.psql);
+  add("libpq, as URL", connection.uri);
+  add("Java", connection.jdbc);
+  add(".NET", connection.npgsql);
+  add("Go", connection.go);
+  add("node-postgres", connection.node);
+  add("asyncpg", connection.asyncpg);
+  add("read-only", connection.reads);
+  text += "Without the virtual IP, for drivers that skip an unreachable host:\n";
+  add("list", connection.servers);
+  text +=
+      "psycopg, PHP, Ruby and Perl take the words of libpq. What the parts are for:\n"
+      "- The connect timeout ends a login at a host that has gone.\n"
+      "- tcp_user_timeout ends a write to such a host, and keepalives end the wait for its "
+      "answer.\n"
+      "- socketTimeout and the command and query timeouts do that for the other drivers. They "
+      "also\n"
+      "  end slow statements: set them above your longest one.\n"
+      "- target_session_attrs and targetServerType reject a server that has become a standby.\n";
+  if (connection.authority)
+    text +=
+        "- ca.crt is /etc/pgmahout/tls/ca.crt of any node. It proves that this cluster answers.\n";
+  return text;
 }
 
 }  // namespace pgmahout::report

@@ -7,9 +7,11 @@ namespace pgmahout::report {
 
 /// Connection strings through the virtual IP, for the inventory's first user and database, or else
 /// the superuser and the database postgres. Passwords are masked or omitted. The timers let clients
-/// notice that the host with the virtual IP has lost power; JDBC supports only the connect timeout
-/// and turning on TCP keepalive.
+/// notice that the host with the virtual IP has lost power.
 [[nodiscard]] model::ConnectionText connection_text(const model::Cluster& cluster,
                                                     const model::ClientTimers& timers);
+
+/// The strings by driver, with the reason for each part.
+[[nodiscard]] std::string connection_lines(const model::ConnectionText& connection);
 
 }  // namespace pgmahout::report

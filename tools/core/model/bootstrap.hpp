@@ -83,6 +83,10 @@ struct ConnectionText {
   std::string psql;
   std::string uri;
   std::string jdbc;
+  std::string npgsql;
+  std::string go;          ///< a URL without libpq's keepalives, which pgx would send to the server
+  std::string node;        ///< the options of node-postgres
+  std::string asyncpg;     ///< the arguments of asyncpg.connect()
   std::string reads;       ///< psql, for read-only clients; empty: no read port
   std::string servers;     ///< psql, bypassing the virtual IP: finds the writable server
   bool authority = false;  ///< they name ca.crt, with which clients verify the servers
