@@ -30,8 +30,7 @@ std::string server_line(const Subject& subject, const model::Node& node) {
   const std::string where =
       is_here ? fmt::format("127.0.0.1:{} source {}", cluster.postgresql.port, kProxySource)
               : place(node.address, cluster.proxy.handover_port);
-  return fmt::format("server {} {} check port {}", node.slot_name, where,
-                     cluster.proxy.health_port);
+  return fmt::format("server {} {}", node.slot_name, where);
 }
 
 // HAProxy retries once a second, for the pause that the profile tolerates plus the time until a new
@@ -54,7 +53,8 @@ TemplateData servers(const Subject& subject) {
   TemplateData list(TemplateData::type::list);
   for (const auto& node : subject.cluster.nodes) {
     TemplateData row;
-    row.set("server", server_line(subject, node));
+    row.set("server", fmt::format("{} check port {}", server_line(subject, node),
+                                  subject.cluster.proxy.health_port));
     list.push_back(row);
   }
   return list;
@@ -78,6 +78,8 @@ model::Result<std::string> configuration(const Subject& subject) {
   data.set("clients", sources(cluster));
   data.set("nodes", fmt::format("{}", fmt::join(cluster_addresses(cluster), " ")));
   data.set("servers", servers(subject));
+  data.set("own_server",
+           server_line(subject, subject.node) + " track primary/" + subject.node.slot_name);
   const auto between = between_checks(*timers);
   data.set("between_checks", number(between.count()));
   data.set("tries", number(tries_to_connect(*timers)));
