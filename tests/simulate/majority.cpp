@@ -64,7 +64,7 @@ Done watch_server(const Context& context, ports::Echo& /*echo*/, act::LastObserv
   act::ServerWatch server(context, *timers, last_look);
   context.runner.run(
       {[&] { act::poll_until_stopped(crash, context.deadline, ports::Duration{50}); },
-       [&] { act::poll_until_stopped(server, context.deadline, ports::Duration{250}); }});
+       [&] { server.run(); }});
   return {};
 }
 

@@ -141,6 +141,7 @@ constexpr std::array kStatements{
               }},
     Statement{"pg_promote", promote},
     Statement{"pg_postmaster_start_time", recovery_and_start},
+    Statement{"SELECT pg_is_in_recovery()", recovery_and_start},
     Statement{"CHECKPOINT",
               [](Session& session, const ports::Query&) -> model::Result<Rows> {
                 session.server().checkpoint();
@@ -167,6 +168,9 @@ constexpr std::array kStatements{
               [](Session& session, const ports::Query&) -> model::Result<Rows> {
                 return one(std::to_string(session.server().started.count() / 1000 + 1));
               }},
+    // No server runs out of connections here.
+    Statement{"superuser_reserved_connections",
+              [](Session&, const ports::Query&) -> model::Result<Rows> { return one("f"); }},
     Statement{"SELECT 1 FROM pg_stat_replication", is_streaming},
     Statement{"SELECT 1",
               [](Session&, const ports::Query&) -> model::Result<Rows> { return one("1"); }},

@@ -97,6 +97,10 @@ class FakeNode {
       return {};
     }
     bool has_standby_signal() override { return standby_signal; }
+    std::function<void(const pgmahout::ports::Deadline&)> on_rest;
+    void rest_until_promoted(const pgmahout::ports::Deadline& deadline) override {
+      on_rest(deadline);
+    }
     bool is_fresh_copy() override { return false; }
     std::optional<std::uint64_t> free_bytes() override { return free; }
     std::string newest_wal_file() override { return wal_file; }
@@ -238,7 +242,10 @@ class FakeNode {
     bool locked_elsewhere = false;               ///< another node has the advisory lock
     std::string uptime_ms = "1000";              ///< since the postmaster started
     std::vector<std::string> ordered;            ///< each ALTER SYSTEM and CHECKPOINT
-    std::string disk_fails;                      ///< why these fail
+    int states_asked = 0;                        ///< how often the whole state was read
+    int logins = 0;
+    bool crowded = false;    ///< clients hold nearly all connections
+    std::string disk_fails;  ///< why these fail
 
     struct Session : pgmahout::ports::SqlSession {
       Session(Sql& owner, std::string node) : owner_(owner), node_(std::move(node)) {}
@@ -246,6 +253,7 @@ class FakeNode {
           const pgmahout::ports::Query& query,
           const pgmahout::ports::Deadline& /*deadline*/) override {
         pgmahout::ports::Rows rows;
+        if (query.text.contains("pg_control_recovery")) ++owner_.states_asked;
         if (query.text.starts_with("ALTER SYSTEM") || query.text == "CHECKPOINT") {
           if (!owner_.disk_fails.empty())
             return std::unexpected(pgmahout::model::Error{.what = owner_.disk_fails});
@@ -261,6 +269,8 @@ class FakeNode {
           rows.rows.push_back({owner_.uptime_ms});
         else if (query.text.find("pg_try_advisory_lock") != std::string::npos)
           rows.rows.push_back({owner_.locked_elsewhere ? "f" : "t"});
+        else if (query.text.contains("superuser_reserved_connections"))
+          rows.rows.push_back({owner_.crowded ? "t" : "f"});
         else if (query.text.starts_with("SHOW"))
           rows.rows.push_back({owner_.names});
         else
@@ -281,6 +291,7 @@ class FakeNode {
       if (silent)
         return std::unexpected(pgmahout::model::Error{.kind = pgmahout::model::ErrorKind::no_answer,
                                                       .what = "PostgreSQL did not answer in time"});
+      ++logins;
       return std::make_unique<Session>(*this, target.node);
     }
 

@@ -3,6 +3,7 @@
 
 #include "fake_node.hpp"
 #include "model/fence.hpp"
+#include "node/act/failover/promote.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/crash_watch.hpp"
 #include "node/act/guard/health_answer.hpp"
@@ -273,6 +274,47 @@ TEST_CASE("a node reports its server's role from the guard's last check") {
   CHECK(told("/primary") == decide::Offer::no);
   node.server.runs = false;
   CHECK(told("/replica") == decide::Offer::no);
+}
+
+TEST_CASE("the guard polls closely from a promotion until the new primary is accepted") {
+  FakeNode node;
+  node.cluster.proxy.wanted = true;
+  node.sql.names = "ANY 1 (n1, n2)";
+  node.sql.in_recovery = node.server.standby_signal = true;
+  const auto context = act::within(node.context(), Duration{1000});
+  std::vector<Duration::rep> rests;
+  node.server.on_rest = [&](const ports::Deadline& deadline) {
+    rests.push_back(deadline.remaining().count());
+    deadline.sleep(deadline.remaining());
+    if (rests.size() == 1) node.server.standby_signal = false;
+    if (rests.size() == 2) node.sql.in_recovery = false;
+    if (rests.size() == 3) reply(node);
+  };
+  act::ServerWatch(context, fast(), *node.last_look).run();
+  CHECK(rests == std::vector<Duration::rep>{250, 20, 20, 250, 250, 210});
+  CHECK(node.last_look->get().is_accepted);
+}
+
+TEST_CASE("an accepted primary is asked for its whole state only after another promotion") {
+  FakeNode node;
+  const auto context = node.context();
+  act::ServerWatch watch(context, fast(), *node.last_look);
+  look_for(watch, node, Duration{2000}, Duration{250});
+  const int settled = node.sql.states_asked;
+  look_for(watch, node, Duration{2000}, Duration{250});
+  CHECK(node.sql.states_asked == settled);
+  node.server.standby_signal = false;
+  watch.look();
+  CHECK(node.sql.states_asked == settled + 1);
+}
+
+TEST_CASE("a promotion is polled over the open session") {
+  FakeNode node;
+  node.sql.in_recovery = true;
+  const auto context = node.context();
+  const auto session = context.sql.connect(act::local_superuser(context), context.deadline);
+  CHECK(act::promote(context, **session, context.self, [&] { node.sql.in_recovery = false; }));
+  CHECK(node.sql.logins == 1);
 }
 
 TEST_CASE("a primary without quorum and standbys fences itself, one with a quorum does not") {

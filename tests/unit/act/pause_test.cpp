@@ -47,6 +47,22 @@ TEST_CASE("no standby is promoted during a pause") {
   CHECK(done.error().hint.contains("resume"));
 }
 
+TEST_CASE("a primary that has only run out of connections is not fenced") {
+  const auto is_ordered_to_stop = [](bool crowded) {
+    FakeNode node;
+    node.sql.standbys = {"n1", "n2"};
+    node.sql.crowded = crowded;
+    const auto done = act::automatic_failover(
+        node.context(), {.node_id = 0, .new_main_id = 1, .old_primary_id = 0});
+    REQUIRE_FALSE(done);
+    CHECK(done.error().what.contains("run out of connections") == crowded);
+    return std::ranges::any_of(node.shell.lines,
+                               [](const auto& line) { return line.ends_with("/node"); });
+  };
+  CHECK(is_ordered_to_stop(false));
+  CHECK_FALSE(is_ordered_to_stop(true));
+}
+
 TEST_CASE("no silent host is detached during a pause") {
   const auto told = [](bool paused) {
     FakeNode node;

@@ -5,6 +5,7 @@
 #include "ports/local/systemd_server.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/stream_capture.hpp"
+#include "temporary_directory.hpp"
 
 using namespace pgmahout;
 
@@ -211,4 +212,22 @@ TEST_CASE("a service that stops without a stop job has failed, a service with on
   CHECK(state("ActiveState=deactivating\nJob=134\n") == ServiceState::changing);
   CHECK(state("ActiveState=active\nJob=\n") == ServiceState::running);
   CHECK(state("ActiveState=inactive\nJob=\n") == ServiceState::stopped);
+}
+
+TEST_CASE("a standby's rest ends when its standby.signal is removed") {
+  const test::TemporaryDirectory data;
+  Printing shell;
+  pgmahout::ports::SystemClock clock;
+  pgmahout::ports::local::SystemdServer server(shell, {.data_directory = data.path().string()});
+  REQUIRE(server.set_standby_signal(true));
+  server.rest_until_promoted({clock, std::chrono::milliseconds(1)});
+  REQUIRE(server.set_standby_signal(false));
+  REQUIRE(server.set_standby_signal(true));
+  const pgmahout::ports::Deadline patient(clock, std::chrono::seconds(60));
+  server.rest_until_promoted(patient);
+  CHECK_FALSE(patient.over());
+  // The removal wakes it once.
+  const pgmahout::ports::Deadline brief(clock, std::chrono::milliseconds(50));
+  server.rest_until_promoted(brief);
+  CHECK(brief.remaining() <= std::chrono::milliseconds(1));
 }

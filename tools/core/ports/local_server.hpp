@@ -49,6 +49,10 @@ class LocalServer {
   [[nodiscard]] virtual model::Result<void> keep_down(const Deadline& /*deadline*/) { return {}; }
 
   [[nodiscard]] virtual bool has_standby_signal() = 0;
+  /// Sleeps until the deadline. May return sooner when a promotion removes standby.signal.
+  virtual void rest_until_promoted(const Deadline& deadline) {
+    deadline.sleep(deadline.remaining());
+  }
   /// The data directory is a copy that has never been started.
   [[nodiscard]] virtual bool is_fresh_copy() = 0;
   /// The space available to the OS user postgres for the data directory or pg_wal, whichever is

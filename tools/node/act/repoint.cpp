@@ -53,9 +53,15 @@ model::Result<void> repoint(const Context& context, ports::SqlSession& session,
   return {};
 }
 
-// Keeps active slots and recreates those whose WAL is gone. Uses one connection, because clients
-// are waiting.
 model::Result<void> make_peer_slots(const Context& context, const model::Node& primary) {
+  const auto session = context.sql.connect(superuser_at(context, primary), context.deadline);
+  if (!session) return std::unexpected(session.error());
+  return make_peer_slots(context, **session, primary);
+}
+
+// Keeps active slots and recreates those whose WAL is gone.
+model::Result<void> make_peer_slots(const Context& context, ports::SqlSession& session,
+                                    const model::Node& primary) {
   const std::string peers = slots_of_all_but(context, primary.name);
   const std::array<ports::Query, 2> queries{
       {{"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"
@@ -65,8 +71,9 @@ model::Result<void> make_peer_slots(const Context& context, const model::Node& p
        {"SELECT pg_create_physical_replication_slot(name, true) FROM unnest($1::name[]) AS name"
         " WHERE name NOT IN (SELECT slot_name FROM pg_replication_slots)",
         {peers}}}};
-  const auto done = context.sql.run(superuser_at(context, primary), queries, context.deadline);
-  if (!done) return std::unexpected(done.error());
+  for (const auto& query : queries)
+    if (const auto done = session.run(query, context.deadline); !done)
+      return std::unexpected(done.error());
   return {};
 }
 

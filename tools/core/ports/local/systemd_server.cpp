@@ -2,16 +2,17 @@
 
 #include <fmt/format.h>
 #include <poll.h>
+#include <sys/inotify.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
 
-#include "ports/file_descriptor.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::ports::local {
@@ -190,6 +191,18 @@ model::Result<void> SystemdServer::keep_down(const Deadline& deadline) {
 bool SystemdServer::has_standby_signal() {
   std::error_code failure;
   return fs::exists(fs::path(place_.data_directory) / "standby.signal", failure);
+}
+
+// The watch is added each time, because a copy may have replaced the data directory.
+void SystemdServer::rest_until_promoted(const Deadline& deadline) {
+  if (!removals_.is_open()) removals_ = FileDescriptor(inotify_init1(IN_CLOEXEC | IN_NONBLOCK));
+  const auto file = fs::path(place_.data_directory) / "standby.signal";
+  if (inotify_add_watch(removals_.get(), file.c_str(), IN_DELETE_SELF) < 0)
+    return LocalServer::rest_until_promoted(deadline);
+  pollfd entry{.fd = removals_.get(), .events = POLLIN, .revents = 0};
+  if (poll(&entry, 1, static_cast<int>(deadline.remaining().count())) <= 0) return;
+  std::array<char, 1024> events{};
+  while (::read(removals_.get(), events.data(), events.size()) > 0) continue;
 }
 
 // The server renames backup_label as soon as it has read it (xlogrecovery.c).

@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "ports/file_descriptor.hpp"
 #include "ports/local_server.hpp"
 #include "ports/shell.hpp"
 
@@ -37,6 +38,7 @@ class SystemdServer : public LocalServer {
   void ask_to_stop() override;
   [[nodiscard]] model::Result<void> keep_down(const Deadline& deadline) override;
   [[nodiscard]] bool has_standby_signal() override;
+  void rest_until_promoted(const Deadline& deadline) override;
   [[nodiscard]] bool is_fresh_copy() override;
   [[nodiscard]] std::optional<std::uint64_t> free_bytes() override;
   [[nodiscard]] std::string newest_wal_file() override;
@@ -57,6 +59,7 @@ class SystemdServer : public LocalServer {
   Shell& shell_;
   ServerPlace place_;
   std::atomic<int> known_postmaster_{0};  ///< the last that was found
+  FileDescriptor removals_;  ///< inotify; only the guard's watch over the server uses it
 };
 
 /// The state that systemctl prints as ActiveState, with or without a newline.

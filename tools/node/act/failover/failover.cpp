@@ -36,10 +36,11 @@ model::Result<void> run_it(const Context& context, const ByHand& wish) {
 
 }  // namespace
 
-model::Result<void> failover(const Context& context, const decide::PgpoolCall& call) {
+model::Result<void> failover(const Context& context, const decide::PgpoolCall& call,
+                             const MayReplace& may_replace) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
-  return FailoverRun(context, call, *timers).go();
+  return FailoverRun(context, call, *timers).go(may_replace);
 }
 
 model::Result<ByHandOutcome> failover_by_hand(const Context& context, const ByHand& wish) {

@@ -1,10 +1,15 @@
 #pragma once
 
+#include <functional>
+
 #include "decide/failover.hpp"
 #include "model/node_report.hpp"
 #include "node/act/context.hpp"
 
 namespace pgmahout::act {
+
+/// Asked before a primary that still accepts writes is replaced. An error keeps that primary.
+using MayReplace = std::function<model::Result<void>(const model::Node& primary)>;
 
 /// Checks whether the lost node is the primary, makes sure that it writes no more, and promotes the
 /// best standby. After an interruption any node can run it again.
@@ -12,7 +17,8 @@ namespace pgmahout::act {
 /// - refused: no standby was promoted;
 /// - incomplete: a promotion was ordered and has not finished;
 /// - failed.
-[[nodiscard]] model::Result<void> failover(const Context& context, const decide::PgpoolCall& call);
+[[nodiscard]] model::Result<void> failover(const Context& context, const decide::PgpoolCall& call,
+                                           const MayReplace& may_replace = nullptr);
 
 /// A failover that a person asks for.
 struct ByHand {

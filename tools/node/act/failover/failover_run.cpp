@@ -123,7 +123,7 @@ model::Observation FailoverRun::observe_locked() const {
   return seen;
 }
 
-model::Result<void> FailoverRun::go() {
+model::Result<void> FailoverRun::go(const MayReplace& may_replace) {
   look_and_decide();
   if (decision_.action == decide::FailoverAction::replace) wait_for_those_that_start();
   // A witness counts only while it hears new messages. Those from before the fault expire.
@@ -136,6 +136,8 @@ model::Result<void> FailoverRun::go() {
     (void)ports::wait_until(decided, patience, kLookAgain);
   if (decision_.action == decide::FailoverAction::nothing) return {};
   if (decision_.action == decide::FailoverAction::wait) return refuse(decision_.reason);
+  if (decision_.old_primary_answers && may_replace)
+    if (auto allowed = may_replace(node(call_.node_id)); !allowed) return allowed;
   return replace();
 }
 
@@ -353,7 +355,7 @@ model::Result<void> FailoverRun::perform(const plan::Step& step) {
     case plan::StepKind::release:
       return release_lost();
     case plan::StepKind::slots:
-      return make_peer_slots(context_, node(step.node));
+      return make_peer_slots(context_, *lock_.at(step.node), node(step.node));
     case plan::StepKind::synchronous:
       return set_synchronous_names(context_, *lock_.at(step.node), node(step.node));
     case plan::StepKind::promote:

@@ -5,6 +5,7 @@
 
 #include "decide/failover.hpp"
 #include "node/act/failover/certificate.hpp"
+#include "node/act/failover/failover.hpp"
 #include "node/act/failover/lock.hpp"
 #include "node/act/failover/silence.hpp"
 #include "node/act/fence.hpp"
@@ -21,7 +22,7 @@ class FailoverRun {
   FailoverRun(const Context& context, const decide::PgpoolCall& call,
               const settings::Timers& timers);
 
-  [[nodiscard]] model::Result<void> go();
+  [[nodiscard]] model::Result<void> go(const MayReplace& may_replace);
 
  private:
   [[nodiscard]] model::Observation look() const;

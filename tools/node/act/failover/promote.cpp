@@ -30,18 +30,36 @@ constexpr const char* kPromoted = "SELECT pg_is_in_recovery(), pg_postmaster_sta
 
 bool is_true(const ports::Row& row) { return row.at(0) == "t"; }
 
-// Uses a new connection, because a broken session says nothing about the server. A starting
-// postmaster drops the request (RemovePromoteSignalFiles in PostmasterMain).
-Promotion look_at_it(const Context& context, const ports::SqlTarget& target,
-                     const std::optional<std::string>& started) {
-  const auto rows = ports::query(context.sql, target, {kPromoted, {}},
-                                 context.deadline.within(kPromotionQueryTimeout));
-  if (!rows && observe::is_refused(rows.error())) return Promotion::ended;
-  if (!rows || rows->rows.empty()) return Promotion::under_way;
-  const auto& row = rows->rows.front();
-  if (!is_true(row)) return Promotion::done;
-  return started && row.at(1) != started ? Promotion::forgotten : Promotion::under_way;
-}
+// Polls over the open session, because a login costs the server a process while clients wait.
+class PromotionPoll {
+ public:
+  PromotionPoll(const Context& context, ports::SqlSession* session, const model::Node& node)
+      : context_(context), session_(session), target_(superuser_at(context, node)) {}
+
+  // A starting postmaster drops the request (RemovePromoteSignalFiles in PostmasterMain).
+  [[nodiscard]] Promotion look(const std::optional<std::string>& started) {
+    const auto rows = ask();
+    if (!rows && observe::is_refused(rows.error())) return Promotion::ended;
+    if (!rows || rows->rows.empty()) return Promotion::under_way;
+    const auto& row = rows->rows.front();
+    if (!is_true(row)) return Promotion::done;
+    return started && row.at(1) != started ? Promotion::forgotten : Promotion::under_way;
+  }
+
+ private:
+  // A broken session says nothing about the server, so new connections take over.
+  [[nodiscard]] model::Result<ports::Rows> ask() {
+    const auto deadline = [&] { return context_.deadline.within(kPromotionQueryTimeout); };
+    if (session_ != nullptr)
+      if (auto rows = session_->run({kPromoted, {}}, deadline())) return rows;
+    session_ = nullptr;
+    return ports::query(context_.sql, target_, {kPromoted, {}}, deadline());
+  }
+
+  const Context& context_;
+  ports::SqlSession* session_;
+  ports::SqlTarget target_;
+};
 
 model::Error forgotten(const model::Node& node) {
   return {.kind = model::ErrorKind::failed,
@@ -53,15 +71,15 @@ model::Error forgotten(const model::Node& node) {
 
 model::Result<void> promote(const Context& context, ports::SqlSession& standby,
                             const model::Node& node, const std::function<void()>& meanwhile) {
-  const auto target = superuser_at(context, node);
   const auto asked = standby.run({kPromote, {}}, context.deadline.within(kToBegin));
+  PromotionPoll poll(context, asked ? &standby : nullptr, node);
   const auto started = asked && !asked->rows.empty() ? asked->rows.front().at(1) : std::nullopt;
   auto promotion = Promotion::under_way;
   // A new primary that was cut off and stopped itself waits at its gate until the failover lock is
   // free.
   Stopwatch ended;
   const auto over = [&] {
-    promotion = look_at_it(context, target, started);
+    promotion = poll.look(started);
     const auto down = ended.look(promotion == Promotion::ended, context.deadline.clock().now());
     return promotion == Promotion::ended ? down > kToComeBack : promotion != Promotion::under_way;
   };

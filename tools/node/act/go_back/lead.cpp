@@ -191,7 +191,7 @@ class Lead {
     const Context bounded = within(context_, kToStart);
     const auto server = context_.sql.connect(local_superuser(context_), bounded.deadline);
     if (!server) return std::unexpected(server.error());
-    if (auto done = make_peer_slots(bounded, context_.self); !done) return done;
+    if (auto done = make_peer_slots(bounded, **server, context_.self); !done) return done;
     if (auto done = set_synchronous_names(bounded, **server, context_.self); !done) return done;
     on_step_("promoting it");
     if (auto done = promote(bounded, **server, context_.self, [] {}); !done) return done;

@@ -1,6 +1,7 @@
 #include "node/act/guard/server_watch.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "model/heard.hpp"
 #include "model/stack.hpp"
@@ -15,6 +16,10 @@ namespace pgmahout::act {
 namespace {
 
 constexpr ports::Duration kToAnswer{1000};
+constexpr ports::Duration kBetweenVitalLooks{250};
+// HAProxy sends no clients to a new primary before this watch has seen it accepted.
+constexpr ports::Duration kBetweenLooksAtPromotion{20};
+constexpr ports::Duration kToBeAccepted{2000};
 constexpr ports::Duration kBetweenLogins{30000};
 // While the postmaster is frozen or waits for a disk.
 constexpr ports::Duration kBetweenLoginsInVain{1000};
@@ -67,6 +72,17 @@ void ServerWatch::forget() {
   answered_ = safe_ = now();
   was_primary_ = is_accepted_ = receives_ = false;
   replies_.clear();
+  primary_.reset();
+}
+
+void ServerWatch::run() {
+  while (!context_.deadline.over()) {
+    look();
+    const bool is_being_promoted =
+        context_.cluster.proxy.wanted && !is_accepted_ && now() < promoted_by_;
+    context_.server.rest_until_promoted(context_.deadline.within(
+        is_being_promoted ? kBetweenLooksAtPromotion : kBetweenVitalLooks));
+  }
 }
 
 void ServerWatch::look() {
@@ -75,8 +91,10 @@ void ServerWatch::look() {
     is_found_ = false;
     return forget();
   }
-  postmaster_ = *postmaster;
-  if (is_at_rest()) return;
+  const bool has_signal = context_.server.has_standby_signal();
+  if (std::exchange(postmaster_, *postmaster) != *postmaster || !has_signal) primary_.reset();
+  if (std::exchange(had_signal_, has_signal) && !has_signal) promoted_by_ = now() + kToBeAccepted;
+  if (has_signal && is_at_rest()) return;
   const Context bounded = within(context_, kToAnswer);
   if (const auto answer = ask(bounded)) take_in(bounded, *answer);
   if (!was_primary_) return;
@@ -87,8 +105,7 @@ void ServerWatch::look() {
 // A streaming standby is polled less often: nothing changes until it loses its primary or is
 // promoted.
 bool ServerWatch::is_at_rest() const {
-  return receives_ && since(answered_, now()) < kRestOfStandby &&
-         context_.server.has_standby_signal();
+  return receives_ && since(answered_, now()) < kRestOfStandby;
 }
 
 // An open session keeps working when the postmaster hangs, so a new login is needed. Each costs the
@@ -107,7 +124,7 @@ std::optional<ServerWatch::Answer> ServerWatch::ask(const Context& bounded) {
     return error.kind == model::ErrorKind::no_answer ? std::nullopt : std::optional(answer);
   };
   if (!session) return unless_silent(session.error());
-  const auto state = observe::ask_server(**session, bounded.deadline);
+  const auto state = ask_state(**session, bounded.deadline);
   if (!state) return unless_silent(state.error());
   if (state->in_recovery) return Answer{.state = *state, .replies = {}};
   const auto rows = (*session)->run({"SELECT application_name, reply_time::text"
@@ -124,6 +141,18 @@ std::optional<ServerWatch::Answer> ServerWatch::ask(const Context& bounded) {
   return answer;
 }
 
+// The whole state costs the server ten times as much. A primary's timeline changes only by another
+// promotion, which removes standby.signal.
+model::Result<model::ServerState> ServerWatch::ask_state(ports::SqlSession& session,
+                                                         const ports::Deadline& deadline) const {
+  if (primary_) {
+    const auto rows = session.run({"SELECT pg_is_in_recovery()", {}}, deadline);
+    if (!rows) return std::unexpected(rows.error());
+    if (rows->rows.at(0).at(0) == "f") return *primary_;
+  }
+  return observe::ask_server(session, deadline);
+}
+
 void ServerWatch::take_in(const Context& bounded, const Answer& answer) {
   answered_ = now();
   if (!answer.state) return;
@@ -133,6 +162,7 @@ void ServerWatch::take_in(const Context& bounded, const Answer& answer) {
   receives_ = state.in_recovery && state.receiving;
   if (!was_primary_) {
     is_accepted_ = false;
+    primary_.reset();
     note_heard(state);
     return last_look_.set(
         {.postmaster = postmaster_,
@@ -151,6 +181,7 @@ void ServerWatch::take_in(const Context& bounded, const Answer& answer) {
                   .is_accepted = is_accepted_,
                   .when = answered_});
   if (!has_own_gate_) return;
+  if (is_accepted_) primary_ = state;
   const auto armed = arm_primary(bounded, {state.system_identifier, state.timeline});
   if (!armed)
     context_.log.error("cannot record this node as primary: {}", to_string(armed.error()));

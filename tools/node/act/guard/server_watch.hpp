@@ -26,6 +26,8 @@ class ServerWatch {
   ServerWatch(const Context& context, const settings::Timers& timers, LastObservation& last_look,
               HasQuorum quorum = manager_has_quorum);
 
+  /// Polls until the context's deadline.
+  void run();
   /// One poll. Takes a second at most, unless it stops the server.
   void look();
 
@@ -34,6 +36,8 @@ class ServerWatch {
   void forget();
   [[nodiscard]] bool is_at_rest() const;
   [[nodiscard]] std::optional<Answer> ask(const Context& bounded);
+  [[nodiscard]] model::Result<model::ServerState> ask_state(ports::SqlSession& session,
+                                                            const ports::Deadline& deadline) const;
   void take_in(const Context& bounded, const Answer& answer);
   void hear(const Answer& answer);
   void note_heard(const model::ServerState& standby);
@@ -60,9 +64,12 @@ class ServerWatch {
   ports::TimePoint answered_;
   ports::TimePoint safe_;
   bool was_primary_ = false;
-  bool is_accepted_ = false;  ///< as published in the last observation
-  bool receives_ = false;     ///< it is a standby that receives WAL
+  bool is_accepted_ = false;      ///< as published in the last observation
+  bool receives_ = false;         ///< it is a standby that receives WAL
+  bool had_signal_ = false;       ///< standby.signal, which a promotion removes
+  ports::TimePoint promoted_by_;  ///< a promotion that has begun should be complete by then
   int postmaster_ = 0;
+  std::optional<model::ServerState> primary_;  ///< its state when it was accepted as primary
   bool is_found_ = true;  ///< a standby has connected since the start, or the start was not seen
   std::map<std::string, Reply> replies_;
   ports::Duration heard_{0};  ///< uptime at which, as a standby, it last heard its primary

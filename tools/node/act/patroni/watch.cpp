@@ -262,7 +262,7 @@ model::Result<void> watch(const Context& context, ports::Echo& echo, LastObserva
   AddressKeeper address(context, keys);
   context.log.info("watching {}", context.layout.postgresql_service);
   context.runner.run({[&] { poll_until_stopped(keys, context.deadline, kBetweenReads); },
-                      [&] { poll_until_stopped(vital, context.deadline, kBetweenReads); },
+                      [&] { vital.run(); },
                       [&] { poll_until_stopped(lease, context.deadline, kBetweenCalls); },
                       [&] { poll_until_stopped(address, context.deadline, kBetweenCalls); }});
   return {};

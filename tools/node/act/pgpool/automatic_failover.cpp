@@ -6,6 +6,7 @@
 #include "decide/present_primary.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/pgpool/crowded_server.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/poll_servers.hpp"
 
@@ -15,8 +16,21 @@ namespace {
 
 constexpr ports::Duration kToAskOldPrimary{1000};
 
+// The same clients would fill its successor, and every change ends all sessions.
+model::Result<void> unless_crowded(const Context& context, const model::Node& primary) {
+  if (!is_crowded(context, primary)) return {};
+  return std::unexpected(model::Error{
+      .kind = model::ErrorKind::refused,
+      .what = "nobody is promoted: " + primary.name + " has only run out of connections",
+      .hint = "end idle sessions, or raise pgmahout_max_connections; pgmahout switchover replaces "
+              "it anyway"});
+}
+
 model::Result<void> unless_paused(const Context& context, const decide::PgpoolCall& call) {
-  if (!is_paused(context)) return failover(context, call);
+  const auto may_replace = [&](const model::Node& primary) {
+    return unless_crowded(context, primary);
+  };
+  if (!is_paused(context)) return failover(context, call, may_replace);
   return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                       .what = "nobody is promoted: automatic failover is paused",
                                       .hint = "pgmahout resume ends that; pgmahout failover "

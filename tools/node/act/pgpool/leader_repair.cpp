@@ -6,6 +6,7 @@
 #include "decide/retry.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/pgpool/automatic_failover.hpp"
+#include "node/act/pgpool/crowded_server.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/pgpool/pgpool_remedies.hpp"
 #include "node/act/pgpool/watchdog.hpp"
@@ -161,7 +162,9 @@ void LeaderRepair::remind(const model::Observation& seen) {
   if (forgotten_.look(!knows, now()) < kBeforeReminding) return;
   forgotten_.restart();
   context_.log.warn("Pgpool-II does not know that {} is primary", primary->name);
-  if (++reminders_ <= kMostReminders) return force_pgpool_rescan(context_, primary->id, *beliefs);
+  // A restart would move the virtual IP, and the next Pgpool-II could not log in either.
+  reminders_ = is_crowded(context_, *context_.cluster.find(primary->name)) ? 0 : reminders_ + 1;
+  if (reminders_ <= kMostReminders) return force_pgpool_rescan(context_, primary->id, *beliefs);
   reminders_ = 0;
   (void)kill_and_restart_pgpool(context_, "Pgpool-II did not find the primary");
 }

@@ -19,7 +19,6 @@ namespace pgmahout::act {
 namespace {
 
 constexpr ports::Duration kLookForLife{50};
-constexpr ports::Duration kLookForContact{250};
 constexpr ports::Duration kLookForVip{1000};
 constexpr ports::Duration kCallOthers{150};
 
@@ -62,7 +61,7 @@ model::Result<void> watch(const Context& context, ports::Echo& echo, LastObserva
   VipWatch vip(context);
   context.log.info("watching {}", context.layout.postgresql_service);
   context.runner.run({[&] { poll_until_stopped(crash_watch, context.deadline, kLookForLife); },
-                      [&] { poll_until_stopped(vital, context.deadline, kLookForContact); },
+                      [&] { vital.run(); },
                       [&] { poll_until_stopped(vip, context.deadline, kLookForVip); },
                       [&] {
                         if (numbers_nodes(context.cluster)) watch_others(context, *timers, echo);
