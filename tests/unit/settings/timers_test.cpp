@@ -44,6 +44,19 @@ TEST_CASE("in every profile a primary that is cut off has ended before another i
   }
 }
 
+TEST_CASE("in every profile the kernel outlasts a tolerated pause, and still ends a dead session") {
+  for (const auto profile : kEveryProfile) {
+    const auto t = timers_of(profile);
+    // Linux doubles its wait from 200 ms with each retry (tcp_model_timeout in tcp_timer.c).
+    const auto retransmits = milliseconds{200} * ((2 << t.tcp_retries) - 1);
+    const auto probes = t.keepalives_idle + t.keepalives_count * t.keepalives_interval;
+    for (const milliseconds until_given_up : {retransmits, milliseconds{probes}}) {
+      CHECK(until_given_up >= settings::tolerated_pause(t));
+      CHECK(until_given_up <= t.promotion_wait + milliseconds{500});
+    }
+  }
+}
+
 TEST_CASE("the fence needs half a second to spare, not a millisecond less") {
   auto t = timers_of(FailoverProfile::fast);
   t.promotion_wait = settings::slowest_fence(t) + settings::kFenceMargin;

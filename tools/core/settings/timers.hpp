@@ -30,6 +30,9 @@ namespace pgmahout::settings {
 ///   The other nodes cannot see this. If the primary may acknowledge commits alone, they wait
 ///   promotion_wait before promoting. As long as the fence completes kFenceMargin earlier, two
 ///   primaries never acknowledge commits at once.
+/// - The kernel ends a session with a dead host after 0.2 * (2^(tcp_retries + 1) - 1) seconds of
+///   retransmissions, or after its keepalives. Both outlast the tolerated pause. The kernel of a
+///   client that only pauses reading answers every probe, so that client may pause for any time.
 struct Timers {
   std::chrono::seconds health_check_period;
   /// How long a server may be silent before it is checked at once; at most P.
