@@ -7,15 +7,13 @@ import asyncpg
 
 
 async def write(name, words):
-    said = dict(word.split("=") for word in words.split(", "))
     number, session = 0, None
     while True:
         number += 1
         try:
             if session is None:
-                session = await asyncpg.connect(**{key: int(value) if value.isdigit() else value
-                                                   for key, value in said.items()})
-            await session.execute("insert into written values ($1, $2)", name, number)
+                session = await eval(f"asyncpg.connect({words})")
+            await session.execute("insert into written values ($1, $2) returning ballast(client)", name, number)
             print("ok", number, flush=True)
         except (asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError, OSError,
                 asyncio.TimeoutError) as error:

@@ -28,7 +28,7 @@ func main() {
 			session, err = pgx.Connect(context.Background(), os.Args[2])
 		}
 		if err == nil {
-			_, err = session.Exec(context.Background(), "insert into written values ($1, $2)", os.Args[1], number)
+			_, err = session.Exec(context.Background(), "insert into written values ($1, $2) returning ballast(client)", os.Args[1], number)
 		}
 		if err == nil {
 			fmt.Println("ok", number)

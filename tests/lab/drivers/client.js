@@ -2,13 +2,13 @@
 const { Pool } = require('pg')
 
 const [name, words] = process.argv.slice(2)
-const pool = new Pool({ max: 1, ...JSON.parse(words) })
+const pool = new Pool({ max: 1, ...eval(`(${words})`) })
 pool.on('error', () => {})
 
 async function write () {
   for (let number = 1; ; ++number) {
     try {
-      await pool.query('insert into written values ($1, $2)', [name, number])
+      await pool.query('insert into written values ($1, $2) returning ballast(client)', [name, number])
       console.log(`ok ${number}`)
     } catch (error) {
       console.log(`no ${error.code || error.message.replaceAll(' ', '_')}`)

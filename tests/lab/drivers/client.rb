@@ -7,7 +7,7 @@ session = nil
 (1..).each do |number|
   begin
     session ||= PG.connect(words)
-    session.exec_params('insert into written values ($1, $2)', [name, number])
+    session.exec_params('insert into written values ($1, $2) returning ballast(client)', [name, number])
     puts "ok #{number}"
   rescue PG::Error => error
     puts "no #{error.respond_to?(:sql_state) && error.sql_state || error.class}"

@@ -1,20 +1,23 @@
-"""Writes numbered rows by psycopg 3; see ../test_drivers."""
+"""Writes numbered rows by psycopg or psycopg2; see ../test_drivers."""
 
+import importlib
 import sys
 import time
 
-import psycopg
-
-name, words = sys.argv[1:]
+module, name, words = sys.argv[1:]
+driver = importlib.import_module(module)
 number, session = 0, None
 while True:
     number += 1
     try:
-        session = session or psycopg.connect(words, autocommit=True)
-        session.execute("insert into written values (%s, %s)", (name, number))
+        if session is None:
+            session = driver.connect(words)
+            session.autocommit = True
+        session.cursor().execute("insert into written values (%s, %s) returning ballast(client)", (name, number))
         print("ok", number, flush=True)
-    except psycopg.Error as error:
-        print("no", error.sqlstate or type(error).__name__, flush=True)
+    except driver.Error as error:
+        code = getattr(error, "sqlstate", None) or getattr(error, "pgcode", None)
+        print("no", code or type(error).__name__, flush=True)
         if session:
             session.close()
         session = None
