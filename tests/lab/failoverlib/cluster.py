@@ -98,6 +98,12 @@ class Cluster:
         """Of the ledger's first client. The second one always writes through HAProxy."""
         return self.other_port or (5432 if self.stack == "patroni" else 9999)
 
+    @property
+    def routes(self) -> dict[str, tuple[str, int]]:
+        """The hosts and the port of each way to the primary."""
+        return {"manager": (self.vip, self.port), "haproxy": (self.vip, 5000),
+                "list": (",".join(node.address for node in self.nodes), 5432)}
+
     def node(self, name: str) -> Node:
         return next(node for node in self.nodes if node.name == name)
 

@@ -6,6 +6,7 @@ import re
 import time
 from collections import Counter
 from collections.abc import Callable
+from contextlib import ExitStack
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -16,8 +17,6 @@ from ledgerlib import audit, writers
 from ledgerlib.receipts import Receipts, read
 
 LOAD_SECONDS = 4.0
-# Where HAProxy leads to the primary.
-WRITE_PORT = 5000
 # How long writes must have succeeded before the next step.
 STEADY_SECONDS = 3.0
 
@@ -48,6 +47,7 @@ class Figures:
     lost: int = 0
     doubled: int = 0
     beside: int = 0  # writes that were acknowledged beside another writer
+    gap_by_route: dict[str, float] = field(default_factory=dict)  # of the further clients
 
 
 def told(figures: Figures) -> str:
@@ -89,7 +89,7 @@ class Trial:
         self.returning = ""
         # Transactions that pgmahout reports as lost, in scenarios that allow a loss.
         self.told_lost: int | None = None
-        self.lost_proxied = 0  # rows of the client at WRITE_PORT
+        self.lost_elsewhere = 0  # rows of the further clients
         self.wrong: list[str] = []
 
     def note(self, text: str) -> None:
@@ -148,14 +148,15 @@ def settle(cluster: Cluster, leader: str) -> None:
 
 
 def play(cluster: Cluster, name: str, scenario: Scenario, directory: Path,
-         patience: Patience = Patience()) -> Outcome:
-    """Runs one scenario against a healthy cluster."""
+         patience: Patience = Patience(), routes: tuple[str, ...] = ("haproxy",)) -> Outcome:
+    """Runs one scenario against a healthy cluster. A further client writes by each of the routes."""
     directory.mkdir(parents=True)
     run_name = f"{name}-{time.time():.0f}"
     wall = time.time()
-    proxied = directory / "proxied"
-    with (writer(cluster, proxied, f"{run_name}-proxied", cluster.vip, WRITE_PORT),
-          Watch(cluster, directory, run_name) as watch):
+    with ExitStack() as running:
+        for route in routes:
+            running.enter_context(writer(cluster, directory / route, f"{run_name}-{route}", *cluster.routes[route]))
+        watch = running.enter_context(Watch(cluster, directory, run_name))
         if not wait_for(lambda: (directory / "receipts").exists()
                         and watch.writing_since(0, STEADY_SECONDS), HANGS):
             raise Failed("no writes through the virtual IP to begin with")
@@ -167,17 +168,21 @@ def play(cluster: Cluster, name: str, scenario: Scenario, directory: Path,
         trial.note("not healed" if left else "healed")
         trial.wait_for_writes(0 if healed else 10)
     trial.wrong += [f"not healed: {'; '.join(left)}"] if left else []
-    _judge_proxied(trial, f"{run_name}-proxied", read(proxied))
-    return _judge(trial, name, run_name, healed, wall)
+    gaps = {route: _judge_route(trial, route, f"{run_name}-{route}", read(directory / route)) for route in routes}
+    outcome = _judge(trial, name, run_name, healed, wall)
+    outcome.figures.gap_by_route = gaps
+    return outcome
 
 
-def _judge_proxied(trial: Trial, run_name: str, told: Receipts) -> None:
-    """The same guarantees hold for the client on HAProxy's port."""
+def _judge_route(trial: Trial, route: str, run_name: str, told: Receipts) -> float:
+    """The same guarantees hold for a further client. Returns its longest gap."""
     found = _audit(trial.cluster, run_name, told)
-    trial.note(f"port {WRITE_PORT}: gap {told.longest().seconds:.2f} s, {found}")
-    trial.lost_proxied = len(found.lost)
+    gap = told.longest().seconds
+    trial.note(f"by {route}: gap {gap:.2f} s, {found}")
+    trial.lost_elsewhere += len(found.lost)
     if found.lost and trial.told_lost is None:
-        trial.wrong.append(f"{len(found.lost)} rows lost that were acknowledged at port {WRITE_PORT}")
+        trial.wrong.append(f"{len(found.lost)} rows lost that were acknowledged by {route}")
+    return gap
 
 
 def _judge(trial: Trial, name: str, run_name: str, healed: float | None, wall: float) -> Outcome:
@@ -207,7 +212,7 @@ def _judge(trial: Trial, name: str, run_name: str, healed: float | None, wall: f
 
 def _misjudged_loss(trial: Trial, lost: int, samples: writers.Samples) -> list[str]:
     """The reported loss covers the clients' rows, the probe's rows, and one transaction in flight for each."""
-    lost += trial.lost_proxied
+    lost += trial.lost_elsewhere
     probed = sum(each.begun > trial.faulted for each in writers.acknowledged(samples[trial.primary])
                  if each.ended < trial.repaired)
     trial.note(f"{trial.told_lost} transactions told lost, {lost} rows and {probed} probes found")

@@ -61,8 +61,9 @@ class Watch:
     """Client and probes of one trial; their notes are in one directory."""
 
     def __init__(self, cluster: Cluster, directory: Path, run_name: str,
-                 reads: bool = False) -> None:
+                 reads: bool = False, route: str = "manager") -> None:
         self.cluster = cluster
+        self._host, self._port = cluster.routes[route]
         self.directory = directory
         self.run_name = run_name
         self._verbs = {"write": "receipts", **({"read": "reads"} if reads else {})}
@@ -77,7 +78,7 @@ class Watch:
 
     def _start(self, verb: str, name: str) -> subprocess.Popen[bytes]:
         words = self.cluster.argv("run", "--", LEDGER, verb, self.directory / name,
-                                  "--host", self.cluster.vip, "--port", self.cluster.port, "--run", self.run_name)
+                                  "--host", self._host, "--port", self._port, "--run", self.run_name)
         with (self.directory / "client.log").open("ab") as log:
             return subprocess.Popen(words, stdin=subprocess.PIPE, stdout=log, stderr=log,
                                     env=dict(os.environ, LEDGER_PASSWORD=LEDGER_PASSWORD))
