@@ -154,7 +154,7 @@ std::string connection_lines(const model::ConnectionText& connection) {
   text += "Without the virtual IP, for drivers that skip an unreachable host:\n";
   add("list", connection.servers);
   text +=
-      "psycopg, PHP, Ruby and Perl take the words of libpq. What the parts are for:\n"
+      "psycopg, PHP, Ruby and Perl take the words of libpq. Each part has its reason:\n"
       "- The connect timeout ends a login at a host that has gone.\n"
       "- tcp_user_timeout ends a write to such a host, and keepalives end the wait for its "
       "answer.\n"

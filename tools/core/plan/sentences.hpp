@@ -12,7 +12,7 @@ namespace pgmahout::plan {
 /// Describes the plan for the user, one sentence per stage.
 [[nodiscard]] std::vector<std::string> sentences(const Plan& plan, const model::Cluster& cluster);
 
-/// What the cluster's stack will do in a switchover, for the user to confirm.
+/// The steps of a switchover with this cluster's stack, for the user to confirm.
 [[nodiscard]] std::vector<std::string> switchover_steps(const model::Cluster& cluster,
                                                         const model::Observation& seen,
                                                         const model::Node& from,
