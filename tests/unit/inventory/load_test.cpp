@@ -32,6 +32,29 @@ std::string errors_of_files(const std::map<std::string, std::string>& files,
 
 }  // namespace
 
+TEST_CASE("pools of size 0 follow the memory of the smallest node") {
+  using Sizes = std::pair<std::int64_t, int>;
+  // The memory arrives after the inventory is loaded, as in verify.
+  const auto sizes = [](const std::string& more, const std::vector<std::int64_t>& memory) {
+    auto cluster =
+        load_sample({.variables = "    pgmahout_num_init_children: 0\n" + more}).value().cluster;
+    for (std::size_t at = 0; at < memory.size(); ++at) cluster.nodes.at(at).memory_mb = memory[at];
+    return Sizes(pgmahout::settings::pool_size(cluster),
+                 pgmahout::settings::max_connections(cluster));
+  };
+  const std::string one = "    pgmahout_max_pool: 1\n";
+  CHECK(sizes(one, {}) == Sizes{64, 350});
+  CHECK(sizes(one, {1920, 64000, 64000}) == Sizes{64, 350});
+  CHECK(sizes(one, {3840, 0, 3840}) == Sizes{128, 700});
+  CHECK(sizes(one, {7808, 7808, 7808}) == Sizes{256, 1300});
+  CHECK(sizes("", {7808, 7808, 7808}) == Sizes{128, 1300});
+  CHECK(sizes("    pgmahout_max_pool: 4\n", {1920}) == Sizes{32, 700});
+  CHECK(sizes(one + "    pgmahout_max_connections: 320\n", {7808}) == Sizes{100, 320});
+  CHECK(errors_of(
+            {.variables = "    pgmahout_num_init_children: 0\n    pgmahout_max_connections: 100\n"})
+            .contains("3 nodes x 32 (num_init_children) x 2 (max_pool)"));
+}
+
 TEST_CASE("every default is filled in") {
   const auto cluster = load_sample({})->cluster;
   CHECK(cluster.name == "pgmahout");

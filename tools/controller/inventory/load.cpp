@@ -75,8 +75,9 @@ void complete(BoundCluster& bound) {
   for (auto& node : cluster.nodes)
     if (!node.ssh_private_key_file.empty())
       node.ssh_private_key_file = expand_home(node.ssh_private_key_file).string();
-  if (cluster.postgresql.max_connections == 0)
-    cluster.postgresql.max_connections = settings::derived_max_connections(cluster);
+  // Pools that follow the memory leave it open: verify learns the memory only later.
+  if (cluster.pgpool.num_init_children > 0)
+    cluster.postgresql.max_connections = settings::max_connections(cluster);
   choose_primary(bound);
 }
 

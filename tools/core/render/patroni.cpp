@@ -4,7 +4,6 @@
 
 #include "model/lower_case.hpp"
 #include "model/server_certificate.hpp"
-#include "render/max_connections.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
 #include "render/template.hpp"
@@ -24,7 +23,7 @@ constexpr const char* kBaseFile = "/patroni_base.conf";
 // Patroni passes these on the server's command line, where they win over postgresql.conf.
 json shared_parameters(const model::Cluster& cluster) {
   const auto& postgresql = cluster.postgresql;
-  json parameters{{"max_connections", max_connections(cluster)},
+  json parameters{{"max_connections", settings::max_connections(cluster)},
                   {"max_wal_senders", postgresql.max_wal_senders},
                   {"max_replication_slots", postgresql.max_replication_slots},
                   {"max_worker_processes", 8},

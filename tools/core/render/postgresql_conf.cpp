@@ -5,13 +5,13 @@
 
 #include "model/private_value.hpp"
 #include "model/scrub.hpp"
-#include "render/max_connections.hpp"
 #include "render/memory.hpp"
 #include "render/parameters.hpp"
 #include "render/postgresql_parameters.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
 #include "render/tls.hpp"
+#include "settings/derived.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::render {
@@ -76,7 +76,7 @@ Section files(const Subject& subject) {
               {"unix_socket_directories", layout.postgresql_socket},
               {"listen_addresses", "*"},
               {"port", std::to_string(cluster.postgresql.port)},
-              {"max_connections", std::to_string(max_connections(cluster))},
+              {"max_connections", std::to_string(settings::max_connections(cluster))},
               {"cluster_name", model::traits_of(cluster).runs_server ? cluster.name : node.name},
               {"password_encryption", "scram-sha-256"}}};
 }
@@ -100,7 +100,8 @@ Section dead_peers(const Subject& subject) {
 }
 
 Section memory(const Subject& subject) {
-  const auto sizes = memory_settings(subject.node.memory_mb, max_connections(subject.cluster));
+  const auto sizes =
+      memory_settings(subject.node.memory_mb, settings::max_connections(subject.cluster));
   return {.title = "Memory",
           .note = subject.node.memory_mb == 0
                       ? std::string("The machine's memory is not known: what fits everywhere.")

@@ -27,9 +27,24 @@ std::int64_t number_of(const model::Pgpool& pgpool, const std::string& name,
 // Keeps max_connections, which needs a restart, constant for three to five nodes.
 constexpr std::size_t kRoomForNodes = 5;
 
+// Connections for users and tools, beside the pools.
+constexpr std::int64_t kSpare = 20;
+
 std::int64_t pools(const model::Cluster& cluster, std::size_t nodes) {
-  return static_cast<std::int64_t>(nodes) * cluster.pgpool.num_init_children *
-         cluster.pgpool.max_pool;
+  return static_cast<std::int64_t>(nodes) * num_init_children(cluster) * cluster.pgpool.max_pool;
+}
+
+// The connections that one Pgpool-II may pool. With the pools of five nodes, the smallest host of
+// each step has 4 to 5 MiB for each of max_connections. The steps lie between the usual sizes of
+// machines, because crossing one restarts the servers. A node of unknown size does not count.
+std::int64_t pooled_by_memory(const model::Cluster& cluster) {
+  constexpr std::int64_t kGibibyte = 1024;
+  std::int64_t smallest = 0;
+  for (const auto& node : cluster.nodes)
+    if (node.memory_mb > 0 && (smallest == 0 || node.memory_mb < smallest))
+      smallest = node.memory_mb;
+  if (smallest >= 6 * kGibibyte) return 256;
+  return smallest >= 3 * kGibibyte ? 128 : 64;
 }
 
 // A different secret for each purpose; none of them reveals the key.
@@ -49,8 +64,23 @@ model::Secret derived_secret(const model::Cluster& cluster, std::string_view pur
 
 }  // namespace
 
+int num_init_children(const model::Cluster& cluster) {
+  constexpr std::int64_t kLeast = 32;
+  if (cluster.pgpool.num_init_children > 0) return cluster.pgpool.num_init_children;
+  std::int64_t pooled = pooled_by_memory(cluster);
+  const auto nodes = static_cast<std::int64_t>(cluster.nodes.size());
+  if (const int given = cluster.postgresql.max_connections; given > 0 && nodes > 0)
+    pooled = std::min(pooled, (given - kSpare) / nodes);
+  return static_cast<int>(std::max(pooled / std::max(cluster.pgpool.max_pool, 1), kLeast));
+}
+
+int max_connections(const model::Cluster& cluster) {
+  const int given = cluster.postgresql.max_connections;
+  return given > 0 ? given : derived_max_connections(cluster);
+}
+
 std::int64_t pool_size(const model::Cluster& cluster) {
-  return number_of(cluster.pgpool, "num_init_children", cluster.pgpool.num_init_children);
+  return number_of(cluster.pgpool, "num_init_children", num_init_children(cluster));
 }
 
 std::int64_t reserved_sessions(const model::Cluster& cluster) {
@@ -62,7 +92,6 @@ std::int64_t pool_connections(const model::Cluster& cluster) {
 }
 
 int derived_max_connections(const model::Cluster& cluster) {
-  constexpr std::int64_t kSpare = 20;
   constexpr std::int64_t kStep = 50;
   constexpr std::int64_t kLeast = 100;
   // The most that PostgreSQL accepts.

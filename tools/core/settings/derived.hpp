@@ -4,6 +4,13 @@
 
 namespace pgmahout::settings {
 
+/// Pgpool-II's num_init_children: what the inventory says. If that is 0: as many as the memory of
+/// the smallest node carries and a given max_connections allows, at least 32.
+[[nodiscard]] int num_init_children(const model::Cluster& cluster);
+
+/// PostgreSQL's max_connections: what the inventory says, or what is derived when that is 0.
+[[nodiscard]] int max_connections(const model::Cluster& cluster);
+
 /// Connections that PostgreSQL must accept when every Pgpool-II has filled its pools:
 /// nodes x num_init_children x max_pool.
 [[nodiscard]] std::int64_t pool_connections(const model::Cluster& cluster);

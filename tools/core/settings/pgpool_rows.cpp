@@ -112,13 +112,15 @@ constexpr std::array kPgpoolServerRows{
 constexpr std::array kPoolRows{
     Setting{.key = "pgmahout_num_init_children",
             .scope = Scope::cluster,
-            .type = IntegerType{1, 65535,
+            .type = IntegerType{0, 65535,
                                 [](Target& t, std::int64_t v) {
                                   t.cluster->pgpool.num_init_children = static_cast<int>(v);
                                 }},
             .default_text = "32",
-            .doc = "Clients that one Pgpool-II serves at a time. Pgpool-II's own default. "
-                   "Multiplied by max_pool and the number of nodes, it determines max_connections.",
+            .doc = "Clients that one Pgpool-II serves at a time. Multiplied by max_pool and the "
+                   "number of nodes, it determines max_connections. 0, which pgmahout init writes, "
+                   "follows the memory of the smallest node: 64, from 3 GiB 128, from 6 GiB 256, "
+                   "divided by max_pool and at least 32. A change of that number needs a restart.",
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_max_pool",
             .scope = Scope::cluster,

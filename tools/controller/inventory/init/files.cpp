@@ -151,6 +151,12 @@ std::string tls_text(const model::NewInventory& inventory) {
       inventory.adopted ? "offered" : "required");
 }
 
+constexpr const char* kPoolsText =
+    "# Each Pgpool-II serves as many clients as the smallest node's memory carries\n"
+    "# (0), and keeps one connection to PostgreSQL for each.\n"
+    "pgmahout_num_init_children: 0\n"
+    "pgmahout_max_pool: 1\n";
+
 // An adopted server's access rules may depend on client addresses, which HAProxy hides.
 std::string ports_text(const model::NewInventory& inventory) {
   std::string proxy = fmt::format(
@@ -160,7 +166,9 @@ std::string ports_text(const model::NewInventory& inventory) {
       "pgmahout_haproxy: {}\n",
       !inventory.adopted);
   if (inventory.stack == "patroni") return proxy;
-  return proxy +
+  // An adopted server's pools follow the sessions that it had.
+  const char* pools = inventory.adopted ? "" : kPoolsText;
+  return proxy + pools +
          "# Pgpool-II (port 9999) sends all queries to the primary, so that a client\n"
          "# always sees its own writes.\n"
          "pgmahout_balance_reads: false\n"

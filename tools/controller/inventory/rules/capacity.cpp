@@ -37,11 +37,12 @@ std::int64_t effective(const model::Parameters& given, const std::string& name,
 void enough_connections(const RuleContext& context) {
   model::Cluster cluster = context.cluster();
   const auto& own = cluster.postgresql.settings;
-  cluster.pgpool.num_init_children = static_cast<int>(
-      effective(cluster.pgpool.settings, "num_init_children", cluster.pgpool.num_init_children));
+  cluster.pgpool.num_init_children = static_cast<int>(effective(
+      cluster.pgpool.settings, "num_init_children", settings::num_init_children(cluster)));
   cluster.pgpool.max_pool =
       static_cast<int>(effective(cluster.pgpool.settings, "max_pool", cluster.pgpool.max_pool));
-  const std::int64_t limit = effective(own, "max_connections", cluster.postgresql.max_connections);
+  const std::int64_t limit =
+      effective(own, "max_connections", settings::max_connections(context.cluster()));
   const std::int64_t reserved =
       effective(own, "superuser_reserved_connections", kReservedForSuperuser) +
       effective(own, "reserved_connections", 0);
