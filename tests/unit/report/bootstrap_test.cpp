@@ -61,7 +61,7 @@ TEST_CASE("how clients connect, without any password") {
   cluster.nodes = {{.name = "n1", .address = "10.0.0.1"}, {.name = "n2", .address = "10.0.0.2"}};
   cluster.proxy.wanted = true;
   text = report::connection_text(cluster, timers);
-  CHECK(text.psql.starts_with("psql \"host=10.0.0.9 port=5000 "));
+  CHECK(text.psql.starts_with("psql \"host=10.0.0.9 port=5000 dbname=postgres user=USER "));
   CHECK(text.psql.ends_with(" target_session_attrs=read-write\""));
   CHECK(text.reads.starts_with("psql \"host=10.0.0.9 port=5001 "));
   CHECK(text.servers.starts_with("psql \"host=10.0.0.1,10.0.0.2 port=5432 "));

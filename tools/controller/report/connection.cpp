@@ -82,7 +82,9 @@ struct Door {
 
 Door door_of(const model::Cluster& cluster) {
   const auto& server = cluster.postgresql;
-  Door door{.user = server.users.empty() ? server.superuser : server.users.front().name,
+  // HAProxy does not let the superuser in.
+  const std::string without_users = cluster.proxy.wanted ? "USER" : server.superuser;
+  Door door{.user = server.users.empty() ? without_users : server.users.front().name,
             .database = server.databases.empty() ? "postgres" : server.databases.front().name,
             .port = cluster.proxy.wanted ? cluster.proxy.write_port : cluster.pgpool.port,
             .place = cluster.vip.contains(':') ? "[" + cluster.vip + "]" : cluster.vip};
