@@ -82,6 +82,8 @@ model::Result<std::string> configuration(const Subject& subject) {
            server_line(subject, subject.node) + " track primary/" + subject.node.slot_name);
   const auto between = between_checks(*timers);
   data.set("between_checks", number(between.count()));
+  // Less than the timeout of a check, which equals the interval.
+  data.set("longest_wait", number((3 * between / 4).count()));
   data.set("tries", number(tries_to_connect(*timers)));
   data.set("checks_in_vain", number(checks_in_vain(*timers, between)));
   // Readers lose nothing if a standby is detected a little later.

@@ -16,6 +16,7 @@ namespace {
 constexpr unsigned kSecondsOfSilence = 5;
 constexpr unsigned kConnections = 200;
 constexpr double kMostBytes = 0x1p60;
+constexpr double kLongestWaitMs = 1000;
 
 constexpr std::array<std::string_view, 3> kMethods{"GET", "HEAD", "OPTIONS"};
 
@@ -26,6 +27,16 @@ std::int64_t most_behind(MHD_Connection* connection) {
                          ? std::nullopt
                          : settings::read_number(settings::real("B", 0, kMostBytes), lag);
   return static_cast<std::int64_t>(std::min(bytes.value_or(kMostBytes), kMostBytes));
+}
+
+// How long a "no" may be held back in case it turns into a "yes", as in "?wait=200ms".
+ports::Duration longest_wait(MHD_Connection* connection) {
+  const char* wait = MHD_lookup_connection_value(connection, MHD_GET_ARGUMENT_KIND, "wait");
+  const auto milliseconds =
+      wait == nullptr ? std::nullopt
+                      : settings::read_number(settings::real("ms", 0, kLongestWaitMs), wait);
+  return ports::Duration{
+      static_cast<std::int64_t>(std::clamp(milliseconds.value_or(0), 0.0, kLongestWaitMs))};
 }
 
 unsigned status_of(decide::Offer offer) {
@@ -47,8 +58,10 @@ void HealthPort::look() {
   const auto address = settings::parse_address(context_.self.address);
   const unsigned families = address && address->v6 ? MHD_USE_DUAL_STACK : MHD_NO_FLAG;
   const std::uint16_t port = context_.cluster.proxy.health_port;
-  daemon_.reset(MHD_start_daemon(MHD_USE_AUTO_INTERNAL_THREAD | families, port, nullptr, nullptr,
-                                 answer, this, MHD_OPTION_CONNECTION_TIMEOUT, kSecondsOfSilence,
+  // An answer that is held back must not delay the others.
+  const unsigned threads = MHD_USE_AUTO_INTERNAL_THREAD | MHD_USE_THREAD_PER_CONNECTION;
+  daemon_.reset(MHD_start_daemon(threads | families, port, nullptr, nullptr, answer, this,
+                                 MHD_OPTION_CONNECTION_TIMEOUT, kSecondsOfSilence,
                                  MHD_OPTION_CONNECTION_LIMIT, kConnections, MHD_OPTION_END));
   if (!daemon_ && !was_told_)
     context_.log.error(
@@ -79,7 +92,14 @@ MHD_Result HealthPort::answer(void* self, MHD_Connection* connection, const char
 }
 
 unsigned HealthPort::status_of(MHD_Connection* connection, const char* path) const {
-  const auto offer = act::answer_health_check(context_, last_look_, path, most_behind(connection));
+  const auto ask = [&] {
+    return act::answer_health_check(context_, last_look_, path, most_behind(connection));
+  };
+  auto offer = ask();
+  if (offer == decide::Offer::no) {
+    last_look_.await_acceptance(longest_wait(connection));
+    offer = ask();
+  }
   return offer ? pgmahout::status_of(*offer) : MHD_HTTP_BAD_REQUEST;
 }
 

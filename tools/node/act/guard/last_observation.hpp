@@ -1,5 +1,6 @@
 #pragma once
 
+#include <condition_variable>
 #include <cstdint>
 #include <mutex>
 
@@ -25,14 +26,21 @@ class LastObservation {
   void set(const Look& look) {
     const std::lock_guard lock(mutex_);
     look_ = look;
+    if (look.is_accepted) accepted_.notify_all();
   }
   [[nodiscard]] Look get() const {
     const std::lock_guard lock(mutex_);
     return look_;
   }
+  /// Returns as soon as the server is an accepted primary, and after `longest` at the latest.
+  void await_acceptance(ports::Duration longest) const {
+    std::unique_lock lock(mutex_);
+    accepted_.wait_for(lock, longest, [&] { return look_.is_accepted; });
+  }
 
  private:
   mutable std::mutex mutex_;
+  mutable std::condition_variable accepted_;
   Look look_;
 };
 
