@@ -1,6 +1,8 @@
 // The guard's server watch, against a node with faults on demand.
 #include <doctest/doctest.h>
 
+#include <thread>
+
 #include "fake_node.hpp"
 #include "model/fence.hpp"
 #include "node/act/failover/promote.hpp"
@@ -276,6 +278,22 @@ TEST_CASE("a node reports its server's role from the guard's last check") {
   CHECK(told("/replica") == decide::Offer::no);
 }
 
+TEST_CASE("a held-back answer is released by the primary's acceptance, or after its time") {
+  act::LastObservation last_look;
+  const auto begun = std::chrono::steady_clock::now();
+  last_look.await_acceptance(Duration{20});
+  CHECK(std::chrono::steady_clock::now() - begun >= Duration{20});
+  const std::jthread guard([&] {
+    last_look.set({.is_primary = true});
+    std::this_thread::sleep_for(Duration{20});
+    last_look.set({.is_primary = true, .is_accepted = true});
+  });
+  constexpr std::chrono::minutes kNever{2};
+  last_look.await_acceptance(kNever);
+  CHECK(last_look.get().is_accepted);
+  CHECK(std::chrono::steady_clock::now() - begun < kNever);
+}
+
 TEST_CASE("the guard polls closely from a promotion until the new primary is accepted") {
   FakeNode node;
   node.cluster.proxy.wanted = true;
@@ -465,6 +483,43 @@ TEST_CASE("a hanging primary is stopped without a fence, a hanging standby is no
   standby.sql.silent = true;
   look_for(other, standby, Duration{60000}, Duration{250});
   CHECK(standby.server.done.empty());
+}
+
+TEST_CASE("a calm cluster is polled half as often, except in the profile fast") {
+  const auto polls = [](model::FailoverProfile profile, Duration calm_for) {
+    FakeNode node;
+    node.cluster.failover_profile = profile;
+    make_primary(node);
+    node.sql.standbys = {"n1", "n2"};
+    const auto context = node.context();
+    act::ClusterPoller around(context);
+    int count = 0;
+    act::NodeRoleRepair repair(context, around, [&](Duration, int) { ++count; });
+    look_for(repair, node, calm_for, Duration{1000});
+    count = 0;
+    look_for(repair, node, Duration{10000}, Duration{1000});
+    return count;
+  };
+  CHECK(polls(model::FailoverProfile::balanced, Duration{10000}) == 10);
+  CHECK(polls(model::FailoverProfile::balanced, Duration{60000}) == 5);
+  CHECK(polls(model::FailoverProfile::fast, Duration{60000}) == 10);
+}
+
+TEST_CASE("the poller rests only while every server answers, and shares that result") {
+  FakeNode node;
+  const auto context = node.context();
+  act::ClusterPoller around(context);
+  const auto begun = around.anew().begun;
+  around.rest();
+  CHECK(around.is_resting());
+  node.clock.sleep_for(Duration{2000});
+  CHECK_FALSE(around.is_resting());
+  CHECK(around.recent().begun == begun);
+  node.sql.silent = true;
+  act::ClusterPoller in_vain(context);
+  (void)in_vain.anew();
+  in_vain.rest();
+  CHECK_FALSE(in_vain.is_resting());
 }
 
 TEST_CASE("a primary that runs outside of its service is brought back into it") {

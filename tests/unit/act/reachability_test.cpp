@@ -188,8 +188,23 @@ TEST_CASE("a rejected password is an obstacle, a server that is down is not") {
   CHECK(act::test_sql_login(context, node.cluster.nodes[1]).is_open());
 }
 
+TEST_CASE("with the profile balanced a node logs in to one node every three minutes") {
+  auto node = a_node();
+  ReachableAgents agents;
+  const auto context = with(node, node.store, agents);
+  const act::ReachabilityWatch watch(context);
+  watch.look(agents);
+  agents.asked = 0;
+  for (int minute = 0; minute < 18; ++minute) {
+    node.clock.sleep_for(Duration{60000});
+    watch.look(agents);
+  }
+  CHECK(agents.asked == 6);
+}
+
 TEST_CASE("an obstacle is recorded with its time, and cleared when it is gone") {
   auto node = a_node();
+  node.cluster.failover_profile = model::FailoverProfile::fast;
   ReachableAgents agents;
   const auto context = with(node, node.store, agents);
   const act::ReachabilityWatch watch(context);

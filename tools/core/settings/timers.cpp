@@ -35,7 +35,10 @@ constexpr Timers kFast{.health_check_period = seconds{30},
                        .wal_receiver_timeout = milliseconds{4000},
                        .fence_after = milliseconds{500},
                        .stop_bound = milliseconds{1000},
-                       .promotion_wait = milliseconds{6000}};
+                       .promotion_wait = milliseconds{6000},
+                       .between_calm_polls = seconds{1},
+                       .between_logins = seconds{30},
+                       .between_rehearsals = seconds{40}};
 
 // Voted out after 11 s at the slowest, fenced after 15 s.
 constexpr Timers kBalanced{.health_check_period = seconds{30},
@@ -58,7 +61,10 @@ constexpr Timers kBalanced{.health_check_period = seconds{30},
                            .wal_receiver_timeout = milliseconds{8000},
                            .fence_after = milliseconds{1000},
                            .stop_bound = milliseconds{2000},
-                           .promotion_wait = milliseconds{16000}};
+                           .promotion_wait = milliseconds{16000},
+                           .between_calm_polls = seconds{2},
+                           .between_logins = seconds{60},
+                           .between_rehearsals = seconds{180}};
 
 // Voted out after 14 s at the slowest, as much as the vote window leaves; fenced after 30 s.
 constexpr Timers kSafe{.health_check_period = seconds{30},
@@ -81,7 +87,10 @@ constexpr Timers kSafe{.health_check_period = seconds{30},
                        .wal_receiver_timeout = milliseconds{20000},
                        .fence_after = milliseconds{2000},
                        .stop_bound = milliseconds{3000},
-                       .promotion_wait = milliseconds{31000}};
+                       .promotion_wait = milliseconds{31000},
+                       .between_calm_polls = seconds{2},
+                       .between_logins = seconds{60},
+                       .between_rehearsals = seconds{180}};
 
 struct Override {
   std::string_view parameter;

@@ -64,6 +64,13 @@ struct Timers {
   /// The wait from the last known contact with the old primary to a promotion, if the old primary
   /// is not confirmed stopped.
   std::chrono::milliseconds promotion_wait;
+  /// How often a guard polls all servers while every one is in its role. A host or server that
+  /// fails is noticed without this poll: by pings, and by the guard on its own node.
+  std::chrono::seconds between_calm_polls;
+  /// How often a guard logs in to its own server anew.
+  std::chrono::seconds between_logins;
+  /// How often a node rehearses an order to one of the nodes, over a new SSH login.
+  std::chrono::seconds between_rehearsals;
 
   bool operator==(const Timers&) const = default;
 };

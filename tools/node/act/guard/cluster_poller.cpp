@@ -1,15 +1,25 @@
 #include "node/act/guard/cluster_poller.hpp"
 
+#include <algorithm>
+
 #include "node/act/poll_servers.hpp"
+#include "settings/timers.hpp"
 
 namespace pgmahout::act {
 
 namespace {
 
 // One task of the guard polls every second, and the poll itself takes a moment.
-constexpr ports::Duration kRecent{1500};
+constexpr ports::Duration kBetweenPolls{1000};
+constexpr ports::Duration kMoment{500};
 
 }  // namespace
+
+ClusterPoller::ClusterPoller(const Context& context)
+    : sessions_(context.sql),
+      asking_(with_sql_port(context, sessions_)),
+      rest_(settings::timers_of(context.cluster.failover_profile).between_calm_polls -
+            kBetweenPolls) {}
 
 // Polls without holding the mutex: a silent server must not block the other tasks.
 ClusterPoller::Look ClusterPoller::anew(ports::Duration patience) {
@@ -17,15 +27,34 @@ ClusterPoller::Look ClusterPoller::anew(ports::Duration patience) {
   Look look{.seen = poll_servers(asking_, patience), .begun = begun};
   const std::lock_guard lock(mutex_);
   if (!last_ || last_->begun < begun) last_ = look;
+  rests_ = false;
   return look;
 }
 
 ClusterPoller::Look ClusterPoller::recent(ports::Duration patience) {
   {
     const std::lock_guard lock(mutex_);
-    if (last_ && asking_.deadline.clock().now() - last_->begun < kRecent) return *last_;
+    if (last_ && age() < kBetweenPolls + kMoment + (rests_ ? rest_ : ports::Duration{0}))
+      return *last_;
   }
   return anew(patience);
+}
+
+void ClusterPoller::rest() {
+  const auto answered = [](const model::NodeState& node) { return node.server.has_value(); };
+  const std::lock_guard lock(mutex_);
+  rests_ = rest_ > ports::Duration{0} && last_ && std::ranges::all_of(last_->seen.nodes, answered);
+}
+
+bool ClusterPoller::is_resting() {
+  const std::lock_guard lock(mutex_);
+  return rests_ && age() < rest_ + kMoment;
+}
+
+// Of the last result. The caller holds the mutex.
+ports::Duration ClusterPoller::age() const {
+  if (!last_) return ports::Duration::max();
+  return std::chrono::duration_cast<ports::Duration>(asking_.deadline.clock().now() - last_->begun);
 }
 
 }  // namespace pgmahout::act

@@ -18,22 +18,30 @@ class ClusterPoller {
     ports::TimePoint begun;
   };
 
-  explicit ClusterPoller(const Context& context)
-      : sessions_(context.sql), asking_(with_sql_port(context, sessions_)) {}
+  explicit ClusterPoller(const Context& context);
 
   /// Polls all servers now. Waits the full `patience` for a server that does not answer.
   [[nodiscard]] Look anew(ports::Duration patience = ports::Duration{2000});
   /// The last result if its poll began a moment ago; otherwise polls again.
   [[nodiscard]] Look recent(ports::Duration patience = ports::Duration{2000});
 
+  /// Says that all is well, so that the last result may serve for as long as the failover profile
+  /// allows. Without effect if a server was silent in it. The next poll ends the rest.
+  void rest();
+  [[nodiscard]] bool is_resting();
+
   /// A context for further queries over the same sessions.
   [[nodiscard]] const Context& asking() const { return asking_; }
 
  private:
+  [[nodiscard]] ports::Duration age() const;
+
   ports::SessionPool sessions_;
   const Context asking_;
+  const ports::Duration rest_;  ///< what a rest adds to the second between two polls
   std::mutex mutex_;
   std::optional<Look> last_;
+  bool rests_ = false;
 };
 
 }  // namespace pgmahout::act

@@ -33,6 +33,8 @@ constexpr ports::Duration kBetweenAskingService{5000};
 constexpr ports::Duration kGoodOfService{30000};
 // How long the node must be a settled standby before it tidies up after its last role.
 constexpr ports::Duration kBeforeTidying{4000};
+// By then the node is attached, and has tidied up.
+constexpr ports::Duration kBeforeResting{30000};
 
 const model::Node* node_of(const model::Cluster& cluster, int id) {
   const auto found = std::ranges::find(cluster.nodes, id, &model::Node::id);
@@ -76,6 +78,7 @@ std::string UnheardNodeTracker::look(const model::Observation& seen, int self,
 }
 
 void NodeRoleRepair::look() {
+  if (around_.is_resting()) return;
   auto decision = decide_now();
   // The answers of one round can be seconds apart. Ask again before fencing, or the real primary,
   // which has the standbys and the rows, may be stopped.
@@ -85,6 +88,7 @@ void NodeRoleRepair::look() {
   tell(decision);
   const bool at_home = is_at_home(decision);
   const auto settled = settled_.look(at_home, now());
+  if (settled >= kBeforeResting) around_.rest();
   if (at_home) see_to_names(decision.action == RepairAction::lead);
   if (at_home) in_role_(settled, decision.primary);
   if (decision.action == RepairAction::follow) {

@@ -4,22 +4,22 @@
 
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/reachability.hpp"
+#include "settings/timers.hpp"
 
 namespace pgmahout::act {
 
 namespace {
 
 constexpr ports::Duration kBeforeSecondTry{3000};
-constexpr ports::Duration kBetweenTries{40000};
 // Short, so that a recovery shows soon.
 constexpr ports::Duration kBetweenCalls{4000};
 // After a rejected login. With the first two attempts that makes four in ten minutes. fail2ban bans
 // a host after five, in some setups on every port, including PostgreSQL's.
 constexpr ports::Duration kBetweenKnocks{200000};
 
-ports::Duration pause_after(const model::Way& way) {
+ports::Duration pause_after(const model::Way& way, ports::Duration usual) {
   if (way.turned_away) return kBetweenKnocks;
-  return way.silent || (way.by == "sql" && !way.is_open()) ? kBetweenCalls : kBetweenTries;
+  return way.silent || (way.by == "sql" && !way.is_open()) ? kBetweenCalls : usual;
 }
 
 const model::Way* like(const std::vector<model::Way>& ways, const std::string& to,
@@ -40,6 +40,10 @@ struct Ways {
 };
 
 }  // namespace
+
+ReachabilityWatch::ReachabilityWatch(const Context& context)
+    : context_(context),
+      between_turns_(settings::timers_of(context.cluster.failover_profile).between_rehearsals) {}
 
 void ReachabilityWatch::look(ports::Shell& shell) const {
   const auto noted = noted_ways(context_);
@@ -77,11 +81,11 @@ std::vector<model::Way> ReachabilityWatch::try_all(ports::Shell& shell,
   return ways;
 }
 
-// A login costs both sides a tenth of a second of CPU, so each node tests one node every 40
-// seconds, and each tests a different one. The wall clock only selects the pairs: if it is wrong,
+// A login costs both sides a tenth of a second of CPU, so each node tests one node in each
+// turn, and each tests a different one. The wall clock only selects the pairs: if it is wrong,
 // two nodes may test the same one.
 bool ReachabilityWatch::has_turn(const model::Node& node) const {
-  const auto turn = context_.deadline.clock().wall_time().time_since_epoch() / kBetweenTries;
+  const auto turn = context_.deadline.clock().wall_time().time_since_epoch() / between_turns_;
   const auto nodes = static_cast<std::int64_t>(context_.cluster.nodes.size());
   return (context_.self.id + turn) % nodes == node.id;
 }
@@ -89,7 +93,7 @@ bool ReachabilityWatch::has_turn(const model::Node& node) const {
 bool ReachabilityWatch::is_due(const model::Way* noted, const model::Node& node) const {
   if (noted == nullptr) return true;
   const auto since = context_.deadline.clock().uptime() - ports::Duration{noted->tried};
-  return since >= pause_after(*noted) && (!noted->is_open() || has_turn(node));
+  return since >= pause_after(*noted, between_turns_) && (!noted->is_open() || has_turn(node));
 }
 
 void watch_reachability(const Context& context, const NewShell& new_shell) {

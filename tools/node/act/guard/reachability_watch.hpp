@@ -13,9 +13,9 @@ namespace pgmahout::act {
 /// results for its status report. A failover would find out too late that sshd rejects it.
 class ReachabilityWatch {
  public:
-  explicit ReachabilityWatch(const Context& context) : context_(context) {}
+  explicit ReachabilityWatch(const Context& context);
 
-  /// Runs the tests that are due, with new logins over `shell`: one working node every 40 seconds,
+  /// Runs the tests that are due, with new logins over `shell`: one working node in each turn,
   /// and every failing route, less often if sshd rejected the login. A new failure counts only if
   /// it persists a moment later.
   void look(ports::Shell& shell) const;
@@ -27,6 +27,7 @@ class ReachabilityWatch {
   [[nodiscard]] bool is_due(const model::Way* noted, const model::Node& node) const;
 
   const Context& context_;
+  ports::Duration between_turns_;
 };
 
 using NewShell = std::function<std::unique_ptr<ports::Shell>()>;

@@ -20,7 +20,6 @@ constexpr ports::Duration kBetweenVitalLooks{250};
 // HAProxy sends no clients to a new primary before this watch has seen it accepted.
 constexpr ports::Duration kBetweenLooksAtPromotion{20};
 constexpr ports::Duration kToBeAccepted{2000};
-constexpr ports::Duration kBetweenLogins{30000};
 // While the postmaster is frozen or waits for a disk.
 constexpr ports::Duration kBetweenLoginsInVain{1000};
 // Shorter than the standby's note of its last contact stays valid (model::silence_by).
@@ -56,6 +55,7 @@ ServerWatch::ServerWatch(const Context& context, const settings::Timers& timers,
       has_quorum_(std::move(quorum)),
       has_own_gate_(!model::traits_of(context.cluster).runs_server),
       sessions_(context.sql),
+      between_logins_(timers.between_logins),
       patience_{.silence_ms = ports::Duration(settings::tolerated_pause(timers)).count(),
                 .isolation_ms = timers.fence_after.count(),
                 .to_be_found_ms = (timers.fence_after + kToBeFound).count()},
@@ -114,7 +114,7 @@ bool ServerWatch::is_at_rest() const {
 // signs of life.
 std::optional<ServerWatch::Answer> ServerWatch::ask(const Context& bounded) {
   Answer answer;
-  const auto pause = context_.server.is_held() ? kBetweenLoginsInVain : kBetweenLogins;
+  const auto pause = context_.server.is_held() ? kBetweenLoginsInVain : between_logins_;
   if (since(last_login_, now()) >= pause) {
     sessions_.end();
     last_login_ = now();

@@ -58,6 +58,7 @@ class ServerWatch {
   /// False: the manager decides how a stopped server starts, and needs no record.
   bool has_own_gate_;
   ports::SessionPool sessions_;
+  ports::Duration between_logins_;
   ports::TimePoint last_login_;
   decide::Patience patience_;
   ports::Duration stop_bound_;
