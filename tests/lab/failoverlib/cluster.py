@@ -245,6 +245,12 @@ pgmahout_synchronous_confirmations: {confirmations}
 pgmahout_users: [{{name: ledger, password: {password}}}]
 pgmahout_databases: [{{name: ledger, owner: ledger}}]
 """
+# The settings of Pgpool-II that pgmahout init writes; the lab's inventory is older.
+AS_INIT_WRITES = """pgmahout_num_init_children: 0
+pgmahout_max_pool: 1
+pgmahout_balance_reads: false
+pgmahout_pgpool_settings: {reserved_connections: 1}
+"""
 
 
 @contextmanager
