@@ -60,6 +60,7 @@ TEST_CASE("how clients connect, without any password") {
   CHECK(text.reads.empty());
   cluster.nodes = {{.name = "n1", .address = "10.0.0.1"}, {.name = "n2", .address = "10.0.0.2"}};
   cluster.proxy.wanted = true;
+  cluster.postgresql.superuser_from_network = false;
   text = report::connection_text(cluster, timers);
   CHECK(text.psql.starts_with("psql \"host=10.0.0.9 port=5000 dbname=postgres user=USER "));
   CHECK(text.psql.ends_with(" target_session_attrs=read-write\""));

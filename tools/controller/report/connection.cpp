@@ -82,8 +82,7 @@ struct Door {
 
 Door door_of(const model::Cluster& cluster) {
   const auto& server = cluster.postgresql;
-  // HAProxy does not let the superuser in.
-  const std::string without_users = cluster.proxy.wanted ? "USER" : server.superuser;
+  const std::string without_users = server.superuser_from_network ? server.superuser : "USER";
   Door door{.user = server.users.empty() ? without_users : server.users.front().name,
             .database = server.databases.empty() ? "postgres" : server.databases.front().name,
             .port = cluster.proxy.wanted ? cluster.proxy.write_port : cluster.pgpool.port,
