@@ -81,9 +81,9 @@ std::vector<model::Way> ReachabilityWatch::try_all(ports::Shell& shell,
   return ways;
 }
 
-// A login costs both sides a tenth of a second of CPU, so each node tests one node in each
-// turn, and each tests a different one. The wall clock only selects the pairs: if it is wrong,
-// two nodes may test the same one.
+// A login costs both sides a tenth of a second of CPU, so each node tests one node in each turn,
+// and each tests a different one. The wall clock only selects the pairs: if it is wrong, two nodes
+// may test the same one.
 bool ReachabilityWatch::has_turn(const model::Node& node) const {
   const auto turn = context_.deadline.clock().wall_time().time_since_epoch() / between_turns_;
   const auto nodes = static_cast<std::int64_t>(context_.cluster.nodes.size());
