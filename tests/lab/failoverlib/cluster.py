@@ -226,7 +226,9 @@ class Cluster:
             if present == host:
                 return
             self.on(present, "systemctl", "restart", "pgpool2", seconds=60)
-            wait_for(lambda: self._leads_elsewhere(present), HANGS)
+            # One that is back within a second wins the election again: then any leader will do for the next try.
+            if not wait_for(lambda: self._leads_elsewhere(present), 20):
+                wait_for(lambda: self._leads_elsewhere(""), HANGS)
         raise Failed(f"the leader did not move to {host}")
 
     def _leads_elsewhere(self, host: str) -> bool:
