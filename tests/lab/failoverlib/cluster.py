@@ -226,7 +226,7 @@ class Cluster:
             if present == host:
                 return
             self.on(present, "systemctl", "restart", "pgpool2", seconds=60)
-            # One that is back within a second wins the election again: then any leader will do for the next try.
+            # A Pgpool-II that restarts within a second wins the election again. The loop then restarts it once more.
             if not wait_for(lambda: self._leads_elsewhere(present), 20):
                 wait_for(lambda: self._leads_elsewhere(""), HANGS)
         raise Failed(f"the leader did not move to {host}")

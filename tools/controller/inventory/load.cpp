@@ -75,7 +75,7 @@ void complete(BoundCluster& bound) {
   for (auto& node : cluster.nodes)
     if (!node.ssh_private_key_file.empty())
       node.ssh_private_key_file = expand_home(node.ssh_private_key_file).string();
-  // Pools that follow the memory leave it open: verify learns the memory only later.
+  // With pools sized by memory, max_connections stays 0: verify learns the memory only later.
   if (cluster.pgpool.num_init_children > 0)
     cluster.postgresql.max_connections = settings::max_connections(cluster);
   choose_primary(bound);

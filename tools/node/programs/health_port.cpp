@@ -58,7 +58,7 @@ void HealthPort::look() {
   const auto address = settings::parse_address(context_.self.address);
   const unsigned families = address && address->v6 ? MHD_USE_DUAL_STACK : MHD_NO_FLAG;
   const std::uint16_t port = context_.cluster.proxy.health_port;
-  // An answer that is held back must not delay the others.
+  // Each connection gets a thread, so that a held-back answer delays no other check.
   const unsigned threads = MHD_USE_AUTO_INTERNAL_THREAD | MHD_USE_THREAD_PER_CONNECTION;
   daemon_.reset(MHD_start_daemon(threads | families, port, nullptr, nullptr, answer, this,
                                  MHD_OPTION_CONNECTION_TIMEOUT, kSecondsOfSilence,

@@ -51,7 +51,7 @@ bool ClusterPoller::is_resting() {
   return rests_ && age() < rest_ + kMoment;
 }
 
-// Of the last result. The caller holds the mutex.
+// The age of the last result. The caller holds the mutex.
 ports::Duration ClusterPoller::age() const {
   if (!last_) return ports::Duration::max();
   return std::chrono::duration_cast<ports::Duration>(asking_.deadline.clock().now() - last_->begun);
