@@ -485,7 +485,7 @@ TEST_CASE("a hanging primary is stopped without a fence, a hanging standby is no
   CHECK(standby.server.done.empty());
 }
 
-TEST_CASE("a calm cluster is polled half as often, except in the profile fast") {
+TEST_CASE("a calm cluster is polled half as often in the profile balanced") {
   const auto polls = [](model::FailoverProfile profile, Duration calm_for) {
     FakeNode node;
     node.cluster.failover_profile = profile;
