@@ -45,7 +45,8 @@ bool manager_has_quorum(const Context& context) {
 struct ServerWatch::Answer {
   std::optional<model::ServerState> state;
   std::map<std::string, std::string> replies;  ///< of its standbys
-  bool commits_alone = true;                   ///< it waits for no standby
+  /// It waits for no standby. The watch asks only until the primary is accepted and found.
+  bool commits_alone = false;
 };
 
 ServerWatch::ServerWatch(const Context& context, const settings::Timers& timers,
@@ -131,11 +132,13 @@ std::optional<ServerWatch::Answer> ServerWatch::ask(const Context& bounded) {
                                      "  FROM pg_stat_replication WHERE state = 'streaming'",
                                      {}},
                                     bounded.deadline);
-  const auto names = (*session)->run({"SHOW synchronous_standby_names", {}}, bounded.deadline);
   if (!rows) return unless_silent(rows.error());
-  if (!names) return unless_silent(names.error());
+  if (!is_accepted_ || !is_found_) {
+    const auto names = (*session)->run({"SHOW synchronous_standby_names", {}}, bounded.deadline);
+    if (!names) return unless_silent(names.error());
+    answer.commits_alone = names->rows.at(0).at(0).value_or("").empty();
+  }
   answer.state = *state;
-  answer.commits_alone = names->rows.at(0).at(0).value_or("").empty();
   for (const auto& row : rows->rows)
     answer.replies[row.at(0).value_or("")] = row.at(1).value_or("");
   return answer;
