@@ -186,6 +186,7 @@ select json_build_object(
   'system_identifier', (select system_identifier::text from pg_control_system()),
   'timeline', (select timeline_id from pg_control_checkpoint()),
   'version', current_setting('server_version_num')::int,
+  'max_connections', current_setting('max_connections')::int,
   'receiving', exists (select from pg_stat_wal_receiver where status = 'streaming'),
   'streaming', (select coalesce(json_agg(application_name order by application_name), '[]')
                 from pg_stat_replication where state = 'streaming'),

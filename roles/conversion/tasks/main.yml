@@ -29,6 +29,18 @@
     quiet: true
   when: __conversion_is_primary | bool and not conversion_probe.server or not __conversion_begun | bool
 
+# Pgpool-II's pools raise the default of max_connections, and the other stack has no pools. A description says 0 if
+# the pools follow the memory.
+- name: Check that the servers will admit as many clients as now
+  ansible.builtin.assert:
+    that:
+      - not 0 < conversion_cluster.postgresql.max_connections < conversion_probe.server.max_connections | default(0)
+    fail_msg: >-
+      Nothing was changed. max_connections would fall from {{ conversion_probe.server.max_connections | default(0) }} to
+      {{ conversion_cluster.postgresql.max_connections }}. Set pgmahout_max_connections to the one that you want.
+    quiet: true
+  when: pgmahout_max_connections | default(0) | int == 0 and not __conversion_begun | bool
+
 - name: Show the steps
   ansible.builtin.debug:
     msg: "{{ __conversion_plan[__conversion_to] }}"
