@@ -13,6 +13,8 @@ from failoverlib.operations import pgmahout
 
 # Two of the health checks of Pgpool-II, and the attempts of the guards to repair it.
 FULL_SECONDS = 70
+# Pgpool-II has 64 sessions on a machine of 2 GiB, and one of them refuses. Monitoring may hold another.
+FIRST_REFUSED = ("63", "64")
 # SCRAM normalises each of these: a no-break space, an ellipsis, a full-width letter and a decomposed accent.
 ODD_PASSWORD = "Wait\u00a0\u2026\uff21cafe\u0301"
 LIAR = """
@@ -31,6 +33,17 @@ for _ in range(150):
     guard.request("GET", "/primary")
     print(guard.getresponse().status)
     time.sleep(0.02)
+"""
+# Asks a question that may be held back, then an ordinary one. Prints the answers in the order of their arrival.
+ASK_TWO = """
+import http.client, threading, time
+def ask(path):
+    guard = http.client.HTTPConnection("localhost", 8008)
+    guard.request("GET", path)
+    print(path, guard.getresponse().status, flush=True)
+threading.Thread(target=ask, args=("/primary?wait=1s",)).start()
+time.sleep(0.1)
+ask("/replica")
 """
 # Opens sessions until one fails, prints why, and keeps the others until its input ends.
 FILL = """
@@ -111,6 +124,7 @@ def filled(cluster: Cluster, port: int) -> Iterator[str]:
 def full_pool_refuses(cluster: Cluster, clients: list[Client]) -> None:
     with undisturbed(clients), filled(cluster, 9999) as refusal:
         expect(refusal.startswith("session") and "timeout" not in refusal, "the client was not refused")
+        expect(refusal.split()[1] in FIRST_REFUSED, "the pool's size does not follow the memory")
         said = pgmahout(cluster, "status").said
         expect("accepts no more clients" in said, f"status does not name it: {said}")
 
@@ -142,6 +156,12 @@ def second_primary_gets_nobody(cluster: Cluster, clients: list[Client]) -> None:
         cluster.sql(host, "select pg_promote(false)")
         said = cluster.on(host, "python3", "-c", ASK_OFTEN)
         expect(set(said.split()) <= {"404", "503"} and bool(said), f"it claimed to be the primary: {said}")
+
+
+def standby_holds_back_its_no(cluster: Cluster, _: list[Client]) -> None:
+    """Meanwhile it answers other checks."""
+    said = cluster.on(cluster.others(cluster.primary())[0], "python3", "-c", ASK_TWO).split()
+    expect(said == ["/replica", "200", "/primary?wait=1s", "404"], f"it answered: {said}")
 
 
 def silence_means_no(cluster: Cluster, clients: list[Client]) -> None:
