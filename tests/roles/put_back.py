@@ -22,7 +22,11 @@ PROXY = {
     esac""",
     "journalctl": """echo 'an old ALERT'; echo 'Reloading HAProxy'
       echo '[ALERT] (41) : [haproxy.main()] FD limit (20000) too low for maxconn=10000/maxsock=20043.'
-      grep -q new "$here/haproxy.cfg" && echo '[ALERT] cannot bind socket' || echo 'Loading success.'""",
+      echo "[ALERT] (50) : backend 'primary' has no server available!"
+      grep -q new "$here/haproxy.cfg" && echo '[ALERT] cannot bind socket' && exit
+      echo 'Loading success.'
+      echo "[ALERT] (60) : backend 'primary_here' has no server available!"
+      echo '[ALERT] (60) : sendmsg()/writev() failed in logger #1'""",
     "haproxy.cfg": "old",
 }
 

@@ -14,11 +14,11 @@
 # If HAProxy rejects a configuration, it keeps serving with the old one and reports that only in its log.
 - name: Read the result of the reload from HAProxy's log
   ansible.builtin.command:
-    argv: [journalctl, "--unit={{ __haproxy_unit }}", --lines=40, --output=cat, --quiet, --no-pager]
+    argv: [journalctl, "--unit={{ __haproxy_unit }}", --lines=200, --output=cat, --quiet, --no-pager]
   register: __haproxy_log
   changed_when: false
   failed_when: false # no log entry counts as accepted
-  until: __haproxy_said is search('Loading success|worker .*forked|ALERT')
+  until: __haproxy_said is search(__haproxy_loaded ~ '|ALERT')
   retries: 10
   delay: 1
   when:
@@ -36,12 +36,12 @@
     rendered_files_state: reloaded
     rendered_files_problem: "{{ __haproxy_said | regex_findall('(?m)ALERT.*$') | join(' ') }}"
     rendered_files_since: "{{ __haproxy_state.loaded | default(0) }}"
-  when: "'ALERT' in __haproxy_said"
+  when: __haproxy_refused | bool
 
 - name: Check that HAProxy accepted its new configuration
   ansible.builtin.assert:
     that:
-      - "'ALERT' not in __haproxy_said"
+      - not __haproxy_refused | bool
     fail_msg: "{{ rendered_files_refused | default('') }}"
     quiet: true
 
