@@ -131,6 +131,23 @@ TEST_CASE("a failover that times out before the election promotes no standby") {
   CHECK(error.what.contains("the time is up"));
 }
 
+TEST_CASE("a failover does not try to fence a host that is gone and can confirm no commit") {
+  const auto tries_fence = [](const char* lost_hosts, const model::Error& word,
+                              model::StandbysLost standbys_lost) {
+    Orphans orphans;
+    orphans.cluster.replication.standbys_lost = standbys_lost;
+    orphans.store.records["lost_hosts"] = lost_hosts;
+    orphans.orphans.word = word;
+    (void)orphans.fail_over_within(Duration{2000});
+    return !orphans.shell.ran.empty();
+  };
+  const model::Error silence{.kind = model::ErrorKind::no_answer, .what = "no answer"};
+  CHECK_FALSE(tries_fence("0", silence, model::StandbysLost::block));
+  CHECK(tries_fence("", silence, model::StandbysLost::block));
+  CHECK(tries_fence("0", {.what = "Connection refused"}, model::StandbysLost::block));
+  CHECK(tries_fence("0", silence, model::StandbysLost::degrade));
+}
+
 TEST_CASE("a standby that promotes itself is not frozen") {
   FakeNode node;
   node.sql.in_recovery = true;

@@ -393,6 +393,10 @@ model::Result<void> FailoverRun::repoint_locked(const Context& context, int id,
 model::Result<void> FailoverRun::fence_lost() {
   const auto& lost = node(call_.node_id);
   const bool answers = decision_.old_primary_answers;
+  if (is_powerless() && is_host_gone()) {
+    context_.log.info("node={} is out of reach, and no commit of it is confirmed", lost.name);
+    return {};
+  }
   agent::Client client(context_.shell, {context_.layout.libexec + "/node"});
   const nlohmann::json request{{"operation", "fence"},
                                {"mode", answers ? "orderly" : "immediate"},
@@ -489,6 +493,14 @@ ports::Duration FailoverRun::to_reach() const {
   const bool silent = lost_hosts(context_).contains(call_.node_id);
   const auto quickest = silent ? kLostHostTimeout : kQuickestReach;
   return is_powerless() ? quickest : std::clamp(until_silent(), quickest, kSlowestReach);
+}
+
+// The guard has given the host up, and it did not answer this failover either. Clients would wait
+// for one more attempt in vain.
+bool FailoverRun::is_host_gone() const {
+  const auto& silence = seen_.at(call_.node_id).silence;
+  return silence && observe::is_out_of_reach(*silence) &&
+         lost_hosts(context_).contains(call_.node_id);
 }
 
 bool FailoverRun::is_powerless() const {

@@ -55,6 +55,7 @@ class FailoverRun {
   [[nodiscard]] std::set<int> silent_hosts() const;
   [[nodiscard]] bool came_up(const model::Node& silent) const;
   [[nodiscard]] bool stays_down(const model::Node& lost) const;
+  [[nodiscard]] bool is_host_gone() const;
   [[nodiscard]] bool is_powerless() const;
   [[nodiscard]] ports::Duration until_silent() const;
   [[nodiscard]] ports::Duration to_reach() const;
