@@ -51,16 +51,16 @@ struct Checked {
 
 }  // namespace
 
-TEST_CASE("servers that answer are left alone, silent ones are checked after two seconds") {
+TEST_CASE("servers that answer are left alone, silent ones are checked after a second") {
   Checked world;
   CHECK(world.called_within(Duration{60000}).empty());
   Checked silent;
   silent.node.sql.silent = true;
-  CHECK(silent.called_within(Duration{2000}).empty());
+  CHECK(silent.called_within(Duration{1000}).empty());
   CHECK(silent.called_within(Duration{1000}) == std::vector{0, 1, 2});
   // The check takes 9 seconds and is not disturbed. A server that stays silent is checked at
   // growing intervals.
-  CHECK(silent.called_within(Duration{10000}).empty());
+  CHECK(silent.called_within(Duration{9000}).empty());
   CHECK(silent.called_within(Duration{2000}) == std::vector{0, 1, 2});
-  CHECK(silent.called_within(Duration{20000}).empty());
+  CHECK(silent.called_within(Duration{18000}).empty());
 }
