@@ -123,14 +123,25 @@ Schedule draw_late_fence(Random& random, int /*hosts*/, Time from) {
   return {drawn_from(random, kCuts, kPrimary, from), late};
 }
 
+// The primary has passed its gate and recovers for long. Then one node cannot reach it, and the
+// others reach both.
+Schedule draw_start_behind_a_cut(Random& random, int hosts, Time from) {
+  Fault crash = drawn(random, "the postmaster is killed with much to replay", kPrimary, from);
+  crash.delay = random.between(kClose, kLongestDelay);
+  Fault cut = drawn(random, "one link is cut", kPrimary, from + random.between(kShortest, kQuick));
+  cut.other = 1 + random.below(hosts - 1);
+  cut.lasts += 2 * kClose;
+  return {crash, cut};
+}
+
 struct Opening {
   int percent;
   Schedule (*draw)(Random& random, int hosts, Time from);
 };
 
 constexpr std::array kOpenings{Opening{15, draw_close_race}, Opening{5, draw_crashes},
-                               Opening{5, draw_straggler}, Opening{5, draw_two_failovers},
-                               Opening{5, draw_late_fence}};
+                               Opening{5, draw_straggler},   Opening{5, draw_two_failovers},
+                               Opening{5, draw_late_fence},  Opening{5, draw_start_behind_a_cut}};
 
 // How a day begins: mostly with nothing in particular.
 Schedule draw_opening(Random& random, int hosts, Time from) {

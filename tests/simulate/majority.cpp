@@ -4,6 +4,7 @@
 
 #include "decide/retry.hpp"
 #include "node/act/guard/crash_watch.hpp"
+#include "node/act/guard/freeze_watch.hpp"
 #include "node/act/guard/gate.hpp"
 #include "node/act/guard/node_role_repair.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
@@ -62,9 +63,10 @@ Done watch_server(const Context& context, ports::Echo& /*echo*/, act::LastObserv
   if (!timers) return std::unexpected(timers.error());
   act::CrashWatch crash(context, last_look);
   act::ServerWatch server(context, *timers, last_look);
+  act::FreezeWatch freeze(context, last_look);
   context.runner.run(
       {[&] { act::poll_until_stopped(crash, context.deadline, ports::Duration{50}); },
-       [&] { server.run(); }});
+       [&] { freeze.run(); }, [&] { server.run(); }});
   return {};
 }
 

@@ -140,6 +140,21 @@ TEST_CASE("a primary that no standby has found yet is given time, unless it comm
   CHECK(action(501, true) == VitalAction::fence);
 }
 
+TEST_CASE("a failover is against a primary only while it holds a frozen standby of that primary") {
+  const auto against_n0 = [](bool frozen, bool in_turn, const char* followed) {
+    auto standby = observed::standby(1, 900);
+    standby.server->frozen = frozen;
+    standby.server->in_turn = in_turn;
+    standby.server->followed = followed;
+    return decide::failover_against("n0", {{observed::silent(0), standby, observed::silent(2)}});
+  };
+  CHECK(against_n0(true, true, "n0") == "a failover has frozen its standby n1");
+  CHECK(against_n0(true, false, "n0").empty());
+  CHECK(against_n0(false, true, "n0").empty());
+  // The failover that has just promoted n0 still holds the other standby.
+  CHECK(against_n0(true, true, "n2").empty());
+}
+
 TEST_CASE("a node needs no repair when it is the primary or streams from it") {
   using namespace observed;
   CHECK(mended({primary(0), hearing(1, 900, 0, 10), silent(2)}, 0) == RepairAction::lead);

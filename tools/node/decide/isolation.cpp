@@ -12,6 +12,14 @@ bool may_be_replaced(const Contact& contact, const model::Replication& replicati
   return !contact.quorum && !standbys_suffice(contact, replication);
 }
 
+std::string failover_against(const std::string& primary, const model::Observation& seen) {
+  for (const auto& node : seen.nodes)
+    if (node.is_standby() && node.server->frozen && node.server->in_turn &&
+        node.server->followed == primary)
+      return "a failover has frozen its standby " + node.name;
+  return "";
+}
+
 VitalDecision decide_vital(const VitalSigns& signs, const Patience& patience) {
   if (!signs.was_primary) return {};
   if (signs.isolated_ms > (signs.found ? patience.isolation_ms : patience.to_be_found_ms))

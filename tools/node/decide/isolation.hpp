@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string>
 
+#include "model/node_state.hpp"
 #include "model/replication.hpp"
 
 namespace pgmahout::decide {
@@ -21,6 +22,11 @@ struct Contact {
 
 /// Whether enough standbys reply to make the question to the watchdog unnecessary.
 [[nodiscard]] bool standbys_suffice(const Contact& contact, const model::Replication& replication);
+
+/// The sign that a failover is replacing that primary right now, or empty: it holds its lock on a
+/// frozen standby that followed this primary.
+[[nodiscard]] std::string failover_against(const std::string& primary,
+                                           const model::Observation& seen);
 
 /// A running server, as its guard sees it.
 struct VitalSigns {

@@ -1,6 +1,7 @@
 #include "node/act/pgpool/services.hpp"
 
 #include "node/act/guard/crash_watch.hpp"
+#include "node/act/guard/freeze_watch.hpp"
 #include "node/act/guard/node_role_repair.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/guard/server_watch.hpp"
@@ -58,10 +59,11 @@ model::Result<void> watch(const Context& context, ports::Echo& echo, LastObserva
   if (!timers) return std::unexpected(timers.error());
   CrashWatch crash_watch(context, last_look);
   ServerWatch vital(context, *timers, last_look);
+  FreezeWatch freeze(context, last_look);
   VipWatch vip(context);
   context.log.info("watching {}", context.layout.postgresql_service);
   context.runner.run({[&] { poll_until_stopped(crash_watch, context.deadline, kLookForLife); },
-                      [&] { vital.run(); },
+                      [&] { vital.run(); }, [&] { freeze.run(); },
                       [&] { poll_until_stopped(vip, context.deadline, kLookForVip); },
                       [&] {
                         if (numbers_nodes(context.cluster)) watch_others(context, *timers, echo);

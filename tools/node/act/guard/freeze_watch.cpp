@@ -1,0 +1,55 @@
+#include "node/act/guard/freeze_watch.hpp"
+
+#include "decide/failover.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/journal.hpp"
+#include "node/decide/isolation.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kBetweenLooksForFreeze{250};
+constexpr ports::Duration kToSeeFreeze{400};
+constexpr ports::Duration kToStopBeforePromotion{3000};
+
+bool can_commit_alone(const model::Cluster& cluster) {
+  const auto others = static_cast<int>(cluster.nodes.size()) - 1;
+  return !decide::is_powerless(others, others, cluster.replication);
+}
+
+}  // namespace
+
+FreezeWatch::FreezeWatch(const Context& context, const LastObservation& last_look)
+    : context_(context), last_look_(last_look), around_(context) {}
+
+void FreezeWatch::run() {
+  if (can_commit_alone(context_.cluster))
+    poll_until_stopped(*this, context_.deadline, kBetweenLooksForFreeze);
+}
+
+void FreezeWatch::look() {
+  if (!is_unheard_primary()) return;
+  const auto reason = decide::failover_against(context_.self.name, around_.anew(kToSeeFreeze).seen);
+  if (reason.empty() || !is_unheard_primary()) return;
+  context_.log.error("{}: stopping the server immediately", reason);
+  const Journal journal(context_, "guard");
+  const auto fenced = fence(within(context_, kToStopBeforePromotion),
+                            {.reason = reason, .operation = journal.id(), .isolated = true},
+                            ports::StopMode::immediate);
+  if (!fenced)
+    context_.log.critical("the server may still be running: {}", to_string(fenced.error()));
+  journal.note({{"stopped", reason}, {"done", fenced.has_value()}});
+}
+
+// A server that has not answered yet comes up as primary if its gate removed standby.signal.
+bool FreezeWatch::is_unheard_primary() const {
+  const auto postmaster = context_.server.postmaster();
+  if (!postmaster) return false;
+  const auto last = last_look_.get();
+  if (last.postmaster != *postmaster) return !context_.server.has_standby_signal();
+  return last.is_primary && last.standbys_heard == 0;
+}
+
+}  // namespace pgmahout::act
