@@ -239,6 +239,7 @@ class FakeNode {
     std::string sessions_end;        ///< the error with which Pgpool-II ends each session
     std::string names;               ///< synchronous_standby_names
     std::map<std::string, std::string> replies;  ///< of the standbys: their reply_time
+    std::map<std::string, std::string> senders;  ///< by standby: the address that it streams from
     bool locked_elsewhere = false;               ///< another node has the advisory lock
     std::string uptime_ms = "1000";              ///< since the postmaster started
     std::vector<std::string> ordered;            ///< each ALTER SYSTEM and CHECKPOINT
@@ -305,9 +306,9 @@ class FakeNode {
               "0/3000000",
               frozen ? "t" : "f",
               "f",
-              "f",
+              senders.contains(node) ? "t" : "f",
               std::nullopt,
-              std::nullopt,
+              senders.contains(node) ? std::optional(senders.at(node)) : std::nullopt,
               std::nullopt,
               "",
               "10.00",

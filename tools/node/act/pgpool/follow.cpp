@@ -38,12 +38,23 @@ model::Result<void> check_primary(const Context& context, const model::Node& pri
                                       .node = primary.name});
 }
 
-// Only quick cases are handled here. Pgpool-II holds a lock while the command runs, and a leader
-// that dies meanwhile leaves the other nodes locked forever (pool_acquire_follow_primary_lock).
-bool is_running_standby(const Context& context, const model::Node& node) {
-  const auto state = observe::ask_server(context.sql, superuser_at(context, node),
-                                         context.deadline.within(kToBeReached));
-  return state && state->in_recovery;
+// Why this command does not touch the node, or empty.
+// - Only quick cases are handled here. Pgpool-II holds a lock while the command runs, and a leader
+//   that dies meanwhile leaves the other nodes locked forever (pool_acquire_follow_primary_lock).
+// - After a partition this command may belong to a primary that has been replaced. It must not take
+//   standbys from the successor.
+std::string why_left_to_guard(const Context& context, const model::Node& node,
+                              const model::Node& primary) {
+  const auto ask = [&](const model::Node& asked) {
+    return observe::ask_server(context.sql, superuser_at(context, asked),
+                               context.deadline.within(kToBeReached));
+  };
+  const auto state = ask(node);
+  if (!state || !state->in_recovery) return "is not a running standby";
+  const auto* sender = context.cluster.find(observe::name_at(context.cluster, state->sender_host));
+  if (!state->receiving || sender == nullptr || sender->id == primary.id) return "";
+  const auto upstream = ask(*sender);
+  return upstream && upstream->in_recovery ? "" : "streams from " + sender->name + " instead";
 }
 
 model::Result<void> let_it_follow(const Context& context, const model::Node& node,
@@ -70,9 +81,8 @@ model::Result<void> follow_primary(const Context& context, const decide::PgpoolC
                                         .what = "Pgpool-II names a node that is not in the "
                                                 "cluster's description"});
   if (auto checked = check_primary(context, *primary); !checked) return checked;
-  if (!is_running_standby(context, *node)) {
-    context.log.info("node={} is not a running standby: its guard will rejoin and attach it",
-                     node->name);
+  if (const auto why = why_left_to_guard(context, *node, *primary); !why.empty()) {
+    context.log.info("node={} {}: its guard will rejoin and attach it", node->name, why);
     return {};
   }
   // Usually the failover has repointed it already.
