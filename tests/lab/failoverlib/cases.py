@@ -96,8 +96,8 @@ SCENARIOS = (
     Case(policies.crash_without_restart, settings="pgmahout_restart: never\n"),
     Case(policies.standbys_stopped, row="F13",
          settings="pgmahout_standbys_lost: degrade\npgmahout_durability: preferred\n"),
-    Case(policies.asynchronous_primary_lost,
-         settings="pgmahout_synchronous: 'off'\npgmahout_durability: preferred\n"),
+    *(Case(scenario, settings="pgmahout_synchronous: 'off'\npgmahout_durability: preferred\n")
+      for scenario in (policies.asynchronous_primary_lost, policies.asynchronous_primary_sees_a_freeze)),
 )
 
 # Scenarios that run only when they are named.

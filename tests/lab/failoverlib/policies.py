@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 
 from failoverlib import health
-from failoverlib.cluster import Cluster
+from failoverlib.cluster import AS_POSTGRES, Cluster
 from failoverlib.scenarios import AWAY_SECONDS, kill_postmaster
 from failoverlib.trial import Trial
 
@@ -48,6 +48,23 @@ def asynchronous_primary_lost(trial: Trial) -> None:
     trial.boot(host)
     if wrong := health.wait_healthy(cluster, trial.patience.heal):
         trial.wrong += wrong
+    trial.told_lost = told_lost(cluster, host) - before
+
+
+def asynchronous_primary_sees_a_freeze(trial: Trial) -> None:
+    """pgmahout_synchronous: off. The standbys look as if a failover that cannot reach the primary were at work on them."""
+    cluster, host = trial.cluster, trial.primary
+    before = told_lost(cluster, host)
+    statements = ("SELECT pg_advisory_lock(x'70676d61686f7574'::bigint)", "SET pgmahout.followed = ''",
+                  f"ALTER SYSTEM SET pgmahout.followed = '{cluster.node(host).address}'",
+                  "ALTER SYSTEM SET primary_conninfo = ''", "SELECT pg_reload_conf()", "SELECT pg_sleep(4)")
+    freeze = (*AS_POSTGRES, "psql", "-X", *(f"--command={each}" for each in statements))
+    trial.fault("both standbys are locked and frozen",
+                lambda: cluster.everywhere(lambda standby: cluster.on(standby, *freeze), trial.standbys))
+    if not any("has frozen its standby" in line.get("stopped", "") for line in cluster.journal(host)):
+        trial.wrong.append(f"the guard of {host} did not stop its server")
+    trial.wait_for_writes()
+    trial.wrong += health.wait_healthy(cluster, trial.patience.heal)
     trial.told_lost = told_lost(cluster, host) - before
 
 
