@@ -1,10 +1,11 @@
 """What the other roles refuse, each by the smallest set of facts that they refuse for."""
 import json
 
-from stage import DESCRIPTION, Row
+from stage import DESCRIPTION, PGMAHOUT, Row
 
 ONE, TWO = ("p1",), ("p1", "p2")
 CALLS = "{{ here }}/pgmahout"
+BUILT = {"pgmahout_command": str(PGMAHOUT)}
 SERVER = {"port": 5432, "superuser": "postgres"}
 LAYOUT = {"postgresql_bin": "{{ here }}", "postgresql_socket": "/none", "pcp_bin": "{{ here }}",
           "postgresql_service": "db", "pgpool_service": "pool", "guard_service": "guard", "heal_service": "heal"}
@@ -28,7 +29,7 @@ FACTS = (
     facts("(not including) 2.0", cluster_facts_ansible_below="2.0"),
     facts("Now: hosts p1 of p1, p2", ("--limit", "p1"), TWO),
     facts("No answer over SSH from p2", hosts=TWO, of={"p2": SILENT}),
-    Row("playbooks/facts.yml", HIDDEN, hosts=TWO, of=dict.fromkeys(TWO, dict(SILENT, ansible_password="Ab{{cdEfGh}"))),
+    Row("playbooks/facts.yml", HIDDEN, BUILT, hosts=TWO, of=dict.fromkeys(TWO, dict(SILENT, ansible_password="Ab{{cdEfGh}"))),
     facts("hosts.yml:3:5: no such setting", render="cat >/dev/null; echo hosts.yml:3:5: no such setting >&2; exit 3"),
     facts("+", render=f"cat >/dev/null; echo '{RENDERED}'"),
     facts("+", ("-i", "elsewhere,"), render=f"""case "$* $(cat)" in
@@ -199,7 +200,7 @@ OTHERS = (
 )
 # Words that are missing, or that another playbook knows.
 WORDS = (
-    Row("playbooks/rejoin.yml", "say which with -e node=NAME", hosts=ONE),
+    Row("playbooks/rejoin.yml", "say which with -e node=NAME", BUILT, hosts=ONE),
     Row("playbooks/switchover.yml", "Name the new primary with -e to=NAME", {"node": "p2"}, hosts=TWO),
     Row("playbooks/rolling_restart.yml", "with -e nodes=NAME,NAME or -e nodes=all", {"node": "p2"}, hosts=TWO),
     Row("playbooks/retire_node.yml", "Say which node with -e node=NAME", hosts=TWO),
