@@ -96,7 +96,8 @@ SCENARIOS = (
     Case(policies.crash_without_restart, settings="pgmahout_restart: never\n"),
     Case(policies.standbys_stopped, row="F13",
          settings="pgmahout_standbys_lost: degrade\npgmahout_durability: preferred\n"),
-    *(Case(scenario, settings="pgmahout_synchronous: 'off'\npgmahout_durability: preferred\n")
+    # Only clients of the primary's own node still reach it, and write the rows that are lost.
+    *(Case(scenario, "primary", settings="pgmahout_synchronous: 'off'\npgmahout_durability: preferred\n")
       for scenario in (policies.asynchronous_primary_lost, policies.asynchronous_primary_sees_a_freeze)),
 )
 

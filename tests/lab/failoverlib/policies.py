@@ -63,6 +63,7 @@ def asynchronous_primary_sees_a_freeze(trial: Trial) -> None:
                 lambda: cluster.everywhere(lambda standby: cluster.on(standby, *freeze), trial.standbys))
     if not any("has frozen its standby" in line.get("stopped", "") for line in cluster.journal(host)):
         trial.wrong.append(f"the guard of {host} did not stop its server")
+    trial.repaired, trial.returning = time.monotonic(), host
     trial.wait_for_writes()
     trial.wrong += health.wait_healthy(cluster, trial.patience.heal)
     trial.told_lost = told_lost(cluster, host) - before
