@@ -12,8 +12,10 @@ TEST_CASE("follow_primary takes no standby away from another primary") {
     FakeNode node;
     node.sql.standbys = standbys;
     if (!sender.empty()) node.sql.senders["n2"] = sender;
-    (void)act::follow_primary(node.context(), {.node_id = 2, .new_main_id = 0});
-    return !node.shell.ran.empty();
+    const auto done = act::follow_primary(node.context(), {.node_id = 2, .new_main_id = 0});
+    const bool ordered = !node.shell.ran.empty();
+    CHECK((ordered || done.has_value()));
+    return ordered;
   };
   const std::string n1 = "192.0.2.2";
   CHECK_FALSE(orders_n2_to_follow_n0(n1, {"n2"}));

@@ -51,7 +51,7 @@ struct Checked {
 
 }  // namespace
 
-TEST_CASE("servers that answer are left alone, silent ones are checked after a second") {
+TEST_CASE("servers that answer are left alone, silent ones are checked a second after the poll") {
   Checked world;
   CHECK(world.called_within(Duration{60000}).empty());
   Checked silent;
@@ -60,7 +60,7 @@ TEST_CASE("servers that answer are left alone, silent ones are checked after a s
   CHECK(silent.called_within(Duration{1000}) == std::vector{0, 1, 2});
   // The check takes 9 seconds and is not disturbed. A server that stays silent is checked at
   // growing intervals.
-  CHECK(silent.called_within(Duration{9000}).empty());
+  CHECK(silent.called_within(Duration{10000}).empty());
   CHECK(silent.called_within(Duration{2000}) == std::vector{0, 1, 2});
-  CHECK(silent.called_within(Duration{18000}).empty());
+  CHECK(silent.called_within(Duration{20000}).empty());
 }

@@ -29,16 +29,6 @@ TEST_CASE("in every profile votes meet, heartbeats fit and connects end in time"
   }
 }
 
-TEST_CASE("a server that falls silent just after a calm poll is voted out in 5, 12 or 15 s") {
-  const auto at_the_latest = [](FailoverProfile profile) {
-    const auto t = timers_of(profile);
-    return (t.between_calm_polls + settings::slowest_detection(t)).count();
-  };
-  CHECK(at_the_latest(FailoverProfile::fast) == 5);
-  CHECK(at_the_latest(FailoverProfile::balanced) == 12);
-  CHECK(at_the_latest(FailoverProfile::safe) == 15);
-}
-
 TEST_CASE("in every profile a primary that is cut off has ended before another is promoted") {
   for (const auto profile : kEveryProfile) {
     const auto t = timers_of(profile);

@@ -78,8 +78,6 @@ std::string timer_table() {
       "- A frozen primary counts as failed after the tolerated pause at the earliest.\n"
       "- A lost primary is voted out after the slowest detection at the latest. This must stay "
       "below the 15 seconds for which Pgpool-II counts a vote.\n"
-      "- Detection begins with a guard's first unanswered poll. Guards poll every second; in a "
-      "calm cluster with the profile balanced, every two.\n"
       "- Servers are checked every check period, and immediately once they have been silent for "
       "\"checked after\".\n"
       "- The watchdog moves the virtual address when the leader has been silent for the deadtime, "

@@ -40,9 +40,9 @@ constexpr Timers kFast{.health_check_period = seconds{30},
                        .between_logins = seconds{30},
                        .between_rehearsals = seconds{40}};
 
-// Voted out after 10 s at the slowest, fenced after 15 s.
+// Voted out after 11 s at the slowest, fenced after 15 s.
 constexpr Timers kBalanced{.health_check_period = seconds{30},
-                           .checked_after = seconds{1},
+                           .checked_after = seconds{2},
                            .health_check_timeout = seconds{4},
                            .health_check_max_retries = 1,
                            .health_check_retry_delay = seconds{1},
