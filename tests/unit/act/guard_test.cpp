@@ -503,6 +503,7 @@ TEST_CASE("a calm cluster is polled half as often in the profile balanced") {
   CHECK(polls(model::FailoverProfile::balanced, Duration{10000}) == 10);
   CHECK(polls(model::FailoverProfile::balanced, Duration{60000}) == 5);
   CHECK(polls(model::FailoverProfile::fast, Duration{60000}) == 10);
+  CHECK(polls(model::FailoverProfile::safe, Duration{60000}) == 10);
 }
 
 TEST_CASE("the poller rests only while every server answers, and shares that result") {

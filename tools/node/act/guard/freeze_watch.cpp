@@ -12,7 +12,7 @@ namespace {
 
 constexpr ports::Duration kBetweenLooksForFreeze{250};
 constexpr ports::Duration kToSeeFreeze{400};
-constexpr ports::Duration kToStopBeforePromotion{3000};
+constexpr ports::Duration kToFenceAndStop{3000};
 
 bool can_commit_alone(const model::Cluster& cluster) {
   const auto others = static_cast<int>(cluster.nodes.size()) - 1;
@@ -35,7 +35,7 @@ void FreezeWatch::look() {
   if (reason.empty() || !is_unheard_primary()) return;
   context_.log.error("{}: stopping the server immediately", reason);
   const Journal journal(context_, "guard");
-  const auto fenced = fence(within(context_, kToStopBeforePromotion),
+  const auto fenced = fence(within(context_, kToFenceAndStop),
                             {.reason = reason, .operation = journal.id(), .isolated = true},
                             ports::StopMode::immediate);
   if (!fenced)

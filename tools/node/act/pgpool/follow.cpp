@@ -42,7 +42,7 @@ model::Result<void> check_primary(const Context& context, const model::Node& pri
 // - Only quick cases are handled here. Pgpool-II holds a lock while the command runs, and a leader
 //   that dies meanwhile leaves the other nodes locked forever (pool_acquire_follow_primary_lock).
 // - After a partition this command may belong to a primary that has been replaced. It must not take
-//   standbys from the successor.
+//   standbys from the successor. A sender that does not answer may be that successor.
 std::string why_left_to_guard(const Context& context, const model::Node& node,
                               const model::Node& primary) {
   const auto ask = [&](const model::Node& asked) {
