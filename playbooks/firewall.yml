@@ -42,5 +42,7 @@
           + ([__firewall_proxy.handover_port, __firewall_proxy.health_port] if __firewall_proxy else [])
           + __firewall_peers }}
         firewall_internal_udp_ports: "{{ [__firewall_pgpool.heartbeat_port] if __firewall_has_pgpool else [] }}"
+        # The role haproxy writes this file later, so a wildcard names it.
+        firewall_nftables_includes: "{{ ['/etc/pgmahout/handover*.nft'] if __firewall_proxy else [] }}"
         # No package installs these files, so the probe's result is valid on a bare host too.
         firewall_files_known: "{{ cluster_state_probe.files }}"

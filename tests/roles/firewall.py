@@ -31,10 +31,11 @@ OPENED = (
 )
 
 
-def writes_rules(udp_ports: list[int]) -> Row:
+def writes_rules(udp_ports: list[int], *includes: str) -> Row:
     """The real nft checks the rules, in a network namespace of its own."""
     return Row("firewall/nftables", "+", {
         "firewall_network": "10.0.0.0/24", "firewall_tcp_ports": [5432], "firewall_udp_ports": udp_ports,
+        "firewall_nftables_includes": includes,
         "firewall_nftables_conf": "{{ here }}/nftables.conf", "__firewall_nftables_file": "{{ here }}/rules/ours.nft"},
         # The stage gives every file the two first lines of a shell script.
         programs={"systemctl": SYSTEMCTL, "nft": 'tail -n +3 "$3" | unshare --net /usr/sbin/nft -c -f -',
@@ -42,5 +43,5 @@ def writes_rules(udp_ports: list[int]) -> Row:
         hosts=("p1",), done="reload nftables.service")
 
 
-# The stack patroni has no UDP port.
-NFTABLES = (writes_rules([9694]), writes_rules([]))
+# The stack patroni has no UDP port. A first run includes a file that a later role writes.
+NFTABLES = (writes_rules([9694]), writes_rules([]), writes_rules([], "{{ here }}/later*.nft"))

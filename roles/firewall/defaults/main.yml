@@ -6,6 +6,7 @@ firewall_udp_ports: []
 firewall_nftables_table: inet filter
 firewall_nftables_chain: input
 firewall_nftables_conf: /etc/nftables.conf
+firewall_nftables_includes: []
 firewall_watched_tcp_ports: []
 firewall_watchers: ""
 firewall_members: []

@@ -50,6 +50,11 @@ argument_specs:
         type: str
         default: /etc/nftables.conf
         description: File that nftables.service loads (EL has /etc/sysconfig/nftables.conf).
+      firewall_nftables_includes:
+        type: list
+        elements: str
+        default: []
+        description: Files of tables that must outlast a reload of nftables.service. Wildcards may match nothing.
       firewall_members:
         type: list
         elements: str

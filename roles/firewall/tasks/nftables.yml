@@ -19,6 +19,9 @@
       insert rule {{ firewall_nftables_table }} {{ firewall_nftables_chain }} {{ __firewall_nft_family }} saddr {{
         firewall_network }} udp dport { {{ firewall_udp_ports | join(', ') }} } accept comment "pgmahout"
       {% endif %}
+      {% for file in firewall_nftables_includes %}
+      include "{{ file }}"
+      {% endfor %}
       {{ 'insert rule ' ~ firewall_nftables_table ~ ' ' ~ firewall_nftables_chain ~ ' ' ~ __firewall_watched
         ~ ' comment "pgmahout";' if firewall_watched_tcp_ports | length > 0 else '' -}}
     owner: root

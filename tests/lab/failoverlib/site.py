@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from failoverlib.cluster import ROOT, STACK, Cluster, Failed
+from failoverlib.handover import kernel_passes_clients_as_strangers
 from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
 
@@ -53,5 +54,5 @@ def model_races_as_patroni_does(cluster: Cluster) -> None:
         raise Failed(f"Patroni decides otherwise: {sorted(set(real) - set(rows))}")
 
 
-CHECKS = (verified, strangers_reach_clients_ports_only, second_run_changes_nothing,
+CHECKS = (verified, strangers_reach_clients_ports_only, kernel_passes_clients_as_strangers, second_run_changes_nothing,
           *([model_races_as_patroni_does] if STACK == "patroni" else []))

@@ -9,6 +9,8 @@ namespace pgmahout::render {
 
 namespace {
 
+constexpr const char* kHandoverTable = "pgmahout_handover";
+
 // The interval of HAProxy's role checks. A negative answer takes effect at once.
 std::chrono::milliseconds between_checks(const settings::Timers& timers) {
   return settings::tolerated_pause(timers) > std::chrono::seconds{5}
@@ -22,8 +24,8 @@ int checks_in_vain(const settings::Timers& timers, std::chrono::milliseconds bet
   return static_cast<int>(settings::tolerated_pause(timers) / (2 * between)) + 2;
 }
 
-// pg_hba.conf restricts connections from node addresses, so HAProxy must not connect from one. It
-// forwards clients to the HAProxy on the server's node, and only that one connects to the server.
+// pg_hba.conf gives node addresses rights that no client may have. So HAProxy forwards clients to
+// the handover port of the server's node, which passes them on from an address without such rights.
 std::string server_line(const Subject& subject, const model::Node& node) {
   const auto& cluster = subject.cluster;
   const bool is_here = node.id == subject.node.id;
@@ -33,12 +35,11 @@ std::string server_line(const Subject& subject, const model::Node& node) {
   return fmt::format("server {} {}", node.slot_name, where);
 }
 
-// HAProxy retries once a second, for the pause that the profile tolerates plus the time until a new
-// primary is ready.
-std::chrono::seconds::rep tries_to_connect(const settings::Timers& timers) {
-  constexpr int kUntilTheNext = 2;
-  return std::chrono::ceil<std::chrono::seconds>(settings::tolerated_pause(timers)).count() +
-         kUntilTheNext;
+// HAProxy retries for the pause that the profile tolerates, plus the time until a new primary is
+// ready.
+std::chrono::seconds time_of_retries(const settings::Timers& timers) {
+  constexpr std::chrono::seconds kUntilTheNext{2};
+  return std::chrono::ceil<std::chrono::seconds>(settings::tolerated_pause(timers)) + kUntilTheNext;
 }
 
 std::string sources(const model::Cluster& cluster) {
@@ -84,7 +85,8 @@ model::Result<std::string> configuration(const Subject& subject) {
   data.set("between_checks", number(between.count()));
   // Less than the timeout of a check, which equals the interval.
   data.set("longest_wait", number((3 * between / 4).count()));
-  data.set("tries", number(tries_to_connect(*timers)));
+  data.set("tries", number(time_of_retries(*timers).count()));
+  data.set("tries_at_primary", number(time_of_retries(*timers) / between));
   data.set("checks_in_vain", number(checks_in_vain(*timers, between)));
   // Readers lose nothing if a standby is detected a little later.
   data.set("between_checks_of_standbys", number((4 * between).count()));
@@ -95,6 +97,30 @@ model::Result<std::string> configuration(const Subject& subject) {
   return fill("haproxy.cfg", data);
 }
 
+// All clients get the same source address. The destination address marks the node that they came
+// through, so that answers find their way back.
+std::string handover_rules(const Subject& subject) {
+  const auto& cluster = subject.cluster;
+  TemplateData nodes(TemplateData::type::list);
+  for (const auto& node : cluster.nodes) {
+    if (node.id == subject.node.id) continue;
+    TemplateData row;
+    row.set("address", node.address);
+    row.set("mark", fmt::format("127.0.2.{}", node.id));
+    nodes.push_back(row);
+  }
+  TemplateData data;
+  data.set("table", kHandoverTable);
+  // nftables cannot turn an IPv6 packet into one from our IPv4 source.
+  data.set("in_kernel", cluster.proxy.kernel_handover && !is_ipv6(cluster.network));
+  data.set("nodes", nodes);
+  data.set("here", subject.node.address);
+  data.set("source", kProxySource);
+  data.set("handover_port", std::to_string(cluster.proxy.handover_port));
+  data.set("postgresql_port", std::to_string(cluster.postgresql.port));
+  return fill("handover.nft", data);
+}
+
 }  // namespace
 
 Files proxy(const Subject& subject) {
@@ -102,14 +128,21 @@ Files proxy(const Subject& subject) {
   const auto content = configuration(subject);
   if (!content) return std::unexpected(content.error());
   const std::string file = subject.layout.etc + "/haproxy.cfg";
+  const std::string rules = subject.layout.etc + "/handover.nft";
   TemplateData unit;
   unit.set("configuration", file);
+  unit.set("handover_rules", rules);
+  unit.set("handover_table", kHandoverTable);
   unit.set("name", subject.layout.proxy_service);
   return std::vector{RenderedFile{.stage = Stage::proxy,
                                   .destination = file,
                                   .content = *content,
                                   .on_change = OnChange::reload_proxy,
                                   .validate = "haproxy -c -q -f %s"},
+                     RenderedFile{.stage = Stage::proxy,
+                                  .destination = rules,
+                                  .content = handover_rules(subject),
+                                  .on_change = OnChange::reload_proxy},
                      RenderedFile{.stage = Stage::proxy,
                                   .destination = "/etc/systemd/system/" +
                                                  subject.layout.proxy_service + ".service",

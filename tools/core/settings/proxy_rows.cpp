@@ -44,6 +44,13 @@ constexpr std::array kProxyRows{
             .default_text = "5002",
             .doc = "Port on which a node accepts clients forwarded by another node. The default is "
                    "the next free port."},
+    Setting{.key = "pgmahout_kernel_handover",
+            .scope = Scope::cluster,
+            .type = BooleanType{[](Target& t, bool v) { t.cluster->proxy.kernel_handover = v; }},
+            .default_text = "true",
+            .doc = "Whether nftables passes clients from another node to the server, on IPv4. "
+                   "Otherwise a second HAProxy does, which takes CPU from the primary. Emptying "
+                   "the kernel's rules ends the sessions that nftables passes."},
     Setting{.key = "pgmahout_stats_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
