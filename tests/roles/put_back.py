@@ -18,6 +18,7 @@ def file(stage: str, path: str, content: str, on_change: str, owner: str = "root
 PROXY = {
     "systemctl": """case "$1" in
       show) echo LoadState=loaded; echo ActiveState=active ;;
+      daemon-reload) echo unit >>"$here/done" ;;
       reload) tail -n 1 "$here/haproxy.cfg" >>"$here/done" ;;
     esac""",
     "journalctl": """echo 'an old ALERT'; echo 'Reloading HAProxy'
@@ -61,9 +62,9 @@ def restarts(wanted: str, done: str) -> Row:
 PUT_BACK = (
     restarts("db.service on p2 does not take its new files: FATAL: could not map anonymous shared memory. No older ones are "
              "kept, and it does not start with them either", "restart restart reload reload"),
-    proxies("+", "fine\n", "fine"),
+    proxies("+", "fine\n", "unit fine"),
     proxies("proxy.service on p1 does not take its new files: ALERT] cannot bind socket. Its old ones are back, and it goes "
-            "on. Correct", "new\n", "new old"),
+            "on. Correct", "new\n", "unit new old"),
 )
 
 
