@@ -92,6 +92,7 @@ SCENARIOS = (
     Case(operations.attached_by_hand),
     Case(operations.page_of_operations, fresh=True),
     Case(operations.diagnosed),
+    Case(operations.tablespace_on_the_primary_only),
     Case(operations.rejoined_by_hand, settings="pgmahout_rejoin: manual\n"),
     *(Case(drills.drill_of(scenario), called=f"drill_{scenario}")
       for scenario in drills.SCENARIOS),

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from failoverlib import health, transcripts
-from failoverlib.cluster import ROOT, Cluster, run, wait_for
+from failoverlib.cluster import AS_POSTGRES, ROOT, Cluster, run, wait_for
 from failoverlib.trial import Trial
 from lablib.systems import SYSTEM
 
@@ -432,6 +432,26 @@ def _expect_diagnosis(trial: Trial, name: str, away: str) -> None:
     last = pgmahout(trial.cluster, "diagnose", away, "--json", node=trial.primary)
     expect(trial, told, f"{name} of {away} is not found: {last.said}")
     expect_valid(trial, last, "diagnose.json")
+
+
+def tablespace_on_the_primary_only(trial: Trial) -> None:
+    """Every standby stops at the statement. diagnose names the directory, and making it is all that they need."""
+    cluster, primary = trial.cluster, trial.primary
+    # The directory stays, because a server that crashes later may replay the statement.
+    directory = f"/srv/fast{time.time_ns()}"
+    make = ("install", "-d", "-o", "postgres", "-g", "postgres", "-m", "0700", directory)
+    cluster.on(primary, *make)
+    trial.fault(f"a tablespace in a directory that only {primary} has", lambda: cluster.on(
+        primary, *AS_POSTGRES, "psql", "-Xq", "-c", "SET synchronous_commit = local",
+        "-c", f"CREATE TABLESPACE fast LOCATION '{directory}'"))
+    for host in trial.standbys:
+        _expect_diagnosis(trial, "server.tablespace", host)
+    said = pgmahout(cluster, "diagnose", node=primary).said
+    expect(trial, directory in said and "{node}" not in said, f"diagnose does not name the directory: {said}")
+    for host in trial.standbys:
+        trial.repair(host, f"{host} has the directory", lambda host=host: cluster.on(host, *make))
+    trial.wait_for_writes()
+    cluster.sql(primary, "DROP TABLESPACE fast")
 
 
 def _expect_bundle(trial: Trial, away: str) -> None:
