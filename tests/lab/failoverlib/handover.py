@@ -6,7 +6,7 @@ import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from failoverlib.cluster import LEDGER_PASSWORD, Cluster, Failed, run
+from failoverlib.cluster import LEDGER_PASSWORD, Cluster, Failed, run, wait_for
 from failoverlib.lab import play_site
 from failoverlib.trial import Trial
 
@@ -44,9 +44,11 @@ def through_the_kernel(cluster: Cluster, host: str) -> str:
 
 
 def expect_way(cluster: Cluster, host: str, wanted: str) -> None:
-    found = run(*psql(cluster, host), "-c", WAY).stdout.strip()
-    if found != wanted:
-        raise Failed(f"a client of {host} came by {found}, not by {wanted}")
+    """After a reload HAProxy lets nobody in until it has asked each node."""
+    def found() -> str:
+        return run(*psql(cluster, host), "-c", WAY).stdout.strip()
+    if not wait_for(lambda: found() == wanted, 30):
+        raise Failed(f"a client of {host} came by {found()}, not by {wanted}")
 
 
 def kernel_passes_clients_as_strangers(cluster: Cluster) -> None:

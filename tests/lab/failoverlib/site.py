@@ -45,6 +45,11 @@ def strangers_reach_clients_ports_only(cluster: Cluster) -> None:
         raise Failed(f"closed to clients, or open to strangers: {', '.join(wrong)}")
 
 
+def haproxy_ignores_no_line(cluster: Cluster) -> None:
+    """It only warns of a line that stands in the wrong section; -dW makes that an error."""
+    cluster.on(cluster.names[0], "haproxy", "-dW", "-c", "-f", "/etc/pgmahout/haproxy.cfg")
+
+
 def model_races_as_patroni_does(cluster: Cluster) -> None:
     """The unit tests prove the gate against that model."""
     rows = (ROOT / "tests/unit/decide/patroni/golden/race.txt").read_text(encoding="utf-8").splitlines()[1:]
@@ -54,5 +59,5 @@ def model_races_as_patroni_does(cluster: Cluster) -> None:
         raise Failed(f"Patroni decides otherwise: {sorted(set(real) - set(rows))}")
 
 
-CHECKS = (verified, strangers_reach_clients_ports_only, kernel_passes_clients_as_strangers, second_run_changes_nothing,
-          *([model_races_as_patroni_does] if STACK == "patroni" else []))
+CHECKS = (verified, strangers_reach_clients_ports_only, kernel_passes_clients_as_strangers, haproxy_ignores_no_line,
+          second_run_changes_nothing, *([model_races_as_patroni_does] if STACK == "patroni" else []))
