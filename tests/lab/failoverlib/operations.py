@@ -446,7 +446,7 @@ def tablespace_on_the_primary_only(trial: Trial) -> None:
         "-c", f"CREATE TABLESPACE fast LOCATION '{directory}'"))
     for host in trial.standbys:
         _expect_diagnosis(trial, "server.tablespace", host)
-    said = pgmahout(cluster, "diagnose", node=primary).said
+    said = pgmahout(cluster, "diagnose", "--all", node=primary).said
     expect(trial, directory in said and "{node}" not in said, f"diagnose does not name the directory: {said}")
     for host in trial.standbys:
         trial.repair(host, f"{host} has the directory", lambda host=host: cluster.on(host, *make))
