@@ -435,12 +435,16 @@ def _expect_diagnosis(trial: Trial, name: str, away: str) -> None:
 
 
 def tablespace_on_the_primary_only(trial: Trial) -> None:
-    """Every standby stops at the statement. diagnose names the directory, and making it is all that they need."""
+    """verify warns before the statement, at which every standby stops. diagnose names the directory, and making it
+    is all that they need."""
     cluster, primary = trial.cluster, trial.primary
     # The directory stays, because a server that crashes later may replay the statement.
     directory = f"/srv/fast{time.time_ns()}"
     make = ("install", "-d", "-o", "postgres", "-g", "postgres", "-m", "0700", directory)
     cluster.on(primary, *make)
+    said = pgmahout(cluster, "verify").said
+    for host in trial.standbys:
+        expect(trial, f"{host}: lacks another node's empty directory: {directory}" in said, f"verify does not warn: {said}")
     trial.fault(f"a tablespace in a directory that only {primary} has", lambda: cluster.on(
         primary, *AS_POSTGRES, "psql", "-Xq", "-c", "SET synchronous_commit = local",
         "-c", f"CREATE TABLESPACE fast LOCATION '{directory}'"))

@@ -34,6 +34,18 @@ TEST_CASE("internal ports are not judged if an older agent does not report them"
   CHECK(test::check(world, "node.internal_ports").verdict == model::Verdict::ok);
 }
 
+TEST_CASE("equipment is compared among the nodes that report it") {
+  test::World world;
+  world.node(0).equipment["extension"] = {"a", "b", "c", "d", "e", "f", "g", "plpgsql"};
+  world.node(0) = observe::node_from_json(observe::node_to_json(world.node(0))).value();
+  auto older = observe::node_to_json(world.node(2));
+  older.erase("equipment");
+  world.node(2) = observe::node_from_json(older).value();
+  const auto evidence = test::check(world, "node.equipment").evidence;
+  REQUIRE(evidence.size() == 1);
+  CHECK(evidence[0].ends_with("2: lacks another node's extension: a, b, c, d, e, and 2 more"));
+}
+
 TEST_CASE("an answer of another version is an error, not a crash") {
   auto document = observe::node_to_json(test::World().node(0));
   document.erase("heartbeat");

@@ -169,6 +169,10 @@ struct BackupState {
 /// The placeholder error for a part that was not queried.
 [[nodiscard]] Error not_asked();
 
+/// What a database may need of its machine, and replication does not bring along. Maps a kind, such
+/// as "extension", to sorted names. A kind that could not be listed is left out.
+using Equipment = std::map<std::string, std::vector<std::string>>;
+
 /// The inspection of one node. A part that could not be queried holds the error.
 struct NodeInspection {
   std::string agent_version;
@@ -185,6 +189,7 @@ struct NodeInspection {
   std::vector<std::string> repaired;  ///< vulnerabilities fixed according to the changelogs
   /// Whether the firewall rules for the internal ports are loaded; nullopt if the node has none.
   std::optional<bool> internal_ports_closed;
+  Equipment equipment;
   HeartbeatState heartbeat;
   /// The effective timers of the guard and of a failover on this node.
   Result<GuardTimers> guard_timers = std::unexpected(not_asked());

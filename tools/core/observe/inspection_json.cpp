@@ -63,6 +63,7 @@ nlohmann::json node_to_json(const model::NodeInspection& state) {
   document["ports"] = state.ports;
   document["backups"] = state.backups;
   document["internal_ports_closed"] = state.internal_ports_closed;
+  document["equipment"] = state.equipment;
   return document;
 }
 
@@ -71,12 +72,15 @@ model::Result<model::NodeInspection> node_from_json(const nlohmann::json& docume
   if (!state) return state;
   if (const auto checked = check_family(state->facts); !checked)
     return std::unexpected(checked.error());
-  // Older agents do not inspect changelogs, HAProxy or the internal ports.
+  // Older agents do not inspect changelogs, HAProxy, the internal ports or equipment.
   const auto list = [&](const char* name) { return document.value(name, nlohmann::json::array()); };
   auto repaired = read_part<std::vector<std::string>>(list("repaired"));
   auto ports = read_part<std::vector<model::PortState>>(list("ports"));
   auto closed =
       read_part<std::optional<bool>>(document.value("internal_ports_closed", nlohmann::json()));
+  auto equipment =
+      read_part<model::Equipment>(document.value("equipment", nlohmann::json::object()));
+  if (!equipment) return std::unexpected(equipment.error());
   if (!closed) return std::unexpected(closed.error());
   if (!repaired) return std::unexpected(repaired.error());
   if (!ports) return std::unexpected(ports.error());
@@ -90,6 +94,7 @@ model::Result<model::NodeInspection> node_from_json(const nlohmann::json& docume
   state->repaired = std::move(*repaired);
   state->ports = std::move(*ports);
   state->internal_ports_closed = *closed;
+  state->equipment = std::move(*equipment);
   return state;
 }
 

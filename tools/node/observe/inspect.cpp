@@ -62,6 +62,7 @@ model::NodeInspection inspect(const InspectRequest& request, const InspectPorts&
   if (has_pgpool) node.watchdog = inspect_watchdog(request, ports.shell, deadline);
   node.logins = inspect_logins(request, ports.login, deadline);
   node.ports = inspect_ports(request, ports.sql, deadline);
+  node.equipment = inspect_equipment(equipment_places(request), ports.shell, deadline);
   node.heartbeat = heartbeat.get();
   return node;
 }

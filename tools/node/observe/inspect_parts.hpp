@@ -51,6 +51,16 @@ namespace pgmahout::observe {
                                                           const ports::Deadline& deadline);
 [[nodiscard]] std::vector<std::string> parse_cve_ids(std::string_view changelog);
 
+/// Where inspect_equipment() looks.
+struct EquipmentPlaces {
+  std::string extensions;          ///< the folder of the control files
+  std::vector<std::string> disks;  ///< the folders in which people usually mount them
+  std::string owner;               ///< the server's OS user
+};
+[[nodiscard]] EquipmentPlaces equipment_places(const InspectRequest& request);
+[[nodiscard]] model::Equipment inspect_equipment(const EquipmentPlaces& places, ports::Shell& shell,
+                                                 const ports::Deadline& deadline);
+
 [[nodiscard]] model::Result<model::PostgresqlState> inspect_postgresql(
     const InspectRequest& request, ports::Sql& sql, const ports::Deadline& deadline);
 

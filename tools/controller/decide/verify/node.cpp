@@ -1,6 +1,10 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 #include <sstream>
 
 #include "controller/decide/known_holes.hpp"
@@ -282,6 +286,37 @@ Outcome judge_internal_ports(const Situation& situation) {
   });
 }
 
+// All locales of a distribution would fill the screen.
+std::string first_few(std::vector<std::string> names) {
+  constexpr std::size_t kShown = 5;
+  if (names.size() > kShown) {
+    const std::size_t more = names.size() - kShown;
+    names.resize(kShown);
+    names.push_back(fmt::format("and {} more", more));
+  }
+  return fmt::format("{}", fmt::join(names, ", "));
+}
+
+// Any node may become the primary, so each is compared with all. Never a failure: what is missing
+// may be unused.
+Outcome judge_equipment(const Situation& situation) {
+  std::map<std::string, std::set<std::string>> anywhere;
+  for (const Answered& answered : answered_nodes(situation))
+    for (const auto& [kind, names] : answered.state.equipment)
+      anywhere[kind].insert(names.begin(), names.end());
+  return each_node(situation, [&](const Answered& answered) {
+    Outcome outcome;
+    for (const auto& [kind, names] : answered.state.equipment) {
+      auto missing = anywhere[kind];
+      for (const auto& name : names) missing.erase(name);
+      if (missing.empty()) continue;
+      outcome.add(model::Verdict::warn, fmt::format("lacks another node's {}: {}", kind,
+                                                    first_few({missing.begin(), missing.end()})));
+    }
+    return outcome;
+  });
+}
+
 // Never a failure: the installed version works, and a distribution may be slow with its fix.
 Outcome judge_known_holes(const Situation& situation) {
   Outcome outcome = each_node(situation, [](const Answered& answered) {
@@ -329,6 +364,12 @@ constexpr auto kNodeChecks = std::to_array<Rule>({
     {"node.internal_ports",
      "only the nodes reach watchdog, heartbeat and PCP (with pgmahout_close_internal_ports)",
      "systemctl restart pgmahout-internal-ports on that node", judge_internal_ports},
+    {"node.equipment",
+     "the nodes have the same extensions, locales, and empty directories of postgres in /srv, /mnt "
+     "and /data (never more than a warning)",
+     "before a database uses it, give it to every node: run site.yml with pgmahout_packages, "
+     "pgmahout_tablespaces, or the locale in pgmahout_databases",
+     judge_equipment},
     {"node.holes",
      "PostgreSQL and Pgpool-II have no known security hole (never more than a warning)",
      "install the fixed release, or the distribution's fixed package, one node at a time",
