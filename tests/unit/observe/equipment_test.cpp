@@ -31,6 +31,16 @@ TEST_CASE("a node lists its extensions, its locales and the directories that awa
 
   places.owner = std::to_string(getuid() + 1);
   CHECK(observe::inspect_equipment(places, shell, deadline).at("empty directory").empty());
-  // What could not be listed is unknown, not missing.
-  CHECK(observe::inspect_equipment(places, shell, deadline.within({})).empty());
+}
+
+TEST_CASE("equipment that could not be listed is unknown, not missing") {
+  struct Hanging : ports::Shell {
+    model::Result<ports::ShellResult> run(const ports::Target& /*target*/,
+                                          const ports::Command& /*command*/,
+                                          const ports::Deadline& /*deadline*/) override {
+      return std::unexpected(model::Error{.what = "it took too long"});
+    }
+  } shell;
+  ports::SystemClock clock;
+  CHECK(observe::inspect_equipment({}, shell, {clock, std::chrono::seconds(60)}).empty());
 }
