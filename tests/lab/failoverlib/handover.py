@@ -62,7 +62,7 @@ def kernel_passes_clients_as_strangers(cluster: Cluster) -> None:
 
 @contextmanager
 def hardened_firewalls(cluster: Cluster) -> Iterator[None]:
-    """Each firewall starts with the cluster's ports open, as site.yml leaves one that it finds."""
+    """Every node runs a hardened firewall, in which site.yml opens the cluster's ports."""
     def everywhere(script: str) -> None:
         cluster.everywhere(lambda host: cluster.on(host, "sh", "-ec", script))
     everywhere(f"cp {CONFIGURATION} {CONFIGURATION}.mild; systemctl start nftables")

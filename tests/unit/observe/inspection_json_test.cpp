@@ -42,8 +42,15 @@ TEST_CASE("equipment is compared among the nodes that report it") {
   older.erase("equipment");
   world.node(2) = observe::node_from_json(older).value();
   const auto evidence = test::check(world, "node.equipment").evidence;
-  REQUIRE(evidence.size() == 1);
+  REQUIRE(evidence.size() == 4);
   CHECK(evidence[0].ends_with("2: lacks another node's extension: a, b, c, d, e, and 2 more"));
+  CHECK(evidence[1].ends_with("3: could not list every extension"));
+}
+
+TEST_CASE("a mount that hangs on every node does not make their directories look alike") {
+  test::World world;
+  for (int id = 0; id < 3; ++id) world.node(id).equipment.erase("empty directory");
+  CHECK(test::check(world, "node.equipment").verdict == model::Verdict::skipped);
 }
 
 TEST_CASE("an answer of another version is an error, not a crash") {

@@ -15,10 +15,12 @@ TEST_CASE("switching the kernel's handover off replaces its rules with an empty 
     const auto file =
         std::ranges::find(files, "/etc/pgmahout/handover.nft", &render::RenderedFile::destination);
     REQUIRE(file != files.end());
-    return file->content;
+    return *file;
   };
-  CHECK(rules().contains("ip saddr set 127.0.0.2"));
+  CHECK(rules().content.contains("ip saddr set 127.0.0.2"));
+  CHECK(rules().validate.contains("nft --check"));
   cluster.proxy.kernel_handover = false;
-  CHECK(rules().contains("\ndelete table ip pgmahout_handover\n"));
-  CHECK_FALSE(rules().contains("chain"));
+  CHECK(rules().content.contains("\ndelete table ip pgmahout_handover\n"));
+  CHECK_FALSE(rules().content.contains("chain"));
+  CHECK(rules().validate.empty());  // the host may have no nftables
 }

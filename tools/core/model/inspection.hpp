@@ -169,8 +169,12 @@ struct BackupState {
 /// The placeholder error for a part that was not queried.
 [[nodiscard]] Error not_asked();
 
-/// What a database may need of its machine, and replication does not bring along. Maps a kind, such
-/// as "extension", to sorted names. A kind that could not be listed is left out.
+/// The kinds of things that a database needs on every node. Replication does not copy them.
+inline constexpr const char* kExtension = "extension";
+inline constexpr const char* kLocale = "locale";
+inline constexpr const char* kEmptyDirectory = "empty directory";
+
+/// A node lists its names of each kind. It leaves out a kind that it could not list.
 using Equipment = std::map<std::string, std::vector<std::string>>;
 
 /// The inspection of one node. A part that could not be queried holds the error.

@@ -97,6 +97,11 @@ model::Result<std::string> configuration(const Subject& subject) {
   return fill("haproxy.cfg", data);
 }
 
+// nftables cannot turn an IPv6 packet into one from our IPv4 source.
+bool kernel_hands_over(const model::Cluster& cluster) {
+  return cluster.proxy.kernel_handover && !is_ipv6(cluster.network);
+}
+
 // All clients get the same source address. The destination address marks the node that they came
 // through, so that answers find their way back.
 std::string handover_rules(const Subject& subject) {
@@ -111,8 +116,7 @@ std::string handover_rules(const Subject& subject) {
   }
   TemplateData data;
   data.set("table", kHandoverTable);
-  // nftables cannot turn an IPv6 packet into one from our IPv4 source.
-  data.set("in_kernel", cluster.proxy.kernel_handover && !is_ipv6(cluster.network));
+  data.set("in_kernel", kernel_hands_over(cluster));
   data.set("nodes", nodes);
   data.set("here", subject.node.address);
   data.set("source", kProxySource);
@@ -129,6 +133,10 @@ Files proxy(const Subject& subject) {
   if (!content) return std::unexpected(content.error());
   const std::string file = subject.layout.etc + "/haproxy.cfg";
   const std::string rules = subject.layout.etc + "/handover.nft";
+  // The host's firewall includes the rules. One rule that the kernel rejects would keep the whole
+  // firewall from loading.
+  const char* check_rules =
+      kernel_hands_over(subject.cluster) ? "/usr/sbin/nft --check --file %s" : "";
   TemplateData unit;
   unit.set("configuration", file);
   unit.set("handover_rules", rules);
@@ -142,7 +150,8 @@ Files proxy(const Subject& subject) {
                      RenderedFile{.stage = Stage::proxy,
                                   .destination = rules,
                                   .content = handover_rules(subject),
-                                  .on_change = OnChange::reload_proxy},
+                                  .on_change = OnChange::reload_proxy,
+                                  .validate = check_rules},
                      RenderedFile{.stage = Stage::proxy,
                                   .destination = "/etc/systemd/system/" +
                                                  subject.layout.proxy_service + ".service",

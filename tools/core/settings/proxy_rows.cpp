@@ -50,7 +50,8 @@ constexpr std::array kProxyRows{
             .default_text = "true",
             .doc = "Whether nftables passes clients from another node to the server, on IPv4. "
                    "Otherwise a second HAProxy does, which takes CPU from the primary. Emptying "
-                   "the kernel's rules ends the sessions that nftables passes."},
+                   "the kernel's rules ends the sessions that nftables passes. "
+                   "Set it to false where the kernel has no nftables."},
     Setting{.key = "pgmahout_stats_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,

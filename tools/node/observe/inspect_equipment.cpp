@@ -70,9 +70,9 @@ model::Equipment inspect_equipment(const EquipmentPlaces& places, ports::Shell& 
   const auto keep = [&](const char* kind, std::optional<EquipmentNames> names) {
     if (names) equipment[kind] = *std::move(names);
   };
-  keep("extension", extensions_in(places.extensions, shell, deadline));
-  keep("locale", listed_by({"locale", "-a"}, '\n', shell, deadline));
-  keep("empty directory", empty_directories(places, shell, deadline));
+  keep(model::kExtension, extensions_in(places.extensions, shell, deadline));
+  keep(model::kLocale, listed_by({"locale", "-a"}, '\n', shell, deadline));
+  keep(model::kEmptyDirectory, empty_directories(places, shell, deadline));
   return equipment;
 }
 

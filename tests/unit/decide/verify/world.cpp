@@ -131,7 +131,7 @@ model::NodeInspection make_node_state(const model::Cluster& cluster, const model
   state.pool_passwords = {{"postgres", "AES"}, {"pgpool", "AES"}, {"app", "TEXT"}};
   state.heartbeat = {.bound_to = {"0.0.0.0"}, .receivers = 2, .seconds = 5.8, .heard = 5};
   state.internal_ports_closed = true;
-  state.equipment = {{"extension", {"plpgsql"}}, {"empty directory", {}}};
+  state.equipment = {{"extension", {"plpgsql"}}, {"locale", {"C"}}, {"empty directory", {}}};
   state.guard_timers =
       model::GuardTimers{.fence_after_ms = 1000, .stop_bound_ms = 2000, .promotion_wait_ms = 16000};
   state.logins = make_logins(cluster);

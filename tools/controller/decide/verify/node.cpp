@@ -306,9 +306,14 @@ Outcome judge_equipment(const Situation& situation) {
       anywhere[kind].insert(names.begin(), names.end());
   return each_node(situation, [&](const Answered& answered) {
     Outcome outcome;
-    for (const auto& [kind, names] : answered.state.equipment) {
+    for (const std::string kind : {model::kExtension, model::kLocale, model::kEmptyDirectory}) {
+      const auto listed = answered.state.equipment.find(kind);
+      if (listed == answered.state.equipment.end()) {
+        outcome.add(model::Verdict::skipped, "could not list every " + kind);
+        continue;
+      }
       auto missing = anywhere[kind];
-      for (const auto& name : names) missing.erase(name);
+      for (const auto& name : listed->second) missing.erase(name);
       if (missing.empty()) continue;
       outcome.add(model::Verdict::warn, fmt::format("lacks another node's {}: {}", kind,
                                                     first_few({missing.begin(), missing.end()})));
