@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 
-from verifylib.cluster import Cluster, TestError
+from verifylib.cluster import Cluster, Report, TestError
 
 Context = Callable[[Cluster], contextlib.AbstractContextManager[None]]
 
@@ -24,10 +24,19 @@ class Break:
     patience: float = 45
     words: tuple[str, ...] = ()
     most_seconds: float = 40
+    # For a break that the cluster may end by itself at any time: whether it still exists.
+    lasts: Callable[[Cluster], bool] = lambda _: True
 
-    def judge(self, cluster: Cluster) -> str:
-        """Empty when verify sees it as it should."""
-        report = cluster.verify(*self.words)
+    def play(self, cluster: Cluster) -> str:
+        """Empty when verify sees it as it should. A break that ended while verify ran proves nothing, and is repeated."""
+        for _ in cluster.hosts:
+            with self.broken(cluster):
+                report = cluster.verify(*self.words)
+                if self.lasts(cluster):
+                    return self._judge(report)
+        return "the cluster repaired it every time before verify had ended"
+
+    def _judge(self, report: Report) -> str:
         for check, verdict in self.sees.items():
             if report.verdicts[check] != verdict:
                 return f"{check} is {report.verdicts[check]}, not {verdict} ({report.bad()[:400]})"
@@ -346,7 +355,8 @@ def _pgpool_breaks() -> list[Break]:
         Break("a backend is detached",
               _frozen(_detach,
                       lambda c, h: c.pcp("pcp_attach_node", h), Cluster.standby),
-              {"pgpool.backends": "fail"}),
+              {"pgpool.backends": "fail"},
+              lasts=lambda c: " down " in c.pcp("pcp_node_info", c.standby())),
         Break("Pgpool-II runs with another value than the rendered one",
               undone(_run_with_another_value, _put_value_back),
               {"pgpool.settings": "fail", "node.files": "fail"}),
