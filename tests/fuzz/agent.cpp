@@ -41,11 +41,11 @@ class Printer : public ports::Shell {
 };
 
 void check_inspection(const nlohmann::json& answer) {
-  const auto state = observe::node_from_json(answer);
+  const auto state = observe::inspection_from_json(answer);
   if (!state) return only_read(to_string(state.error()));
-  const auto written = observe::node_to_json(*state);
-  const auto again = observe::node_from_json(written);
-  require(again && observe::node_to_json(*again) == written);
+  const auto written = observe::inspection_to_json(*state);
+  const auto again = observe::inspection_from_json(written);
+  require(again && observe::inspection_to_json(*again) == written);
 }
 
 void check_facts(const nlohmann::json& answer) {

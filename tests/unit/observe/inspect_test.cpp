@@ -4,7 +4,6 @@
 
 #include "decide/verify/world.hpp"
 #include "model/description.hpp"
-#include "model/pause.hpp"
 #include "node/observe/inspect_parts.hpp"
 #include "node/observe/write_probe.hpp"
 #include "ports/fake_clock.hpp"
@@ -96,12 +95,8 @@ InspectRequest sample_request() {
 }
 
 std::vector<model::Result<Rows>> postgresql_answers() {
-  const Rows server{{}, {Row{"f", "15.8", "150008", "7412345678901234567", "3", "t"}}};
+  const Rows server{{}, {Row{"150008", "t"}}};
   const Rows archiver{{}, {Row{"on", "12", "1", "t", "000000030000000000000007"}}};
-  const Rows replication{{},
-                         {Row{"postgres2", "streaming", "async", "64"},
-                          Row{"postgres3", "startup", "async", std::nullopt}}};
-  const Rows slots{{}, {Row{"postgres2", "t", "t", "f", "reserved"}}};
   const Rows parameters{
       {},
       {Row{"DateStyle", "ISO, MDY", std::nullopt, "string", "default", std::nullopt, "f"},
@@ -110,30 +105,22 @@ std::vector<model::Result<Rows>> postgresql_answers() {
   const Rows automatic{{}, {Row{"primary_conninfo"}}};
   const Rows errors{{}, {Row{"pg_hba.conf:7: invalid"}}};
   const Rows roles{{}, {Row{"postgres", "scram-sha-256"}, Row{"old", "md5"}}};
-  return {server, archiver, replication, slots, parameters, automatic, errors, roles};
+  return {server, archiver, parameters, automatic, errors, roles};
 }
 
 }  // namespace
 
-TEST_CASE("PostgreSQL's answers become its state") {
+TEST_CASE("PostgreSQL's answers become its settings") {
   FakeClock clock;
   FakeSql sql(postgresql_answers());
   const ports::Deadline deadline(clock, std::chrono::seconds(5));
-  const auto state = inspect_postgresql(sample_request(), sql, deadline);
+  const auto state = inspect_server_settings(sample_request(), sql, deadline);
   REQUIRE(state);
   CHECK(sql.targets == std::vector<std::string>{"/var/run/postgresql"});
-  CHECK_FALSE(state->in_recovery);
-  CHECK(state->server_version == "15.8");
   CHECK(state->version_number == 150008);
-  CHECK(state->system_identifier == "7412345678901234567");
-  CHECK(state->timeline == 3);
   CHECK(state->data_checksums);
   CHECK(state->archiver.failing);
   CHECK(state->archiver.archived == 12);
-  REQUIRE(state->replication.size() == 2);
-  CHECK(state->replication[0].replay_lag_bytes == 64);
-  CHECK_FALSE(state->replication[1].replay_lag_bytes);
-  CHECK(state->slots.at(0).active);
   CHECK(state->parameters.at("datestyle").value == "ISO, MDY");
   CHECK(state->parameters.at("work_mem").unit == "kB");
   CHECK(state->parameters.at("work_mem").pending_restart);
@@ -146,7 +133,7 @@ TEST_CASE("a server that refuses is the part's error, not an empty part") {
   FakeClock clock;
   FakeSql sql({std::unexpected(model::Error{.what = "connection refused"})});
   const ports::Deadline deadline(clock, std::chrono::seconds(5));
-  const auto state = inspect_postgresql(sample_request(), sql, deadline);
+  const auto state = inspect_server_settings(sample_request(), sql, deadline);
   REQUIRE_FALSE(state);
   CHECK(state.error().what == "connection refused");
   CHECK_FALSE(inspect_pgpool(sample_request(), sql, deadline));
@@ -194,19 +181,6 @@ TEST_CASE("a login that had too little time is not reported") {
   CHECK(login.tries == 3);
   CHECK(states.size() == 2);
   CHECK(inspect_logins(sample_request(), login, deadline).empty());
-}
-
-TEST_CASE(
-    "a pause of automatic failover is reported with its reason, whatever its record contains") {
-  const test::TemporaryDirectory directory;
-  const model::Layout layout{.state = directory.path().string()};
-  CHECK(inspect_pause(layout).empty());
-  directory.write(
-      model::kPauseRecord,
-      model::to_text(model::Pause{.reason = "a new switch", .since = "2026-03-01T12:00:00.123Z"}));
-  CHECK(inspect_pause(layout) == "since 2026-03-01T12:00:00.123Z: a new switch");
-  directory.write(model::kPauseRecord, "{}");
-  CHECK(inspect_pause(layout) == "no reason is noted");
 }
 
 TEST_CASE("the guard's timers are those of the node's description, the profile's filled in") {

@@ -2,6 +2,7 @@
 
 #include "controller/observe/history_json.hpp"
 #include "observe/evidence_json.hpp"
+#include "observe/inspection_json.hpp"
 #include "observe/report_json.hpp"
 #include "observe/ways_json.hpp"
 
@@ -49,6 +50,15 @@ model::Evidences ask_evidence(const Reach& reach, ports::TaskRunner& runner,
     return ask_and_decode(impatient(reach), node, {{"operation", "evidence"}, {"files", files}},
                           deadline, observe::evidence_from_json);
   })};
+}
+
+std::vector<model::Result<model::Facts>> ask_facts(const Reach& reach, ports::TaskRunner& runner,
+                                                   const model::Cluster& cluster,
+                                                   const ports::Deadline& deadline) {
+  return ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
+    return ask_and_decode(reach, node, {{"operation", "facts"}, {"address", node.address}},
+                          deadline, observe::facts_from_json);
+  });
 }
 
 model::NodeHistories ask_history(const Reach& reach, ports::TaskRunner& runner,

@@ -26,6 +26,12 @@ namespace pgmahout::agent {
                                             const model::Cluster& cluster, bool files,
                                             const ports::Deadline& deadline);
 
+/// The facts of every machine, by the node's id.
+[[nodiscard]] std::vector<model::Result<model::Facts>> ask_facts(const Reach& reach,
+                                                                 ports::TaskRunner& runner,
+                                                                 const model::Cluster& cluster,
+                                                                 const ports::Deadline& deadline);
+
 /// The timelines and failovers that every node knows of.
 [[nodiscard]] model::NodeHistories ask_history(const Reach& reach, ports::TaskRunner& runner,
                                                const model::Cluster& cluster,

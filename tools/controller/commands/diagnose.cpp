@@ -11,18 +11,16 @@
 #include "controller/agent/ask_agents.hpp"
 #include "controller/decide/diagnose/diagnose.hpp"
 #include "controller/decide/history/history.hpp"
-#include "controller/decide/verify/verify.hpp"
-#include "controller/observe/expect.hpp"
 #include "controller/report/diagnosis.hpp"
 #include "controller/report/history.hpp"
 #include "controller/report/verification.hpp"
 #include "decide/status/status.hpp"
-#include "facts.hpp"
 #include "model/description.hpp"
 #include "model/scrub.hpp"
 #include "observe/evidence_json.hpp"
 #include "ports/signal_stop.hpp"
 #include "report/status.hpp"
+#include "verify.hpp"
 
 namespace pgmahout::cli {
 
@@ -57,19 +55,17 @@ std::optional<model::Error> objection(const DiagnoseOptions& options, const Acce
 
 // Runs the checks of `pgmahout verify`. Returns nothing if they cannot run; the diagnosis then
 // reports them as not seen.
-std::optional<model::Verification> verification_of(const model::Cluster& known,
-                                                   const ports::Deadline& deadline) {
-  model::Cluster cluster = known;
+std::optional<model::Verification> verification_of(Access& access, const ports::Deadline& deadline,
+                                                   const std::stop_token& stop) {
+  // Gathering the facts may take a quarter of that time on top.
+  const auto seconds = std::chrono::floor<std::chrono::seconds>(deadline.remaining() * 4 / 5);
   ports::MachineShell shell;
-  const bool complete =
-      complete_facts(cluster, {cluster, shell, deadline.within(deadline.remaining() / 4)});
-  const auto expectation = observe::expect(cluster, complete);
-  if (!expectation) {
-    std::cerr << "pgmahout: " << to_string(expectation.error()) << "\n";
-    return std::nullopt;
-  }
-  const auto inspection = agent::ask_nodes({cluster, shell, deadline}, *expectation);
-  return decide::verify({cluster, *expectation, inspection, {}});
+  auto verification = verify_cluster(access.cluster(), false,
+                                     {.deadline_seconds = static_cast<int>(seconds.count())},
+                                     {shell, access.clock(), stop});
+  if (verification) return *std::move(verification);
+  std::cerr << "pgmahout: " << to_string(verification.error()) << "\n";
+  return std::nullopt;
 }
 
 bool anybody_answers(const model::Reports& reports) {
@@ -83,7 +79,7 @@ Seen look_at(const DiagnoseOptions& options, Access& access, const std::stop_tok
   seen.evidences = agent::ask_evidence(access.reach(), access.runner(), access.cluster(),
                                        !options.bundle.empty(), deadline.within(kToShowEvidence));
   if (!options.access.load.inventory.empty() && anybody_answers(seen.reports))
-    seen.verification = verification_of(access.cluster(), deadline);
+    seen.verification = verification_of(access, deadline, stop);
   return seen;
 }
 

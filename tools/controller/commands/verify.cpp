@@ -4,10 +4,10 @@
 #include <memory>
 
 #include "commands.hpp"
-#include "controller/agent/ask_nodes.hpp"
+#include "controller/agent/ask_agents.hpp"
+#include "controller/agent/inspect_nodes.hpp"
 #include "controller/observe/expect.hpp"
 #include "controller/report/verification.hpp"
-#include "facts.hpp"
 #include "inventory_options.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/signal_stop.hpp"
@@ -29,11 +29,26 @@ struct Look {
                             std::to_string(patience.deadline_seconds) + " s");
     const ports::Deadline deadline(means.clock, std::chrono::seconds(patience.deadline_seconds),
                                    means.stop);
-    const model::Inspection inspection =
-        agent::ask_nodes({cluster, means.shell, deadline}, expectation);
+    ports::ThreadRunner runner;
+    const model::Inspection inspection = agent::inspect_nodes(
+        agent::from_controller(means.shell, cluster), runner, cluster, expectation, deadline);
     return decide::verify({cluster, expectation, inspection, patience.limits});
   }
 };
+
+// Adds the host facts that rendering needs. Returns false if a machine did not answer.
+bool complete_facts(model::Cluster& cluster, ports::Shell& shell, const ports::Deadline& deadline) {
+  const StatusLine asking("gathering facts from every node");
+  ports::ThreadRunner runner;
+  const auto facts =
+      agent::ask_facts(agent::from_controller(shell, cluster), runner, cluster, deadline);
+  bool complete = true;
+  for (std::size_t at = 0; at < facts.size(); ++at) {
+    if (facts[at]) observe::add_facts(cluster.nodes[at], *facts[at]);
+    complete = complete && facts[at].has_value();
+  }
+  return complete;
+}
 
 void print_failing_checks(const model::Verification& verification) {
   for (const model::CheckResult& check : verification.checks)
@@ -92,7 +107,7 @@ model::Result<model::Verification> verify_cluster(model::Cluster cluster, bool h
                                                   const VerifyPorts& means) {
   const ports::Deadline first(means.clock, std::chrono::seconds(patience.deadline_seconds) / 4,
                               means.stop);
-  const bool complete = has_facts || complete_facts(cluster, {cluster, means.shell, first});
+  const bool complete = has_facts || complete_facts(cluster, means.shell, first);
   const auto expectation = observe::expect(cluster, complete);
   if (!expectation) return std::unexpected(expectation.error());
   return look_until_well({patience, cluster, *expectation, means});

@@ -68,7 +68,7 @@ namespace pgmahout::decide {
 [[nodiscard]] bool was_primary(const model::PrimaryRecord& record,
                                const model::ControlData& control, bool is_fresh_copy);
 
-/// The little that verify and the playbooks know of a running server.
+/// The little that the playbooks know of a running server.
 struct ServerSketch {
   std::string name;
   bool in_recovery = false;

@@ -12,6 +12,10 @@ std::string to_text(const Fence& fence) {
   return to_line(record) + "\n";
 }
 
+std::string to_string(const Fence& fence) {
+  return fence.reason.empty() ? "no reason is noted" : fence.reason;
+}
+
 Fence parse_fence(const std::string& text) {
   try {
     const auto record = nlohmann::json::parse(text);

@@ -27,6 +27,9 @@ struct Fence {
 /// The record's text.
 [[nodiscard]] std::string to_text(const Fence& fence);
 
+/// Its reason, or a stand-in if the record has none. It is never empty.
+[[nodiscard]] std::string to_string(const Fence& fence);
+
 /// Reads what to_text() wrote. An unreadable record still counts as a fence.
 [[nodiscard]] Fence parse_fence(const std::string& text);
 

@@ -9,6 +9,7 @@
 #include "model/backup.hpp"
 #include "model/cluster.hpp"
 #include "model/error.hpp"
+#include "model/node_report.hpp"
 #include "model/patroni_state.hpp"
 #include "model/way.hpp"
 
@@ -21,23 +22,6 @@ struct Facts {
   std::int64_t memory_mb = 0;
   std::string interface;  ///< the network device that holds the node's address; empty: none does
   std::vector<std::string> ssh_host_keys;  ///< "ssh-ed25519 AAAA...", without comment
-};
-
-/// One row of pg_stat_replication.
-struct ReplicationRow {
-  std::string application_name;
-  std::string state;  ///< startup, catchup, streaming, backup, stopping
-  std::string sync_state;
-  std::optional<std::int64_t> replay_lag_bytes;  ///< WAL written here and not yet replayed there
-};
-
-/// One row of pg_replication_slots.
-struct SlotRow {
-  std::string name;
-  bool physical = true;
-  bool active = false;
-  bool temporary = false;
-  std::string wal_status;  ///< reserved, extended, unreserved, lost; empty: keeps no WAL
 };
 
 /// One row of pg_settings.
@@ -59,16 +43,10 @@ struct ArchiverState {
   std::string last_failed_wal;
 };
 
-/// The state of PostgreSQL on one node.
-struct PostgresqlState {
-  bool in_recovery = false;
-  std::string server_version;  ///< "15.8"
-  int version_number = 0;      ///< 150008
-  std::string system_identifier;
-  std::uint32_t timeline = 0;  ///< that it writes, or receives; 0: a standby that receives nothing
+/// How one running server is configured.
+struct ServerSettings {
+  int version_number = 0;  ///< 150008
   bool data_checksums = false;
-  std::vector<ReplicationRow> replication;
-  std::vector<SlotRow> slots;
   std::map<std::string, LiveParameter> parameters;
   std::vector<std::string> auto_parameters;         ///< names in postgresql.auto.conf
   std::vector<std::string> config_errors;           ///< of pg_file_settings, pg_hba_file_rules
@@ -117,13 +95,6 @@ struct HeartbeatState {
   std::int64_t heard = 0;             ///< datagrams that arrived in that time
 };
 
-struct UnitState {
-  std::string name;
-  std::string active;        ///< systemctl is-active
-  std::string enabled;       ///< systemctl is-enabled
-  std::string before_start;  ///< ExecStartPre as systemd has read it, one command a line
-};
-
 /// A file on a node, or its absence. A file in a directory that the agent may not enter counts as
 /// present, and only its path is known.
 struct FileState {
@@ -159,16 +130,6 @@ struct PortState {
   std::string failure;
 };
 
-/// A node's backup records. Times are like "2026-03-01T12:00:00.000Z"; empty: none yet.
-struct BackupState {
-  std::string made;         ///< end of the last backup that it has seen
-  std::string tried;        ///< end of its last test restore
-  std::string trial_wrong;  ///< why that test failed; empty: it passed
-};
-
-/// The placeholder error for a part that was not queried.
-[[nodiscard]] Error not_asked();
-
 /// The kinds of things that a database needs on every node. Replication does not copy them.
 inline constexpr const char* kExtension = "extension";
 inline constexpr const char* kLocale = "locale";
@@ -177,17 +138,15 @@ inline constexpr const char* kEmptyDirectory = "empty directory";
 /// A node lists its names of each kind. It leaves out a kind that it could not list.
 using Equipment = std::map<std::string, std::vector<std::string>>;
 
-/// The inspection of one node. A part that could not be queried holds the error.
+/// A node's report, and the costly parts that only `verify` asks for. A part that could not be
+/// queried holds the error.
 struct NodeInspection {
-  std::string agent_version;
+  NodeReport report;
   Facts facts;
-  std::vector<std::string> addresses;  ///< every IP address that the node holds now
-  std::string pgpool_node_id;          ///< content of that file; empty: no such file
-  std::string fenced;                  ///< why the node is fenced; empty: it is not
-  std::string paused;  ///< since when and why automatic failover is paused; empty: it is on
+  std::vector<std::string> addresses;         ///< every IP address that the node holds now
+  std::string pgpool_node_id;                 ///< content of that file; empty: no such file
   std::map<std::string, std::string> kernel;  ///< sysctl's name: the kernel's value now
   std::vector<std::int64_t> groups;           ///< numbers of the groups of the OS user postgres
-  std::vector<UnitState> units;
   std::vector<FileState> files;  ///< of the expectation and the layout, our executables
   std::map<std::string, std::string> pool_passwords;  ///< user: AES, TEXT, md5, other
   std::vector<std::string> repaired;  ///< vulnerabilities fixed according to the changelogs
@@ -199,8 +158,7 @@ struct NodeInspection {
   Result<GuardTimers> guard_timers = std::unexpected(not_asked());
   std::vector<LoginState> logins;
   std::vector<PortState> ports;
-  BackupState backups;
-  Result<PostgresqlState> postgresql = std::unexpected(not_asked());
+  Result<ServerSettings> server_settings = std::unexpected(not_asked());
   Result<PgpoolState> pgpool = std::unexpected(not_asked());
   Result<WatchdogState> watchdog = std::unexpected(not_asked());
   Result<PatroniState> patroni = std::unexpected(not_asked());

@@ -1,12 +1,13 @@
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "model/error.hpp"
 #include "model/fence.hpp"
-#include "model/inspection.hpp"
 #include "model/node_state.hpp"
 #include "model/pause.hpp"
 #include "model/pgpool_view.hpp"
@@ -14,6 +15,17 @@
 #include "model/way.hpp"
 
 namespace pgmahout::model {
+
+/// The placeholder error for a part that was not queried.
+[[nodiscard]] Error not_asked();
+
+/// A systemd unit.
+struct UnitState {
+  std::string name;
+  std::string active;        ///< systemctl is-active
+  std::string enabled;       ///< systemctl is-enabled
+  std::string before_start;  ///< ExecStartPre as systemd has read it, one command a line
+};
 
 /// A standby as its primary sees it: one row of pg_stat_replication.
 struct StandbyRow {
@@ -33,6 +45,7 @@ struct SlotUse {
   bool active = false;
   std::string wal_status;                      ///< reserved, extended, unreserved, lost
   std::optional<std::int64_t> retained_bytes;  ///< WAL that is kept for it
+  bool logical = false;                        ///< older agents do not say
 };
 
 /// What a running server reports about itself and its standbys.

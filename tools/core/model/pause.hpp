@@ -19,6 +19,9 @@ struct Pause {
 /// The record's text.
 [[nodiscard]] std::string to_text(const Pause& pause);
 
+/// "since WHEN: REASON", with the parts that the record has.
+[[nodiscard]] std::string to_string(const Pause& pause);
+
 /// Reads what to_text() wrote. An unreadable record still counts as a pause.
 [[nodiscard]] Pause parse_pause(const std::string& text);
 

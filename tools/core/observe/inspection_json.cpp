@@ -1,20 +1,16 @@
 #include "observe/inspection_json.hpp"
 
 #include "observe/json_codec.hpp"
+#include "observe/report_json.hpp"
 
 namespace pgmahout::model {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Facts, os_family, os_version, memory_mb, interface,
                                    ssh_host_keys)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ReplicationRow, application_name, state, sync_state,
-                                   replay_lag_bytes)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(SlotRow, name, physical, active, temporary, wal_status)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LiveParameter, value, unit, type, source, source_file,
                                    pending_restart)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PostgresqlState, in_recovery, server_version, version_number,
-                                   system_identifier, timeline, data_checksums, replication, slots,
-                                   parameters, auto_parameters, config_errors, role_methods,
-                                   archiver)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServerSettings, version_number, data_checksums, parameters,
+                                   auto_parameters, config_errors, role_methods, archiver)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BackendRow, id, host, status, role, live_status, live_role,
                                    replication_state)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PgpoolState, version, parameters, backends)
@@ -28,10 +24,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LoginState, kind, user, target, accepted, pas
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PortState, port, server, writes, failure)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PatroniState, version, leader, members, differing, paused)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(EtcdState, leader, voters, alarms, bytes, syncs, slow_syncs)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BackupState, made, tried, trial_wrong)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(NodeInspection, agent_version, facts, addresses, pgpool_node_id,
-                                   fenced, paused, kernel, groups, units, files, pool_passwords,
-                                   heartbeat, guard_timers, logins, postgresql, pgpool, watchdog)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(NodeInspection, facts, addresses, pgpool_node_id, kernel, groups,
+                                   files, pool_passwords, heartbeat, guard_timers, logins, pgpool,
+                                   watchdog)
 
 }  // namespace pgmahout::model
 
@@ -45,57 +40,89 @@ model::Result<void> check_family(const model::Facts& facts) {
   return unexpected_answer("os_family is out of range");
 }
 
-// Older agents do not report these parts.
-template <typename Part>
-void take_reported(const nlohmann::json& document, const char* name, model::Result<Part>& part) {
-  if (!document.contains(name)) return;
-  auto read = read_part<model::Result<Part>>(document[name]);
-  part = read ? *std::move(read) : std::unexpected(read.error());
+// The parts of an inspection that came after version 1 of the protocol. An older agent omits them.
+template <typename Inspection, typename Visit>
+void each_later_inspected_part(Inspection& node, const Visit& visit) {
+  visit("repaired", node.repaired);
+  visit("patroni", node.patroni);
+  visit("etcd", node.etcd);
+  visit("ports", node.ports);
+  visit("internal_ports_closed", node.internal_ports_closed);
+  visit("equipment", node.equipment);
+}
+
+// Gives read_part() a type for the answer of "inspect".
+struct InspectAnswer {
+  model::NodeInspection node;
+};
+
+void from_json(const nlohmann::json& answer, InspectAnswer& to) {
+  answer.get_to(to.node);
+  answer.at("postgresql").get_to(to.node.server_settings);
+  each_later_inspected_part(to.node, [&](const char* name, auto& part) {
+    if (answer.contains(name)) answer[name].get_to(part);
+  });
+}
+
+nlohmann::json server_for_older_controllers(const model::ServerReport& server) {
+  const model::ServerState& state = server.state;
+  nlohmann::json fields{
+      {"in_recovery", state.in_recovery},
+      {"server_version", server.version},
+      {"system_identifier", state.system_identifier},
+      {"timeline", state.in_recovery && !state.receiving ? 0U : state.timeline.number},
+      {"replication", nlohmann::json::array()},
+      {"slots", nlohmann::json::array()}};
+  for (const model::StandbyRow& row : server.standbys)
+    fields["replication"].push_back({{"application_name", row.name},
+                                     {"state", row.state},
+                                     {"sync_state", row.sync_state},
+                                     {"replay_lag_bytes", row.lag_bytes}});
+  for (const model::SlotUse& slot : server.slots)
+    fields["slots"].push_back({{"name", slot.name},
+                               {"physical", !slot.logical},
+                               {"active", slot.active},
+                               {"temporary", false},
+                               {"wal_status", slot.wal_status}});
+  return fields;
+}
+
+// Older controllers do not read the report. They require these copies of its fields.
+void add_for_older_controllers(const model::NodeReport& report, nlohmann::json& answer) {
+  answer["agent_version"] = report.agent_version;
+  answer["units"] = report.units;
+  answer["fenced"] = report.fence ? to_string(*report.fence) : "";
+  answer["paused"] = report.pause ? to_string(*report.pause) : "";
+  answer["backups"] = {{"made", report.backup ? report.backup->ended : ""},
+                       {"tried", report.trial ? report.trial->at : ""},
+                       {"trial_wrong", report.trial ? report.trial->wrong : ""}};
+  nlohmann::json& postgresql = answer["postgresql"];
+  if (!report.server)
+    postgresql = {{"error", report.server.error()}};
+  else if (postgresql.contains("value"))
+    postgresql["value"].update(server_for_older_controllers(*report.server));
 }
 
 }  // namespace
 
-nlohmann::json node_to_json(const model::NodeInspection& state) {
-  nlohmann::json document = state;
-  document["repaired"] = state.repaired;
-  document["patroni"] = state.patroni;
-  document["etcd"] = state.etcd;
-  document["ports"] = state.ports;
-  document["backups"] = state.backups;
-  document["internal_ports_closed"] = state.internal_ports_closed;
-  document["equipment"] = state.equipment;
-  return document;
+nlohmann::json inspection_to_json(const model::NodeInspection& node) {
+  nlohmann::json answer = node;
+  answer["report"] = report_to_json(node.report);
+  answer["postgresql"] = node.server_settings;
+  each_later_inspected_part(node, [&](const char* name, const auto& part) { answer[name] = part; });
+  add_for_older_controllers(node.report, answer);
+  return answer;
 }
 
-model::Result<model::NodeInspection> node_from_json(const nlohmann::json& document) {
-  auto state = read_part<model::NodeInspection>(document);
-  if (!state) return state;
-  if (const auto checked = check_family(state->facts); !checked)
+model::Result<model::NodeInspection> inspection_from_json(const nlohmann::json& document) {
+  auto answer = read_part<InspectAnswer>(document);
+  if (!answer) return std::unexpected(answer.error());
+  if (const auto checked = check_family(answer->node.facts); !checked)
     return std::unexpected(checked.error());
-  // Older agents do not inspect changelogs, HAProxy, the internal ports or equipment.
-  const auto list = [&](const char* name) { return document.value(name, nlohmann::json::array()); };
-  auto repaired = read_part<std::vector<std::string>>(list("repaired"));
-  auto ports = read_part<std::vector<model::PortState>>(list("ports"));
-  auto closed =
-      read_part<std::optional<bool>>(document.value("internal_ports_closed", nlohmann::json()));
-  auto equipment =
-      read_part<model::Equipment>(document.value("equipment", nlohmann::json::object()));
-  if (!equipment) return std::unexpected(equipment.error());
-  if (!closed) return std::unexpected(closed.error());
-  if (!repaired) return std::unexpected(repaired.error());
-  if (!ports) return std::unexpected(ports.error());
-  if (document.contains("backups")) {
-    auto backups = read_part<model::BackupState>(document["backups"]);
-    if (!backups) return std::unexpected(backups.error());
-    state->backups = std::move(*backups);
-  }
-  take_reported(document, "patroni", state->patroni);
-  take_reported(document, "etcd", state->etcd);
-  state->repaired = std::move(*repaired);
-  state->ports = std::move(*ports);
-  state->internal_ports_closed = *closed;
-  state->equipment = std::move(*equipment);
-  return state;
+  auto report = report_from_json(document.value("report", nlohmann::json()));
+  if (!report) return std::unexpected(report.error());
+  answer->node.report = *std::move(report);
+  return std::move(answer->node);
 }
 
 nlohmann::json facts_to_json(const model::Facts& facts) { return facts; }

@@ -7,11 +7,12 @@
 namespace pgmahout::observe {
 
 /// A node's inspection, as its agent sends it. It holds no secret.
-[[nodiscard]] nlohmann::json node_to_json(const model::NodeInspection& state);
+[[nodiscard]] nlohmann::json inspection_to_json(const model::NodeInspection& node);
 
-/// Reads what node_to_json() wrote. Errors: failed, if a field is missing or has the wrong type,
-/// which means that the agent is of another version.
-[[nodiscard]] model::Result<model::NodeInspection> node_from_json(const nlohmann::json& document);
+/// Reads what inspection_to_json() wrote. Errors: failed, if a field is missing or has the wrong
+/// type, which means that the agent is of another version.
+[[nodiscard]] model::Result<model::NodeInspection> inspection_from_json(
+    const nlohmann::json& document);
 
 /// The same for the facts alone.
 [[nodiscard]] nlohmann::json facts_to_json(const model::Facts& facts);

@@ -27,8 +27,6 @@ namespace pgmahout::act {
 
 namespace {
 
-// The user is waiting for the whole table, so slower parts are reported as not answering.
-constexpr ports::Duration kToSay{1500};
 constexpr const char* kSshdConfig = "/etc/ssh/sshd_config";
 
 model::Result<model::ServerReport> report_server(const Context& context) {
@@ -99,8 +97,8 @@ std::optional<model::ChangeNote> last_change(const Context& context) {
   return std::nullopt;
 }
 
-void renew_report(const Context& context, model::NodeReport& report) {
-  const Context bounded = within(context, kToSay);
+void renew_report(const Context& context, model::NodeReport& report, ports::Duration patience) {
+  const Context bounded = within(context, patience);
   report.postmaster = context.server.postmaster().has_value();
   report.fence = fence_if_known(context);
   report.pause = pause_if_known(context);
@@ -110,8 +108,8 @@ void renew_report(const Context& context, model::NodeReport& report) {
                       [&] { report.watchdog = context.manager.leadership(bounded); }});
 }
 
-model::NodeReport report_own_side(const Context& context) {
-  const Context bounded = within(context, kToSay);
+model::NodeReport report_own_side(const Context& context, ports::Duration patience) {
+  const Context bounded = within(context, patience);
   model::NodeReport report{
       .agent_version = PGMAHOUT_VERSION,
       .last_change = last_change(context),
@@ -122,7 +120,7 @@ model::NodeReport report_own_side(const Context& context) {
       .going_back = go_back::prepared(context),
       .keeps_out = observe::sshd_login_obstacles(observe::this_user(), kSshdConfig),
       .settings = model::deployed_settings(context.cluster)};
-  context.runner.run({[&] { renew_report(context, report); },
+  context.runner.run({[&] { renew_report(context, report, patience); },
                       [&] {
                         report.units =
                             observe::inspect_units(context.layout, context.shell, bounded.deadline);
@@ -131,7 +129,7 @@ model::NodeReport report_own_side(const Context& context) {
 }
 
 model::NodeReport report_self(const Context& context) {
-  const Context bounded = within(context, kToSay);
+  const Context bounded = within(context, kToReport);
   model::NodeReport report;
   model::Result<model::BackendViews> beliefs = std::unexpected(model::not_asked());
   context.runner.run({[&] { report = report_own_side(context); },

@@ -2,7 +2,6 @@
 
 #include <future>
 
-#include "model/fence.hpp"
 #include "node/observe/inspect_parts.hpp"
 #include "ports/files.hpp"
 
@@ -15,22 +14,11 @@ std::string first_line(const std::string& path) {
   return text ? text->substr(0, text->find('\n')) : std::string();
 }
 
-// An empty result means "not fenced", so a fence without a reason gets a stand-in text.
-std::string why_fenced(const model::Layout& layout) {
-  const auto text = ports::read_file(layout.state + "/" + model::kFenceRecord);
-  if (!text) return {};
-  const auto fence = model::parse_fence(*text);
-  return fence.reason.empty() ? "no reason is noted" : fence.reason;
-}
-
 void add_machine(const InspectRequest& request, model::NodeInspection& node) {
   const model::Layout layout = layout_for(request);
   node.facts = inspect_facts(request.address);
   node.addresses = inspect_addresses();
   node.pgpool_node_id = first_line(layout.pgpool_conf + "/pgpool_node_id");
-  node.fenced = why_fenced(layout);
-  node.paused = inspect_pause(layout);
-  node.backups = inspect_backups(layout);
   node.guard_timers = inspect_guard_timers(layout);
   node.kernel = inspect_kernel(request.kernel);
   node.groups = inspect_groups();
@@ -52,12 +40,11 @@ model::NodeInspection inspect(const InspectRequest& request, const InspectPorts&
   auto heartbeat = std::async(std::launch::async, [&] {
     return has_pgpool ? inspect_heartbeat(request, deadline) : model::HeartbeatState{};
   });
-  model::NodeInspection node{.agent_version = PGMAHOUT_VERSION};
+  model::NodeInspection node;
   add_machine(request, node);
-  node.units = inspect_units(layout_for(request), ports.shell, deadline);
   node.internal_ports_closed = inspect_internal_ports(layout_for(request), ports.shell, deadline);
   node.repaired = inspect_changelogs(request, ports.shell, deadline);
-  node.postgresql = inspect_postgresql(request, ports.sql, deadline);
+  node.server_settings = inspect_server_settings(request, ports.sql, deadline);
   if (has_pgpool) node.pgpool = inspect_pgpool(request, ports.sql, deadline);
   if (has_pgpool) node.watchdog = inspect_watchdog(request, ports.shell, deadline);
   node.logins = inspect_logins(request, ports.login, deadline);

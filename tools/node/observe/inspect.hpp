@@ -14,8 +14,8 @@ struct InspectPorts {
   ports::Login& login;
 };
 
-/// Collects everything that the request asks for, and changes nothing. Runs on the node as the OS
-/// user postgres. It never fails: a part that cannot be collected holds its error.
+/// Collects all parts but the report, and changes nothing. Runs on the node as the OS user
+/// postgres. It never fails: a part that cannot be collected holds its error.
 [[nodiscard]] model::NodeInspection inspect(const InspectRequest& request,
                                             const InspectPorts& ports,
                                             const ports::Deadline& deadline);

@@ -9,9 +9,6 @@
 #include <filesystem>
 #include <sstream>
 
-#include "model/backup.hpp"
-#include "model/json.hpp"
-#include "model/pause.hpp"
 #include "node/observe/inspect_parts.hpp"
 #include "observe/description.hpp"
 #include "observe/sha256.hpp"
@@ -106,24 +103,6 @@ std::map<std::string, std::string> parse_pool_passwords(const std::string& text)
     kinds[line.substr(0, colon)] = kind_of(line.substr(colon + 1));
   }
   return kinds;
-}
-
-model::BackupState inspect_backups(const model::Layout& layout) {
-  const auto text_in = [&](const char* record, const char* name) {
-    const auto text = ports::read_file(layout.state + "/" + record);
-    return model::field<std::string>(model::parse_json(text.value_or("{}")), name, "");
-  };
-  return {.made = text_in(model::kBackupRecord, "ended"),
-          .tried = text_in(model::kTrialRecord, "at"),
-          .trial_wrong = text_in(model::kTrialRecord, "wrong")};
-}
-
-std::string inspect_pause(const model::Layout& layout) {
-  const auto text = ports::read_file(layout.state + "/" + model::kPauseRecord);
-  if (!text) return {};
-  const auto pause = model::parse_pause(*text);
-  return (pause.since.empty() ? "" : "since " + pause.since + ": ") +
-         (pause.reason.empty() ? "no reason is noted" : pause.reason);
 }
 
 model::Result<model::GuardTimers> inspect_guard_timers(const model::Layout& layout) {

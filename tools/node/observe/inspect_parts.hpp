@@ -15,11 +15,6 @@ namespace pgmahout::observe {
 /// The group ids of this process.
 [[nodiscard]] std::vector<std::int64_t> inspect_groups();
 
-/// The last backup and test restore, from the node's records.
-[[nodiscard]] model::BackupState inspect_backups(const model::Layout& layout);
-
-/// Since when and why automatic failover is paused on this node; empty if it is not paused.
-[[nodiscard]] std::string inspect_pause(const model::Layout& layout);
 /// The timers according to the node's cluster.json, which the guard reads at its start and each
 /// failover reads again.
 [[nodiscard]] model::Result<model::GuardTimers> inspect_guard_timers(const model::Layout& layout);
@@ -61,7 +56,7 @@ struct EquipmentPlaces {
 [[nodiscard]] model::Equipment inspect_equipment(const EquipmentPlaces& places, ports::Shell& shell,
                                                  const ports::Deadline& deadline);
 
-[[nodiscard]] model::Result<model::PostgresqlState> inspect_postgresql(
+[[nodiscard]] model::Result<model::ServerSettings> inspect_server_settings(
     const InspectRequest& request, ports::Sql& sql, const ports::Deadline& deadline);
 
 [[nodiscard]] model::Result<model::PgpoolState> inspect_pgpool(const InspectRequest& request,

@@ -36,7 +36,8 @@ constexpr const char* kStandbys = R"(
 constexpr const char* kSlotsInUse = R"(
   SELECT slot_name, active, wal_status,
          CASE WHEN pg_is_in_recovery() THEN NULL
-              ELSE greatest(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn), 0)::bigint END
+              ELSE greatest(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn), 0)::bigint END,
+         slot_type = 'logical'
     FROM pg_replication_slots WHERE NOT temporary ORDER BY slot_name)";
 
 // Unencrypted connections. Those through Pgpool-II show a node's address, not the real client's.
@@ -87,6 +88,7 @@ std::vector<model::SlotUse> read_slots_in_use(const ports::Rows& rows) {
     slot.active = row.flag();
     slot.wal_status = row.text();
     slot.retained_bytes = row.optional_number();
+    slot.logical = row.flag();
   }
   return slots;
 }

@@ -10,9 +10,9 @@ void back_up(World& world) {
   world.cluster.backup.full = world.cluster.backup.trial = {.days = 1};
   world.inspection.holes = model::BackupHoles{};
   world.inspection.day = 20808;
-  world.node(2).backups.made = "2026-12-20T01:00:09.000Z";
+  world.report(2).backup = model::BackupNote{.ended = "2026-12-20T01:00:09.000Z"};
   for (int id = 0; id < 3; ++id)
-    world.node(id).units.push_back({"pgmahout-archive", "active", "enabled", ""});
+    world.report(id).units.push_back({"pgmahout-archive", "active", "enabled", ""});
 }
 
 }  // namespace
@@ -23,25 +23,25 @@ std::vector<Break> node_breaks() {
        [](World& w) { w.inspection.nodes.at("postgres3") = std::unexpected(refused()); },
        {"node.answers fail"}},
       {"a service is stopped",
-       [](World& w) { w.node(1).units[1].active = "inactive"; },
+       [](World& w) { w.report(1).units[1].active = "inactive"; },
        {"node.services fail"}},
       {"a service is not enabled",
-       [](World& w) { w.node(1).units[0].enabled = "disabled"; },
+       [](World& w) { w.report(1).units[0].enabled = "disabled"; },
        {"node.services fail"}},
       {"the guard is stopped",
-       [](World& w) { w.node(1).units[2].active = "failed"; },
+       [](World& w) { w.report(1).units[2].active = "failed"; },
        {"node.services fail"}},
       {"our second service is not there",
-       [](World& w) { w.node(1).units.pop_back(); },
+       [](World& w) { w.report(1).units.pop_back(); },
        {"node.services fail"}},
       {"PostgreSQL starts without the gate",
        [](World& w) {
-         w.node(2).units[0].before_start = "{ path=/bin/true ; argv[]=/bin/true }\n";
+         w.report(2).units[0].before_start = "{ path=/bin/true ; argv[]=/bin/true }\n";
        },
        {"node.gate fail"}},
       {"a gate that is not enforced",
        [](World& w) {
-         auto& text = w.node(2).units[0].before_start;
+         auto& text = w.report(2).units[0].before_start;
          text.replace(text.find("errors=no"), 9, "errors=yes");
        },
        {"node.gate fail"}},
@@ -55,10 +55,12 @@ std::vector<Break> node_breaks() {
        [](World& w) { w.node(0).files.back().present = false; },
        {"node.state fail"}},
       {"a fenced node",
-       [](World& w) { w.node(2).fenced = "postgres1 is primary"; },
+       [](World& w) { w.report(2).fence = model::Fence{.reason = "postgres1 is primary"}; },
        {"node.fence fail"}},
       {"a node with failover paused",
-       [](World& w) { w.node(1).paused = "since yesterday: a new switch"; },
+       [](World& w) {
+         w.report(1).pause = model::Pause{"a new switch", "yesterday"};
+       },
        {"failover.paused fail"}},
       {"a node that another cannot order",
        [](World& w) { w.node(1).ways->front().obstacle = "the key is not accepted"; },
@@ -82,7 +84,7 @@ std::vector<Break> node_breaks() {
        [](World& w) { w.node(0).equipment["empty directory"] = {"/srv/fast"}; },
        {"node.equipment warn"}},
       {"an old agent",
-       [](World& w) { w.node(2).agent_version = "0.0.9"; },
+       [](World& w) { w.report(2).agent_version = "0.0.9"; },
        {"node.executables fail"}},
       {"another build",
        [](World& w) { w.node(2).files[3].sha256 = "ff"; },
@@ -138,7 +140,7 @@ std::vector<Break> kernel_breaks() {
       {"a backup of three weeks ago",
        [](World& w) {
          back_up(w);
-         w.node(2).backups.made = "2026-12-01T01:00:09.000Z";
+         w.report(2).backup = model::BackupNote{.ended = "2026-12-01T01:00:09.000Z"};
        },
        {"backup.made warn"}},
       {"backups that lack WAL",
@@ -150,14 +152,14 @@ std::vector<Break> kernel_breaks() {
       {"backups that could not be restored",
        [](World& w) {
          back_up(w);
-         w.node(1).backups.tried = "2026-12-20T03:00:09.000Z";
-         w.node(1).backups.trial_wrong = "a checksum does not match";
+         w.report(1).trial = model::TestRestoreNote{.at = "2026-12-20T03:00:09.000Z"};
+         w.report(1).trial->wrong = "a checksum does not match";
        },
        {"backup.proven warn"}},
       {"no test restore for a month",
        [](World& w) {
          back_up(w);
-         w.node(1).backups.tried = "2026-11-20T03:00:09.000Z";
+         w.report(1).trial = model::TestRestoreNote{.at = "2026-11-20T03:00:09.000Z"};
        },
        {"backup.proven warn"}},
   };

@@ -68,7 +68,7 @@ TEST_CASE("a backend without connections yet is up") {
 
 TEST_CASE("two primaries are split brain") {
   World world;
-  world.postgresql(1).in_recovery = false;
+  world.server(1).state.in_recovery = false;
   const auto result = test::check(world, "postgresql.one_primary");
   CHECK(result.verdict == model::Verdict::fail);
   CHECK(result.evidence.size() == 3);
@@ -76,9 +76,36 @@ TEST_CASE("two primaries are split brain") {
   CHECK(exit_code(world.verify()) == model::ExitCode::not_as_it_should_be);
 }
 
+TEST_CASE("a writer that lacks commits which a standby has confirmed is not the primary") {
+  // postgres1 was promoted by hand at 0/1000, while postgres2 went on to stream from postgres3.
+  World world;
+  world.silence(2);
+  auto& writer = world.server(0).state;
+  writer.timeline = {2};
+  writer.history = {.timeline = {2}, .ancestors = {{.from = {1}, .at = {0x1000}}}};
+  auto& standby = world.server(1).state;
+  standby.follows = "postgres3";
+  standby.receive = {0x1000};
+  CHECK(test::check(world, "postgresql.one_primary").verdict == model::Verdict::no_answer);
+  standby.receive = {0x2000};
+  CHECK(test::check(world, "postgresql.one_primary").verdict == model::Verdict::fail);
+}
+
+TEST_CASE("an idle logical slot is no orphan") {
+  World world;
+  world.server(0).slots.push_back({.name = "subscription", .logical = true});
+  CHECK(test::not_ok(world).empty());
+}
+
+TEST_CASE("the timeline of a standby that receives nothing is not judged") {
+  World world;
+  world.server(1).state.receiving = false;
+  CHECK(test::check(world, "postgresql.timeline").verdict == model::Verdict::skipped);
+}
+
 TEST_CASE("no primary is a failure when all answered") {
   World world;
-  world.postgresql(0).in_recovery = true;
+  world.server(0).state.in_recovery = true;
   CHECK(test::check(world, "postgresql.one_primary").verdict == model::Verdict::fail);
 }
 
@@ -109,7 +136,8 @@ TEST_CASE("a failure weighs more than a silent node") {
 
 TEST_CASE("a stopped PostgreSQL fails once and the checks that need it are skipped") {
   World world;
-  world.node(2).postgresql = std::unexpected(refused());
+  world.report(2).server = std::unexpected(refused());
+  world.node(2).server_settings = std::unexpected(refused());
   CHECK(test::check(world, "postgresql.answers").verdict == model::Verdict::fail);
   CHECK(test::check(world, "postgresql.settings").verdict == model::Verdict::skipped);
   CHECK(count(world.verify(), model::Verdict::fail) == 1);
@@ -129,7 +157,7 @@ TEST_CASE("PostgreSQL's own spelling of a value, or a session's override, is not
   World world;
   world.expectation.nodes["postgres1"].postgresql["datestyle"] = "iso, mdy";
   world.expectation.nodes["postgres1"].postgresql["statement_timeout"] = "0";
-  auto& live = world.postgresql(0).parameters;
+  auto& live = world.settings(0).parameters;
   live["datestyle"] = {.value = "ISO, MDY", .type = "string"};
   live["statement_timeout"] = {
       .value = "5000", .unit = "ms", .type = "integer", .source = "client"};
@@ -138,19 +166,29 @@ TEST_CASE("PostgreSQL's own spelling of a value, or a session's override, is not
   CHECK(test::not_ok(world) == std::vector<std::string>{"postgresql.settings fail"});
 }
 
+TEST_CASE("a pause of automatic failover is reported with its reason, whatever its record has") {
+  World world;
+  world.report(1).pause = model::Pause{"a new switch", "2026-03-01T12:00:00.123Z"};
+  world.report(2).pause = model::parse_pause("{}");
+  CHECK(test::check(world, "failover.paused").evidence ==
+        std::vector<std::string>{
+            "postgres2: automatic failover is paused since 2026-03-01T12:00:00.123Z: a new switch",
+            "postgres3: automatic failover is paused no reason is noted"});
+}
+
 TEST_CASE("asynchronous replication needs no synchronous standby") {
   World world;
   world.cluster.replication.synchronous = model::Synchronous::off;
-  world.postgresql(0).parameters["synchronous_standby_names"].value = "";
+  world.server(0).synchronous_names = "";
   CHECK(test::not_ok(world).empty());
 }
 
 TEST_CASE("the evidence has a fence's reason, and the expected synchronous names") {
   World world;
-  world.node(2).fenced = "postgres1 is primary";
+  world.report(2).fence = model::Fence{.reason = "postgres1 is primary"};
   CHECK(test::check(world, "node.fence").evidence ==
         std::vector<std::string>{"postgres3: it is fenced: postgres1 is primary"});
-  world.postgresql(0).parameters["synchronous_standby_names"].value = "";
+  world.server(0).synchronous_names = "";
   CHECK(test::check(world, "postgresql.synchronous").evidence ==
         std::vector<std::string>{"postgres1: synchronous_standby_names is empty, not ANY 1 "
                                  "(\"postgres2\", \"postgres3\")"});
@@ -185,7 +223,7 @@ TEST_CASE("any ping_group_range that includes a group of postgres is enough") {
 
 TEST_CASE("warnings do not fail") {
   World world;
-  world.postgresql(1).auto_parameters.emplace_back("work_mem");
+  world.settings(1).auto_parameters.emplace_back("work_mem");
   CHECK(exit_code(world.verify()) == model::ExitCode::ok);
 }
 

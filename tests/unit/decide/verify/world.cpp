@@ -42,13 +42,8 @@ model::NodeExpectation make_expectation(const model::Cluster& cluster, const mod
                      {model::kKeepaliveProbes, "6"}}};
 }
 
-model::PostgresqlState make_postgresql(const model::Cluster& cluster, const model::Node& node) {
-  model::PostgresqlState state{.in_recovery = node.id != 0,
-                               .server_version = "15.20",
-                               .version_number = 150020,
-                               .system_identifier = "7412345678901234567",
-                               .timeline = 1,
-                               .data_checksums = true};
+model::ServerSettings make_settings() {
+  model::ServerSettings state{.version_number = 150020, .data_checksums = true};
   state.parameters["work_mem"] = {.value = "4096", .unit = "kB", .type = "integer"};
   state.parameters["wal_level"] = {.value = "replica", .type = "enum"};
   state.parameters["wal_buffers"] = {.value = "512", .unit = "8kB", .type = "integer"};
@@ -57,15 +52,25 @@ model::PostgresqlState make_postgresql(const model::Cluster& cluster, const mode
   state.archiver = {.mode = "on", .archived = 7};
   for (const char* role : {"postgres", "repl", "pgpool", "app"})
     state.role_methods[role] = "scram-sha-256";
-  state.parameters["synchronous_standby_names"] = {.value = "", .type = "string"};
-  if (state.in_recovery) return state;
-  state.parameters["synchronous_standby_names"].value = R"(ANY 1 ("postgres2", "postgres3"))";
+  return state;
+}
+
+model::ServerReport make_server(const model::Cluster& cluster, const model::Node& node) {
+  model::ServerReport server{.version = "15.20"};
+  server.state.system_identifier = {7412345678901234567};
+  server.state.timeline = server.state.history.timeline = {1};
+  if (node.id != 0) {
+    server.state.in_recovery = server.state.receiving = true;
+    server.state.follows = cluster.nodes[0].name;
+    return server;
+  }
+  server.synchronous_names = R"(ANY 1 ("postgres2", "postgres3"))";
   for (const model::Node& other : cluster.nodes) {
     if (other.id == node.id) continue;
-    state.replication.push_back({other.name, "streaming", "async", 0});
-    state.slots.push_back({.name = other.slot_name, .active = true, .wal_status = "reserved"});
+    server.standbys.push_back({other.name, "streaming", "async", 0});
+    server.slots.push_back({.name = other.slot_name, .active = true, .wal_status = "reserved"});
   }
-  return state;
+  return server;
 }
 
 model::PgpoolState make_pgpool(const model::Cluster& cluster) {
@@ -102,18 +107,19 @@ std::vector<model::LoginState> make_logins(const model::Cluster& cluster) {
 }
 
 model::NodeInspection make_node_state(const model::Cluster& cluster, const model::Node& node) {
-  model::NodeInspection state{.agent_version = "0.1.0"};
+  model::NodeInspection state{.report = {.agent_version = "0.1.0"}};
   state.facts.os_version = "12";
   state.addresses = {"127.0.0.1", node.address};
   if (node.id == 0) state.addresses.push_back(cluster.vip);
   state.pgpool_node_id = std::to_string(node.id);
-  state.units = {{"postgresql@15-main", "active", "enabled",
-                  "{ path=/usr/bin/setpriv ; argv[]=/usr/bin/setpriv --reuid=postgres "
-                  "/usr/libexec/pgmahout/guard gate ; ignore_errors=no ; start_time=[n/a] }\n"},
-                 {"pgpool2", "active", "enabled", ""},
-                 {"pgmahout-guard", "active", "enabled", ""},
-                 {"pgmahout-heal", "active", "enabled", ""},
-                 {"pgmahout-proxy", "active", "enabled", ""}};
+  state.report.units = {
+      {"postgresql@15-main", "active", "enabled",
+       "{ path=/usr/bin/setpriv ; argv[]=/usr/bin/setpriv --reuid=postgres "
+       "/usr/libexec/pgmahout/guard gate ; ignore_errors=no ; start_time=[n/a] }\n"},
+      {"pgpool2", "active", "enabled", ""},
+      {"pgmahout-guard", "active", "enabled", ""},
+      {"pgmahout-heal", "active", "enabled", ""},
+      {"pgmahout-proxy", "active", "enabled", ""}};
   state.ports = {{.port = 5000, .server = "postgres1", .writes = true},
                  {.port = 5001, .server = "postgres2"}};
   state.files = {{"/var/lib/postgresql/.pgpass", true, "postgres", "postgres", "0600", "aa"},
@@ -135,14 +141,15 @@ model::NodeInspection make_node_state(const model::Cluster& cluster, const model
   state.guard_timers =
       model::GuardTimers{.fence_after_ms = 1000, .stop_bound_ms = 2000, .promotion_wait_ms = 16000};
   state.logins = make_logins(cluster);
-  state.postgresql = make_postgresql(cluster, node);
+  state.report.server = make_server(cluster, node);
+  state.server_settings = make_settings();
   state.pgpool = make_pgpool(cluster);
   state.watchdog = make_watchdog(cluster, node);
   state.ways = std::vector<model::Way>{{.to = node.name, .by = "ssh"}};
   if (cluster.stack == model::Stack::patroni) {
     const std::vector<std::string> all{"postgres1", "postgres2", "postgres3"};
-    state.units[0].name = "pgmahout-patroni";
-    state.units[1].name = "pgmahout-etcd";
+    state.report.units[0].name = "pgmahout-patroni";
+    state.report.units[1].name = "pgmahout-etcd";
     state.patroni = model::PatroniState{.version = "4.0.7", .leader = all[0], .members = all};
     state.etcd = model::EtcdState{.leader = "7", .voters = all, .syncs = 1000, .slow_syncs = 10};
     state.pgpool = std::unexpected(model::not_asked());

@@ -17,7 +17,9 @@ struct World {
   explicit World(model::Stack stack = model::Stack::pgpool);
 
   model::NodeInspection& node(int id);
-  model::PostgresqlState& postgresql(int id) { return *node(id).postgresql; }
+  model::NodeReport& report(int id) { return node(id).report; }
+  model::ServerReport& server(int id) { return *report(id).server; }
+  model::ServerSettings& settings(int id) { return *node(id).server_settings; }
   model::PgpoolState& pgpool(int id) { return *node(id).pgpool; }
   model::WatchdogState& watchdog(int id) { return *node(id).watchdog; }
   /// The node gives no answer at all.

@@ -11,14 +11,15 @@ namespace {
 
 Outcome ok_because(const std::string& reason) { return {model::Verdict::ok, {reason}}; }
 
-// The backup state of the node on which `when` is latest, or null.
-const model::BackupState* last_of(const Situation& situation,
-                                  std::string model::BackupState::*when) {
-  const model::BackupState* last = nullptr;
+// The note whose `when` is the latest among the nodes' reports, or null.
+template <typename Note>
+const Note* last_of(const Situation& situation, std::optional<Note> model::NodeReport::*part,
+                    std::string Note::*when) {
+  const Note* last = nullptr;
   for (const auto& answered : answered_nodes(situation)) {
-    const auto& backups = answered.state.backups;
-    if (!(backups.*when).empty() && (last == nullptr || last->*when < backups.*when))
-      last = &backups;
+    const auto& note = answered.state.report.*part;
+    if (!note || ((*note).*when).empty()) continue;
+    if (last == nullptr || last->*when < (*note).*when) last = &*note;
   }
   return last;
 }
@@ -37,19 +38,19 @@ Outcome judge_age(const Situation& situation, const std::string& time, unsigned 
 // The first backup starts a minute after site.yml has finished.
 Outcome judge_last_backup(const Situation& situation) {
   if (!situation.cluster.backup.wanted()) return ok_because("pgmahout_backup_target is not set");
-  const auto* last = last_of(situation, &model::BackupState::made);
+  const auto* last = last_of(situation, &model::NodeReport::backup, &model::BackupNote::ended);
   if (last == nullptr) return ok_because("none yet");
-  return judge_age(situation, last->made, situation.cluster.backup.days());
+  return judge_age(situation, last->ended, situation.cluster.backup.days());
 }
 
 Outcome judge_last_trial(const Situation& situation) {
   if (!situation.cluster.backup.wanted()) return ok_because("pgmahout_backup_target is not set");
-  const auto* last = last_of(situation, &model::BackupState::tried);
+  const auto* last = last_of(situation, &model::NodeReport::trial, &model::TestRestoreNote::at);
   if (last == nullptr) return ok_because("none yet");
-  if (last->trial_wrong.empty())
-    return judge_age(situation, last->tried, situation.cluster.backup.trial.days);
+  if (last->wrong.empty())
+    return judge_age(situation, last->at, situation.cluster.backup.trial.days);
   Outcome outcome;
-  outcome.add(model::Verdict::warn, "on " + last->tried + ": " + last->trial_wrong);
+  outcome.add(model::Verdict::warn, "on " + last->at + ": " + last->wrong);
   return outcome;
 }
 

@@ -15,8 +15,8 @@ namespace {
 Outcome judge_pauses(const Situation& situation) {
   return each_node(situation, [](const Answered& answered) {
     Outcome outcome;
-    if (!answered.state.paused.empty())
-      outcome.fail("automatic failover is paused " + answered.state.paused);
+    if (const auto& pause = answered.state.report.pause)
+      outcome.fail("automatic failover is paused " + to_string(*pause));
     return outcome;
   });
 }

@@ -34,8 +34,8 @@ Outcome judge_answers(const Situation& situation) {
 }
 
 const model::UnitState* find_unit(const model::NodeInspection& state, const std::string& name) {
-  const auto found = std::ranges::find(state.units, name, &model::UnitState::name);
-  return found == state.units.end() ? nullptr : &*found;
+  const auto found = std::ranges::find(state.report.units, name, &model::UnitState::name);
+  return found == state.report.units.end() ? nullptr : &*found;
 }
 
 Outcome judge_services(const Situation& situation) {
@@ -109,7 +109,8 @@ Outcome judge_state_directory(const Situation& situation) {
 Outcome judge_fences(const Situation& situation) {
   return each_node(situation, [](const Answered& answered) {
     Outcome outcome;
-    if (!answered.state.fenced.empty()) outcome.fail("it is fenced: " + answered.state.fenced);
+    if (const auto& fence = answered.state.report.fence)
+      outcome.fail("it is fenced: " + to_string(*fence));
     return outcome;
   });
 }
@@ -135,8 +136,9 @@ Outcome judge_executables(const Situation& situation) {
   const std::string& version = situation.expectation.version;
   return each_node(situation, [&](const Answered& answered) {
     Outcome outcome;
-    if (answered.state.agent_version != version)
-      outcome.fail("pgmahout " + answered.state.agent_version + " is installed, not " + version);
+    if (answered.state.report.agent_version != version)
+      outcome.fail("pgmahout " + answered.state.report.agent_version + " is installed, not " +
+                   version);
     const std::string family = family_of(answered);
     for (const auto& [name, hash] : everywhere) {
       if (!name.starts_with(family)) continue;
@@ -331,7 +333,7 @@ Outcome judge_known_holes(const Situation& situation) {
       for (auto& hole : open_holes(program, version, state.repaired))
         of_node.add(model::Verdict::warn, std::move(hole));
     };
-    if (state.postgresql) tell(Program::postgresql, state.postgresql->server_version);
+    if (state.report.server) tell(Program::postgresql, state.report.server->version);
     if (state.pgpool) tell(Program::pgpool, state.pgpool->version);
     return of_node;
   });

@@ -48,10 +48,10 @@ Outcome judge_patroni_members(const Situation& situation) {
 Outcome judge_patroni_leader(const Situation& situation) {
   return each_patroni(
       situation, [&](const Answered& answered, const auto& state, Outcome& outcome) {
-        const auto& server = answered.state.postgresql;
+        const auto& server = answered.state.report.server;
         const bool leads = state.leader == answered.node.name;
         if (state.leader.empty()) return outcome.fail("nobody holds the leader's key");
-        if (server && server->in_recovery == leads)
+        if (server && server->state.in_recovery == leads)
           outcome.fail(state.leader + " holds the key, and this server is " +
                        (leads ? "in recovery" : "a primary"));
         if (leads && std::ranges::count(answered.state.addresses, situation.cluster.vip) == 0)

@@ -121,8 +121,8 @@ void judge_backend(const model::BackendRow& row, const std::string& truth, Outco
 // The role that the backend's PostgreSQL reports; empty if it did not answer.
 std::string true_role(const Situation& situation, const std::string& address) {
   for (const Answered& answered : answered_nodes(situation))
-    if (answered.node.address == address && answered.state.postgresql)
-      return answered.state.postgresql->in_recovery ? "standby" : "primary";
+    if (answered.node.address == address && answered.state.report.server)
+      return answered.state.report.server->state.in_recovery ? "standby" : "primary";
   return {};
 }
 

@@ -12,15 +12,16 @@ namespace pgmahout::decide {
 
 namespace {
 
-using model::PostgresqlState;
+using model::ServerReport;
 using model::Verdict;
 
 constexpr std::string_view kReclone = "run pgmahout clone for that node";
 
 Outcome judge_postgresql_answers(const Situation& situation) {
   return each_node(situation, [](const Answered& answered) {
-    const auto& state = answered.state.postgresql;
-    return state ? Outcome{} : failed_request(state.error());
+    const auto& node = answered.state;
+    if (!node.report.server) return failed_request(node.report.server.error());
+    return node.server_settings ? Outcome{} : failed_request(node.server_settings.error());
   });
 }
 
@@ -40,42 +41,37 @@ struct Shared {
 Outcome judge_postgresql_version(const Situation& situation) {
   const int wanted = situation.cluster.postgresql.version.major_number;
   Shared shared;
-  return each_postgresql(situation, [&](const Answered& answered, const PostgresqlState& state) {
-    Outcome outcome = shared.compare(answered.node.name, "the version", state.server_version);
-    if (state.version_number / 10000 != wanted)
-      outcome.fail("PostgreSQL " + state.server_version + " runs, not " + std::to_string(wanted));
-    if (outcome.evidence.empty()) outcome.note("PostgreSQL " + state.server_version);
+  return each_server(situation, [&](const Answered& answered, const ServerReport& server) {
+    Outcome outcome = shared.compare(answered.node.name, "the version", server.version);
+    const auto& settings = answered.state.server_settings;
+    if (settings && settings->version_number / 10000 != wanted)
+      outcome.fail("PostgreSQL " + server.version + " runs, not " + std::to_string(wanted));
+    if (outcome.evidence.empty()) outcome.note("PostgreSQL " + server.version);
     return outcome;
   });
 }
 
-const model::ReplicationRow* row_of(const PostgresqlState& primary, const std::string& name) {
-  const auto row =
-      std::ranges::find(primary.replication, name, &model::ReplicationRow::application_name);
-  return row == primary.replication.end() ? nullptr : &*row;
+const model::StandbyRow* row_of(const ServerReport& primary, const std::string& name) {
+  const auto row = std::ranges::find(primary.standbys, name, &model::StandbyRow::name);
+  return row == primary.standbys.end() ? nullptr : &*row;
 }
 
-bool is_rightful(const Situation& situation, const Answered& writer) {
-  std::vector<ServerSketch> servers;
-  for (const Answered& answered : answered_nodes(situation)) {
-    const auto& state = answered.state.postgresql;
-    if (!state) continue;
-    const bool follows = row_of(*writer.state.postgresql, answered.node.name) != nullptr;
-    servers.push_back({answered.node.name,
-                       state->in_recovery,
-                       {state->timeline},
-                       follows ? writer.node.name : ""});
-  }
-  return present_primary(observation_of(servers), situation.cluster.replication) != nullptr;
+bool has_rightful_primary(const Situation& situation) {
+  model::Observation seen;
+  for (const Answered& answered : answered_nodes(situation))
+    if (const auto& server = answered.state.report.server)
+      seen.nodes.push_back(
+          {.name = answered.node.name, .id = answered.node.id, .server = server->state});
+  return present_primary(seen, situation.cluster.replication) != nullptr;
 }
 
 Outcome judge_one_primary(const Situation& situation) {
   Outcome outcome =
-      each_postgresql(situation, [](const Answered&, const PostgresqlState&) { return Outcome{}; });
+      each_server(situation, [](const Answered&, const ServerReport&) { return Outcome{}; });
   const std::vector<Answered> found = primaries(situation);
   for (const Answered& primary : found) outcome.note(primary.node.name + " is primary");
   if (found.size() > 1) outcome.fail("more than one node is out of recovery: split brain");
-  if (found.size() == 1 && !is_rightful(situation, found.front()))
+  if (found.size() == 1 && !has_rightful_primary(situation))
     outcome.fail("other nodes have WAL that it lacks");
   // A node that did not answer may be the primary, so "none" is known only when all answered.
   if (found.empty() && outcome.verdict != Verdict::no_answer)
@@ -86,8 +82,9 @@ Outcome judge_one_primary(const Situation& situation) {
 Outcome judge_system_identifier(const Situation& situation) {
   Shared shared;
   Outcome outcome =
-      each_postgresql(situation, [&](const Answered& answered, const PostgresqlState& state) {
-        return shared.compare(answered.node.name, "the system identifier", state.system_identifier);
+      each_server(situation, [&](const Answered& answered, const ServerReport& server) {
+        return shared.compare(answered.node.name, "the system identifier",
+                              to_string(server.state.system_identifier));
       });
   if (outcome.evidence.empty()) outcome.note(shared.value + " everywhere");
   return outcome;
@@ -96,16 +93,17 @@ Outcome judge_system_identifier(const Situation& situation) {
 Outcome judge_timeline(const Situation& situation) {
   const std::vector<Answered> found = primaries(situation);
   if (found.size() != 1) return without_primary(situation);
-  const std::uint32_t wanted = found.front().state.postgresql->timeline;
-  return each_postgresql(situation, [&](const Answered&, const PostgresqlState& state) {
+  const std::uint32_t wanted = found.front().state.report.server->state.timeline.number;
+  return each_server(situation, [&](const Answered&, const ServerReport& server) {
     Outcome outcome;
-    if (state.timeline == 0)
+    const std::uint32_t timeline = server.state.timeline.number;
+    if (server.state.in_recovery && !server.state.receiving)
       outcome.add(Verdict::skipped, "receives no WAL");
-    else if (state.timeline != wanted)
-      outcome.fail("timeline " + std::to_string(state.timeline) + ", the primary has " +
+    else if (timeline != wanted)
+      outcome.fail("timeline " + std::to_string(timeline) + ", the primary has " +
                    std::to_string(wanted));
     else
-      outcome.note("timeline " + std::to_string(state.timeline));
+      outcome.note("timeline " + std::to_string(timeline));
     return outcome;
   });
 }
@@ -118,10 +116,10 @@ std::vector<const model::Node*> others(const Situation& situation, const model::
 }
 
 Outcome judge_streaming(const Situation& situation) {
-  return on_primary(situation, [&](const Answered& primary, const PostgresqlState& state) {
+  return on_primary(situation, [&](const Answered& primary, const ServerReport& server) {
     Outcome outcome;
     for (const model::Node* standby : others(situation, primary.node)) {
-      const model::ReplicationRow* row = row_of(state, standby->name);
+      const model::StandbyRow* row = row_of(server, standby->name);
       if (row == nullptr)
         outcome.fail(standby->name + " does not stream");
       else if (row->state != "streaming")
@@ -133,8 +131,8 @@ Outcome judge_streaming(const Situation& situation) {
   });
 }
 
-void judge_slot(const PostgresqlState& primary, const model::Node& standby, Outcome& outcome) {
-  const auto slot = std::ranges::find(primary.slots, standby.slot_name, &model::SlotRow::name);
+void judge_slot(const ServerReport& primary, const model::Node& standby, Outcome& outcome) {
+  const auto slot = std::ranges::find(primary.slots, standby.slot_name, &model::SlotUse::name);
   if (slot == primary.slots.end())
     return outcome.fail("slot " + standby.slot_name + " of " + standby.name + " is missing");
   if (!slot->active) outcome.fail("slot " + slot->name + " of " + standby.name + " is not in use");
@@ -143,52 +141,51 @@ void judge_slot(const PostgresqlState& primary, const model::Node& standby, Outc
 }
 
 // An unused slot keeps WAL for ever, or until max_slot_wal_keep_size invalidates it.
-void judge_orphans(const PostgresqlState& state, const std::vector<std::string>& wanted,
+void judge_orphans(const ServerReport& server, const std::vector<std::string>& wanted,
                    Outcome& outcome) {
-  for (const model::SlotRow& slot : state.slots)
-    if (slot.physical && !slot.active && !slot.temporary &&
-        std::ranges::find(wanted, slot.name) == wanted.end())
+  for (const model::SlotUse& slot : server.slots)
+    if (!slot.logical && !slot.active && std::ranges::find(wanted, slot.name) == wanted.end())
       outcome.fail("orphan slot " + slot.name + " keeps WAL that no standby uses");
 }
 
 Outcome judge_primary_slots(const Situation& situation, const Answered& primary,
-                            const PostgresqlState& state) {
+                            const ServerReport& server) {
   Outcome outcome;
   std::vector<std::string> wanted;
   for (const model::Node* standby : others(situation, primary.node)) {
     wanted.push_back(standby->slot_name);
-    judge_slot(state, *standby, outcome);
+    judge_slot(server, *standby, outcome);
   }
-  judge_orphans(state, wanted, outcome);
+  judge_orphans(server, wanted, outcome);
   return outcome;
 }
 
 Outcome judge_slots(const Situation& situation) {
-  Outcome outcome = on_primary(situation, [&](const Answered& primary, const PostgresqlState& it) {
+  Outcome outcome = on_primary(situation, [&](const Answered& primary, const ServerReport& it) {
     return judge_primary_slots(situation, primary, it);
   });
   std::vector<std::string> on_standbys;
   if (model::traits_of(situation.cluster).runs_server)
     for (const auto& node : situation.cluster.nodes) on_standbys.push_back(node.slot_name);
-  outcome.merge(each_postgresql(situation, [&](const Answered&, const PostgresqlState& state) {
+  outcome.merge(each_server(situation, [&](const Answered&, const ServerReport& server) {
     Outcome standby;
-    if (state.in_recovery) judge_orphans(state, on_standbys, standby);
+    if (server.state.in_recovery) judge_orphans(server, on_standbys, standby);
     return standby;
   }));
   return outcome;
 }
 
 Outcome judge_lag(const Situation& situation) {
-  return on_primary(situation, [&](const Answered& primary, const PostgresqlState& state) {
+  return on_primary(situation, [&](const Answered& primary, const ServerReport& server) {
     Outcome outcome;
     for (const model::Node* standby : others(situation, primary.node)) {
-      const model::ReplicationRow* row = row_of(state, standby->name);
-      if (row == nullptr || !row->replay_lag_bytes) {
+      const model::StandbyRow* row = row_of(server, standby->name);
+      if (row == nullptr || !row->lag_bytes) {
         outcome.add(Verdict::skipped, standby->name + " does not stream");
         continue;
       }
-      const std::string lag = std::to_string(*row->replay_lag_bytes) + " bytes behind";
-      if (*row->replay_lag_bytes > situation.limits.lag_bytes)
+      const std::string lag = std::to_string(*row->lag_bytes) + " bytes behind";
+      if (*row->lag_bytes > situation.limits.lag_bytes)
         outcome.fail(standby->name + " is " + lag + ", the limit is " +
                      std::to_string(situation.limits.lag_bytes));
       else
@@ -207,11 +204,10 @@ std::set<std::string> words_of_names(std::string names) {
 }
 
 Outcome judge_synchronous(const Situation& situation) {
-  return on_primary(situation, [&](const Answered& primary, const PostgresqlState& state) {
+  return on_primary(situation, [&](const Answered& primary, const ServerReport& server) {
     Outcome outcome;
     const std::string wanted = model::synchronous_names(situation.cluster, primary.node);
-    const auto live = state.parameters.find("synchronous_standby_names");
-    const std::string now = live == state.parameters.end() ? "" : live->second.value;
+    const std::string& now = server.synchronous_names;
     const std::string text = "synchronous_standby_names is " + (now.empty() ? "empty" : now);
     if (words_of_names(now) != words_of_names(wanted) ||
         (now != wanted && wanted.starts_with("FIRST")))

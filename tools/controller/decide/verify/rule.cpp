@@ -18,12 +18,9 @@ Outcome unanswered(const model::Error& error, const std::string& service) {
 }
 
 template <typename Part, typename Judge>
-Outcome each_part(const Situation& situation, model::Result<Part> model::NodeInspection::*part,
-                  const std::string& service, const Judge& judge) {
-  return each_node(situation, [&](const Answered& answered) {
-    const model::Result<Part>& state = answered.state.*part;
-    return state ? judge(answered, *state) : unanswered(state.error(), service);
-  });
+Outcome judge_part(const Answered& answered, const model::Result<Part>& part,
+                   const std::string& service, const Judge& judge) {
+  return part ? judge(answered, *part) : unanswered(part.error(), service);
 }
 
 }  // namespace
@@ -51,28 +48,38 @@ Outcome each_node(const Situation& situation,
   return all;
 }
 
-Outcome each_postgresql(
-    const Situation& situation,
-    const std::function<Outcome(const Answered&, const model::PostgresqlState&)>& judge) {
-  return each_part(situation, &model::NodeInspection::postgresql, "PostgreSQL", judge);
+Outcome each_server(const Situation& situation, const ServerJudge& judge) {
+  return each_node(situation, [&](const Answered& answered) {
+    return judge_part(answered, answered.state.report.server, "PostgreSQL", judge);
+  });
+}
+
+Outcome each_server_settings(const Situation& situation, const SettingsJudge& judge) {
+  return each_node(situation, [&](const Answered& answered) {
+    return judge_part(answered, answered.state.server_settings, "PostgreSQL", judge);
+  });
 }
 
 Outcome each_pgpool(
     const Situation& situation,
     const std::function<Outcome(const Answered&, const model::PgpoolState&)>& judge) {
-  return each_part(situation, &model::NodeInspection::pgpool, "Pgpool-II", judge);
+  return each_node(situation, [&](const Answered& answered) {
+    return judge_part(answered, answered.state.pgpool, "Pgpool-II", judge);
+  });
 }
 
 Outcome each_watchdog(
     const Situation& situation,
     const std::function<Outcome(const Answered&, const model::WatchdogState&)>& judge) {
-  return each_part(situation, &model::NodeInspection::watchdog, "the watchdog", judge);
+  return each_node(situation, [&](const Answered& answered) {
+    return judge_part(answered, answered.state.watchdog, "the watchdog", judge);
+  });
 }
 
 std::vector<Answered> primaries(const Situation& situation) {
   std::vector<Answered> found;
   for (const Answered& answered : answered_nodes(situation))
-    if (answered.state.postgresql && !answered.state.postgresql->in_recovery)
+    if (const auto& server = answered.state.report.server; server && !server->state.in_recovery)
       found.push_back(answered);
   return found;
 }
@@ -93,15 +100,19 @@ Outcome without_primary(const Situation& situation) {
   return outcome;
 }
 
-Outcome on_primary(
-    const Situation& situation,
-    const std::function<Outcome(const Answered&, const model::PostgresqlState&)>& judge) {
+Outcome on_primary(const Situation& situation, const ServerJudge& judge) {
   const std::vector<Answered> found = primaries(situation);
   if (found.size() != 1) return without_primary(situation);
   const Answered& primary = found.front();
   Outcome outcome;
-  outcome.merge(primary.node.name, judge(primary, *primary.state.postgresql));
+  outcome.merge(primary.node.name, judge(primary, *primary.state.report.server));
   return outcome;
+}
+
+Outcome on_primary_settings(const Situation& situation, const SettingsJudge& judge) {
+  return on_primary(situation, [&](const Answered& primary, const model::ServerReport& /*server*/) {
+    return judge_part(primary, primary.state.server_settings, "PostgreSQL", judge);
+  });
 }
 
 }  // namespace pgmahout::decide

@@ -57,11 +57,13 @@ struct Answered {
 [[nodiscard]] Outcome each_node(const Situation& situation,
                                 const std::function<Outcome(const Answered&)>& judge);
 
+using ServerJudge = std::function<Outcome(const Answered&, const model::ServerReport&)>;
+using SettingsJudge = std::function<Outcome(const Answered&, const model::ServerSettings&)>;
+
 /// The same for the nodes whose PostgreSQL answered. The others are skipped, because
 /// postgresql.answers reports them.
-[[nodiscard]] Outcome each_postgresql(
-    const Situation& situation,
-    const std::function<Outcome(const Answered&, const model::PostgresqlState&)>& judge);
+[[nodiscard]] Outcome each_server(const Situation& situation, const ServerJudge& judge);
+[[nodiscard]] Outcome each_server_settings(const Situation& situation, const SettingsJudge& judge);
 
 /// The same for Pgpool-II; pgpool.answers reports the skipped nodes.
 [[nodiscard]] Outcome each_pgpool(
@@ -87,8 +89,7 @@ struct Answered {
 [[nodiscard]] Outcome without_primary(const Situation& situation);
 
 /// Judges the one primary's PostgreSQL; without_primary() when there is not exactly one.
-[[nodiscard]] Outcome on_primary(
-    const Situation& situation,
-    const std::function<Outcome(const Answered&, const model::PostgresqlState&)>& judge);
+[[nodiscard]] Outcome on_primary(const Situation& situation, const ServerJudge& judge);
+[[nodiscard]] Outcome on_primary_settings(const Situation& situation, const SettingsJudge& judge);
 
 }  // namespace pgmahout::decide

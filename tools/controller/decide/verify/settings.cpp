@@ -12,7 +12,7 @@ namespace pgmahout::decide {
 namespace {
 
 using model::LoginKind;
-using model::PostgresqlState;
+using model::ServerSettings;
 using model::shown_value;
 using model::Verdict;
 
@@ -44,7 +44,7 @@ void judge_live(const std::string& name, const std::string& rendered,
   outcome.fail(std::move(text));
 }
 
-Outcome judge_parameters(const Answered& answered, const model::PostgresqlState& state) {
+Outcome judge_parameters(const Answered& answered, const ServerSettings& state) {
   Outcome outcome;
   for (const auto& [name, rendered] : answered.expected.postgresql) {
     // data_directory, config_file and the like are compared as well: they are in pg_settings.
@@ -60,11 +60,11 @@ Outcome judge_parameters(const Answered& answered, const model::PostgresqlState&
 }
 
 Outcome judge_postgresql_settings(const Situation& situation) {
-  return each_postgresql(situation, judge_parameters);
+  return each_server_settings(situation, judge_parameters);
 }
 
 Outcome judge_pending_restart(const Situation& situation) {
-  return each_postgresql(situation, [](const Answered&, const model::PostgresqlState& state) {
+  return each_server_settings(situation, [](const Answered&, const ServerSettings& state) {
     Outcome outcome;
     for (const auto& [name, live] : state.parameters)
       if (live.pending_restart)
@@ -82,7 +82,7 @@ bool is_state(const std::string& name) {
 }
 
 Outcome judge_auto_parameters(const Situation& situation) {
-  return each_postgresql(situation, [](const Answered&, const model::PostgresqlState& state) {
+  return each_server_settings(situation, [](const Answered&, const ServerSettings& state) {
     Outcome outcome;
     for (const std::string& name : state.auto_parameters)
       if (!is_state(name))
@@ -92,7 +92,7 @@ Outcome judge_auto_parameters(const Situation& situation) {
 }
 
 Outcome judge_config_errors(const Situation& situation) {
-  return each_postgresql(situation, [](const Answered&, const PostgresqlState& state) {
+  return each_server_settings(situation, [](const Answered&, const ServerSettings& state) {
     Outcome outcome;
     for (const std::string& error : state.config_errors) outcome.fail(error);
     return outcome;
@@ -100,7 +100,7 @@ Outcome judge_config_errors(const Situation& situation) {
 }
 
 Outcome judge_checksums(const Situation& situation) {
-  return each_postgresql(situation, [&](const Answered&, const PostgresqlState& state) {
+  return each_server_settings(situation, [&](const Answered&, const ServerSettings& state) {
     Outcome outcome;
     // On an adopted server they can be enabled only while it is down.
     if (!state.data_checksums)
@@ -111,7 +111,7 @@ Outcome judge_checksums(const Situation& situation) {
 }
 
 Outcome judge_archiver(const Situation& situation) {
-  return on_primary(situation, [](const Answered&, const PostgresqlState& state) {
+  return on_primary_settings(situation, [](const Answered&, const ServerSettings& state) {
     Outcome outcome;
     const model::ArchiverState& archiver = state.archiver;
     if (archiver.mode == "off") outcome.fail("archive_mode is off");
@@ -127,7 +127,7 @@ Outcome judge_archiver(const Situation& situation) {
 }
 
 Outcome judge_role_passwords(const Situation& situation) {
-  return on_primary(situation, [&](const Answered&, const model::PostgresqlState& state) {
+  return on_primary_settings(situation, [&](const Answered&, const ServerSettings& state) {
     Outcome outcome;
     for (const std::string& role : login_roles(situation.cluster)) {
       const auto method = state.role_methods.find(role);

@@ -2,6 +2,7 @@
 
 #include "model/stack.hpp"
 #include "node/act/manager.hpp"
+#include "node/act/report_self.hpp"
 #include "node/agent/operations/operations.hpp"
 #include "node/observe/inspect_parts.hpp"
 #include "node/observe/write_probe.hpp"
@@ -11,6 +12,10 @@
 namespace pgmahout::agent {
 
 namespace {
+
+// `verify` must pass on a busy machine, where the parts of a report take longer than `status`
+// waits.
+constexpr ports::Duration kToReportForVerify{10000};
 
 // Reserves time to send the answer. Otherwise one check that runs into the deadline would lose the
 // results of all other checks.
@@ -38,9 +43,13 @@ model::Result<nlohmann::json> inspect(const Request& request, const Session& ses
       .shell = session.context.shell, .sql = session.context.sql, .login = login};
   act::Context bounded = session.context;
   bounded.deadline = before_the_answer(session.context);
-  auto node = observe::inspect(*question, ports, bounded.deadline);
+  model::NodeInspection node;
+  model::NodeReport report;
+  bounded.runner.run({[&] { node = observe::inspect(*question, ports, bounded.deadline); },
+                      [&] { report = act::report_own_side(bounded, kToReportForVerify); }});
+  node.report = std::move(report);
   bounded.manager.inspect(bounded, node);
-  return observe::node_to_json(node);
+  return observe::inspection_to_json(node);
 }
 
 model::Result<nlohmann::json> probe_write(const Request& request, const Session& session) {

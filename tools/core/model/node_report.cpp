@@ -1,4 +1,4 @@
-#include "model/inspection.hpp"
+#include "model/node_report.hpp"
 
 namespace pgmahout::model {
 
