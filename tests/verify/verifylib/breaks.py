@@ -79,7 +79,7 @@ def _postgresql_unit(cluster: Cluster) -> str:
 # Detaching a node ends Pgpool-II's children, and with them any login in progress.
 def _stop_and_detach(cluster: Cluster, host: str) -> None:
     cluster.on(host, "systemctl", "stop", _postgresql_unit(cluster))
-    _until(lambda: " down " in cluster.pcp("pcp_node_info", host) and _lets_in(cluster),
+    _until(lambda: cluster.is_detached(host) and _lets_in(cluster),
            f"Pgpool-II detaches {host} and lets everybody in")
 
 
@@ -324,7 +324,7 @@ def _detach(cluster: Cluster, host: str) -> None:
     for _ in range(2 * len(cluster.hosts)):
         cluster.pcp("pcp_detach_node", host)
         time.sleep(8)  # several health checks
-        if " down " in cluster.pcp("pcp_node_info", host):
+        if cluster.is_detached(host):
             _until(lambda: _lets_in(cluster), "Pgpool-II lets everybody in")
             return
     raise TestError(f"{host} does not stay detached")
@@ -356,7 +356,7 @@ def _pgpool_breaks() -> list[Break]:
               _frozen(_detach,
                       lambda c, h: c.pcp("pcp_attach_node", h), Cluster.standby),
               {"pgpool.backends": "fail"},
-              lasts=lambda c: " down " in c.pcp("pcp_node_info", c.standby())),
+              lasts=lambda c: c.is_detached(c.standby())),
         Break("Pgpool-II runs with another value than the rendered one",
               undone(_run_with_another_value, _put_value_back),
               {"pgpool.settings": "fail", "node.files": "fail"}),

@@ -117,6 +117,10 @@ class Cluster:
                 "-U", pgpool["user"], "-p", str(pgpool["pcp_port"]),
                 "-n", str(self.node(host)["id"]))
 
+    def is_detached(self, host: str) -> bool:
+        """By Pgpool-II's own status. The column after it says "down" as soon as the server stops."""
+        return self.pcp("pcp_node_info", host).split()[4] == "down"
+
     def verify(self, *words: str) -> Report:
         begun = time.monotonic()
         done = self._lab(["run", "--", self.command, "verify", "-i", self.inventory, "--json",
