@@ -60,6 +60,16 @@ TEST_CASE("an inspection has the fields that older controllers require") {
   CHECK(observe::inspection_to_json(world.node(2))["postgresql"]["error"]["what"] == "refused");
 }
 
+TEST_CASE("an older agent's logical slot is known as such") {
+  test::World world;
+  world.server(0).slots.push_back({.name = "subscription", .logical = true});
+  auto older = observe::inspection_to_json(world.node(0));
+  for (auto& slot : older["report"]["server"]["value"]["slots"]) slot.erase("logical");
+  world.node(0) = observe::inspection_from_json(older).value();
+  CHECK_FALSE(world.server(0).slots.front().logical);
+  CHECK(world.server(0).slots.back().logical);
+}
+
 TEST_CASE("internal ports are not judged if an older agent does not report them") {
   auto document = observe::inspection_to_json(test::World().node(0));
   CHECK(observe::inspection_from_json(document)->internal_ports_closed == true);

@@ -1,5 +1,7 @@
 #include "observe/inspection_json.hpp"
 
+#include <set>
+
 #include "observe/json_codec.hpp"
 #include "observe/report_json.hpp"
 
@@ -54,6 +56,7 @@ void each_later_inspected_part(Inspection& node, const Visit& visit) {
 // Gives read_part() a type for the answer of "inspect".
 struct InspectAnswer {
   model::NodeInspection node;
+  std::set<std::string> logical_slots;  ///< an older agent says this here, but not in its report
 };
 
 void from_json(const nlohmann::json& answer, InspectAnswer& to) {
@@ -62,6 +65,9 @@ void from_json(const nlohmann::json& answer, InspectAnswer& to) {
   each_later_inspected_part(to.node, [&](const char* name, auto& part) {
     if (answer.contains(name)) answer[name].get_to(part);
   });
+  if (!to.node.server_settings) return;
+  for (const auto& slot : answer["postgresql"]["value"].at("slots"))
+    if (slot.at("physical") == false) to.logical_slots.insert(slot.at("name").get<std::string>());
 }
 
 nlohmann::json server_for_older_controllers(const model::ServerReport& server) {
@@ -121,6 +127,9 @@ model::Result<model::NodeInspection> inspection_from_json(const nlohmann::json& 
     return std::unexpected(checked.error());
   auto report = report_from_json(document.value("report", nlohmann::json()));
   if (!report) return std::unexpected(report.error());
+  if (report->server)
+    for (model::SlotUse& slot : report->server->slots)
+      slot.logical = slot.logical || answer->logical_slots.contains(slot.name);
   answer->node.report = *std::move(report);
   return std::move(answer->node);
 }
