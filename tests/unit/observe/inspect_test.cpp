@@ -5,6 +5,7 @@
 #include "decide/verify/world.hpp"
 #include "model/description.hpp"
 #include "node/observe/inspect_parts.hpp"
+#include "node/observe/server_report.hpp"
 #include "node/observe/write_probe.hpp"
 #include "ports/fake_clock.hpp"
 #include "temporary_directory.hpp"
@@ -127,6 +128,34 @@ TEST_CASE("PostgreSQL's answers become its settings") {
   CHECK(state->auto_parameters == std::vector<std::string>{"primary_conninfo"});
   CHECK(state->config_errors == std::vector<std::string>{"pg_hba.conf:7: invalid"});
   CHECK(state->role_methods.at("old") == "md5");
+}
+
+TEST_CASE("PostgreSQL's answers become its report") {
+  FakeClock clock;
+  const auto null = std::nullopt;
+  Row state{"f", "7412345678901234567", "1", null, "0/3000060"};
+  state.resize(20);
+  FakeSql sql({Rows{{}, {state}}, Rows{{}, {Row{"15.8", "f", null, "ANY 1 (postgres2)"}}},
+               Rows{{},
+                    {Row{"postgres2", "streaming", "async", "64", null, "0", "0", "0"},
+                     Row{"postgres3", "startup", "async", null, null, null, null, null}}},
+               Rows{{},
+                    {Row{"postgres2", "t", "reserved", "0", "f"},
+                     Row{"subscription", "f", "reserved", "8", "t"}}},
+               Rows{}});
+  const auto report = ask_server_report(sql, {}, ports::Deadline(clock, std::chrono::seconds(5)));
+  REQUIRE(report);
+  CHECK_FALSE(report->state.in_recovery);
+  CHECK(to_string(report->state.system_identifier) == "7412345678901234567");
+  CHECK(report->state.timeline.number == 1);
+  CHECK(report->version == "15.8");
+  CHECK(report->synchronous_names == "ANY 1 (postgres2)");
+  REQUIRE(report->standbys.size() == 2);
+  CHECK(report->standbys[0].lag_bytes == 64);
+  CHECK_FALSE(report->standbys[1].lag_bytes);
+  CHECK(report->slots.at(0).active);
+  CHECK_FALSE(report->slots.at(0).logical);
+  CHECK(report->slots.at(1).logical);
 }
 
 TEST_CASE("a server that refuses is the part's error, not an empty part") {

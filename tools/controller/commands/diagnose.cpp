@@ -55,14 +55,9 @@ std::optional<model::Error> objection(const DiagnoseOptions& options, const Acce
 
 // Runs the checks of `pgmahout verify`. Returns nothing if they cannot run; the diagnosis then
 // reports them as not seen.
-std::optional<model::Verification> verification_of(Access& access, const ports::Deadline& deadline,
-                                                   const std::stop_token& stop) {
-  // Gathering the facts may take a quarter of that time on top.
-  const auto seconds = std::chrono::floor<std::chrono::seconds>(deadline.remaining() * 4 / 5);
-  ports::MachineShell shell;
-  auto verification = verify_cluster(access.cluster(), false,
-                                     {.deadline_seconds = static_cast<int>(seconds.count())},
-                                     {shell, access.clock(), stop});
+std::optional<model::Verification> verification_of(const model::Cluster& cluster,
+                                                   const ports::Deadline& deadline) {
+  auto verification = verify_once(cluster, deadline);
   if (verification) return *std::move(verification);
   std::cerr << "pgmahout: " << to_string(verification.error()) << "\n";
   return std::nullopt;
@@ -79,7 +74,7 @@ Seen look_at(const DiagnoseOptions& options, Access& access, const std::stop_tok
   seen.evidences = agent::ask_evidence(access.reach(), access.runner(), access.cluster(),
                                        !options.bundle.empty(), deadline.within(kToShowEvidence));
   if (!options.access.load.inventory.empty() && anybody_answers(seen.reports))
-    seen.verification = verification_of(access, deadline, stop);
+    seen.verification = verification_of(access.cluster(), deadline);
   return seen;
 }
 

@@ -17,6 +17,16 @@ namespace pgmahout::cli {
 
 namespace {
 
+model::Verification inspect_and_judge(const model::Cluster& cluster,
+                                      const model::Expectation& expectation,
+                                      const decide::VerifyLimits& limits, ports::Shell& shell,
+                                      const ports::Deadline& deadline) {
+  ports::ThreadRunner runner;
+  const model::Inspection inspection = agent::inspect_nodes(agent::from_controller(shell, cluster),
+                                                            runner, cluster, expectation, deadline);
+  return decide::verify({cluster, expectation, inspection, limits});
+}
+
 // One verification pass; each call of now() gets a fresh deadline.
 struct Look {
   const VerifySettings& patience;
@@ -29,10 +39,7 @@ struct Look {
                             std::to_string(patience.deadline_seconds) + " s");
     const ports::Deadline deadline(means.clock, std::chrono::seconds(patience.deadline_seconds),
                                    means.stop);
-    ports::ThreadRunner runner;
-    const model::Inspection inspection = agent::inspect_nodes(
-        agent::from_controller(means.shell, cluster), runner, cluster, expectation, deadline);
-    return decide::verify({cluster, expectation, inspection, patience.limits});
+    return inspect_and_judge(cluster, expectation, patience.limits, means.shell, deadline);
   }
 };
 
@@ -111,6 +118,15 @@ model::Result<model::Verification> verify_cluster(model::Cluster cluster, bool h
   const auto expectation = observe::expect(cluster, complete);
   if (!expectation) return std::unexpected(expectation.error());
   return look_until_well({patience, cluster, *expectation, means});
+}
+
+model::Result<model::Verification> verify_once(model::Cluster cluster,
+                                               const ports::Deadline& deadline) {
+  ports::MachineShell shell;
+  const bool complete = complete_facts(cluster, shell, deadline.within(deadline.remaining() / 4));
+  const auto expectation = observe::expect(cluster, complete);
+  if (!expectation) return std::unexpected(expectation.error());
+  return inspect_and_judge(cluster, *expectation, {}, shell, deadline);
 }
 
 void add_verify(CLI::App& app, Action& action) {

@@ -29,4 +29,8 @@ struct VerifyPorts {
                                                                 const VerifySettings& patience,
                                                                 const VerifyPorts& means);
 
+/// The same without retries. Gathering the facts and the checks share the one deadline.
+[[nodiscard]] model::Result<model::Verification> verify_once(model::Cluster cluster,
+                                                             const ports::Deadline& deadline);
+
 }  // namespace pgmahout::cli
