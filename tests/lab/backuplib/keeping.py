@@ -1,6 +1,7 @@
 """Backups are made, tested and monitored, whatever happens to the nodes and the repository."""
 
 import json
+import re
 import shlex
 from contextlib import nullcontext
 from pathlib import Path
@@ -158,6 +159,35 @@ def damage_is_found(story: Story) -> None:
         story.command("verify", says="the backups lack WAL")
         expect(story.listed()["holes"], f"nobody misses {lost.name}")
     expect(not story.listed()["holes"], "there is a hole")
+
+
+def killed_test_restore_is_cleared(story: Story) -> None:
+    """It leaves a running server and a copy of all data. The next scheduled run removes both."""
+    cluster = story.cluster
+    maker = cluster.others(cluster.primary())[-1]
+
+    def left() -> list[str]:
+        return [cluster.try_on(maker, "ls", "-d", f"{story.home}/data.pgmahout-restored"),
+                cluster.try_on(maker, "pgrep", "-f", "^postgres: restored")]
+
+    with timers_rest(story):
+        with story.begun("backup", "prove", until="checking every table"):
+            expect(story.kill_agents(maker), "no agent was at work")
+        expect(all(left()), f"the kill left nothing to clear: {left()}")
+        let_timers_fire(story)
+    expect(not any(left()), f"left behind: {left()}")
+
+
+def ledger_shows_a_wrong_moment(story: Story) -> None:
+    """Forged rows claim a commit in every second, which no restore has. They spoil later test restores."""
+    story.sql("insert into pgmahout_backup.ledger select -1 - n, now() + (3600 - n) * interval '1 s' "
+              "from generate_series(0, 86400) n")
+    story.expect_everywhere(story.told)
+    # A real row agrees by chance with one moment of twelve.
+    tries = (pgmahout(story.cluster, "backup", "prove", seconds=900) for _ in range(6))
+    ended = next((each for each in tries if each.code != 0), None)
+    expect(ended and ended.code == FAILED and re.search("the restored data (lack the|hold a later) commit", ended.said),
+           f"the ledger was not missed: {ended}")
 
 
 def full_place_and_filling_disk(story: Story) -> None:
