@@ -9,8 +9,8 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
 
 from failoverlib.cluster import HANGS, Cluster, Failed, run, wait_for
-from lablib import disk
-from lablib.lab import Lab
+from lablib import cgroups, disk
+from lablib.lab import NETNS_ROOT, Lab
 
 CACHE = Path(os.environ.get("PGMAHOUT_LAB_CACHE", "/var/cache/pgmahout-lab"))
 Fault = AbstractContextManager[None]
@@ -56,9 +56,12 @@ class Place:
     def introduce(self) -> None:
         """Prepares fresh nodes as their owner would, so that they can reach the repository."""
 
-    def running(self) -> Fault:
+    def make(self) -> None:
         self.root.mkdir(exist_ok=True)
         self.root.chmod(0o1777)
+
+    def running(self) -> Fault:
+        self.make()
         return nullcontext()
 
     def files(self, pattern: str) -> list[Path]:
@@ -81,11 +84,29 @@ class Place:
         return {"mounted on every node": self.set_to(pgmahout_backup_target="/var/tmp/not-mounted")}
 
 
-class ObjectStore(Place):
-    """s3rver, from npm, on the controller."""
+class OnOwnHost(Place):
+    """A repository on a fourth host, whose sshd has another port."""
+
+    NAME = "keeper"
+    ADDRESS = "10.0.0.190"
+
+    def __init__(self, cluster: Cluster) -> None:
+        super().__init__(cluster)
+        state = Lab(cluster.name).root
+        host = {"ansible_host": self.ADDRESS, "ansible_port": 2222, "ansible_user": "debian",
+                "ansible_ssh_private_key_file": f"{state}/id_ed25519",
+                "ansible_ssh_common_args": f"-o UserKnownHostsFile={state}/known_hosts"}
+        (cluster.inventory / "keeper.yml").write_text(json.dumps({"backup": {"hosts": {self.NAME: host}}}), "utf-8")
+
+    def lab(self, verb: str, *words: str) -> Callable[[], object]:
+        return lambda: self.cluster.lab(verb, self.NAME, *words)
+
+
+class ObjectStore(OnOwnHost):
+    """s3rver, from npm. It runs in that host's network and cgroup, but with this machine's Node.js."""
 
     suffix = "._S3rver_object"
-    NAME = "s3.example.test"
+    DOMAIN = "s3.example.test"
     PORT = 4568
 
     def __init__(self, cluster: Cluster) -> None:
@@ -95,19 +116,18 @@ class ObjectStore(Place):
         self.program = CACHE / "s3rver/node_modules/.bin/s3rver"
         if not self.program.exists():
             must("npm", "install", "--no-fund", "--no-audit", "--prefix", CACHE / "s3rver", "s3rver@3.7.1")
-        must("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "30", "-subj", f"/CN={self.NAME}",
-             "-addext", f"subjectAltName=DNS:{self.NAME}", "-keyout", self.scratch / "key", "-out",
+        must("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "30", "-subj", f"/CN={self.DOMAIN}",
+             "-addext", f"subjectAltName=DNS:{self.DOMAIN}", "-keyout", self.scratch / "key", "-out",
              self.scratch / "certificate")
 
     def settings(self) -> dict[str, str]:
-        return {"pgmahout_backup_target": f"https://{self.NAME}:{self.PORT}/backups/lab",
+        return {"pgmahout_backup_target": f"https://{self.DOMAIN}:{self.PORT}/backups/lab",
                 "pgmahout_backup_key": "S3RVER", "pgmahout_backup_secret": "S3RVER",
                 "pgmahout_backup_ca": (self.scratch / "certificate").read_text("ascii")}
 
     def introduce(self) -> None:
-        controller = json.loads(self.cluster.lab("run", "--", "ip", "-j", "-4", "addr", "show", "scope", "global"))
-        address = controller[0]["addr_info"][0]["local"]
-        self.cluster.everywhere(lambda host: self.cluster.on(host, "sh", "-c", f"echo {address} {self.NAME} >>/etc/hosts"))
+        line = f"{self.ADDRESS} {self.DOMAIN}"
+        self.cluster.everywhere(lambda host: self.cluster.on(host, "sh", "-c", f"echo {line} >>/etc/hosts"))
 
     def start(self, minutes_ahead: int = 0) -> None:
         self.stop()
@@ -115,11 +135,14 @@ class ObjectStore(Place):
         clock.write_text(f"const Real = Date, now = () => Real.now() + {minutes_ahead * 60000};\n"
                          "Date = class extends Real { constructor(...a) { super(...(a.length ? a : [now()])) }\n"
                          "  static now = now };\n" if minutes_ahead else "", encoding="ascii")
+        prefix = Lab(self.cluster.name).prefix
+        network, group = NETNS_ROOT / f"{prefix}:host:{self.NAME}", cgroups.group(f"{prefix}/host:{self.NAME}/store")
+        group.mkdir(exist_ok=True)
         # Its token for the next page of a list needs DES.
-        words = self.cluster.argv("run", "--", "node", "--openssl-legacy-provider", "--require", clock, self.program,
-                                  "--directory", self.root, "--address", "0.0.0.0", "--port", str(self.PORT), "--key",
-                                  self.scratch / "key", "--cert", self.scratch / "certificate", "--configure-bucket",
-                                  "backups", "--no-vhost-buckets")
+        server = ["nsenter", f"--net={network}", "node", "--openssl-legacy-provider", "--require", clock, self.program,
+                  "--directory", self.root, "--address", self.ADDRESS, "--port", str(self.PORT), "--key", self.scratch / "key",
+                  "--cert", self.scratch / "certificate", "--configure-bucket", "backups", "--no-vhost-buckets"]
+        words = self.cluster.argv("run", "--", *cgroups.joined([group], [str(word) for word in server]))
         with (self.scratch / "log").open("wb") as log:
             self.process = subprocess.Popen(words, stdout=log, stderr=log, start_new_session=True)
         expect(wait_for(lambda: b"listening" in (self.scratch / "log").read_bytes(), HANGS), "s3rver does not start")
@@ -137,11 +160,9 @@ class ObjectStore(Place):
         return between(self.start, self.stop)
 
     def outages(self) -> dict[str, Fault]:
-        rules = f"table ip dark {{ chain in {{ type filter hook input priority 0; tcp dport {self.PORT} drop; }}; }}"
         return {"refusing": between(self.stop, self.start),
                 "frozen": between(lambda: self.signal(signal.SIGSTOP), lambda: self.signal(signal.SIGCONT)),
-                "dark": between(lambda: self.cluster.lab("run", "--", "nft", rules),
-                                lambda: self.cluster.lab("run", "--", "nft", "delete table ip dark"))}
+                "dark": between(self.lab("partition"), self.lab("heal"))}
 
     @contextmanager
     def full(self) -> Iterator[None]:
@@ -161,24 +182,16 @@ class ObjectStore(Place):
 
     def mistakes(self) -> dict[str, Fault]:
         return {"does not know the access key": self.set_to(pgmahout_backup_key="ANOTHER"),
-                "no such bucket": self.set_to(pgmahout_backup_target=f"https://{self.NAME}:{self.PORT}/gone"),
+                "no such bucket": self.set_to(pgmahout_backup_target=f"https://{self.DOMAIN}:{self.PORT}/gone"),
                 "clocks of the node and the object store": self.wrong_clock()}
 
 
-class BackupHost(Place):
-    """A fourth host, whose sshd has another port."""
-
-    NAME = "keeper"
-    ADDRESS = "10.0.0.190"
+class BackupHost(OnOwnHost):
+    """A directory that pgBackRest reaches by SSH."""
 
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster)
-        state = Lab(cluster.name).root
-        self.root = state / "hosts" / self.NAME / "root/srv/backups"
-        host = {"ansible_host": self.ADDRESS, "ansible_port": 2222, "ansible_user": "debian",
-                "ansible_ssh_private_key_file": f"{state}/id_ed25519",
-                "ansible_ssh_common_args": f"-o UserKnownHostsFile={state}/known_hosts"}
-        (cluster.inventory / "keeper.yml").write_text(json.dumps({"backup": {"hosts": {self.NAME: host}}}), "utf-8")
+        self.root = Lab(cluster.name).root / "hosts" / self.NAME / "root/srv/backups"
 
     def settings(self) -> dict[str, str]:
         return {"pgmahout_backup_target": f"ssh://{self.ADDRESS}:2222/srv/backups"}
@@ -188,9 +201,6 @@ class BackupHost(Place):
 
     def systemctl(self, *words: str) -> Callable[[], object]:
         return lambda: self.cluster.on(self.NAME, "systemctl", *words, "ssh")
-
-    def lab(self, verb: str, *words: str) -> Callable[[], object]:
-        return lambda: self.cluster.lab(verb, self.NAME, *words)
 
     def outages(self) -> dict[str, Fault]:
         return {"refusing": between(self.systemctl("stop"), self.systemctl("start")),

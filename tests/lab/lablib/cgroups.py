@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from lablib.errors import LabError
@@ -81,6 +81,23 @@ def limited(name: str) -> list[Path]:
             _limit(path, values)
             found.append(path)
     return [path for path in found if path != group(name)]
+
+
+@contextmanager
+def idle(name: str) -> Iterator[None]:
+    """Meanwhile the processes of that cgroup get only the processor time that no other wants."""
+    path = _v1_group(name, "cpu") or _v2_group(name, "cpu")
+    if not path or not (path / "cpu.idle").exists():
+        raise LabError("this kernel's cgroups have no cpu.idle: it needs Linux 5.15")
+    if path != group(name):
+        for pid in pids(group(name)):
+            with suppress(ProcessLookupError):
+                (path / "cgroup.procs").write_text(str(pid), encoding="ascii")
+    (path / "cpu.idle").write_text("1", encoding="ascii")
+    try:
+        yield
+    finally:
+        (path / "cpu.idle").write_text("0", encoding="ascii")
 
 
 def _limit(path: Path, values: dict[str, int]) -> None:
