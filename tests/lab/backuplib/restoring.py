@@ -15,6 +15,16 @@ USAGE = 2
 FAILED = 5
 
 
+def dropped_table_comes_back(story: Story) -> None:
+    """The shortest way through all of it: first backup, test restore, and a restore of the whole cluster."""
+    story.await_words("status", "was intact")
+    story.sql("create table story (chapter bigint)")
+    moment, chapters = story.tell()
+    story.sql("drop table story")
+    story.command("restore", "--yes", "--to-time", moment)
+    story.expect_everywhere(chapters)
+
+
 def agrees_with_the_ledger(story: Story) -> None:
     """Before, across and after two power losses: all rows acknowledged by then, and none sent later."""
     cluster = story.cluster

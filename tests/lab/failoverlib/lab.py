@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from failoverlib import health, watch
@@ -18,22 +18,24 @@ FATAL = re.compile(r"^fatal: .{0,400}", re.M)
 
 
 @contextmanager
-def standing(cluster: Cluster, *, keep: bool, reuse: bool) -> Iterator[None]:
+def standing(cluster: Cluster, *, keep: bool, reuse: bool,
+             before_site: Callable[[], object] = lambda: None) -> Iterator[None]:
     """A healthy deployed cluster, with the ledger's tables and a snapshot."""
     try:
         if reuse:
             put_back(cluster)
         else:
-            _make(cluster)
+            _make(cluster, before_site)
         yield
     finally:
         if not keep:
             run(LAB, "down", "--name", cluster.name)
 
 
-def _make(cluster: Cluster) -> None:
+def _make(cluster: Cluster, before_site: Callable[[], object]) -> None:
     run(LAB, "down", "--name", cluster.name)
     cluster.lab("up", "-i", cluster.inventory)
+    before_site()
     play_site(cluster)
     take(cluster)
 
