@@ -49,9 +49,11 @@ struct FakeShell : Shell {
   ShellResult answer;
   std::optional<ShellResult> next;  ///< the answer to repo-get, if it has one of its own
   std::string line;
+  int runs = 0;
 
   model::Result<ShellResult> run(const Target& /*target*/, const Command& command,
                                  const Deadline& /*deadline*/) override {
+    ++runs;
     line = quote(command.argv);
     return next && line.contains("repo-get") ? *next : answer;
   }
@@ -233,6 +235,20 @@ TEST_CASE("a truncated list of WAL is not taken for a list without gaps") {
   backed.shell.answer = {.output = kInfo, .truncated = true};
   CHECK(!backed.backups.wal(backed.cluster, backed.deadline).has_value());
   CHECK(backed.shell.line.ends_with("repo-ls archive/77/15-1"));
+}
+
+TEST_CASE("the archive's id comes from the last list, and is asked again after a failure") {
+  Backed backed;
+  backed.shell.answer = {.output = kInfo};
+  CHECK(backed.backups.list(backed.cluster, backed.deadline).has_value());
+  CHECK(backed.backups.wal(backed.cluster, backed.deadline).has_value());
+  CHECK(backed.backups.history(backed.cluster, {2}, backed.deadline).has_value());
+  CHECK(backed.shell.runs == 3);
+  backed.shell.answer = {.exit_status = 103};
+  CHECK(!backed.backups.list(backed.cluster, backed.deadline).has_value());
+  backed.shell.answer = {.output = kNewerInfo};
+  CHECK(backed.backups.wal(backed.cluster, backed.deadline).has_value());
+  CHECK(backed.shell.line.ends_with("repo-ls archive/77/17-1"));
 }
 
 TEST_CASE("the backup host makes the backup if the options name one") {

@@ -161,12 +161,22 @@ model::Result<bool> PgBackRest::fetch(const model::SystemIdentifier& cluster,
 }
 
 model::Result<std::string> PgBackRest::info(const model::SystemIdentifier& cluster,
-                                            const Deadline& deadline) const {
+                                            const Deadline& deadline) {
   Command order{.argv = command(cluster)};
   append(order.argv, {"--output=json", "info"});
   auto told = run(order, deadline);
+  archives_[to_string(cluster)] = told ? newest_part_in(told->output) : "";
   if (!told) return std::unexpected(told.error());
   return std::move(told->output);
+}
+
+// Empty if the cluster has archived nothing yet.
+model::Result<std::string> PgBackRest::archive_of(const model::SystemIdentifier& cluster,
+                                                  const Deadline& deadline) {
+  const std::string& known = archives_[to_string(cluster)];
+  if (known.empty())
+    if (auto text = info(cluster, deadline); !text) return text;
+  return known;
 }
 
 model::Result<model::StoredBackups> PgBackRest::list(const model::SystemIdentifier& cluster,
@@ -180,13 +190,12 @@ model::Result<model::StoredBackups> PgBackRest::list(const model::SystemIdentifi
 
 model::Result<std::vector<model::ArchivedWal>> PgBackRest::wal(
     const model::SystemIdentifier& cluster, const Deadline& deadline) {
-  const auto text = info(cluster, deadline);
-  if (!text) return std::unexpected(text.error());
-  const std::string part = newest_part_in(*text);
-  if (part.empty()) return std::vector<model::ArchivedWal>{};
+  const auto part = archive_of(cluster, deadline);
+  if (!part) return std::unexpected(part.error());
+  if (part->empty()) return std::vector<model::ArchivedWal>{};
   const Command order{
       .argv = {"pgbackrest", "--config=" + place_.options, "--output=json", "--recurse", "repo-ls",
-               "archive/" + to_string(cluster) + "/" + part},
+               "archive/" + to_string(cluster) + "/" + *part},
       .output_limit = kLongestList};
   const auto told = run(order, deadline);
   if (!told) return std::unexpected(told.error());
@@ -253,12 +262,11 @@ model::Result<void> PgBackRest::catch_up(const model::SystemIdentifier& cluster,
 // Read as a plain file, because "archive-get" needs a complete data directory.
 model::Result<std::optional<std::string>> PgBackRest::history(
     const model::SystemIdentifier& cluster, model::Timeline timeline, const Deadline& deadline) {
-  const auto text = info(cluster, deadline);
-  if (!text) return std::unexpected(text.error());
-  const Command order{.argv = {"pgbackrest", "--config=" + place_.options, "--ignore-missing",
-                               "repo-get",
-                               "archive/" + to_string(cluster) + "/" + newest_part_in(*text) + "/" +
-                                   history_file_name(timeline)}};
+  const auto part = archive_of(cluster, deadline);
+  if (!part) return std::unexpected(part.error());
+  const Command order{
+      .argv = {"pgbackrest", "--config=" + place_.options, "--ignore-missing", "repo-get",
+               "archive/" + to_string(cluster) + "/" + *part + "/" + history_file_name(timeline)}};
   const auto asked = shell_.run({.node = place_.node}, order, deadline);
   if (asked && asked->exit_status == kNotThere) return std::nullopt;
   auto content = judge(asked, order);

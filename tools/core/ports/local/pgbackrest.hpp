@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -70,7 +71,9 @@ class PgBackRest : public Backups {
 
  private:
   [[nodiscard]] model::Result<std::string> info(const model::SystemIdentifier& cluster,
-                                                const Deadline& deadline) const;
+                                                const Deadline& deadline);
+  [[nodiscard]] model::Result<std::string> archive_of(const model::SystemIdentifier& cluster,
+                                                      const Deadline& deadline);
   [[nodiscard]] std::vector<std::string> command(const model::SystemIdentifier& cluster) const;
   [[nodiscard]] Command backup_here(const model::SystemIdentifier& cluster,
                                     const BackupOrder& order) const;
@@ -85,6 +88,8 @@ class PgBackRest : public Backups {
 
   Shell& shell_;
   PgBackRestSetup place_;
+  /// By stanza, the archive's id in the last "info". Each "info" costs several round trips.
+  std::map<std::string, std::string> archives_;
 };
 
 /// Parses "pgbackrest info --output=json". Kind refused: the repository was never initialised for
