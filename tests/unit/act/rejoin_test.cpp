@@ -1,9 +1,11 @@
 #include <doctest/doctest.h>
 
 #include "decide/observed.hpp"
+#include "fake_node.hpp"
 #include "model/control_data.hpp"
 #include "model/wal_file.hpp"
 #include "node/act/rejoin/diverged.hpp"
+#include "node/act/rejoin/turn.hpp"
 
 using namespace pgmahout;
 namespace rejoin = act::rejoin;
@@ -73,4 +75,38 @@ TEST_CASE("what the control file says of a standby's end") {
   CHECK(control->limits == std::map<std::string, std::int64_t>{{"max_connections", 350},
                                                                {"max_prepared_transactions", 0}});
   CHECK_FALSE(model::parse_control_data(output.substr(0, output.find("Bytes"))).has_value());
+}
+
+namespace {
+
+struct AfterRestore {
+  FakeNode node;
+
+  bool gets_turn() {
+    return rejoin::await_turn_to_rewind(node.context(), node.cluster.nodes[1]) != nullptr;
+  }
+};
+
+}  // namespace
+
+TEST_CASE("the first node rewinds at once, and keeps its turn") {
+  AfterRestore first;
+  CHECK(first.gets_turn());
+  CHECK(first.node.clock.uptime() == ports::Duration{0});
+}
+
+TEST_CASE("a node waits for the rewind before it, but not for one that is stuck") {
+  AfterRestore second;
+  second.node.sql.locked_elsewhere = true;
+  CHECK(!second.gets_turn());
+  CHECK(second.node.clock.uptime() == ports::Duration{30000});
+}
+
+TEST_CASE("no node waits for its turn if commits wait for no standby, or the primary is silent") {
+  AfterRestore other;
+  other.node.sql.locked_elsewhere = true;
+  SUBCASE("asynchronous") { other.node.cluster.replication.synchronous = model::Synchronous::off; }
+  SUBCASE("silent") { other.node.sql.silent = true; }
+  CHECK(!other.gets_turn());
+  CHECK(other.node.clock.uptime() == ports::Duration{0});
 }

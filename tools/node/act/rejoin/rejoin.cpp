@@ -13,6 +13,7 @@
 #include "node/act/rejoin/missing_wal.hpp"
 #include "node/act/rejoin/rejoin_run.hpp"
 #include "node/act/rejoin/rewind.hpp"
+#include "node/act/rejoin/turn.hpp"
 #include "node/act/repoint.hpp"
 #include "node/act/streaming.hpp"
 
@@ -237,6 +238,8 @@ model::Result<void> Run::rewind_it(const Sight& sight) {
   if (!fenced || !*fenced)
     if (auto done = stop(); !done) return done;
   prepare_primary();
+  const auto turn =
+      sight.facts.gives_way ? await_turn_to_rewind(context_, request_.primary) : nullptr;
   if (auto done = rewind(steady_, request_.primary, sight, outcome_.lost); !done) return done;
   if (auto done = remove_newer_wal(steady_, sight.facts.primary.timeline); !done) return done;
   return start_it(sight);
