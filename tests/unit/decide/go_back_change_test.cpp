@@ -17,7 +17,7 @@ struct BackedUp : Reported {
   }
 };
 
-std::string missing(const model::Proposal& proposal) {
+std::string first_missing(const model::Proposal& proposal) {
   const auto found = std::ranges::find_if(proposal.preconditions,
                                           [](const auto& condition) { return !condition.holds; });
   return found == proposal.preconditions.end() ? "" : found->what;
@@ -40,7 +40,7 @@ TEST_CASE("a restore continues only on the node that started it") {
   told.node(1).going_back = model::PendingRestore{.moment = "yesterday"};
   CHECK(told.back().to == "n1");
   CHECK(told.back().allowed());
-  CHECK(missing(told.back("n2")) == "no other node has started a restore");
+  CHECK(first_missing(told.back("n2")) == "no other node has started a restore");
 }
 
 TEST_CASE("a cluster can be restored when all nodes report that there is no primary") {
@@ -49,7 +49,7 @@ TEST_CASE("a cluster can be restored when all nodes report that there is no prim
   CHECK(told.back().allowed());
   CHECK(told.back().from.empty());
   told.silence(0);
-  CHECK(missing(told.back()) == "the primary and most nodes answer, or all do");
+  CHECK(first_missing(told.back()) == "the primary and most nodes answer, or all do");
 }
 
 TEST_CASE("an unreachable standby does not prevent a restore") {
@@ -61,7 +61,7 @@ TEST_CASE("an unreachable standby does not prevent a restore") {
   CHECK(proposal.steps.back() ==
         "leave n1 out: a node that does not answer becomes a standby when it is back");
   told.silence(2);
-  CHECK(missing(told.back("n0")) == "the primary and most nodes answer, or all do");
+  CHECK(first_missing(told.back("n0")) == "the primary and most nodes answer, or all do");
 }
 
 TEST_CASE("the last standby stays with its primary while the watchdog has no leader") {
@@ -69,11 +69,11 @@ TEST_CASE("the last standby stays with its primary while the watchdog has no lea
   for (const int id : {0, 1, 2}) told.node(id).watchdog = model::WatchdogView{};
   CHECK(told.back().allowed());
   told.silence(1);
-  CHECK(missing(told.back()) == "a Pgpool-II leads, with a quorum");
+  CHECK(first_missing(told.back()) == "a Pgpool-II leads, with a quorum");
 }
 
 TEST_CASE("without a backup repository there is nothing to go back to") {
-  CHECK(missing(decide::propose_to_go_back(Reported().cluster, Reported().reports, "", "")) ==
+  CHECK(first_missing(decide::propose_to_go_back(Reported().cluster, Reported().reports, "", "")) ==
         "the cluster has a backup repository");
 }
 
