@@ -1,9 +1,9 @@
 #include "rejoin.hpp"
 
+#include "node/act/checkpoint.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/poll_servers.hpp"
-#include "node/act/rejoin/rewind.hpp"
 #include "node/act/repoint.hpp"
 #include "node/decide/rejoin.hpp"
 #include "node/decide/repair.hpp"
@@ -71,7 +71,7 @@ void Rejoiner::rejoin(const decide::RepairDecision& mend, const model::ServerSta
 // are one, and ends well (pg_rewind.c). A server that has just been promoted has the old one there
 // until a checkpoint.
 void Rejoiner::rewind(const model::Node& primary) {
-  if (const auto known = act::rejoin::await_checkpoint(context_, primary); !known)
+  if (const auto known = act::await_checkpoint(context_, primary); !known)
     return context_.log.error("{}", to_string(known.error()));
   const auto& source = *ports_.world.servers.at(static_cast<std::size_t>(primary.id));
   become_standby(primary.id, source.control.checkpoint.timeline == source.branch->number());

@@ -8,6 +8,7 @@
 #include "decide/backup/holes.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/repository.hpp"
+#include "node/act/checkpoint.hpp"
 #include "node/act/poll_servers.hpp"
 
 namespace pgmahout::act {
@@ -33,6 +34,7 @@ model::Result<model::StoredBackup> make_backup(const Context& context, ports::Ba
                                                ports::BackupOrder order) {
   const auto cluster = data_identifier(context);
   if (!cluster) return std::unexpected(cluster.error());
+  if (auto done = await_checkpoint(context, primary); !done) return std::unexpected(done.error());
   if (primary.name != context.self.name) order.primary = &primary;
   if (const auto done = backups.make(*cluster, order, context.deadline); !done)
     return std::unexpected(done.error());

@@ -12,9 +12,4 @@ namespace pgmahout::act::rejoin {
 [[nodiscard]] model::Result<void> rewind(const Context& context, const model::Node& primary,
                                          const Sight& sight, const Lost& lost);
 
-/// Waits until the primary's control file has its current timeline, forcing a checkpoint if needed.
-/// pg_rewind reads the timeline there, and right after a promotion would find nothing to do.
-[[nodiscard]] model::Result<void> await_checkpoint(const Context& context,
-                                                   const model::Node& primary);
-
 }  // namespace pgmahout::act::rejoin
