@@ -83,7 +83,7 @@ struct AfterRestore {
   FakeNode node;
 
   bool gets_turn() {
-    return rejoin::await_turn_to_rewind(node.context(), node.cluster.nodes[1]) != nullptr;
+    return rejoin::await_turn_to_rewind(node.context(), node.cluster.nodes[1]).value() != nullptr;
   }
 };
 
@@ -100,6 +100,18 @@ TEST_CASE("a node waits for the rewind before it, but not for one that is stuck"
   second.node.sql.locked_elsewhere = true;
   CHECK(!second.gets_turn());
   CHECK(second.node.clock.uptime() == ports::Duration{30000});
+}
+
+TEST_CASE("a node that is stopped while it waits for its turn does not begin to rewind") {
+  FakeNode node;
+  node.sql.locked_elsewhere = true;
+  std::stop_source signal;
+  auto context = node.context();
+  context.deadline = ports::Deadline(node.clock, std::chrono::hours(1), signal.get_token());
+  signal.request_stop();
+  const auto turn = rejoin::await_turn_to_rewind(context, node.cluster.nodes[1]);
+  REQUIRE(!turn.has_value());
+  CHECK(turn.error().kind == model::ErrorKind::interrupted);
 }
 
 TEST_CASE("no node waits for its turn if commits wait for no standby, or the primary is silent") {

@@ -240,6 +240,7 @@ model::Result<void> Run::rewind_it(const Sight& sight) {
   prepare_primary();
   const auto turn =
       sight.facts.gives_way ? await_turn_to_rewind(context_, request_.primary) : nullptr;
+  if (!turn) return std::unexpected(turn.error());
   if (auto done = rewind(steady_, request_.primary, sight, outcome_.lost); !done) return done;
   if (auto done = remove_newer_wal(steady_, sight.facts.primary.timeline); !done) return done;
   return start_it(sight);

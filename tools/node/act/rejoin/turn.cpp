@@ -15,8 +15,8 @@ constexpr const char* kTryTurnToRewind =
 
 }  // namespace
 
-std::unique_ptr<ports::SqlSession> await_turn_to_rewind(const Context& context,
-                                                        const model::Node& primary) {
+model::Result<std::unique_ptr<ports::SqlSession>> await_turn_to_rewind(const Context& context,
+                                                                       const model::Node& primary) {
   const auto& replication = context.cluster.replication;
   if (replication.synchronous == model::Synchronous::off) return nullptr;
   auto session =
@@ -34,6 +34,10 @@ std::unique_ptr<ports::SqlSession> await_turn_to_rewind(const Context& context,
     (void)ports::wait_until(settled, context.deadline.within(kLongestWaitForTurn),
                             kBetweenAskingForTurn);
   }
+  if (context.deadline.stopped())
+    return std::unexpected(model::Error{.kind = model::ErrorKind::interrupted,
+                                        .what = "stopped before the rewind began",
+                                        .node = context.self.name});
   return is_ours ? *std::move(session) : nullptr;
 }
 

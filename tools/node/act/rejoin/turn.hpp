@@ -11,8 +11,9 @@ namespace pgmahout::act::rejoin {
 ///
 /// Waits for this node's turn, and returns the session that holds it. Returns null if the node goes
 /// on without one: commits wait for no standby, the primary does not answer, or the node before it
-/// takes so long that it may be stuck.
-[[nodiscard]] std::unique_ptr<ports::SqlSession> await_turn_to_rewind(const Context& context,
-                                                                      const model::Node& primary);
+/// takes so long that it may be stuck. A signal during the wait is an error: the rewind could not
+/// be interrupted.
+[[nodiscard]] model::Result<std::unique_ptr<ports::SqlSession>> await_turn_to_rewind(
+    const Context& context, const model::Node& primary);
 
 }  // namespace pgmahout::act::rejoin
