@@ -167,8 +167,8 @@ def killed_test_restore_is_cleared(story: Story) -> None:
     maker = cluster.others(cluster.primary())[-1]
 
     def left() -> list[str]:
-        return [cluster.try_on(maker, "ls", "-d", f"{story.home}/data.pgmahout-restored"),
-                cluster.try_on(maker, "pgrep", "-f", "^postgres: restored")]
+        return [cluster.on(maker, "find", story.home, "-maxdepth", "1", "-name", "data.pgmahout-restored"),
+                cluster.on(maker, "sh", "-c", "pgrep -f '^postgres: restored' || [ $? = 1 ]")]
 
     with timers_rest(story):
         with story.begun("backup", "prove", until="checking every table"):
@@ -179,7 +179,7 @@ def killed_test_restore_is_cleared(story: Story) -> None:
 
 
 def ledger_shows_a_wrong_moment(story: Story) -> None:
-    """Forged rows claim a commit in every second, which no restore has. They spoil later test restores."""
+    """Forged rows claim a commit in every second, up to an hour ahead. They spoil later test restores."""
     story.sql("insert into pgmahout_backup.ledger select -1 - n, now() + (3600 - n) * interval '1 s' "
               "from generate_series(0, 86400) n")
     story.expect_everywhere(story.told)
