@@ -5,12 +5,14 @@ namespace pgmahout::observe {
 /// Lists the errors in the configuration files that a reload would hit, one row "FILE:LINE:
 /// PARAMETER: WHAT" each. Parameters that need a restart are left out: before a reload,
 /// pg_file_settings reports "setting could not be applied" for their valid values too
-/// (ProcessConfigFile in guc-file.l).
+/// (ProcessConfigFile in guc-file.l). One that was removed from the files has a row without a
+/// name, whose message is never translated.
 inline constexpr const char* kErrorsBeforeReload = R"(
   SELECT coalesce(f.sourcefile, '') || ':' || coalesce(f.sourceline, 0) || ': ' ||
          coalesce(f.name || ': ', '') || f.error
     FROM pg_file_settings f LEFT JOIN pg_settings s ON s.name = f.name
    WHERE f.error IS NOT NULL AND s.context IS DISTINCT FROM 'postmaster'
+     AND f.error NOT LIKE 'parameter % cannot be changed without restarting the server'
   UNION ALL
   SELECT 'pg_hba.conf:' || line_number || ': ' || error
     FROM pg_hba_file_rules WHERE error IS NOT NULL)";
@@ -22,6 +24,7 @@ inline constexpr const char* kConfigErrors = R"(
          coalesce(f.name || ': ', '') || f.error
     FROM pg_file_settings f LEFT JOIN pg_settings s ON s.name = f.name
    WHERE f.error IS NOT NULL AND NOT coalesce(s.context = 'postmaster' AND s.pending_restart, false)
+     AND f.error NOT LIKE 'parameter % cannot be changed without restarting the server'
   UNION ALL
   SELECT 'pg_hba.conf:' || line_number || ': ' || error
     FROM pg_hba_file_rules WHERE error IS NOT NULL)";
