@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import time
 
 from failoverlib.cluster import ROOT, STACK, Cluster, Failed
 from failoverlib.handover import kernel_passes_clients_as_strangers
@@ -59,5 +60,16 @@ def model_races_as_patroni_does(cluster: Cluster) -> None:
         raise Failed(f"Patroni decides otherwise: {sorted(set(real) - set(rows))}")
 
 
+def etcd_logs_no_request(cluster: Cluster) -> None:
+    """The guards ask it several times a second, so a line for each request would fill the journal."""
+    since = f"--since=@{time.time():.0f}"
+    time.sleep(5)
+    for host in cluster.names:
+        said = cluster.on(host, "journalctl", "--quiet", "--output=cat", "--unit=pgmahout-etcd", since)
+        if noted := [line for line in said.splitlines() if "gRPC-gateway" in line]:
+            raise Failed(f"{len(noted)} lines in 5 s on {host}: {noted[0]}")
+
+
 CHECKS = (verified, strangers_reach_clients_ports_only, kernel_passes_clients_as_strangers, haproxy_ignores_no_line,
-          second_run_changes_nothing, *([model_races_as_patroni_does] if STACK == "patroni" else []))
+          second_run_changes_nothing,
+          *([model_races_as_patroni_does, etcd_logs_no_request] if STACK == "patroni" else []))

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 
 namespace pgmahout::ports::local {
 
@@ -33,7 +34,11 @@ model::Result<HttpAnswer> CurlHttp::send(const HttpRequest& request, const Deadl
   const auto set = [&](CURLoption option, auto value) {
     curl_easy_setopt(handle.get(), option, value);
   };
+  // No Accept header: etcd logs a warning for each request that has one and a client certificate.
+  const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers(
+      curl_slist_append(nullptr, "Accept:"), curl_slist_free_all);
   HttpAnswer answer;
+  set(CURLOPT_HTTPHEADER, headers.get());
   set(CURLOPT_URL, request.url.c_str());
   set(CURLOPT_CUSTOMREQUEST, request.method.c_str());
   if (!request.body.empty()) set(CURLOPT_POSTFIELDS, request.body.c_str());
