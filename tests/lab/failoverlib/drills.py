@@ -33,6 +33,7 @@ def _drill(trial: Trial, scenario: str) -> None:
     page = PAGES / f"drill-{scenario}.html"
     page.parent.mkdir(parents=True, exist_ok=True)
     ended: list[Ended] = []
+    errors = _errors_of_standbys(trial)
     trial.fault(f"pgmahout drill {scenario} --rounds {ROUNDS}", lambda: ended.append(pgmahout(
         cluster, "drill", scenario, "--rounds", str(ROUNDS), "--yes-break", "pgmahout", "--json",
         "--html", str(page), seconds=400 * ROUNDS)))
@@ -40,9 +41,17 @@ def _drill(trial: Trial, scenario: str) -> None:
     expect_valid(trial, ended[0], "drill.json")
     expect(trial, ended[0].code == OK, f"drill {scenario}: {ended[0].code} {ended[0].said}")
     _compare_rounds(trial, scenario, ended[0].document().get("rounds", []))
+    logged = _errors_of_standbys(trial) - errors
+    expect(trial, not logged, f"drill {scenario} made the standbys log {logged} errors")
     left = cluster.sql(cluster.primary(), "SELECT count(*) FROM pg_namespace "
                        "WHERE nspname = 'pgmahout_drill'")
     expect(trial, left == "0", f"drill {scenario} left its schema behind")
+
+
+def _errors_of_standbys(trial: Trial) -> int:
+    """How often the drill's own statement has failed in the servers' logs, because a server was a standby."""
+    count = "grep -A2 'recovery is in progress' /var/log/postgresql/postgresql-*.log | grep -c pg_logical_emit_message; :"
+    return sum(map(int, trial.cluster.everywhere(lambda host: trial.cluster.on(host, "sh", "-c", count))))
 
 
 def _install_nftables(trial: Trial):

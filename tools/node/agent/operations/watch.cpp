@@ -14,11 +14,11 @@ constexpr const char* kAskRole =
     "SELECT pg_is_in_recovery()::text, "
     "(SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming')::text";
 // A transaction with an id and WAL of its own, which waits for its standbys as every commit does,
-// and leaves no row behind.
+// and leaves no row behind. A standby answers with no row: an error would fill its log.
 constexpr const char* kCommit =
     "SELECT ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::bigint::text, "
     "current_setting('transaction_read_only'), "
-    "pg_logical_emit_message(true, 'pgmahout', 'drill')::text";
+    "pg_logical_emit_message(true, 'pgmahout', 'drill')::text WHERE NOT pg_is_in_recovery()";
 
 // Samples the role and commits in parallel, on separate connections. A commit may wait for standbys
 // indefinitely. It is never cancelled, because a cancelled commit counts as committed.
