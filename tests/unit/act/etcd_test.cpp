@@ -4,6 +4,7 @@
 #include "model/json.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/line.hpp"
+#include "node/act/patroni/service.hpp"
 
 using namespace pgmahout;
 
@@ -65,4 +66,21 @@ TEST_CASE("a gate stores its timelines only while its node holds the leader key"
             R"([{"key": "L3NlcnZpY2UvYy9sZWFkZXI=", "target": "VALUE", "value": "bjA="}])"));
   etcd.answers["kv/txn"].body = "{}";
   CHECK_FALSE(act::patroni::open_line(context, {}));
+}
+
+TEST_CASE("Patroni's hook stops the server only during an announced switchover") {
+  FakeNode node;
+  const auto context = act::within(node.context(), ports::Duration{5000});
+  const auto stops = [&] {
+    node.server.done.clear();
+    CHECK(act::patroni::stop_for_switchover(node.context()));
+    return node.server.done == std::vector<std::string>{"ask to stop"};
+  };
+  CHECK_FALSE(stops());
+  act::patroni::announce_switchover(context, [&] { CHECK(stops()); });
+  CHECK_FALSE(stops());
+  act::patroni::announce_switchover(context, [&] {
+    context.deadline.sleep(ports::Duration{5000});
+    CHECK_FALSE(stops());
+  });
 }

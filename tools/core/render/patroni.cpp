@@ -62,6 +62,7 @@ json patroni_server(const Subject& subject) {
       {"authentication",
        {{"superuser", {{"username", cluster.postgresql.superuser}}}, {"replication", replication}}},
       {"basebackup", {{"checkpoint", "fast"}}},
+      {"before_stop", layout.libexec + "/guard stopping"},
       {"pre_promote", layout.libexec + "/guard promotion"}};
 }
 

@@ -43,12 +43,13 @@ struct Verb {
 
 // "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services. The others are
 // for Patroni and its unit.
-constexpr std::array<Verb, 7> kVerbs{
+constexpr std::array<Verb, 8> kVerbs{
     {{"gate",
       [](const act::Context& context) {
         return context.manager.pass_gate(act::within(context, kGate));
       }},
      {"promotion", act::patroni::pass_promotion_gate},
+     {"stopping", act::patroni::stop_for_switchover},
      {"started", act::patroni::await_server},
      {"restart", act::patroni::restart_server},
      {"reload", act::patroni::reload_service},
@@ -63,8 +64,9 @@ model::Result<void> run(const act::Context& context, const std::vector<std::stri
     if (verb.name == arguments.front()) return verb.body(context);
   return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
                                       .what = "unknown command: " + arguments.front(),
-                                      .hint = "the commands are gate, watch and heal; with Patroni "
-                                              "also promotion, started, restart and reload"});
+                                      .hint =
+                                          "the commands are gate, watch and heal; with Patroni "
+                                          "also promotion, stopping, started, restart and reload"});
 }
 
 }  // namespace

@@ -55,12 +55,12 @@ constexpr ports::Duration kToFindStandbys{1000};
 constexpr ports::Duration kToComeUpQuickly{5000};
 constexpr ports::Duration kToEnd{2000};
 
+}  // namespace
+
 bool has_room(const Context& context, const model::ControlData& control) {
   const auto free = context.server.free_bytes();
   return !free || *free >= control.wal_segment_bytes;
 }
-
-}  // namespace
 
 std::uint64_t bytes_to_replay(const Context& context, const model::ControlData& control) {
   const auto last =

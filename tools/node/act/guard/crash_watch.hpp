@@ -9,6 +9,9 @@
 
 namespace pgmahout::act {
 
+/// Whether the disks of data and WAL have room for one more WAL file, or do not say.
+[[nodiscard]] bool has_room(const Context& context, const model::ControlData& control);
+
 /// How much WAL the stopped server of this node has to replay before it is up again: from the redo
 /// position of its last checkpoint to the file that was written last.
 [[nodiscard]] std::uint64_t bytes_to_replay(const Context& context,

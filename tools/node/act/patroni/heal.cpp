@@ -6,7 +6,9 @@
 #include "model/synchronous.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/back_off.hpp"
+#include "node/act/guard/crash_watch.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/manager.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/line.hpp"
 #include "node/act/patroni/promotion.hpp"
@@ -58,7 +60,10 @@ class Upkeep {
     const auto astray = astray_.look(!leads && !streams(self), now());
     if (self.server) report(leave_names_to_patroni());
     const bool keeps_removed = drop_slots_of_removed(bounded);
+    const auto led_with =
+        std::exchange(leading_postmaster_, leads ? context_.server.postmaster() : std::nullopt);
     if (leads) {
+      if (led_with && led_with != leading_postmaster_) report(hand_over_if_full(bounded));
       report(keep_line(bounded, *self.server));
       report(certify_promotion(bounded));
       report(keeps_removed
@@ -77,6 +82,15 @@ class Upkeep {
   void report(const model::Result<Value>& done) {
     if (!done && std::exchange(reported_, done.error().what) != done.error().what)
       context_.log.warn("{}", to_string(done.error()));
+  }
+
+  // Patroni restarts a crashed primary in place, also where it can write nothing more.
+  [[nodiscard]] static model::Result<void> hand_over_if_full(const Context& context) {
+    const auto control = context.server.control_data(context.deadline);
+    if (!control) return std::unexpected(control.error());
+    if (has_room(context, *control) || is_paused(context)) return {};
+    context.log.warn("the server has restarted on a full disk: a standby takes over");
+    return context.manager.hand_over(context, context.self, nullptr, [](const std::string&) {});
   }
 
   // Copies Patroni's pause to the local record, for a pause by patronictl or a node that was away.
@@ -174,6 +188,7 @@ class Upkeep {
   Stopwatch astray_;
   Stopwatch pause_differs_;
   BackOff retry_{ports::Duration{2000}, ports::Duration{60000}};
+  std::optional<int> leading_postmaster_;  ///< when this node was last seen to lead
   std::set<std::string> removed_;
   std::string reported_;
   bool is_as_strict_as_wanted_ = false;

@@ -34,7 +34,9 @@ model::Result<void> order_switchover(const Context& context, const model::Node& 
                                      const model::Node* to, const OnStep& tell) {
   nlohmann::json request{{"leader", from.name}};
   if (to != nullptr) request["candidate"] = to->name;
-  const auto answer = patroni::ask_patroni(context, "POST", "/switchover", request);
+  model::Result<nlohmann::json> answer;
+  patroni::announce_switchover(
+      context, [&] { answer = patroni::ask_patroni(context, "POST", "/switchover", request); });
   if (is_declined(answer)) return std::unexpected(answer.error());
   const auto is_replaced = [&] {
     return std::ranges::any_of(poll_servers(context).nodes, [&](const auto& node) {

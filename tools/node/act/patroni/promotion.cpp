@@ -11,6 +11,7 @@
 #include "node/act/lost_hosts.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/line.hpp"
+#include "node/act/patroni/notes.hpp"
 #include "node/act/poll_servers.hpp"
 #include "node/act/repoint.hpp"
 #include "node/act/stopped_server.hpp"
@@ -30,10 +31,8 @@ constexpr ports::Duration kBetweenRounds{20};
 constexpr ports::Duration kForAnAgent{5000};
 
 bool loss_is_allowed(const Context& context) {
-  if (context.cluster.replication.durability == model::Durability::preferred) return true;
-  std::int64_t until = 0;
-  std::istringstream(context.server.note(kLossNote)) >> until;
-  return context.deadline.clock().uptime().count() < until;
+  return context.cluster.replication.durability == model::Durability::preferred ||
+         is_noted(context, kLossNote);
 }
 
 // If etcd has lost Patroni's list of synchronous standbys, any standby may have confirmed commits.
@@ -214,8 +213,7 @@ model::Result<void> pass_promotion_gate(const Context& context) {
 }
 
 model::Result<void> allow_loss(const Context& context) {
-  const auto until = context.deadline.clock().uptime() + context.deadline.remaining();
-  return context.server.leave_note(kLossNote, std::to_string(until.count()));
+  return note_until_deadline(context, kLossNote);
 }
 
 model::Result<void> certify_promotion(const Context& context) {
@@ -227,8 +225,7 @@ model::Result<void> certify_promotion(const Context& context) {
   auto certificate = to_json(Certificate{.way = *way});
   if (const auto left = model::parse_json(**record); left.is_object()) certificate.update(left);
   Journal(context, "failover").note(certificate);
-  if (const auto done = context.server.leave_note(kLossNote, ""); !done)
-    context.log.warn("{}", to_string(done.error()));
+  drop_note(context, kLossNote);
   return context.store.remove(kPromotionRecord);
 }
 

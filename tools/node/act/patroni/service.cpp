@@ -3,6 +3,7 @@
 #include "model/json.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/patroni/api.hpp"
+#include "node/act/patroni/notes.hpp"
 #include "node/observe/server.hpp"
 #include "ports/files.hpp"
 #include "render/patroni.hpp"
@@ -14,9 +15,13 @@ namespace {
 using nlohmann::json;
 
 constexpr ports::Duration kToComeUp{60000};
+constexpr ports::Duration kForAQuorum{5000};
 constexpr ports::Duration kToReadFiles{30000};
 constexpr ports::Duration kForOneQuestion{3000};
 constexpr ports::Duration kBeforeNextQuestion{200};
+// STOP_POLLING_INTERVAL. A longer wait would delay a server that is still archiving.
+constexpr ports::Duration kPatronisPause{1000};
+constexpr const char* kSwitchoverNote = ".pgmahout-switchover";
 
 // Settings that pgmahout does not render belong to the user and are ignored.
 std::vector<std::string> differing_settings(const json& wanted, const json& live) {
@@ -100,9 +105,11 @@ model::Result<void> pass_start_gate(const Context& context) {
 }
 
 // A paused Patroni starts no server by itself. Only a standby is started explicitly: a primary may
-// have been replaced.
+// have been replaced. Without a quorum Patroni starts nothing, and a boot must not wait for that.
 model::Result<void> await_server(const Context& context) {
   const Context bounded = within(context, kToComeUp);
+  const Context briefly = within(context, kForAQuorum);
+  const auto has_quorum = [&] { return read_key(briefly, "leader").has_value(); };
   const auto is_up = [&] {
     const auto own = ask_patroni(within(bounded, kForOneQuestion), "GET", "/patroni");
     if (!own) return false;
@@ -110,7 +117,9 @@ model::Result<void> await_server(const Context& context) {
     if (!model::field(*own, "pause", false)) return false;
     return !context.server.has_standby_signal() || restart_server(bounded).has_value();
   };
-  if (ports::wait_until(is_up, bounded.deadline, kBeforeNextQuestion)) return {};
+  if (ports::wait_until(has_quorum, briefly.deadline, kBeforeNextQuestion) &&
+      ports::wait_until(is_up, bounded.deadline, kBeforeNextQuestion))
+    return {};
   return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
                                       .what = "PostgreSQL does not answer yet",
                                       .hint = "Patroni keeps trying; it needs an etcd quorum"});
@@ -121,6 +130,21 @@ model::Result<void> restart_server(const Context& context) {
                                 json{{"timeout", "1h"}});
   if (!done) return std::unexpected(done.error());
   return {};
+}
+
+model::Result<void> stop_for_switchover(const Context& context) {
+  if (!is_noted(context, kSwitchoverNote)) return {};
+  context.server.ask_to_stop();
+  (void)context.server.ends_within(context.deadline.within(kPatronisPause));
+  return {};
+}
+
+// Without the note the switchover only takes longer.
+void announce_switchover(const Context& context, const std::function<void()>& order) {
+  if (const auto done = note_until_deadline(context, kSwitchoverNote); !done)
+    context.log.warn("{}", to_string(done.error()));
+  order();
+  drop_note(context, kSwitchoverNote);
 }
 
 // Patroni applies both in its next loop, and keeps the applied settings in patroni.dynamic.json.

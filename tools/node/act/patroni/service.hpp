@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <nlohmann/json.hpp>
 
 #include "model/inspection.hpp"
@@ -19,6 +20,15 @@ inline constexpr const char* kStrictSetting = "synchronous_mode_strict";
 
 /// Restarts the server in place. A primary keeps the leader's key.
 [[nodiscard]] model::Result<void> restart_server(const Context& context);
+
+/// Patroni's before_stop. After a fast stop Patroni looks once a second whether the server has
+/// ended, and keeps the leader's key until then. For an announced switchover this stops the server
+/// and returns as soon as it is gone. Any other stop is left to Patroni: it may be an immediate
+/// one.
+[[nodiscard]] model::Result<void> stop_for_switchover(const Context& context);
+
+/// Runs `order`, and announces the switchover to stop_for_switchover() for that time.
+void announce_switchover(const Context& context, const std::function<void()>& order);
 
 /// Writes the inventory's settings to etcd, and has Patroni and the server reload their
 /// configuration.

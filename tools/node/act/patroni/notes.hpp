@@ -1,0 +1,31 @@
+#pragma once
+
+#include <cstdint>
+#include <sstream>
+#include <string>
+
+#include "node/act/context.hpp"
+
+namespace pgmahout::act::patroni {
+
+// Patroni passes nothing from a request to the hooks that it calls, so a command leaves them a
+// note. The note expires with the command's deadline, in case the command is killed.
+
+[[nodiscard]] inline model::Result<void> note_until_deadline(const Context& context,
+                                                             const std::string& name) {
+  const auto until = context.deadline.clock().uptime() + context.deadline.remaining();
+  return context.server.leave_note(name, std::to_string(until.count()));
+}
+
+[[nodiscard]] inline bool is_noted(const Context& context, const std::string& name) {
+  std::int64_t until = 0;
+  std::istringstream(context.server.note(name)) >> until;
+  return context.deadline.clock().uptime().count() < until;
+}
+
+inline void drop_note(const Context& context, const std::string& name) {
+  if (const auto done = context.server.leave_note(name, ""); !done)
+    context.log.warn("{}", to_string(done.error()));
+}
+
+}  // namespace pgmahout::act::patroni
