@@ -1,5 +1,5 @@
 ---
-# Installs the available minor releases of PostgreSQL, Pgpool-II and pgmahout, node by node:
+# Installs the available minor releases of PostgreSQL, the cluster manager and pgmahout, node by node:
 #   ansible-playbook -i INVENTORY playbooks/rolling_update.yml [--check]
 # "pgmahout update" lists them, asks, and runs this. It stops at the first unhealthy node; a second run resumes.
 - name: Check the arguments
@@ -122,3 +122,22 @@
       when:
         - not ansible_check_mode
         - hostvars['localhost'].update_pools | default([]) | length > 0
+
+- name: Restart etcd, one member at a time
+  hosts: postgres
+  gather_facts: false
+  any_errors_fatal: true
+  become: true
+  tasks:
+    - name: Restart etcd where its package was updated
+      ansible.builtin.include_role:
+        name: etcd
+        tasks_from: restart
+      vars:
+        etcd_cluster: "{{ cluster_facts_result.msg.cluster }}"
+        etcd_members: >-
+          {{ cluster_facts_result.msg.hosts.values() | selectattr('layout.arbiter_service') | map(attribute='node')
+          | list }}
+      when:
+        - not ansible_check_mode
+        - "'etcd' in update_node.restarts | default([])"

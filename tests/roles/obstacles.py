@@ -231,7 +231,7 @@ def our_passwords(here: Path, _wanted: Wanted) -> None:
 def patroni(said: str, is_the_stack: bool = True) -> Callable[[Path, Wanted], None]:
     def make(here: Path, wanted: Wanted) -> None:
         file(here / "bin/dpkg-query", f"#!/bin/sh\nprintf '{said}'\n", mode=0o755)
-        wanted["patroni"] = is_the_stack
+        wanted["stack"] = "patroni" if is_the_stack else "pgpool"
     return make
 
 

@@ -38,6 +38,7 @@ UPDATES = (
     node("+", "install restart", "", ("postgresql",), error="connection failed: No such file or directory"),
     node("does not say whether it is the primary (too many clients)", "", "", ("postgresql",), error="too many clients"),
     node("+", "install", "f", ("pgpool",)),
+    node("+", "install", "f", ("etcd",)),
     node("+", "restart", "t", ("postgresql",), ()),
     node("+Would install postgresql-15=15.2, and restart postgresql.", "", "f", ("postgresql",), words=("--check",)),
     node("restart refused. Failed check: every node answers (p2 did not; start it). see above", "", "f",

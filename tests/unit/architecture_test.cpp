@@ -5,6 +5,7 @@
 #include <fstream>
 #include <map>
 #include <optional>
+#include <regex>
 #include <set>
 #include <string>
 #include <vector>
@@ -184,6 +185,19 @@ TEST_CASE("a node's common code reaches a cluster manager only through its port"
         if (include.header.starts_with(manager) && !file.string().contains(manager))
           outsiders.insert(file.string());
   CHECK(outsiders == Rooms{});
+}
+
+TEST_CASE("common code never asks which stack it serves") {
+  Rooms askers;
+  const std::regex question(R"([=!]= *(model::)?Stack::|case (model::)?Stack::|stack *[=!]= *")");
+  for (const fs::path& file : sources_below(tools())) {
+    std::ifstream text(file);
+    for (std::string line; std::getline(text, line);)
+      if (line.contains("tack") && std::regex_search(line, question))
+        askers.insert(fs::relative(file, tools()).string());
+  }
+  // The format of cluster.json names the stack by a section that only it has.
+  CHECK(askers == Rooms{"core/model/description.cpp"});
 }
 
 // Nodes test each other in turns by the calendar, which is the only time that they share.

@@ -65,7 +65,7 @@ options:
     description:
       - The inventory's PostgreSQL settings, C(version), C(instance), C(port), C(data_directory), C(archive_directory),
         C(settings), C(adopt) (whether to adopt the existing server), C(adopt_standby) (whether to adopt an existing
-        standby) and C(patroni) (whether that is the stack). If empty, the check for obstacles is skipped.
+        standby) and C(stack). If empty, the check for obstacles is skipped.
     type: dict
     default: {}
   os_user:

@@ -367,6 +367,9 @@ def old_patroni() -> List[str]:
             "uses it: apt-get remove patroni." % version]
 
 
+OF_STACK = {"patroni": old_patroni}
+
+
 # Files that settings name
 
 def is_on(value: str) -> bool:
@@ -435,8 +438,7 @@ def look(question: Dict[str, Any]) -> Dict[str, Any]:
     if not is_cluster(wanted.data):
         obstacles += about_data_directory(wanted, account)
     obstacles += about_archive(wanted, account) + about_named_files(wanted, account)
-    if question.get("patroni"):
-        obstacles += old_patroni()
+    obstacles += OF_STACK.get(question.get("stack", ""), list)()
     return {"obstacles": obstacles, "left_alone": left_alone(wanted, account),
             "adopting": adopting and is_cluster(wanted.data)}
 

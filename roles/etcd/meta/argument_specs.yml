@@ -3,11 +3,11 @@ argument_specs:
   main:
     short_description: The etcd cluster that holds Patroni's leader key
     options:
-      etcd_cluster:
+      etcd_cluster: &cluster
         type: dict
         required: true
         description: The cluster's description.
-      etcd_members:
+      etcd_members: &members
         type: list
         elements: dict
         required: true
@@ -25,3 +25,8 @@ argument_specs:
         type: dict
         required: true
         description: State of the systemd units by name, as the probe reports it.
+  restart:
+    short_description: Restart this member while all others answer
+    options:
+      etcd_cluster: *cluster
+      etcd_members: *members

@@ -76,9 +76,9 @@
     path: "{{ update_layout.pgpool_conf }}/pool_passwd"
     state: file
     mode: "0600"
-  when: __update_packages | length > 0 and update_cluster.patroni is not defined
+  when: __update_packages | select('match', 'pgpool2=') | list | length > 0
 
-- name: Restart PostgreSQL, and wait until it streams and Pgpool-II uses it
+- name: Restart PostgreSQL, and wait until it streams and the cluster manager uses it
   ansible.builtin.include_role:
     name: operation
     apply:

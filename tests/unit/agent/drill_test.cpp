@@ -8,15 +8,21 @@
 
 using namespace pgmahout;
 
-TEST_CASE("every drill scenario is in the table once, with its steps") {
-  std::set<model::DrillScenario> seen;
-  for (const auto& row : agent::break_table()) {
-    CHECK(seen.insert(row.scenario).second);
-    CHECK(agent::break_row(row.scenario).what == row.what);
-    CHECK(agent::drill_steps(row.scenario, 1, ports::Duration{0}).size() >= 5);
+TEST_CASE("every drill scenario is in the table once for each stack, with its steps") {
+  for (const auto stack : {model::Stack::pgpool, model::Stack::patroni}) {
+    const model::Cluster cluster{.stack = stack};
+    std::set<model::DrillScenario> seen;
+    for (const auto& row : agent::break_table()) {
+      if (!model::applies(row.only, cluster)) continue;
+      CHECK(seen.insert(row.scenario).second);
+      CHECK(agent::break_row(cluster, row.scenario).what == row.what);
+      CHECK(agent::drill_steps(cluster, row.scenario, 1, ports::Duration{0}).size() >= 5);
+    }
+    CHECK(seen.size() == 5);
+    CHECK(agent::break_row(cluster, model::DrillScenario::leader)
+              .what.contains(model::traits_of(cluster).manager));
   }
-  CHECK(seen.size() == 5);
-  CHECK(agent::drill_steps(model::DrillScenario::partition, 3, ports::Duration{30000}).back() ==
+  CHECK(agent::drill_steps({}, model::DrillScenario::partition, 3, ports::Duration{30000}).back() ==
         "again, 3 times in all");
 }
 

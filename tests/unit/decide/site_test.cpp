@@ -153,7 +153,8 @@ TEST_CASE(
 
 TEST_CASE("only a conversion changes the stack, and Patroni keeps its name and ports") {
   auto run = site_run({running_primary(), running_standby()});
-  run.nodes[1].deployed = model::DeployedCluster{.name = "shop", .patroni = model::Patroni{}};
+  run.nodes[1].deployed = model::DeployedCluster{
+      .name = "shop", .stack = model::Stack::patroni, .patroni = model::Patroni{}};
   site_refuses(run, "playbooks/convert.yml");
   run.converting = true;
   CHECK(site_verdict(run) == "p1");

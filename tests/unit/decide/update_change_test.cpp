@@ -49,7 +49,7 @@ struct Sources {
             .free_kb = {{"/usr", 1 << 20}},
             .marker = "ours",
             .postgresql = {.runs = true, .packages = {"postgresql-15", "postgresql-15-cron"}},
-            .pgpool = {.runs = true, .packages = {"pgpool2"}},
+            .arbiter = {.runs = true, .packages = {"pgpool2"}},
             .pgmahout = {.runs = true, .packages = {"pgmahout-node"}},
             .whole = true};
   }
@@ -78,7 +78,7 @@ TEST_CASE("the standbys are updated first, then the primary switches over") {
   CHECK(order_of(proposal) == std::vector<std::string>{"n1", "n2", "n0"});
   CHECK(proposal.update->gives_place == "n0");
   CHECK(std::ranges::all_of(proposal.update->nodes, &model::NodeUpdate::postgresql));
-  CHECK(std::ranges::none_of(proposal.update->nodes, &model::NodeUpdate::pgpool));
+  CHECK(std::ranges::none_of(proposal.update->nodes, &model::NodeUpdate::arbiter));
   REQUIRE(proposal.steps.size() == 4);
   CHECK(proposal.steps[2].starts_with("make n1 primary instead of n0"));
 }
@@ -106,14 +106,39 @@ TEST_CASE("only what was started from a package restarts for it") {
   CHECK(sources.propose().update->gives_place == "n0");
 }
 
+TEST_CASE("a new Patroni restarts with its server, and a new etcd alone") {
+  const auto offered = [](const std::string& package, const std::string& version) {
+    Sources sources;
+    sources.told.cluster.stack = model::Stack::patroni;
+    for (const char* node : {"n0", "n1", "n2"}) {
+      sources.at(node).postgresql.packages.insert("patroni");
+      sources.at(node).arbiter.packages = {"etcd-server"};
+    }
+    sources.offer_all(package, version);
+    return sources;
+  };
+  const auto patroni = offered("patroni", "4.1.0-1");
+  CHECK(patroni.why_not() == "");
+  CHECK(patroni.propose().update->gives_place == "n0");
+  CHECK(patroni.propose().steps.front().contains("Patroni uses it: n1"));
+
+  const auto etcd = offered("etcd-server", "3.5.20-1");
+  CHECK(etcd.why_not() == "");
+  CHECK(etcd.propose().update->gives_place.empty());
+  CHECK(etcd.propose().update->arbiter == "etcd");
+  CHECK(etcd.propose().steps.back() == "restart etcd one member at a time: n1, n2 and n0");
+
+  CHECK(offered("patroni", "5.0.0-1").why_not().starts_with("Patroni stays at 4"));
+}
+
 TEST_CASE("a service that was updated but not restarted is restarted") {
   Sources sources;
   sources.at("n2").postgresql.outdated = true;
-  sources.at("n1").pgpool.outdated = true;
+  sources.at("n1").arbiter.outdated = true;
   const auto proposal = sources.propose();
   CHECK(order_of(proposal) == std::vector<std::string>{"n1", "n2"});
   CHECK(proposal.update->nodes.back().postgresql);
-  CHECK(proposal.update->nodes.front().pgpool);
+  CHECK(proposal.update->nodes.front().arbiter);
   CHECK(proposal.update->gives_place.empty());
 }
 

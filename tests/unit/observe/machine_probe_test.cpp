@@ -108,8 +108,8 @@ TEST_CASE("the probe gets the files that the settings name, and no secret") {
   CHECK(question.argv.back() ==
         R"({"adopt":false,"adopt_standby":false,)"
         R"("archive_directory":"","data_directory":"/data","instance":"main",)"
-        R"("patroni":false,"port":5432,)"
-        R"("settings":{"ssl":"on","ssl_cert_file":"/a.crt"},"version":"15"})");
+        R"("port":5432,)"
+        R"("settings":{"ssl":"on","ssl_cert_file":"/a.crt"},"stack":"pgpool","version":"15"})");
   CHECK(question.input.find("def look(question") != std::string::npos);
 }
 

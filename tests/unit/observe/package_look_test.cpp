@@ -9,7 +9,7 @@ TEST_CASE("a machine's report of its packages is parsed") {
       "user=debian\nprivilege=sudo\nmanager=apt\n"
       "installed=postgresql-15 15.18-0+deb12u1\ninstalled=libpgpool2 4.3.5-1\nheld=libpgpool2\n"
       "marker=abc\nruns=postgresql\nuses=postgresql postgresql-15\noutdated=postgresql\n"
-      "runs=pgpool\nuses=pgpool pgpool2\nfree_kb=2048 /usr\nneeds_kb=77\n"
+      "runs=arbiter\nuses=arbiter pgpool2\nfree_kb=2048 /usr\nneeds_kb=77\n"
       "change=Inst postgresql-15 [15.18-0+deb12u1] (15.20-0+deb12u1 Debian:12.9/stable, "
       "Debian-Security:12/stable-security [amd64]) []\n"
       "change=Inst libnew1 (1.0 Debian:12.9/stable [amd64])\n"
@@ -24,7 +24,8 @@ TEST_CASE("a machine's report of its packages is parsed") {
   CHECK(look.postgresql.runs);
   CHECK(look.postgresql.outdated);
   CHECK(look.postgresql.packages.contains("postgresql-15"));
-  CHECK(!look.pgpool.outdated);
+  CHECK(look.arbiter.packages.contains("pgpool2"));
+  CHECK(!look.arbiter.outdated);
   CHECK(!look.pgmahout.runs);
   CHECK(look.needs_kb == 77);
   CHECK(look.free_kb.at("/usr") == 2048);
@@ -50,7 +51,7 @@ TEST_CASE("a machine is asked about its own services") {
   model::Cluster cluster;
   cluster.nodes = {{.name = "n0"}};
   const auto question = observe::package_question(cluster, cluster.nodes.front());
-  const std::vector<std::string> last(question.argv.end() - 5, question.argv.end());
+  const std::vector<std::string> last(question.argv.end() - 6, question.argv.end());
   CHECK(last == std::vector<std::string>{"15", "postgresql@15-main", "pgpool2", "pgmahout-guard",
-                                         "pgmahout-heal"});
+                                         "pgmahout-heal", "pgpool2"});
 }

@@ -4,6 +4,7 @@
 #include "commands.hpp"
 #include "controller/decide/attach_change.hpp"
 #include "decide/status/evidence.hpp"
+#include "model/stack.hpp"
 #include "ports/signal_stop.hpp"
 
 namespace pgmahout::cli {
@@ -23,7 +24,8 @@ model::Result<model::ChangeResult> attach_it(const AttachOptions& options, Acces
   const auto answer = agent::call(access.reach(), leader,
                                   {{"operation", "attach"}, {"node", options.node}}, deadline);
   if (!answer) return std::unexpected(answer.error());
-  return model::ChangeResult{.what = "Pgpool-II uses " + options.node + " again"};
+  return model::ChangeResult{.what = model::traits_of(access.cluster()).manager + " uses " +
+                                     options.node + " again"};
 }
 
 model::ExitCode attach(const AttachOptions& options) {
@@ -33,15 +35,15 @@ model::ExitCode attach(const AttachOptions& options) {
   const auto& cluster = (*access)->cluster();
   const auto reports = (*access)->look(stop.token());
   const auto* leader = decide::gather(cluster, reports).leader;
-  const Change change{.proposal = decide::propose_attach(cluster, reports, options.node),
-                      .question = "Attach " + options.node + " to Pgpool-II again?",
-                      .make =
-                          [&] {
-                            return attach_it(
-                                options, **access, *leader,
-                                ports::Deadline((*access)->clock(), kToAttach, stop.token()));
-                          },
-                      .stop = stop.token()};
+  const Change change{
+      .proposal = decide::propose_attach(cluster, reports, options.node),
+      .question = "Attach " + options.node + " to " + model::traits_of(cluster).manager + " again?",
+      .make =
+          [&] {
+            return attach_it(options, **access, *leader,
+                             ports::Deadline((*access)->clock(), kToAttach, stop.token()));
+          },
+      .stop = stop.token()};
   return confirm_and_apply(options.change, change);
 }
 
@@ -49,7 +51,7 @@ model::ExitCode attach(const AttachOptions& options) {
 
 void add_attach(CLI::App& app, Action& action) {
   CLI::App* command =
-      app.add_subcommand("attach", "Reattach a node that Pgpool-II has marked as down");
+      app.add_subcommand("attach", "Reattach a node that the cluster manager has marked as down");
   command->footer("example: pgmahout attach postgres2 -i inventories/proxmox --yes");
   const auto options = std::make_shared<AttachOptions>();
   command->add_option("node", options->node, "Node to attach")->required();

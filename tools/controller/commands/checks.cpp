@@ -9,6 +9,7 @@
 #include "controller/decide/preflight/preflight.hpp"
 #include "controller/decide/verify/verify.hpp"
 #include "decide/rule_book.hpp"
+#include "model/names.hpp"
 
 namespace pgmahout::cli {
 
@@ -46,10 +47,7 @@ std::string findings_markdown() {
   return text;
 }
 
-std::string_view stack_cell(model::OnlyFor only) {
-  constexpr std::array kByStack{"pgpool", "patroni"};
-  return only ? kByStack.at(static_cast<std::size_t>(*only)) : "all";
-}
+std::string_view stack_cell(model::OnlyFor only) { return only ? model::name_of(*only) : "all"; }
 
 model::ExitCode print_checks() {
   std::cout << "# Checks\n\nThis page lists everything that `status`, `diagnose`, `verify` and "

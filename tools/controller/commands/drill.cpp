@@ -56,6 +56,7 @@ struct DrillOptions {
 std::vector<std::string> scenario_names() {
   std::vector<std::string> names;
   for (const auto& row : agent::break_table()) names.emplace_back(to_string(row.scenario));
+  names.erase(std::ranges::unique(names).begin(), names.end());
   return names;
 }
 
@@ -114,7 +115,7 @@ class DrillCommand {
         {.cluster = access_.cluster(),
          .reports = reports,
          .scenario = order.scenario,
-         .steps = agent::drill_steps(order.scenario, order.rounds, order.hold)});
+         .steps = agent::drill_steps(access_.cluster(), order.scenario, order.rounds, order.hold)});
     // Any node may be the leader after the failure, so each must be able to run the failover.
     for (const auto& node : access_.cluster().nodes)
       rehearse_from(access_, node, stop_.token(), proposal);

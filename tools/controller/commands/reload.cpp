@@ -89,7 +89,7 @@ model::ExitCode reload(const ReloadOptions& options) {
 
 void add_reload(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
-      "reload", "Check and reload the configuration of PostgreSQL and Pgpool-II");
+      "reload", "Check and reload the configuration of PostgreSQL and the cluster manager");
   command->footer("example: pgmahout reload -i inventories/proxmox --yes");
   const auto options = std::make_shared<ReloadOptions>();
   command->add_option("nodes", options->nodes, "Nodes to reload (default: all)");

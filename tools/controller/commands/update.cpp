@@ -114,7 +114,7 @@ model::ExitCode update(const UpdateOptions& options) {
 void add_update(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
       "update",
-      "Install the available minor releases of PostgreSQL, Pgpool-II and pgmahout, node by node");
+      "Install the available minor releases of PostgreSQL, its manager and pgmahout, node by node");
   command->footer("example: pgmahout update -i inventories/proxmox --check");
   const auto options = std::make_shared<UpdateOptions>();
   add_change_options(*command, options->change);

@@ -8,6 +8,7 @@
 
 #include "decide/present_primary.hpp"
 #include "decide/refuse.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -71,17 +72,21 @@ model::Result<void> check_patroni(const model::Cluster& cluster, const ProbedNod
                   node.deployed->name, ports.port, ports.etcd_port, ports.etcd_peer_port));
 }
 
+model::Result<void> check_pgpool(const model::Cluster& /*cluster*/, const ProbedNode& /*node*/) {
+  return {};
+}
+
 model::Result<void> check_stack(const model::SiteRun& run) {
-  const bool wants_patroni = run.cluster.stack == model::Stack::patroni;
+  constexpr model::PerStack kCheckNode{check_pgpool, check_patroni};
   for (const ProbedNode& node : run.nodes) {
     const bool differs =
-        holds_data(node) && node.deployed && node.deployed->patroni.has_value() != wants_patroni;
+        holds_data(node) && node.deployed && node.deployed->stack != run.cluster.stack;
     if (!run.converting && (differs || node.converting))
       return refuse(
           "the cluster does not run the stack that pgmahout_stack names, or not on all nodes yet",
           "playbooks/convert.yml changes it while clients write");
-    if (!wants_patroni || !holds_data(node)) continue;
-    if (auto fits = check_patroni(run.cluster, node); !fits) return fits;
+    if (!holds_data(node)) continue;
+    if (auto fits = kCheckNode.of(run.cluster.stack)(run.cluster, node); !fits) return fits;
   }
   return {};
 }
@@ -156,7 +161,7 @@ model::Result<void> check_members(const model::SiteRun& run, const SitePlan& pla
   for (const auto& [name, id] : deployed_ids(run))
     settings.push_back(fmt::format("{} pgmahout_node_id: {}", name, id));
   return refuse(
-      fmt::format("{} would get another number in Pgpool-II", fmt::join(renumbered, ", ")),
+      fmt::format("{} would get another number", fmt::join(renumbered, ", ")),
       fmt::format("list new hosts after the others, or give each the number that it has: {}",
                   fmt::join(settings, ", ")));
 }

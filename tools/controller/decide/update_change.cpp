@@ -9,6 +9,7 @@
 #include "controller/decide/preflight/limits.hpp"
 #include "decide/preconditions.hpp"
 #include "decide/switchover.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -27,10 +28,10 @@ constexpr std::int64_t kUpdateLagBytes = std::int64_t{16} << 20U;
 // Room for the other files that apt and dpkg write.
 constexpr std::int64_t kSpareKb = 50LL * 1024;
 
-// The packages built from the sources of PostgreSQL and Pgpool-II, and extensions.
+// The packages built from the sources of PostgreSQL and the cluster managers, and extensions.
 bool is_of_servers(const std::string& package) {
-  constexpr std::array<std::string_view, 6> kBegin{"postgresql", "libpq",   "libecpg",
-                                                   "libpgtypes", "pgpool2", "libpgpool"};
+  constexpr std::array<std::string_view, 8> kBegin{
+      "postgresql", "libpq", "libecpg", "libpgtypes", "pgpool2", "libpgpool", "patroni", "etcd-"};
   return std::ranges::any_of(kBegin, [&](auto begin) { return package.starts_with(begin); });
 }
 
@@ -98,7 +99,7 @@ NodeUpdate node_update(const UpdateSituation& situation, const Node& node) {
   update.completes = look->interrupted;
   const bool is_away = !situation.is_there(node) && situation.was_begun(node);
   update.postgresql = restarts_for(look->postgresql, look->changes) || is_away;
-  update.pgpool = restarts_for(look->pgpool, look->changes);
+  update.arbiter = restarts_for(look->arbiter, look->changes);
   update.pgmahout = look->pgmahout.outdated;
   const auto& own = situation.wish.own;
   if (!own.version.empty() && own.sha256 != look->marker) {
@@ -110,12 +111,12 @@ NodeUpdate node_update(const UpdateSituation& situation, const Node& node) {
 }
 
 bool has_update(const NodeUpdate& update) {
-  return !update.packages.empty() || update.completes || update.postgresql || update.pgpool ||
+  return !update.packages.empty() || update.completes || update.postgresql || update.arbiter ||
          update.pgmahout;
 }
 
 model::Update update_plan(const UpdateSituation& situation) {
-  model::Update plan;
+  model::Update plan{.arbiter = model::traits_of(situation.wish.cluster).arbiter_program};
   const auto add = [&](const Node& node) {
     if (auto update = node_update(situation, node); has_update(update))
       plan.nodes.push_back(std::move(update));
@@ -223,14 +224,12 @@ Precondition nothing_is_held(const UpdateSituation& situation) {
 
 // PostgreSQL's major version is part of its packages' names.
 Precondition branch_stays(const UpdateSituation& situation) {
-  const auto& version = situation.wish.cluster.pgpool.version;
-  const auto branch =
-      std::to_string(version.major_number) + "." + std::to_string(version.minor_number);
+  const auto stack = model::traits_of(situation.wish.cluster);
   return on_each_machine(
-      situation, "Pgpool-II stays at " + branch,
+      situation, stack.manager + " stays at " + stack.branch,
       "site.yml keeps apt on the inventory's branch; run it first", [&](const PackageReport& look) {
         for (const auto& change : look.changes)
-          if (change.name == "pgpool2" && !is_of_branch(change.candidate, branch))
+          if (change.name == stack.package && !is_of_branch(change.candidate, stack.branch))
             return "it would become " + change.candidate;
         return std::string();
       });
@@ -326,32 +325,33 @@ std::vector<Precondition> cluster_conditions(const UpdateSituation& situation) {
       leader_has_quorum(evidence),  no_failover_at_work(evidence), not_paused(evidence)};
 }
 
-std::string update_step(const NodeUpdate& update) {
+std::string update_step(const NodeUpdate& update, const std::string& manager) {
   const std::string what = update.completes ? "complete the interrupted installation, and install"
                            : update.packages.empty() ? "keep the installed packages"
                                                      : "install";
   if (update.postgresql)
-    return what +
-           ", restart PostgreSQL, and wait until it streams and Pgpool-II uses it: " + update.node;
+    return what + ", restart PostgreSQL, and wait until it streams and " + manager +
+           " uses it: " + update.node;
   return what + ", without a restart of PostgreSQL: " + update.node;
 }
 
 PackageNames update_steps(const UpdateSituation& situation, const model::Update& plan) {
   PackageNames steps;
-  PackageNames pools;
+  PackageNames arbiters;
   for (const auto& update : plan.nodes) {
     if (update.node == plan.gives_place) {
       const auto* successor = best_candidate(situation.evidence);
       steps.push_back("make " + (successor == nullptr ? "a standby" : successor->name) +
                       " primary instead of " + update.node + ": clients must reconnect");
     }
-    steps.push_back(update_step(update));
-    if (update.pgpool) pools.push_back(update.node);
+    steps.push_back(update_step(update, model::traits_of(situation.wish.cluster).manager));
+    if (update.arbiter) arbiters.push_back(update.node);
   }
-  if (!pools.empty())
-    steps.push_back(
-        "restart Pgpool-II one node at a time, the leader last (this moves the virtual IP): " +
-        listed(pools));
+  constexpr model::PerStack<const char*> kRestartArbiters{
+      "restart Pgpool-II one node at a time, the leader last (this moves the virtual IP): ",
+      "restart etcd one member at a time: "};
+  if (!arbiters.empty())
+    steps.push_back(kRestartArbiters.of(situation.wish.cluster.stack) + listed(arbiters));
   return steps;
 }
 

@@ -12,6 +12,7 @@
 #include "controller/observe/root_script.hpp"
 #include "model/json.hpp"
 #include "model/lower_case.hpp"
+#include "model/names.hpp"
 
 namespace pgmahout::observe {
 
@@ -196,7 +197,7 @@ std::string inventory_of(const model::Cluster& cluster, const model::Node& node)
                          {"instance", postgresql.instance},
                          {"adopt", cluster.adopt == node.name},
                          {"adopt_standby", !cluster.adopt.empty() && cluster.adopt != node.name},
-                         {"patroni", cluster.stack == model::Stack::patroni},
+                         {"stack", model::name_of(cluster.stack)},
                          {"port", postgresql.port},
                          {"data_directory", postgresql.data_directory},
                          {"archive_directory", postgresql.archive_directory},

@@ -7,6 +7,7 @@
 
 #include "controller/observe/root_script.hpp"
 #include "model/layout.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::observe {
 
@@ -15,20 +16,22 @@ namespace {
 using model::PackageReport;
 using LookText = std::string_view;
 
-// Arguments: PostgreSQL's major version, then the units of PostgreSQL, Pgpool-II, the guard and the
-// repair service. It prints one "key=value" per line.
+// Arguments: PostgreSQL's major version, then the units of PostgreSQL, the arbiter, the guard and
+// the repair service, then the manager's package. It prints one "key=value" per line.
 constexpr std::string_view kPackageScript = R"sh(
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
-major=$1
+major=$1 manager=$6
 say() { printf '%s=%s\n' "$1" "$(printf '%s' "$2" | tr '\n\t' '  ')"; }
 
-# The installed packages of PostgreSQL, its extensions, Pgpool-II and pgmahout.
+# The installed packages of PostgreSQL, its extensions, the cluster manager and pgmahout. A Patroni or
+# etcd beside the other stack is not ours.
 installed() {
   dpkg-query -W -f '${db:Status-Abbrev} ${Package} ${Version}\n' | while read -r state name version; do
     case $name in
       "postgresql-$major" | "postgresql-$major-"* | "postgresql-"*"-$major" | postgresql-common | \
         postgresql-client-common | libpq5 | pgpool2 | libpgpool* | pgmahout | pgmahout-node) ;;
+      patroni | etcd-server | etcd-client) [ "$manager" = patroni ] || continue ;;
       *) continue ;;
     esac
     case $state in ?n | ?c) continue ;; esac
@@ -37,13 +40,21 @@ installed() {
   done
 }
 
+# Sets pid to the postmaster in Patroni's unit $1, which Debian's pid file names. Python maps no
+# source file, so the time of installation tells whether Patroni runs an older release.
+patroni() {
+  say uses "postgresql patroni"
+  age=$(ps -o etimes= -p "$pid") &&
+    [ $(($(date +%s) - $(stat -c %Z /usr/bin/patroni))) -lt $age ] && say outdated postgresql
+  pid=$(cat /var/run/postgresql/"$major"-*.pid | while read -r each; do
+    grep -qs "$1" "/proc/$each/cgroup" && echo "$each"; done)
+}
+
 # The packages whose files the running service $1 (unit $2) has loaded, and whether those files have
 # been replaced since. For PostgreSQL this includes the preloaded extensions.
 service() {
   pid=$(systemctl show -P MainPID "$2.service")
-  # Patroni's unit runs the postmaster, which Debian's pid file names.
-  case $2 in *patroni) pid=$(cat /var/run/postgresql/"$major"-*.pid | while read -r each; do
-    grep -qs "$2" "/proc/$each/cgroup" && echo "$each"; done) ;; esac
+  case $2 in *patroni) patroni "$2" ;; esac
   [ "${pid:-0}" -gt 0 ] || return
   say runs "$1"
   files=$({
@@ -54,7 +65,7 @@ service() {
   dpkg-query -S $(printf '%s\n' "$files" | sed 's/ (deleted)$//') | while read -r package file; do
     package=${package%%:*}
     case $1:$package in
-      postgresql:postgresql-* | pgpool:pgpool2 | pgpool:libpgpool* | pgmahout:pgmahout*) ;;
+      postgresql:postgresql-* | arbiter:pgpool2 | arbiter:libpgpool* | arbiter:etcd-* | pgmahout:pgmahout*) ;;
       *) continue ;;
     esac
     say uses "$1 $package"
@@ -100,7 +111,7 @@ main() {
     installed
     say marker "$(cat /var/cache/pgmahout/package.sha256)"
     service postgresql "$2"
-    service pgpool "$3"
+    service arbiter "$3"
     service pgmahout "$4"
     service pgmahout "$5"
     free_space /usr
@@ -151,7 +162,7 @@ void read_change(PackageReport& look, LookText line) {
 
 model::ServicePackages* service_of(PackageReport& look, LookText name) {
   if (name == "postgresql") return &look.postgresql;
-  if (name == "pgpool") return &look.pgpool;
+  if (name == "arbiter") return &look.arbiter;
   return name == "pgmahout" ? &look.pgmahout : nullptr;
 }
 
@@ -210,10 +221,10 @@ constexpr std::array kLookKeys{
 
 ports::Command package_question(const model::Cluster& cluster, const model::Node& node) {
   const auto layout = model::layout_of(cluster, node);
-  return root_script(
-      std::string(kPackageScript),
-      {std::to_string(cluster.postgresql.version.major_number), layout.postgresql_service,
-       layout.pgpool_service, layout.guard_service, layout.heal_service});
+  return root_script(std::string(kPackageScript),
+                     {std::to_string(cluster.postgresql.version.major_number),
+                      layout.postgresql_service, layout.arbiter_service, layout.guard_service,
+                      layout.heal_service, model::traits_of(cluster).package});
 }
 
 PackageReport read_package_look(std::string_view output) {

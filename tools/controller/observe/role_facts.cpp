@@ -45,10 +45,12 @@ std::optional<model::DeployedCluster> probed_description(const json& probe) {
   const json deployed = probed_part(probe, "deployed");
   if (deployed.empty()) return std::nullopt;
   model::DeployedCluster cluster{.name = deployed.value("name", ""), .patroni = {}, .ids = {}};
-  if (const auto ports = deployed.find("patroni"); ports != deployed.end())
+  if (const auto ports = deployed.find("patroni"); ports != deployed.end()) {
+    cluster.stack = model::Stack::patroni;
     cluster.patroni = model::Patroni{.port = ports->at("api_port"),
                                      .etcd_port = ports->at("etcd_port"),
                                      .etcd_peer_port = ports->at("etcd_peer_port")};
+  }
   const json members = probed_part(probe, "members");
   for (const auto& [name, member] : members.items()) cluster.ids[name] = member.at("id");
   return cluster;

@@ -71,10 +71,10 @@ std::string packages_text(const model::Update& update, int width) {
   return "\n" + table_text(table, width) + "\n";
 }
 
-std::vector<std::string> restarts_of(const model::NodeUpdate& node) {
+std::vector<std::string> restarts_of(const model::Update& update, const model::NodeUpdate& node) {
   std::vector<std::string> services;
   if (node.postgresql) services.emplace_back("postgresql");
-  if (node.pgpool) services.emplace_back("pgpool");
+  if (node.arbiter) services.push_back(update.arbiter);
   if (node.pgmahout) services.emplace_back("pgmahout");
   return services;
 }
@@ -92,7 +92,7 @@ ordered_json update_json(const model::Update& update) {
     nodes.push_back({{"node", node.node},
                      {"interrupted", node.completes},
                      {"packages", packages},
-                     {"restarts", restarts_of(node)}});
+                     {"restarts", restarts_of(update, node)}});
   }
   return {{"nodes", nodes}, {"gives_place", or_null(update.gives_place)}};
 }

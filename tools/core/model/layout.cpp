@@ -46,18 +46,24 @@ Layout el(const std::string& major) {
           .systemctl_command = "/usr/bin/systemctl"};
 }
 
+void add_pgpool(Layout& layout) { layout.arbiter_service = layout.pgpool_service; }
+
+void add_patroni(Layout& layout) {
+  layout.postgresql_service = kPatroniService;
+  layout.arbiter_service = kEtcdService;
+}
+
 }  // namespace
 
 Layout layout_of(const Cluster& cluster, const Node& node) {
   const std::string major = std::to_string(cluster.postgresql.version.major_number);
   Layout layout =
       node.os_family == OsFamily::debian ? debian(major, cluster.postgresql.instance) : el(major);
-  if (cluster.stack == Stack::pgpool) {
-    layout.arbiter_service = layout.pgpool_service;
-    return layout;
-  }
-  layout.postgresql_service = kPatroniService;
-  if (node.id < std::ssize(traits_of(cluster).arbiters)) layout.arbiter_service = kEtcdService;
+  constexpr PerStack kAddUnits{add_pgpool, add_patroni};
+  kAddUnits.of(cluster.stack)(layout);
+  if (const auto stack = traits_of(cluster);
+      stack.arbiters.size() < cluster.nodes.size() && node.id >= std::ssize(stack.arbiters))
+    layout.arbiter_service.clear();
   return layout;
 }
 

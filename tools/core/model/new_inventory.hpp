@@ -40,7 +40,7 @@ struct NewInventory {
   std::string postgresql_version;
   std::string profile;
   std::string synchronous;
-  std::string stack;
+  Stack stack = Stack::pgpool;
   std::string ssh_user;
   std::optional<AdoptedServer> adopted;  ///< nullopt: a new server is created
 };

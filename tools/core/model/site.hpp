@@ -25,7 +25,8 @@ struct ProbedServer {
 /// The cluster description that an earlier run left on a node.
 struct DeployedCluster {
   std::string name;
-  std::optional<Patroni> patroni;  ///< none: the stack is pgpool
+  Stack stack = Stack::pgpool;
+  std::optional<Patroni> patroni;  ///< its ports, with that stack
   std::map<std::string, int> ids;  ///< of its nodes, by name
 };
 

@@ -8,8 +8,14 @@ namespace {
 
 StackTraits pgpool_traits(const Cluster& cluster) {
   const auto& pgpool = cluster.pgpool;
+  // Pgpool-II before 4.7 logs in to template1 for online recovery, later to recovery_database.
+  const bool recovers_in_template1 = pgpool.version < Version{4, 7, 0};
   return {.manager = "Pgpool-II",
           .arbiter = "watchdog",
+          .arbiter_program = "pgpool",
+          .package = "pgpool2",
+          .branch = std::to_string(pgpool.version.major_number) + "." +
+                    std::to_string(pgpool.version.minor_number),
           .vip_service = "pgpool2",
           .failover_log = "pgpool2",
           .ports = {{"pgmahout_pgpool_port", pgpool.port, "pgpool"},
@@ -18,7 +24,9 @@ StackTraits pgpool_traits(const Cluster& cluster) {
                     {"pgmahout_heartbeat_port", pgpool.heartbeat_port, "pgpool", "udp"}},
           .client_port = pgpool.port,
           .login_port = pgpool.port,
-          .arbiters = cluster.nodes};
+          .arbiters = cluster.nodes,
+          .has_pools = true,
+          .extensions = {{"pgpool_recovery", recovers_in_template1 ? "template1" : "postgres"}}};
 }
 
 // Four etcd members tolerate no more failures than three.
@@ -27,6 +35,9 @@ StackTraits patroni_traits(const Cluster& cluster) {
   const std::size_t members = cluster.nodes.size() >= 5 ? 5 : 3;
   return {.manager = "Patroni",
           .arbiter = "lease",
+          .arbiter_program = "etcd",
+          .package = "patroni",
+          .branch = "4",
           .vip_service = "pgmahout-guard",
           .failover_log = "pgmahout-patroni",
           .ports = {{"pgmahout_patroni_port", patroni.port, "patroni"},
@@ -41,7 +52,8 @@ StackTraits patroni_traits(const Cluster& cluster) {
 }  // namespace
 
 StackTraits traits_of(const Cluster& cluster) {
-  return cluster.stack == Stack::patroni ? patroni_traits(cluster) : pgpool_traits(cluster);
+  constexpr PerStack kTraits{pgpool_traits, patroni_traits};
+  return kTraits.of(cluster.stack)(cluster);
 }
 
 }  // namespace pgmahout::model

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <optional>
 #include <span>
 #include <string>
@@ -16,6 +17,21 @@ using OnlyFor = std::optional<Stack>;
   return !only || *only == cluster.stack;
 }
 
+/// One value for each stack. A new stack adds a parameter here, and the compiler then names every
+/// table that lacks its column.
+template <typename Value>
+class PerStack {
+ public:
+  constexpr PerStack(Value pgpool, Value patroni) : values_{pgpool, patroni} {}
+
+  [[nodiscard]] constexpr const Value& of(Stack stack) const {
+    return values_.at(static_cast<std::size_t>(stack));
+  }
+
+ private:
+  std::array<Value, 2> values_;
+};
+
 /// A port that the manager opens on a node.
 struct ManagerPort {
   std::string_view setting;
@@ -26,16 +42,22 @@ struct ManagerPort {
 
 /// The properties of a cluster manager that common code depends on.
 struct StackTraits {
-  std::string manager;       ///< its name in messages
-  std::string arbiter;       ///< what elects the leader; a column title in the status
-  std::string vip_service;   ///< the unit that moves the virtual IP
-  std::string failover_log;  ///< the unit whose journal explains a failover
+  std::string manager;          ///< its name in messages
+  std::string arbiter;          ///< what elects the leader; a column title in the status
+  std::string arbiter_program;  ///< the program that votes, as JSON names it
+  std::string package;          ///< the manager's package on Debian
+  std::string branch;           ///< of that package; an update stays on it
+  std::string vip_service;      ///< the unit that moves the virtual IP
+  std::string failover_log;     ///< the unit whose journal explains a failover
   std::vector<ManagerPort> ports;
   std::uint16_t client_port = 0;  ///< where applications write, on the virtual IP
   std::uint16_t login_port = 0;   ///< where nodes reach the primary on the virtual IP, as any role
   std::span<const Node> arbiters;
   /// It starts PostgreSQL itself, chooses the synchronous standbys and keeps slots on all nodes.
   bool runs_server = false;
+  /// It serves clients itself, from pools of connections. Without that they need HAProxy.
+  bool has_pools = false;
+  std::vector<Extension> extensions;  ///< that it needs in PostgreSQL
 };
 
 [[nodiscard]] StackTraits traits_of(const Cluster& cluster);

@@ -41,7 +41,7 @@ struct PackageReport {
   std::map<std::string, std::int64_t> free_kb;   ///< by path
   std::string marker;  ///< SHA-256 of the file that pgmahout was installed from
   ServicePackages postgresql;
-  ServicePackages pgpool;
+  ServicePackages arbiter;  ///< Pgpool-II, or etcd
   ServicePackages pgmahout;
   bool whole = false;  ///< the query ran to completion
 };
@@ -61,7 +61,7 @@ struct NodeUpdate {
   std::vector<PackageChange> packages;
   bool completes = false;  ///< first finish an interrupted run of dpkg
   bool postgresql = false;
-  bool pgpool = false;
+  bool arbiter = false;
   bool pgmahout = false;
 };
 
@@ -69,6 +69,7 @@ struct NodeUpdate {
 struct Update {
   std::vector<NodeUpdate> nodes;
   std::string gives_place;  ///< the primary, if its PostgreSQL must restart; else empty
+  std::string arbiter;      ///< see StackTraits::arbiter_program
 };
 
 }  // namespace pgmahout::model

@@ -103,14 +103,18 @@ model::Result<InspectRequest> request_from_json(const json& document) {
   }
 }
 
-model::Layout layout_for(const InspectRequest& request) {
+model::Cluster outline_of(const InspectRequest& request) {
   model::Cluster cluster;
   cluster.postgresql.version.major_number = request.postgresql_major;
   cluster.postgresql.instance = request.instance;
   cluster.stack = request.stack;
-  model::Node& node = cluster.nodes.emplace_back();
-  node.os_family = request.os_family;
-  return model::layout_of(cluster, node);
+  cluster.nodes.emplace_back().os_family = request.os_family;
+  return cluster;
+}
+
+model::Layout layout_for(const InspectRequest& request) {
+  const auto cluster = outline_of(request);
+  return model::layout_of(cluster, cluster.nodes.front());
 }
 
 }  // namespace pgmahout::observe

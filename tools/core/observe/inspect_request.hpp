@@ -50,6 +50,9 @@ struct InspectRequest {
 /// Reads what request_to_json() wrote; kind invalid when a field is missing or of another type.
 [[nodiscard]] model::Result<InspectRequest> request_from_json(const nlohmann::json& document);
 
+/// A cluster of one node, with the versions and the stack of the request.
+[[nodiscard]] model::Cluster outline_of(const InspectRequest& request);
+
 /// The paths and unit names on the inspected node.
 [[nodiscard]] model::Layout layout_for(const InspectRequest& request);
 

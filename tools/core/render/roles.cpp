@@ -1,5 +1,6 @@
 #include "render/roles.hpp"
 
+#include "model/stack.hpp"
 #include "settings/encodings.hpp"
 
 namespace pgmahout::render {
@@ -26,11 +27,7 @@ std::vector<model::Database> databases_of(const model::Cluster& cluster) {
 }
 
 std::vector<model::Extension> extensions_of(const model::Cluster& cluster) {
-  if (cluster.stack != model::Stack::pgpool) return cluster.postgresql.extensions;
-  // Pgpool-II before 4.7 logs in to template1 for online recovery, later to recovery_database.
-  const bool in_template1 = cluster.pgpool.version < model::Version{4, 7, 0};
-  std::vector<model::Extension> extensions{
-      {"pgpool_recovery", in_template1 ? "template1" : "postgres"}};
+  auto extensions = model::traits_of(cluster).extensions;
   const auto& own = cluster.postgresql.extensions;
   extensions.insert(extensions.end(), own.begin(), own.end());
   return extensions;

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "model/lower_case.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::render {
 
@@ -32,7 +33,7 @@ bool postgresql_has_our_certificate(const model::Cluster& cluster) {
 }
 
 bool pgpool_has_our_certificate(const model::Cluster& cluster) {
-  return cluster.stack == model::Stack::pgpool && cluster.tls.mode != model::TlsMode::off &&
+  return model::traits_of(cluster).has_pools && cluster.tls.mode != model::TlsMode::off &&
          !user_configures_tls(cluster.pgpool.settings);
 }
 

@@ -1,5 +1,6 @@
 #include <array>
 
+#include "model/stack.hpp"
 #include "settings/scalars.hpp"
 #include "settings/table.hpp"
 
@@ -17,7 +18,7 @@ constexpr std::array kProxyRows{
                "standbys. pgmahout init writes true; false is the default so that existing "
                "clusters open no new ports.",
         .derive =
-            [](Target& t) { t.cluster->proxy.wanted = t.cluster->stack == model::Stack::patroni; }},
+            [](Target& t) { t.cluster->proxy.wanted = !model::traits_of(*t.cluster).has_pools; }},
     Setting{.key = "pgmahout_write_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,

@@ -2,6 +2,7 @@
 
 #include "model/inspection.hpp"
 #include "model/pgpool_view.hpp"
+#include "model/stack.hpp"
 #include "node/act/context.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/guard/last_observation.hpp"
@@ -46,7 +47,8 @@ struct Manager {
 [[nodiscard]] const Manager& patroni_manager();
 
 [[nodiscard]] inline const Manager& manager_of(const model::Cluster& cluster) {
-  return cluster.stack == model::Stack::patroni ? patroni_manager() : pgpool_manager();
+  constexpr model::PerStack kManagers{pgpool_manager, patroni_manager};
+  return kManagers.of(cluster.stack)();
 }
 
 }  // namespace pgmahout::act

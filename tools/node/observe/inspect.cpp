@@ -2,6 +2,7 @@
 
 #include <future>
 
+#include "model/stack.hpp"
 #include "node/observe/inspect_parts.hpp"
 #include "ports/files.hpp"
 
@@ -36,7 +37,7 @@ void add_machine(const InspectRequest& request, model::NodeInspection& node) {
 model::NodeInspection inspect(const InspectRequest& request, const InspectPorts& ports,
                               const ports::Deadline& deadline) {
   // Counting heartbeats takes longest, so it runs in parallel with the rest.
-  const bool has_pgpool = request.stack == model::Stack::pgpool;
+  const bool has_pgpool = model::traits_of(outline_of(request)).has_pools;
   auto heartbeat = std::async(std::launch::async, [&] {
     return has_pgpool ? inspect_heartbeat(request, deadline) : model::HeartbeatState{};
   });

@@ -10,6 +10,7 @@
 
 #include "controller/agent/order_switchover.hpp"
 #include "model/layout.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::agent {
 
@@ -47,6 +48,22 @@ struct NodeShell {
 
 Argv kill_service(const std::string& service) {
   return {"systemctl", "kill", "--signal=KILL", service};
+}
+
+// The owner of the pid file does the killing, so that the file cannot aim root at another process.
+constexpr const char* kKillServer = R"sh(pid=$(head -n 1 "$0/postmaster.pid") &&
+children=$(cat "/proc/$pid/task/$pid/children") && kill -9 "$pid" && { kill -9 $children || :; })sh";
+
+// A manager that runs PostgreSQL shares its unit with it. These two kill only one of them.
+Argv kill_server(const model::Cluster& cluster, const model::Layout& layout) {
+  if (!model::traits_of(cluster).runs_server) return kill_service(layout.postgresql_service);
+  return {"runuser", "-u", "postgres",  "--",
+          "sh",      "-c", kKillServer, cluster.postgresql.data_directory};
+}
+
+Argv kill_manager(const model::Cluster& cluster, const model::Layout& layout) {
+  if (!model::traits_of(cluster).runs_server) return kill_service(layout.arbiter_service);
+  return {"systemctl", "kill", "--signal=KILL", "--kill-who=main", layout.postgresql_service};
 }
 
 model::Result<void> without_answer(const model::Result<ports::ShellResult>& result) {
@@ -89,19 +106,34 @@ model::Result<void> switch_over(const DrillContext& world, const Break& plan,
   return {};
 }
 
-constexpr std::array<BreakRow, 5> kBreaks{{
+constexpr std::array<BreakRow, 7> kBreaks{{
     {DrillScenario::crash, "kill every process of PostgreSQL on the primary (SIGKILL)",
-     "its guard starts it again in place, or a standby takes its place", ports::Duration{3000}},
-    {DrillScenario::power, "reboot the primary's machine at once, with nothing written to disk",
-     "a standby takes its place; the machine boots and rejoins", ports::Duration{5000}},
-    {DrillScenario::partition, "cut the primary's machine off from every machine except this one",
+     "its guard starts it again in place, or a standby takes its place", ports::Duration{3000},
+     model::Stack::pgpool},
+    {DrillScenario::crash, "kill every process of PostgreSQL on the primary (SIGKILL)",
+     "Patroni starts it again in place, or a standby takes its place", ports::Duration{3000},
+     model::Stack::patroni},
+    {DrillScenario::power,
+     "reboot the primary's machine at once, with nothing written to disk",
+     "a standby takes its place; the machine boots and rejoins",
+     ports::Duration{5000},
+     {}},
+    {DrillScenario::partition,
+     "cut the primary's machine off from every machine except this one",
      "it stops itself and a standby takes its place; a timer on it ends the partition",
-     ports::Duration{3000}},
+     ports::Duration{3000},
+     {}},
     {DrillScenario::leader, "kill the Pgpool-II that leads the watchdogs (SIGKILL)",
      "another Pgpool-II becomes leader and takes the virtual IP; systemd restarts the killed one",
-     ports::Duration{3000}},
-    {DrillScenario::switchover, "make a standby the primary, as pgmahout switchover does",
-     "the old primary starts as a standby", ports::Duration{1000}},
+     ports::Duration{3000}, model::Stack::pgpool},
+    {DrillScenario::leader, "kill the Patroni that holds the leader's key (SIGKILL)",
+     "PostgreSQL runs on; systemd restarts Patroni, which takes it over", ports::Duration{3000},
+     model::Stack::patroni},
+    {DrillScenario::switchover,
+     "make a standby the primary, as pgmahout switchover does",
+     "the old primary starts as a standby",
+     ports::Duration{1000},
+     {}},
 }};
 
 bool is_of(int family, const std::string& address) {
@@ -157,10 +189,10 @@ model::Result<void> break_it(const DrillContext& world, const Break& plan,
   switch (plan.scenario) {
     case DrillScenario::crash:
       at_the_break();
-      return without_answer(hand.as_root(kill_service(layout.postgresql_service)));
+      return without_answer(hand.as_root(kill_server(world.cluster, layout)));
     case DrillScenario::leader:
       at_the_break();
-      return without_answer(hand.as_root(kill_service(layout.arbiter_service)));
+      return without_answer(hand.as_root(kill_manager(world.cluster, layout)));
     case DrillScenario::power:
       return force_reboot(hand, at_the_break);
     case DrillScenario::partition:
@@ -193,12 +225,15 @@ model::Result<void> clear_up(const DrillContext& world, const Break& plan) {
 
 std::span<const BreakRow> break_table() { return kBreaks; }
 
-const BreakRow& break_row(DrillScenario scenario) {
-  return *std::ranges::find(kBreaks, scenario, &BreakRow::scenario);
+const BreakRow& break_row(const model::Cluster& cluster, DrillScenario scenario) {
+  return *std::ranges::find_if(kBreaks, [&](const BreakRow& row) {
+    return row.scenario == scenario && model::applies(row.only, cluster);
+  });
 }
 
-std::vector<std::string> drill_steps(DrillScenario scenario, int rounds, ports::Duration hold) {
-  const auto& row = break_row(scenario);
+std::vector<std::string> drill_steps(const model::Cluster& cluster, DrillScenario scenario,
+                                     int rounds, ports::Duration hold) {
+  const auto& row = break_row(cluster, scenario);
   std::vector<std::string> steps{
       "write increasing numbers through the virtual IP, into a schema of their own, pgmahout_drill",
       "watch every node, twenty times a second", std::string(row.what)};

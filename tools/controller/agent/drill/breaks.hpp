@@ -9,6 +9,7 @@
 #include "controller/agent/drill/context.hpp"
 #include "model/change.hpp"
 #include "model/drill.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::agent {
 
@@ -18,15 +19,18 @@ struct BreakRow {
   std::string_view what;   ///< "kill every process of PostgreSQL, as a crash would"
   std::string_view heals;  ///< "its guard starts it again"
   ports::Duration settle;  ///< health checks start only this long after the fault
+  model::OnlyFor only;
 };
 
-/// All scenarios. This table is the only place to add one.
+/// All scenarios, each once for a stack. This table is the only place to add one.
 [[nodiscard]] std::span<const BreakRow> break_table();
 
-[[nodiscard]] const BreakRow& break_row(model::DrillScenario scenario);
+[[nodiscard]] const BreakRow& break_row(const model::Cluster& cluster,
+                                        model::DrillScenario scenario);
 
 /// The steps of a drill, one sentence each.
-[[nodiscard]] std::vector<std::string> drill_steps(model::DrillScenario scenario, int rounds,
+[[nodiscard]] std::vector<std::string> drill_steps(const model::Cluster& cluster,
+                                                   model::DrillScenario scenario, int rounds,
                                                    ports::Duration hold);
 
 /// The nftables rules that block all traffic of a machine except loopback and our SSH connection.
@@ -37,7 +41,7 @@ struct BreakRow {
 struct Break {
   model::DrillScenario scenario = model::DrillScenario::crash;
   const model::Node* node = nullptr;    ///< the target
-  const model::Node* leader = nullptr;  ///< the node of the Pgpool-II leader
+  const model::Node* leader = nullptr;  ///< the node of the cluster manager's leader
   model::Proposal proposal;             ///< the drill's; `to` is the switchover target
   ports::Duration hold{30000};          ///< how long a partition lasts
 };

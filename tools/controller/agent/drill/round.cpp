@@ -107,7 +107,7 @@ class Round {
   [[nodiscard]] model::Result<void> break_now() {
     const auto broken = break_it(world_, plan_, [&] {
       world_.tell("breaking " + plan_.node->name + ": " +
-                  std::string(break_row(plan_.scenario).what));
+                  std::string(break_row(world_.cluster, plan_.scenario).what));
       record_.broke_ms = clock_.now_ms();
       broke_at_ = ports::timestamp(world_.clock);
     });
@@ -135,7 +135,7 @@ class Round {
   }
 
   [[nodiscard]] std::int64_t settled_ms() const {
-    return record_.broke_ms + break_row(plan_.scenario).settle.count();
+    return record_.broke_ms + break_row(world_.cluster, plan_.scenario).settle.count();
   }
 
   [[nodiscard]] bool flows_again(const WriterThread& pen) const {

@@ -6,6 +6,7 @@
 
 #include "controller/decide/known_holes.hpp"
 #include "controller/decide/preflight/rules.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -33,24 +34,37 @@ Outcome judge_package_manager(const PreflightSituation& situation) {
 struct Wanted {
   std::string package;
   std::string branch;
+  std::optional<Program> program;  ///< whose security holes are known
 };
 
-std::vector<Wanted> wanted_of(const model::Cluster& cluster, const std::string& manager) {
+std::vector<Wanted> wanted_for_pgpool(const model::Cluster& cluster, const std::string& manager) {
   const auto major = std::to_string(cluster.postgresql.version.major_number);
-  if (cluster.stack == model::Stack::patroni)
-    return {{"postgresql-" + major, major}, {"patroni", "4"}, {"etcd-server", "3"}};
   const auto& pgpool = cluster.pgpool.version;
-  const auto branch =
-      std::to_string(pgpool.major_number) + "." + std::to_string(pgpool.minor_number);
+  const auto branch = model::traits_of(cluster).branch;
   if (manager == "dnf")
-    return {{"postgresql" + major + "-server", major}, {"pgpool-II-pg" + major, branch}};
+    return {{"postgresql" + major + "-server", major, Program::postgresql},
+            {"pgpool-II-pg" + major, branch, Program::pgpool}};
   // For PostgreSQL 13, Debian ships only the extensions of Pgpool-II 4.1.
   const bool has_choice = cluster.repository == model::Repository::pgdg || major != "13";
-  return {{"postgresql-" + major, major},
-          {"pgpool2", branch},
-          {std::string(debian_library_of(pgpool)), branch},
+  return {{"postgresql-" + major, major, Program::postgresql},
+          {"pgpool2", branch, Program::pgpool},
+          {std::string(debian_library_of(pgpool)), branch, {}},
           {"postgresql-" + major + "-pgpool2",
-           has_choice ? branch : std::to_string(pgpool.major_number)}};
+           has_choice ? branch : std::to_string(pgpool.major_number),
+           {}}};
+}
+
+std::vector<Wanted> wanted_for_patroni(const model::Cluster& cluster,
+                                       const std::string& /*manager*/) {
+  const auto major = std::to_string(cluster.postgresql.version.major_number);
+  return {{"postgresql-" + major, major, Program::postgresql},
+          {"patroni", model::traits_of(cluster).branch, {}},
+          {"etcd-server", "3", {}}};
+}
+
+std::vector<Wanted> wanted_of(const model::Cluster& cluster, const std::string& manager) {
+  constexpr model::PerStack kWanted{wanted_for_pgpool, wanted_for_patroni};
+  return kWanted.of(cluster.stack)(cluster, manager);
 }
 
 bool is_installed(const PackageState& packages, const Wanted& wanted) {
@@ -126,16 +140,14 @@ Outcome judge_known_holes_of_packages(const PreflightSituation& situation) {
   Outcome outcome = each_machine(situation, [&](const Node& /*node*/, const MachineProbe& probe) {
     Outcome of_node;
     const auto& packages = probe.packages;
-    const auto wanted = wanted_of(situation.cluster, packages.manager);
-    const auto tell = [&](Program program, const Wanted& package) {
-      const bool installed = is_installed(packages, package);
+    for (const Wanted& wanted : wanted_of(situation.cluster, packages.manager)) {
+      if (!wanted.program) continue;
+      const bool installed = is_installed(packages, wanted);
       const auto repaired = installed ? repaired_names(packages) : std::vector<std::string>{};
-      for (const auto& hole : open_holes(program, version_of(packages, package), repaired))
+      for (const auto& hole : open_holes(*wanted.program, version_of(packages, wanted), repaired))
         of_node.add(Verdict::warn,
                     hole + (installed ? "" : "; pgmahout verify reads the package's changelog"));
-    };
-    tell(Program::postgresql, wanted.at(0));
-    if (situation.cluster.stack == model::Stack::pgpool) tell(Program::pgpool, wanted.at(1));
+    }
     return of_node;
   });
   if (auto age = age_of_holes(situation.seen.day); !age.empty()) outcome.note(std::move(age));

@@ -8,6 +8,7 @@
 
 #include "controller/inventory/init/adopted.hpp"
 #include "model/lower_case.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::inventory {
 
@@ -82,16 +83,18 @@ std::string network_text(const model::NewInventory& inventory) {
       yaml_text(inventory.network), yaml_text(inventory.vip));
 }
 
-std::string versions_text(const model::NewInventory& inventory) {
-  if (inventory.stack == "patroni")
-    return fmt::format(
-        "---\n"
-        "# Packages of the PostgreSQL project.\n"
-        "pgmahout_repository: pgdg\n"
-        "pgmahout_postgresql_version: {}\n"
-        "# The cluster manager. playbooks/convert.yml changes it later.\n"
-        "pgmahout_stack: patroni\n",
-        inventory.postgresql_version);
+std::string patroni_versions_text(const model::NewInventory& inventory) {
+  return fmt::format(
+      "---\n"
+      "# Packages of the PostgreSQL project.\n"
+      "pgmahout_repository: pgdg\n"
+      "pgmahout_postgresql_version: {}\n"
+      "# The cluster manager. playbooks/convert.yml changes it later.\n"
+      "pgmahout_stack: patroni\n",
+      inventory.postgresql_version);
+}
+
+std::string pgpool_versions_text(const model::NewInventory& inventory) {
   if (inventory.adopted)
     return fmt::format(
         "---\n"
@@ -109,6 +112,11 @@ std::string versions_text(const model::NewInventory& inventory) {
       "pgmahout_postgresql_version: {}\n"
       "pgmahout_pgpool_version: \"4.7\"\n",
       inventory.postgresql_version);
+}
+
+std::string versions_text(const model::NewInventory& inventory) {
+  constexpr model::PerStack kText{pgpool_versions_text, patroni_versions_text};
+  return kText.of(inventory.stack)(inventory);
 }
 
 // Needed with asynchronous replication: under "required" no failover could ever happen, so the
@@ -165,7 +173,7 @@ std::string ports_text(const model::NewInventory& inventory) {
       "# port 5001 to a standby.\n"
       "pgmahout_haproxy: {}\n",
       !inventory.adopted);
-  if (inventory.stack == "patroni") return proxy;
+  if (!model::traits_of({.stack = inventory.stack}).has_pools) return proxy;
   // An adopted server's pools follow the sessions that it had.
   const char* pools = inventory.adopted ? "" : kPoolsText;
   return proxy + pools +

@@ -7,6 +7,7 @@
 #include <cctype>
 #include <sstream>
 
+#include "model/names.hpp"
 #include "settings/address.hpp"
 #include "settings/settings.hpp"
 
@@ -243,7 +244,8 @@ model::NewInventory new_inventory(const InitInput& said) {
           .postgresql_version = said.postgresql_version,
           .profile = said.profile,
           .synchronous = said.synchronous,
-          .stack = said.stack,
+          .stack =
+              said.stack.empty() ? model::Stack::pgpool : model::value_of<model::Stack>(said.stack),
           .ssh_user = said.ssh_user};
 }
 

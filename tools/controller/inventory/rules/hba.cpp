@@ -152,9 +152,7 @@ bool matches_a_node(const model::HbaRule& rule, const model::Cluster& cluster) {
 // adopted server has our rule before the user's.
 void pool_is_let_in(const RuleContext& context) {
   const auto& cluster = context.cluster();
-  if (cluster.stack != model::Stack::pgpool || !cluster.adopt.empty() ||
-      has_ssl(cluster, cluster.pgpool.settings))
-    return;
+  if (!cluster.adopt.empty() || has_ssl(cluster, cluster.pgpool.settings)) return;
   const auto& rules = cluster.postgresql.hba_rules;
   for (std::size_t index = 0; index < rules.size(); ++index) {
     const auto& rule = rules[index];
@@ -212,7 +210,7 @@ constexpr std::array<Rule, 7> kHbaRules{{
     {"hba-encryption", "A hostssl rule needs ssl, or it never matches.", kServerAndSettings,
      encrypted_rules_can_match},
     {"hba-behind-pgpool", "A hostnossl rule that rejects everybody needs ssl in Pgpool-II too.",
-     kServerHba, pool_is_let_in},
+     kServerHba, pool_is_let_in, model::Stack::pgpool},
     {"hba-behind-haproxy", "No rule of pg_hba.conf depends on a client address that HAProxy hides.",
      kServerAndProxy, rules_hold_behind_proxy},
     {"pool-hba-well-formed", "Rules of pool_hba.conf are valid for Pgpool-II.", kPoolHba,

@@ -476,8 +476,8 @@ std::vector<model::Finding> status_findings(const Evidence& evidence, const Stat
   Findings findings;
   find_in_servers(evidence, findings);
   find_in_replication(evidence, limits, findings);
-  constexpr std::array kByStack{find_in_pgpool, find_in_patroni};
-  kByStack.at(static_cast<std::size_t>(evidence.cluster.stack))(evidence, findings);
+  constexpr model::PerStack kFindInManager{find_in_pgpool, find_in_patroni};
+  kFindInManager.of(evidence.cluster.stack)(evidence, findings);
   find_in_vip(evidence, findings);
   find_in_guard(evidence, findings);
   find_in_routes(evidence, findings);
