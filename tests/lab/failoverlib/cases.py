@@ -65,6 +65,7 @@ SCENARIOS = (
     Case(during_failover.failover_killed_after_promote, "standby", row="F7"),
     Case(during_failover.failover_killed_after_repoint, "standby", row="F7"),
     Case(during_failover.failover_by_two_leaders, "standby", row="F7"),
+    Case(during_failover.patroni_gate_killed, "standby", row="F7"),
     Case(during_failover.old_primary_returns_at_once, row="F9"),
     Case(during_failover.old_primary_returns_during_failover, "standby", row="F9"),
     Case(surroundings.ssh_refused, row="F14"),
@@ -92,9 +93,10 @@ SCENARIOS = (
     Case(operations.attached_by_hand),
     Case(operations.page_of_operations, fresh=True),
     Case(operations.diagnosed),
+    Case(operations.patroni_diagnosed),
     Case(operations.tablespace_on_the_primary_only),
     Case(operations.rejoined_by_hand, settings="pgmahout_rejoin: manual\n"),
-    *(Case(drills.drill_of(scenario), called=f"drill_{scenario}")
+    *(Case(drills.drill_of(scenario), called=f"drill_{scenario}", port=5000 if STACK == "patroni" else 0)
       for scenario in drills.SCENARIOS),
     Case(policies.crash_without_restart, settings="pgmahout_restart: never\n"),
     Case(policies.standbys_stopped, row="F13",
@@ -107,7 +109,8 @@ SCENARIOS = (
 # Scenarios that run only when they are named.
 ON_REQUEST = (Case(operations.twenty_switchovers), Case(stacks.parameters_changed), Case(stacks.machine_replaced),
               Case(stacks.member_left), Case(stacks.converted, called="converted_there", port=5000),
-              Case(stacks.converted, called="converted_back", port=5000))
+              Case(stacks.converted, called="converted_back", port=5000),
+              Case(stacks.conversion_given_up, port=5000))
 
 # The scenarios that run for each commit, in this order, so that the lab is not needed after the tests of the tests have
 # damaged it. Each adds about a minute to every run of ./test.
@@ -116,12 +119,13 @@ EACH_COMMIT = ("postmaster_killed", "switchover", "power_loss_primary_not_leader
                "lost_rows_are_seen", "two_writers_are_seen")
 
 # Scenarios with these prefixes apply only to the stack pgpool.
-OF_PGPOOL = ("planned_detach", "failover_killed", "failover_by_two", "old_primary_returns_during", "services_killed",
-             "escalation", "five_changes", "vip_left", "online_recovery", "attached_by_hand", "page_of_operations",
-             "diagnosed", "two_writers_are_seen")
+OF_PGPOOL = ("failover_killed", "failover_by_two", "escalation", "vip_left", "online_recovery", "attached_by_hand",
+             "page_of_operations", "diagnosed", "two_writers_are_seen")
+ONLY_FOR = {"pgpool": OF_PGPOOL, "patroni": ("patroni_",)}
+OF_OTHERS = tuple(prefix for stack, prefixes in ONLY_FOR.items() if stack != STACK for prefix in prefixes)
 
 # Includes the faults that are described in files.
-CASES = (*(case for case in SCENARIOS if STACK == "pgpool" or not case.name.startswith(OF_PGPOOL)), *(
+CASES = (*(case for case in SCENARIOS if not case.name.startswith(OF_OTHERS)), *(
     Case(fault.play, fault.leader, settings=fault.settings, row=fault.row, called=fault.name)
     for fault in faultfile.all_faults() if fault.stack in ("", STACK)))
 assert STACK != "pgpool" or set(EACH_COMMIT) <= {case.name for case in CASES}

@@ -195,6 +195,13 @@ class Cluster:
                        "PCPPASSFILE=/var/lib/postgresql/.pcppass", tool, "-h", "localhost", "-w",
                        "-U", "pgpool", *words)
 
+    def order_change(self, primary: str) -> None:
+        """Tells the cluster manager, by its own tool, to replace that healthy primary."""
+        if self.stack == "patroni":
+            self.on(self.others(primary)[0], "patronictl", "-c", "/etc/pgmahout/patroni.yml", "switchover", "--force")
+        else:
+            self.pcp(self.leader(), "pcp_detach_node", "-n", str(self.node(primary).number))
+
     def etcdctl(self, host: str, *words: str) -> str:
         return self.on(host, "etcdctl", f"--endpoints=https://{self.node(host).address}:2379",
                        f"--cacert={TLS}/members.crt", f"--cert={TLS}/member.pem", f"--key={TLS}/member.pem", *words)

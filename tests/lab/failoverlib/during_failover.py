@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import subprocess
 import time
+from contextlib import ExitStack
 
 from failoverlib.cluster import AS_POSTGRES
 from failoverlib.trial import Trial
@@ -34,7 +35,7 @@ def processes():
     for pid in filter(str.isdigit, os.listdir('/proc')):
         try:
             with open(f'/proc/{pid}/cmdline') as file:
-                if file.read().split('\\0')[0] == sys.argv[1]:
+                if file.read().replace('\\0', ' ').startswith(sys.argv[1] + ' '):
                     yield int(pid)
         except OSError:
             pass
@@ -64,6 +65,21 @@ def failover_killed(trial: Trial, step: str = "") -> None:
         trial.note(f"kill -9 of failover ({said}) on {trial.leader}")
     else:
         trial.wrong.append("no failover ran that could be killed")
+    trial.wait_for_writes()
+    trial.boot(trial.primary)
+
+
+def patroni_gate_killed(trial: Trial) -> None:
+    """The primary's host loses power, and each standby's first gate is killed while it holds the leader's key."""
+    with ExitStack() as running:
+        hunters = [running.enter_context(subprocess.Popen(
+            trial.cluster.argv("exec", host, "--", "python3", "-c", HUNTER, "/usr/libexec/pgmahout/guard promotion", ""),
+            stdout=subprocess.PIPE, text=True)) for host in trial.standbys]
+        trial.power_off(trial.primary)
+        killed = [hunter.communicate(timeout=90)[0].strip() for hunter in hunters]
+    trial.note(f"kill -9 of the gates {killed}")
+    if not any(killed):
+        trial.wrong.append("no gate ran that could be killed")
     trial.wait_for_writes()
     trial.boot(trial.primary)
 

@@ -33,6 +33,15 @@ replace_primary() { case $unit in
   *patroni) patronictl -c /etc/pgmahout/patroni.yml switchover --force ;;
   *) pcp pcp_detach_node -n "$1" ;;
   esac; }
+# Patroni removes recovery settings from postgresql.auto.conf.
+at_promotion() { case $unit in
+  *patroni) until patronictl -c /etc/pgmahout/patroni.yml edit-config --force --quiet \\
+    --set "postgresql.recovery_conf.recovery_end_command=$1"; do sleep 1; done ;;
+  *) value=DEFAULT; [ -z "$1" ] || value="'$1'"
+    until sql "ALTER SYSTEM SET recovery_end_command = $value"; do sleep 1; done
+    sql 'SELECT pg_reload_conf()' ;;
+  esac
+  [ -z "$1" ] || until [ "$(sql 'SHOW recovery_end_command')" = "$1" ]; do sleep 0.2; done; }
 """
 ROLES = ("primary", "standby", "other", "leader", "standbys", "all")
 KEYS = {"row", "fault", "leader", "stack", "settings", "set_up", "break", "hold", "heal", "expect"}

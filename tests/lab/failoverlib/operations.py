@@ -168,12 +168,22 @@ def _switch_over(trial: Trial, to: str, on: str = "") -> None:
     expect(trial, ended[0].code == OK and cluster.primary() == to,
            f"switchover: {ended[0].code} {ended[0].said}")
     trial.wait_for_writes()
+    _expect_in_history(trial, before, to)
     if cluster.stack == "patroni":
         return expect(trial, _rejoins(cluster, before) == rejoins, f"Patroni did not bring {before} back")
     # The node streams before its journal records the rejoin.
     wait_for(lambda: len(_rejoins(cluster, before)) > len(rejoins), 20)
     now = _rejoins(cluster, before)[len(rejoins):]
     expect(trial, now == ["start"], f"{before} came back by {now}, and not by a mere start")
+
+
+def _expect_in_history(trial: Trial, before: str, to: str) -> None:
+    def present() -> list[tuple[str, str, str]]:
+        rows = pgmahout(trial.cluster, "history", "--json").document().get("timelines", [])
+        return [(row["from"], row["to"], row["loss"]) for row in rows if row["present"]]
+
+    if not wait_for(lambda: present() == [(before, to, "none")], 30):
+        trial.wrong.append(f"the history ends with {present()}")
 
 
 def _rejoins(cluster: Cluster, host: str) -> list[str]:
@@ -307,6 +317,11 @@ def restarted_and_reloaded(trial: Trial) -> None:
         shown = cluster.sql(host, "SHOW max_files_per_process")
         expect(trial, shown == "900", f"{host} runs with {shown}")
         cluster.on(host, "sed", "-i", "/max_files_per_process = 900/d", CONFIGURATION)
+    removed = pgmahout(cluster, "reload", "--yes")
+    expect(trial, removed.code == OK and "max_files_per_process" in removed.said,
+           f"reload without the parameter: {removed.code} {removed.said}")
+    verified = pgmahout(cluster, "verify", "--settle", "20")
+    expect(trial, verified.code == OK, f"verify without the parameter: {verified.said}")
     trial.wait_for_writes()
 
 
@@ -392,12 +407,7 @@ def _typed(cluster: Cluster, host: str, words: list[str]) -> str:
 def diagnosed(trial: Trial) -> None:
     """With the guards suspended, a standby is broken in three ways in turn, and diagnose names each."""
     cluster, primary, away = trial.cluster, trial.primary, trial.bystander()
-    well = pgmahout(cluster, "diagnose", "--all", "--json", node=primary)
-    expect_valid(trial, well, "diagnose.json")
-    # A crash of an earlier trial is reported for an hour, and the disk belongs to the test machine.
-    wrong = [each["id"] for each in well.document().get("diagnoses", [])
-             if not each["id"].startswith(("crash.", "disk."))]
-    expect(trial, not wrong and well.code in (OK, NOT_WELL), f"of a cluster that is well: {wrong}")
+    _expect_no_diagnosis(trial)
     with _sleeping_guards(cluster):
         for name, break_, mend in (("slot.missing", _drop_slot, _make_slot),
                                    ("replication.password", _set_wrong_password, _set_conninfo),
@@ -411,6 +421,33 @@ def diagnosed(trial: Trial) -> None:
             expect(trial, wait_for(lambda: _streams(cluster, primary, away), 30),
                    f"{away} does not stream after {name} was mended")
     _expect_bundle(trial, away)
+
+
+def patroni_diagnosed(trial: Trial) -> None:
+    """A standby's etcd is stopped, its Patroni stands still, and its configuration is broken; diagnose names each."""
+    cluster, away = trial.cluster, trial.bystander()
+    _expect_no_diagnosis(trial)
+    signal = f"systemctl kill --kill-whom=main {cluster.unit} --signal"
+    for name, break_, mend in (
+            ("etcd.stopped", "systemctl stop pgmahout-etcd", "systemctl start pgmahout-etcd"),
+            ("patroni.silent", f"{signal}=STOP", f"{signal}=CONT"),
+            ("server.config_broken",
+             f"systemctl stop {cluster.unit}; echo 'work_mem = nonsense' >>{CONFIGURATION}; "
+             f"systemctl start --no-block {cluster.unit}", f"sed -i '/work_mem = nonsense/d' {CONFIGURATION}")):
+        trial.fault(f"{name} on {away}", lambda: cluster.on(away, "sh", "-ec", break_))
+        _expect_diagnosis(trial, name, away)
+        trial.repair(away, "mended", lambda: cluster.on(away, "sh", "-ec", mend))
+        trial.wrong += health.wait_healthy(cluster, trial.patience.heal)
+    _expect_bundle(trial, away)
+
+
+def _expect_no_diagnosis(trial: Trial) -> None:
+    well = pgmahout(trial.cluster, "diagnose", "--all", "--json", node=trial.primary)
+    expect_valid(trial, well, "diagnose.json")
+    # A crash of an earlier trial is reported for an hour, and the disk belongs to the test machine.
+    wrong = [each["id"] for each in well.document().get("diagnoses", [])
+             if not each["id"].startswith(("crash.", "disk."))]
+    expect(trial, not wrong and well.code in (OK, NOT_WELL), f"of a cluster that is well: {wrong}")
 
 
 @dataclass(frozen=True)

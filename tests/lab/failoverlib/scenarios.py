@@ -83,11 +83,9 @@ def postmaster_killed_where_postgres_may_not_log_in(trial: Trial) -> None:
 
 
 def planned_detach(trial: Trial) -> None:
-    """The user detaches the primary; its server is healthy."""
-    node = trial.cluster.node(trial.primary)
+    """The user has the cluster manager replace the primary; its server is healthy."""
     trial.returning = trial.primary
-    trial.fault(f"pcp_detach_node of {trial.primary}", lambda: trial.cluster.pcp(
-        trial.leader, "pcp_detach_node", "-n", str(node.number)))
+    trial.fault(f"{trial.primary} is to be replaced", lambda: trial.cluster.order_change(trial.primary))
     trial.repaired = trial.faulted
     trial.wait_for_writes()
 
@@ -216,8 +214,7 @@ def five_changes_in_a_row(trial: Trial) -> None:
     cluster = trial.cluster
     for _ in range(5):
         node = cluster.node(cluster.primary())
-        trial.fault(f"pcp_detach_node of {node.name}", lambda: cluster.pcp(
-            cluster.leader(), "pcp_detach_node", "-n", str(node.number)))
+        trial.fault(f"{node.name} is to be replaced", lambda: cluster.order_change(node.name))
         if not wait_for(lambda: cluster.primaries() not in ([], [node.name]), 60):
             trial.wrong.append(f"{node.name} is not replaced")
         trial.wait_for_writes()

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import os
+import signal
+import subprocess
 import time
+from pathlib import Path
 
 from failoverlib import site, watch
-from failoverlib.cluster import Cluster, Failed, run, wait_for
+from failoverlib.cluster import ROOT, Cluster, Failed, run, wait_for
 from failoverlib.lab import FATAL, play_site
 from failoverlib.operations import expect
 from failoverlib.trial import Trial
@@ -22,13 +26,52 @@ def playbook(cluster: Cluster, *words: str, code: int = 0) -> str:
 def converted(trial: Trial) -> None:
     """To the other stack. Played twice it comes back."""
     cluster = trial.cluster
-    cluster.stack = "pgpool" if cluster.stack == "patroni" else "patroni"
-    cluster.configure()
+    _name_other_stack(cluster)
     expect(trial, "playbooks/convert.yml" in playbook(cluster, "site.yml", code=2), "site.yml names no way")
     trial.fault(f"conversion to {cluster.stack}",
                 lambda: playbook(cluster, "playbooks/convert.yml", "-e", f"confirm={cluster.stack}"))
     site.strangers_reach_clients_ports_only(cluster)
     site.second_run_changes_nothing(cluster)
+    if cluster.stack == "pgpool":
+        _expect_no_trace_of_patroni(trial)
+
+
+def conversion_given_up(trial: Trial) -> None:
+    """The run is cut off when the standbys have the new stack and the primary has the old. The user goes back."""
+    cluster = trial.cluster
+    _name_other_stack(cluster)
+    words = ("ansible-playbook", "-i", cluster.inventory, "playbooks/convert.yml", "-e", f"confirm={cluster.stack}")
+    trial.fault(f"conversion to {cluster.stack}, cut off", lambda: _run_until(cluster, "PLAY [Pgpool-II]", *words))
+    _name_other_stack(cluster)
+    expect(trial, "playbooks/convert.yml" in playbook(cluster, "site.yml", code=2), "site.yml names no way")
+    trial.repair("", f"back to {cluster.stack}",
+                 lambda: playbook(cluster, "playbooks/convert.yml", "-e", f"confirm={cluster.stack}"))
+    site.second_run_changes_nothing(cluster)
+
+
+def _name_other_stack(cluster: Cluster) -> None:
+    cluster.stack = "pgpool" if cluster.stack == "patroni" else "patroni"
+    cluster.configure()
+
+
+def _run_until(cluster: Cluster, line: str, *words: str | Path) -> None:
+    """Kills the command and its children as soon as it prints that line."""
+    with subprocess.Popen(cluster.argv("run", "--", "env", "PYTHONUNBUFFERED=1", *words), cwd=ROOT, text=True,
+                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                          start_new_session=True) as running:
+        for said in running.stdout:
+            print(said, end="")
+            if said.startswith(line):
+                return os.killpg(running.pid, signal.SIGKILL)
+    raise Failed(f"it ended with {running.returncode} before {line}")
+
+
+def _expect_no_trace_of_patroni(trial: Trial) -> None:
+    find = ("find /etc/pgmahout /etc/systemd/system /var/lib/pgmahout-etcd/ -mindepth 1 "
+            "-name '*patroni*' -o -name '*etcd*' -o -name 'member*' | grep 'pgmahout'; :")
+    for host in trial.cluster.names:
+        left = trial.cluster.on(host, "sh", "-c", find)
+        expect(trial, not left, f"{host} still has {left.split()}")
 
 
 def parameters_changed(trial: Trial) -> None:
@@ -51,19 +94,14 @@ def member_left(trial: Trial) -> None:
     """Its slots would keep WAL on every node."""
     cluster = trial.cluster
 
-    def etcdctl(*words: str) -> None:
-        tls = "/etc/pgmahout/tls"
-        cluster.on(trial.primary, "etcdctl", f"--endpoints=https://{cluster.node(trial.primary).address}:2379",
-                   f"--cacert={tls}/members.crt", f"--cert={tls}/member.pem", f"--key={tls}/member.pem", *words)
-
     def slots() -> set[str]:
         return {cluster.sql(host, "SELECT count(*) FROM pg_replication_slots WHERE slot_name = 'gone'")
                 for host in cluster.names}
 
-    etcdctl("put", "/service/pgmahout/members/gone", '{"state": "running", "role": "replica"}')
+    cluster.etcdctl(trial.primary, "put", "/service/pgmahout/members/gone", '{"state": "running", "role": "replica"}')
     expect(trial, wait_for(lambda: slots() == {"1"}, 30), "Patroni made no slots")
     time.sleep(3)
-    trial.fault("a member leaves", lambda: etcdctl("del", "/service/pgmahout/members/gone"))
+    trial.fault("a member leaves", lambda: cluster.etcdctl(trial.primary, "del", "/service/pgmahout/members/gone"))
     expect(trial, wait_for(lambda: slots() == {"0"}, 30), "a slot is left")
 
 

@@ -3,7 +3,7 @@ row: F8
 fault: the leader is cut off from the standby that it promotes, which has more WAL than the leader
 leader: standby
 set_up:
-  - standbys: sql "ALTER SYSTEM SET recovery_end_command = 'sleep 6'"; sql 'SELECT pg_reload_conf()'
+  - standbys: at_promotion 'sleep 6'
 break:
   - lab: partition <leader> --from <primary>
   - wait: 1.5
@@ -14,7 +14,7 @@ hold: 12
 heal:
   - lab: heal <leader>
   - boot: primary
-  - standbys: until sql 'ALTER SYSTEM RESET recovery_end_command'; do sleep 1; done; sql 'SELECT pg_reload_conf()'
+  - standbys: at_promotion ''
 expect:
   writes: false
   promoted: true

@@ -223,5 +223,7 @@ def _apt_options(system: str, base: Path, work: Path) -> list[str]:
                "Dir::Etc::sourcelist": work / "sources.list", "Dir::Etc::sourceparts": "-",
                "Dir::Etc::preferences": "-", "Dir::Etc::preferencesparts": "-",
                "APT::Sandbox::User": "root", "APT::Keep-Downloaded-Packages": "true",
-               "APT::Get::List-Cleanup": "false"}
+               "APT::Get::List-Cleanup": "false",
+               # Another release gives only what this one lacks, or what is asked of it by name.
+               "APT::Default-Release": f"/^{SYSTEMS[system].suites[0]}(|-updates|-security)$/"}
     return [word for key, value in options.items() for word in ("-o", f"{key}={value}")]
