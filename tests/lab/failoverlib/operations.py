@@ -444,9 +444,10 @@ def patroni_diagnosed(trial: Trial) -> None:
 def _expect_no_diagnosis(trial: Trial) -> None:
     well = pgmahout(trial.cluster, "diagnose", "--all", "--json", node=trial.primary)
     expect_valid(trial, well, "diagnose.json")
-    # A crash of an earlier trial is reported for an hour, and the disk belongs to the test machine.
+    # A crash of an earlier trial is reported for an hour, the disk belongs to the test machine, and the ledger's
+    # clients do not encrypt.
     wrong = [each["id"] for each in well.document().get("diagnoses", [])
-             if not each["id"].startswith(("crash.", "disk."))]
+             if not each["id"].startswith(("crash.", "disk.", "clients.in_clear"))]
     expect(trial, not wrong and well.code in (OK, NOT_WELL), f"of a cluster that is well: {wrong}")
 
 

@@ -60,10 +60,9 @@ class Upkeep {
     const auto astray = astray_.look(!leads && !streams(self), now());
     if (self.server) report(leave_names_to_patroni());
     const bool keeps_removed = drop_slots_of_removed(bounded);
-    const auto led_with =
-        std::exchange(leading_postmaster_, leads ? context_.server.postmaster() : std::nullopt);
+    if (!leads) first_postmaster_ = std::nullopt;
     if (leads) {
-      if (led_with && led_with != leading_postmaster_) report(hand_over_if_full(bounded));
+      report(hand_over_if_full(bounded));
       report(keep_line(bounded, *self.server));
       report(certify_promotion(bounded));
       report(keeps_removed
@@ -84,13 +83,19 @@ class Upkeep {
       context_.log.warn("{}", to_string(done.error()));
   }
 
-  // Patroni restarts a crashed primary in place, also where it can write nothing more.
-  [[nodiscard]] static model::Result<void> hand_over_if_full(const Context& context) {
+  // Patroni restarts a crashed primary in place, also where it can write nothing more. It declines
+  // a switchover until a standby streams again, so each look asks anew.
+  [[nodiscard]] model::Result<void> hand_over_if_full(const Context& context) {
+    const auto postmaster = context.server.postmaster();
+    if (!first_postmaster_) first_postmaster_ = postmaster;
+    if (postmaster == first_postmaster_) return {};
     const auto control = context.server.control_data(context.deadline);
     if (!control) return std::unexpected(control.error());
-    if (has_room(context, *control) || is_paused(context)) return {};
-    context.log.warn("the server has restarted on a full disk: a standby takes over");
-    return context.manager.hand_over(context, context.self, nullptr, [](const std::string&) {});
+    if (has_room(context, *control)) first_postmaster_ = postmaster;
+    if (postmaster == first_postmaster_ || is_paused(context)) return {};
+    return context.manager.hand_over(context, context.self, nullptr, [&](const std::string& done) {
+      context.log.warn("{}, because its server had restarted on a full disk", done);
+    });
   }
 
   // Copies Patroni's pause to the local record, for a pause by patronictl or a node that was away.
@@ -188,7 +193,7 @@ class Upkeep {
   Stopwatch astray_;
   Stopwatch pause_differs_;
   BackOff retry_{ports::Duration{2000}, ports::Duration{60000}};
-  std::optional<int> leading_postmaster_;  ///< when this node was last seen to lead
+  std::optional<int> first_postmaster_;  ///< since this node leads, or since it restarted with room
   std::set<std::string> removed_;
   std::string reported_;
   bool is_as_strict_as_wanted_ = false;
