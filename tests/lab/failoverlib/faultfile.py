@@ -16,7 +16,7 @@ from pathlib import Path
 
 import yaml
 
-from failoverlib.cluster import ROOT, wait_for
+from failoverlib.cluster import ROOT, STACK, wait_for
 from failoverlib.trial import Trial, calls_of_failover
 from lablib.systems import SYSTEM
 
@@ -57,8 +57,9 @@ class BadFile(Exception):
 @dataclass(frozen=True)
 class Fault:
     """One fault file. `writes`: clients must write during the fault. `promoted`: another node must be primary in the
-    end (true), must not be (false), or may be (None). `calm`: no failover is called, the primary's server is not
-    restarted, and some writes succeed. `within`: seconds for writes to resume, if the fault itself takes long."""
+    end (true), must not be (false), or may be (None); a file may say it by stack. `calm`: no failover is called, the
+    primary's server is not restarted, and some writes succeed. `within`: seconds for writes to resume, if the fault
+    itself takes long."""
 
     name: str
     row: str
@@ -169,10 +170,11 @@ def load(path: Path) -> Fault:
         role = step[verb] if verb in ("power_off", "boot") else verb
         if len(step) != 1 or (role not in ROLES and verb not in ("lab", "wait")):
             raise BadFile(f"{path.name}: no such step: {step}")
+    promoted = expect.get("promoted")
     return Fault(path.stem, said["row"], said["fault"], said.get("leader", ""),
                  said.get("settings", ""), said.get("set_up", []), said["break"],
                  said.get("hold", 8), said.get("heal", []), expect.get("writes", True),
-                 expect.get("promoted"), expect.get("calm", False), expect.get("within", 0),
+                 promoted.get(STACK) if isinstance(promoted, dict) else promoted, expect.get("calm", False), expect.get("within", 0),
                  said.get("stack", ""))
 
 

@@ -12,4 +12,5 @@ heal:
   - wait: 2
   - boot: all
 expect:
-  promoted: true
+  # After a boot of all, Patroni elects among equals. The old primary is one if it has rejoined by then.
+  promoted: {pgpool: true}
