@@ -184,7 +184,9 @@ QUERY = """
 select json_build_object(
   'in_recovery', pg_is_in_recovery(),
   'system_identifier', (select system_identifier::text from pg_control_system()),
-  'timeline', (select timeline_id from pg_control_checkpoint()),
+  -- For minutes after a promotion, the last checkpoint is still that of an older timeline.
+  'timeline', case when pg_is_in_recovery() then (select timeline_id from pg_control_checkpoint())
+              else ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int end,
   'version', current_setting('server_version_num')::int,
   'max_connections', current_setting('max_connections')::int,
   'receiving', exists (select from pg_stat_wal_receiver where status = 'streaming'),

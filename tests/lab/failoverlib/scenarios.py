@@ -6,7 +6,7 @@ import time
 from pathlib import Path
 
 from failoverlib import health
-from failoverlib.cluster import AS_POSTGRES, Cluster, wait_for
+from failoverlib.cluster import AS_POSTGRES, Cluster, run, wait_for
 from failoverlib.trial import Trial
 from lablib.systems import SYSTEM
 
@@ -221,6 +221,10 @@ def five_changes_in_a_row(trial: Trial) -> None:
         if wrong := health.wait_healthy(cluster, trial.patience.heal):
             trial.wrong += wrong
     trial.repaired = time.monotonic()
+    # The new primary's control file still names an older timeline than its standbys' do.
+    probed = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, "playbooks/facts.yml"))
+    if probed.returncode != 0:
+        trial.wrong.append(f"the playbooks refuse the cluster: {probed.stdout[-1000:]}")
 
 
 def restarted_past_the_gate(trial: Trial) -> None:
