@@ -18,7 +18,7 @@ namespace pgmahout::model {
 /// A running server's answer to the roles' probe.
 struct ProbedServer {
   bool in_recovery = false;
-  Timeline timeline;                   ///< of its last checkpoint
+  Timeline timeline;                   ///< that it writes; on a standby, of its last checkpoint
   std::vector<std::string> streaming;  ///< the nodes that stream from it
 };
 
