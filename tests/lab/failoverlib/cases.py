@@ -109,8 +109,7 @@ SCENARIOS = (
 # Scenarios that run only when they are named.
 ON_REQUEST = (Case(operations.twenty_switchovers), Case(stacks.parameters_changed), Case(stacks.machine_replaced),
               Case(stacks.member_left), Case(stacks.converted, called="converted_there", port=5000),
-              Case(stacks.converted, called="converted_back", port=5000),
-              Case(stacks.conversion_given_up, port=5000))
+              Case(stacks.conversion_given_up, port=5000), Case(stacks.converted, called="converted_back", port=5000))
 
 # The scenarios that run for each commit, in this order, so that the lab is not needed after the tests of the tests have
 # damaged it. Each adds about a minute to every run of ./test.
