@@ -7,6 +7,7 @@ from pathlib import Path
 
 from failoverlib import health
 from failoverlib.cluster import AS_POSTGRES, Cluster, run, wait_for
+from failoverlib.operations import pgmahout
 from failoverlib.trial import Trial
 from lablib.systems import SYSTEM
 
@@ -80,6 +81,8 @@ def postmaster_killed_where_postgres_may_not_log_in(trial: Trial) -> None:
     finally:
         cluster.on(host, "rm", HARDENED)
         cluster.on(host, "systemctl", "reload", "ssh")
+    # Otherwise the status reports the rejected login for minutes, and the next scenario's commands are refused.
+    pgmahout(cluster, "verify")
 
 
 def planned_detach(trial: Trial) -> None:
