@@ -119,7 +119,7 @@ EACH_COMMIT = ("postmaster_killed", "switchover", "power_loss_primary_not_leader
 
 # Scenarios with these prefixes apply only to the stack pgpool.
 OF_PGPOOL = ("failover_killed", "failover_by_two", "escalation", "vip_left", "online_recovery", "attached_by_hand",
-             "page_of_operations", "diagnosed", "two_writers_are_seen")
+             "page_of_operations", "diagnosed", "two_writers_are_seen", "asynchronous_primary_sees_a_freeze")
 ONLY_FOR = {"pgpool": OF_PGPOOL, "patroni": ("patroni_",)}
 OF_OTHERS = tuple(prefix for stack, prefixes in ONLY_FOR.items() if stack != STACK for prefix in prefixes)
 

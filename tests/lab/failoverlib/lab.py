@@ -78,6 +78,8 @@ def put_back(cluster: Cluster) -> None:
     """The snapshot's disks, and all hosts booted from them."""
     cluster.hurt = False
     cluster.lab("restore", cluster.snapshot)
+    # A machine that was replaced has its old host key again.
+    cluster.lab("pin")
     watch.refresh(cluster)
     _expect_well(cluster)
 

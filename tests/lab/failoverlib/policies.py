@@ -52,7 +52,8 @@ def asynchronous_primary_lost(trial: Trial) -> None:
 
 
 def asynchronous_primary_sees_a_freeze(trial: Trial) -> None:
-    """pgmahout_synchronous: off. The standbys look as if a failover that cannot reach the primary were at work on them."""
+    """pgmahout_synchronous: off. The standbys look as if Pgpool-II's failover were at work on them, and could not reach
+    the primary."""
     cluster, host = trial.cluster, trial.primary
     before = told_lost(cluster, host)
     statements = ("SELECT pg_advisory_lock(x'70676d61686f7574'::bigint)", "SET pgmahout.followed = ''",
