@@ -83,6 +83,14 @@ TEST_CASE("a vanished primary has no witness left by the time of the first vote"
   }
 }
 
+TEST_CASE("Patroni accepts every profile's timers, and they outlast a split vote of etcd") {
+  for (const auto profile : kEveryProfile) {
+    const auto t = settings::patroni_timers(profile);
+    CHECK(t.loop_wait + (2 * t.retry_timeout) <= t.ttl);
+    CHECK(2 * t.retry_timeout / 3 > 4);
+  }
+}
+
 TEST_CASE("the profiles match their names") {
   const auto pause = [](FailoverProfile profile) {
     return settings::tolerated_pause(timers_of(profile));

@@ -197,8 +197,11 @@ bool is_timer(std::string_view parameter) {
   return std::ranges::find(kOverrides, parameter, &Override::parameter) != kOverrides.end();
 }
 
+// When etcd's leader dies with a standby, Patroni spends a third of retry_timeout on each member.
+// The primary demotes itself unless the election ends within the two thirds of the living ones.
+// An election takes up to 2 s, or 4 s with a split vote.
 PatroniTimers patroni_timers(model::FailoverProfile profile) {
-  constexpr std::array<PatroniTimers, 3> kByProfile{{{20, 1, 3}, {30, 2, 5}, {60, 5, 10}}};
+  constexpr std::array<PatroniTimers, 3> kByProfile{{{20, 1, 9}, {30, 2, 10}, {60, 5, 10}}};
   return kByProfile.at(static_cast<std::size_t>(profile));
 }
 
