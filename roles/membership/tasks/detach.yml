@@ -1,4 +1,15 @@
 ---
+# Otherwise the node would be stopped, and remove_node.yml would then refuse the inventory without it.
+- name: Check that enough nodes remain for etcd
+  ansible.builtin.assert:
+    that:
+      - membership_cluster.nodes | length > 3
+    fail_msg: >-
+      etcd needs three nodes to survive the loss of one. Add the successor of {{ membership_node }} with
+      playbooks/add_node.yml first. Nothing was changed.
+    quiet: true
+  when: membership_cluster.patroni is defined
+
 - name: Ask pgmahout whether the cluster can run without the node
   ansible.builtin.command:
     argv: "{{ __membership_fence + __membership_inventories + __membership_given + ['--dry-run'] }}"
