@@ -194,8 +194,9 @@ select json_build_object(
                 from pg_stat_replication where state = 'streaming'),
   'md5_roles', (select coalesce(json_agg(rolname order by rolname), '[]') from pg_authid
                 where rolpassword like 'md5%'),
-  'pending_restart', (select coalesce(json_agg(name order by name), '[]')
-                      from pg_settings where pending_restart))
+  -- Patroni removes the recovery targets from its file after a promotion, but they mean nothing to a primary.
+  'pending_restart', (select coalesce(json_agg(name order by name), '[]') from pg_settings
+                      where pending_restart and (pg_is_in_recovery() or name !~ '^recovery_target')))
 """
 
 FIREWALL_UNITS = ["firewalld.service", "nftables.service"]

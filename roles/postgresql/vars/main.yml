@@ -102,12 +102,14 @@ __postgresql_revoke_script: |
   {% endif %}
   {% endfor %}
 # pg_file_settings also reports a parameter that needs a restart as an error; this query does not. A parameter removed
-# from the file has no row of its own: its name appears only in the message.
+# from the file has no row of its own: its name appears only in the message. The recovery targets, which
+# Patroni removes after a promotion, mean nothing to a primary.
 __postgresql_files_query: >-
   select json_build_object(
   'pending', (select coalesce(json_agg(json_build_object('name', s.name, 'live', s.setting, 'file', f.setting)
   order by s.name), '[]') from pg_settings s left join (select distinct on (name) name, setting from pg_file_settings
-  order by name, seqno desc) f using (name) where s.pending_restart),
+  order by name, seqno desc) f using (name) where s.pending_restart
+  and (pg_is_in_recovery() or s.name !~ '^recovery_target')),
   'errors', (select coalesce(json_agg(e.message order by e.message), '[]') from (
   select concat(sourcefile, ':', sourceline, ': ', name, ': ', error) as message from pg_file_settings
   where error is not null and not exists (select from pg_settings p where p.pending_restart

@@ -63,7 +63,7 @@ model::Result<Texts> reload(const Context& context) {
   if (auto well = check_files(context, observe::kConfigErrors, kAtRestart); !well)
     return std::unexpected(well.error());
   if (auto done = context.manager.reload(context); !done) return std::unexpected(done.error());
-  return first_column(context, "SELECT name FROM pg_settings WHERE pending_restart ORDER BY name");
+  return first_column(context, observe::kPendingRestart);
 }
 
 }  // namespace pgmahout::act

@@ -29,4 +29,10 @@ inline constexpr const char* kConfigErrors = R"(
   SELECT 'pg_hba.conf:' || line_number || ': ' || error
     FROM pg_hba_file_rules WHERE error IS NOT NULL)";
 
+/// The parameters that wait for a restart. Patroni removes the recovery targets from its file after
+/// a promotion, but they mean nothing to a primary.
+inline constexpr const char* kPendingRestart = R"(
+  SELECT name FROM pg_settings
+   WHERE pending_restart AND (pg_is_in_recovery() OR name !~ '^recovery_target') ORDER BY name)";
+
 }  // namespace pgmahout::observe

@@ -18,12 +18,13 @@ constexpr const char* kServer =
 
 // primary_conninfo may hold a password, so its value stays on the node. The tcp_ parameters show
 // the values of this session's socket, which a Unix-domain socket lacks; reset_val has the
-// server's.
+// server's. The last column is the condition of kPendingRestart.
 constexpr const char* kParameters = R"(
   SELECT name,
          CASE WHEN name = 'primary_conninfo' THEN '' WHEN name LIKE 'tcp\_%' THEN reset_val
               ELSE setting END,
-         unit, vartype, source, sourcefile, pending_restart
+         unit, vartype, source, sourcefile,
+         pending_restart AND (pg_is_in_recovery() OR name !~ '^recovery_target')
     FROM pg_settings)";
 
 constexpr const char* kAutoParameters = R"(
