@@ -25,6 +25,7 @@ namespace pgmahout::act::patroni {
 
 namespace {
 
+constexpr const char* kMemberSlotsRecord = "member_slots.json";
 constexpr ports::Duration kBetweenUpkeep{1000};
 constexpr ports::Duration kForUpkeep{10000};
 // Patroni gets this long to make a standby follow, and to start a stopped one.
@@ -138,27 +139,43 @@ class Upkeep {
     return {};
   }
 
-  // Patroni creates each member's slot on every node and never drops one. Returns whether it still
-  // retains the slot of a node that has left the inventory.
+  // Patroni creates each member's slot on every node and never drops one. The names are kept in a
+  // record, because the leader may forget a member before this node has the new description.
+  // Returns whether Patroni still retains the slot of a node that has left the inventory.
   bool drop_slots_of_removed(const Context& bounded) {
     const auto status = read_key(bounded, "status");
-    if (!status) return false;
-    std::set<std::string> retained;
-    auto said = model::parse_json(status->value);
+    const auto record = context_.store.read(kMemberSlotsRecord);
+    if (!status || !record) return false;
+    const auto retained = retained_slots(status->value);
+    const auto before = retained_slots(record->value_or(""));
+    const auto is_removed = [&](const std::string& slot) {
+      return std::ranges::count(context_.cluster.nodes, slot, &model::Node::slot_name) == 0;
+    };
+    auto slots = retained;
+    for (const auto& slot : before)
+      if (retained.contains(slot) || !is_removed(slot) || !drop_slot(bounded, slot))
+        slots.insert(slot);
+    if (slots != before)
+      report(context_.store.write(kMemberSlotsRecord, model::to_line({{"retain_slots", slots}})));
+    return std::ranges::any_of(retained, is_removed);
+  }
+
+  [[nodiscard]] static std::set<std::string> retained_slots(const std::string& status) {
+    std::set<std::string> slots;
+    auto said = model::parse_json(status);
     if (said.is_object())
       for (const auto& name : said["retain_slots"])
-        if (name.is_string()) retained.insert(name.get<std::string>());
-    for (const auto& node : context_.cluster.nodes) retained.erase(node.slot_name);
-    std::erase_if(removed_, [&](const std::string& slot) {
-      return !retained.contains(slot) &&
-             ports::query(context_.sql, local_superuser(context_),
-                          {"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots "
-                           "WHERE slot_name = $1",
-                           {slot}},
-                          bounded.deadline);
-    });
-    removed_.insert(retained.begin(), retained.end());
-    return !retained.empty();
+        if (name.is_string()) slots.insert(name.get<std::string>());
+    return slots;
+  }
+
+  [[nodiscard]] static bool drop_slot(const Context& context, const std::string& slot) {
+    return ports::query(context.sql, local_superuser(context),
+                        {"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots "
+                         "WHERE slot_name = $1",
+                         {slot}},
+                        context.deadline)
+        .has_value();
   }
 
   // A node that was stopped on purpose stays down. A node that is starting or being cloned is given
@@ -194,7 +211,6 @@ class Upkeep {
   Stopwatch pause_differs_;
   BackOff retry_{ports::Duration{2000}, ports::Duration{60000}};
   std::optional<int> first_postmaster_;  ///< since this node leads, or since it restarted with room
-  std::set<std::string> removed_;
   std::string reported_;
   bool is_as_strict_as_wanted_ = false;
 };
