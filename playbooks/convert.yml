@@ -43,11 +43,12 @@
   ansible.builtin.import_playbook: packages.yml
   when: not ansible_check_mode
 
+# Once the conversion has begun, the ports of both stacks are open, and a description may no longer name the old ones.
 - name: Firewall, for both stacks
   ansible.builtin.import_playbook: firewall.yml
-  vars:
-    pgmahout_converting: true
-  when: not ansible_check_mode
+  when:
+    - not ansible_check_mode
+    - "'/etc/pgmahout/converting' not in cluster_state_probe.files"
 
 - name: The etcd cluster
   ansible.builtin.import_playbook: etcd.yml

@@ -20,5 +20,5 @@
         etcd_files_known: "{{ cluster_state_probe.files }}"
         etcd_units: "{{ cluster_state_probe.units }}"
       when:
-        - cluster_facts_result.msg.cluster.patroni is defined
+        - cluster_facts_stack == 'patroni'
         - not (ansible_check_mode and cluster_state_is_bare)

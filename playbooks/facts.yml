@@ -86,6 +86,7 @@
           {{ dict(cluster_facts_result.msg.hosts.keys() | zip(cluster_facts_result.msg.hosts.values()
           | map(attribute='node.id'))) }}
         cluster_state_leaving: "{{ pgmahout_leaving | default('') }}"
+        cluster_state_stack: "{{ cluster_facts_stack }}"
         cluster_state_converting: "{{ pgmahout_converting | default(false) }}"
         cluster_state_files: >-
           {{ cluster_facts_result.msg.hosts[inventory_hostname].files | map(attribute='destination') | list

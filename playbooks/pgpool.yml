@@ -7,7 +7,7 @@
   tags: [pgpool]
   roles:
     - role: pgpool
-      when: cluster_facts_result.msg.cluster.patroni is not defined
+      when: cluster_facts_stack == 'pgpool'
       vars:
         pgpool_cluster: "{{ cluster_facts_result.msg.cluster }}"
         pgpool_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"

@@ -85,21 +85,8 @@
     pgmahout_described: [nobody]
   when: not ansible_check_mode
 
-# The new description may give the removed node's id to another server. Our services and Pgpool-II must agree on the
-# ids.
-- name: Stop Pgpool-II on all nodes before the node ids change
-  hosts: postgres
-  gather_facts: false
-  any_errors_fatal: true
-  become: true
-  tasks:
-    - name: Stop Pgpool-II on this node
-      ansible.builtin.include_role:
-        name: pgpool
-        tasks_from: stop
-      vars:
-        pgpool_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
-      when: node in cluster_state_seen.missing and cluster_facts_result.msg.cluster.patroni is not defined
+- name: Stop Pgpool-II before the node ids change
+  ansible.builtin.import_playbook: pgpool_stop.yml
 
 - name: Cluster description
   ansible.builtin.import_playbook: description.yml

@@ -82,8 +82,8 @@ TEST_CASE("the security page has every port, and where it listens") {
       ports[port + "/tcp"] = "*";
   auto other = test::sample_cluster();
   other.stack = model::Stack::patroni;
-  for (const auto& [setting, number, program, protocol] : model::traits_of(other).ports)
-    ports[std::to_string(number) + "/tcp"] = "ADDRESS";
+  for (const auto& port : model::traits_of(other).ports)
+    ports[std::to_string(port.number) + "/tcp"] = "ADDRESS";
   std::map<std::string, std::string> told;
   for (const auto& row : table("port"))
     told[matches(row.at(0), "`(.*)`").at(0)] = matches(row.at(2), "`(.*)`").at(0);

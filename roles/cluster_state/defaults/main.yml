@@ -5,4 +5,5 @@ cluster_state_units: []
 cluster_state_files: []
 cluster_state_ids: {}
 cluster_state_leaving: ""
+cluster_state_stack: pgpool
 cluster_state_converting: false

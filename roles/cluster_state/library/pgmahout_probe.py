@@ -156,7 +156,7 @@ members:
   returned: always
   type: dict
 deployed:
-  description: C(name) of the cluster in that description and, where it has them, the ports of C(patroni) and C(proxy).
+  description: That whole description. Empty if there is none.
   returned: always
   type: dict
 server:
@@ -394,10 +394,10 @@ def members(module):
 
 
 def deployed(path: str) -> dict:
-    """The parts of the node's description that a running cluster cannot simply change."""
+    """The cluster description that an earlier run left on the node."""
     try:
         with open(path) as text:
-            return {key: value for key, value in json.load(text).items() if key in ("name", "patroni", "proxy")}
+            return dict(json.load(text).items())
     except (OSError, ValueError, AttributeError):
         return {}
 

@@ -38,6 +38,10 @@ argument_specs:
         type: dict
         default: {}
         description: Each node's id in Pgpool-II, by host, from the inventory.
+      cluster_state_stack:
+        type: str
+        default: pgpool
+        description: The cluster manager whose obstacles are looked for.
       cluster_state_converting:
         type: bool
         default: false

@@ -18,7 +18,7 @@ __cluster_state_inventory:
   instance: "{{ cluster_state_cluster.postgresql.instance | default('main') }}"
   adopt: "{{ cluster_state_cluster.adopt | default('') == inventory_hostname }}"
   adopt_standby: "{{ cluster_state_cluster.adopt | default('') not in ['', inventory_hostname] }}"
-  stack: "{{ 'patroni' if cluster_state_cluster.patroni is defined else 'pgpool' }}"
+  stack: "{{ cluster_state_stack }}"
   port: "{{ cluster_state_cluster.postgresql.port }}"
   data_directory: "{{ cluster_state_cluster.postgresql.data_directory }}"
   archive_directory: "{{ cluster_state_cluster.postgresql.archive_directory }}"

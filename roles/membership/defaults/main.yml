@@ -1,6 +1,7 @@
 ---
 membership_confirm: ""
 membership_facts: {}
+membership_fewest_nodes: 1
 membership_gone: false
 membership_leaves: true
 membership_manifest: []

@@ -51,6 +51,10 @@ argument_specs:
         type: dict
         required: true
         description: Paths and service names on this node.
+      membership_fewest_nodes:
+        type: int
+        default: 1
+        description: How many nodes must stay.
       membership_number:
         type: int
         required: true

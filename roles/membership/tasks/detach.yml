@@ -1,14 +1,13 @@
 ---
 # Otherwise the node would be stopped, and remove_node.yml would then refuse the inventory without it.
-- name: Check that enough nodes remain for etcd
+- name: Check that enough nodes remain
   ansible.builtin.assert:
     that:
-      - membership_cluster.nodes | length > 3
+      - membership_cluster.nodes | length > membership_fewest_nodes | int
     fail_msg: >-
-      etcd needs three nodes to survive the loss of one. Add the successor of {{ membership_node }} with
-      playbooks/add_node.yml first. Nothing was changed.
+      The cluster manager needs {{ membership_fewest_nodes }} nodes to survive the loss of one. Add the successor of
+      {{ membership_node }} with playbooks/add_node.yml first. Nothing was changed.
     quiet: true
-  when: membership_cluster.patroni is defined
 
 - name: Ask pgmahout whether the cluster can run without the node
   ansible.builtin.command:

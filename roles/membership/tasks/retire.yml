@@ -6,9 +6,8 @@
     enabled: false
   loop: >-
     {{ ([membership_layout.guard_service,
-    membership_layout.arbiter_service | default(membership_layout.pgpool_service)]
-    | select | list
-    + [membership_layout.postgresql_service] | select('search', 'patroni') | list
+    membership_layout.arbiter_service | default(''),
+    membership_layout.manager_service | default(membership_layout.pgpool_service)] | select | unique | list
     + ([membership_layout.proxy_service] if membership_manifest | selectattr('stage', 'equalto', 'proxy') | list
     else [])
     + ([membership_layout.archive_service] if __membership_has_backups | bool else []))

@@ -21,7 +21,6 @@ __packages_extensions: "postgresql-{{ packages_postgresql_version }}-pgpool2"
 # For PostgreSQL 13, Debian has only the extensions of Pgpool-II 4.1.
 __packages_of_any_branch: >-
   {{ [__packages_extensions] if packages_repository != 'pgdg' and packages_postgresql_version | int == 13 else [] }}
-__packages_patroni: [patroni, python3-etcd, etcd-server, etcd-client]
 __packages_tools:
   - iproute2
   - iputils-arping
@@ -39,20 +38,24 @@ __packages_replaced:
   - prometheus-alertmanager
   - prometheus-node-exporter
   - prometheus-postgres-exporter
-__packages_of_manager:
-  pgpool: >-
-    {{ __packages_of_any_branch + (__packages_pgpool | reject('in', __packages_of_any_branch)
-    | map('regex_replace', '$', '=' ~ __packages_branch ~ '.*') | list) }}
-  # Patroni 3 has no quorum commit, and up to 3.0.2 a leader that wakes up takes the key back from its successor.
-  patroni: "{{ __packages_patroni | map('regex_replace', '^patroni$', 'patroni=4.*') | list }}"
-__packages_specs: >-
-  {{ __packages_postgresql + __packages_tools + packages_further + __packages_of_manager[packages_stack] }}
+__packages_managers:
+  pgpool:
+    names: "{{ __packages_pgpool }}"
+    specs: >-
+      {{ __packages_of_any_branch + (__packages_pgpool | reject('in', __packages_of_any_branch)
+      | map('regex_replace', '$', '=' ~ __packages_branch ~ '.*') | list) }}
+  patroni:
+    names: [patroni, python3-etcd, etcd-server, etcd-client]
+    # Patroni 3 has no quorum commit, and up to 3.0.2 a leader that wakes up takes the key back from its successor.
+    specs: [patroni=4.*, python3-etcd, etcd-server, etcd-client]
+    advice: " Debian 12 has Patroni 4 from pgdg only."
+__packages_specs: "{{ __packages_postgresql + __packages_tools + packages_further + __packages_manager.specs }}"
 __packages_pgdg_line: >-
   deb [trusted=yes] {{ packages_apt_url }} {{ ansible_facts['distribution_release'] }}-pgdg main
 __packages_advice: >-
   Wanted: {{ __packages_specs | join(' ') }} (pgmahout_repository is {{ packages_repository }}). List the versions with
   "apt-cache policy pgpool2 {{ __packages_postgresql_package }}" on the node; then set pgmahout_pgpool_version,
   pgmahout_postgresql_version, pgmahout_packages or pgmahout_repository to match, or check the node's access to its
-  repositories.{{ ' Debian 12 has Patroni 4 from pgdg only.' if packages_stack == 'patroni' else '' }}
+  repositories.{{ __packages_manager.advice | default('') }}
 __packages_pgpool_package: pgpool2
 __packages_postgresql_package: "postgresql-{{ packages_postgresql_version }}"

@@ -7,6 +7,9 @@ __packages_postgresql:
 __packages_pgpool:
   - "pgpool-II-pg{{ packages_postgresql_version }}"
   - "pgpool-II-pg{{ packages_postgresql_version }}-extensions"
+__packages_managers:
+  pgpool:
+    names: "{{ __packages_pgpool }}"
 __packages_tools:
   - glibc-langpack-en
   - iproute

@@ -1,9 +1,8 @@
 ---
 __packages_family: "{{ 'debian' if ansible_facts['os_family'] == 'Debian' else 'el' }}"
 __packages_branch: "{{ packages_pgpool_version | regex_search('^[0-9]+[.][0-9]+') }}"
-__packages_names: >-
-  {{ __packages_postgresql + (__packages_patroni if packages_stack == 'patroni' else __packages_pgpool)
-  + __packages_tools }}
+__packages_manager: "{{ __packages_managers[packages_stack] }}"
+__packages_names: "{{ __packages_postgresql + __packages_manager.names + __packages_tools }}"
 __packages_missing: "{{ (__packages_names + packages_further) | difference(packages_installed.keys() | list) }}"
 __packages_needed: >-
   {{ __packages_missing | length > 0 or __packages_wrong_postgresql | bool or __packages_wrong_pgpool | bool }}
@@ -21,7 +20,7 @@ __packages_wrong_postgresql: >-
 __packages_wrong_pgpool: >-
   {{ (__packages_version_of_pgpool | regex_replace('^[0-9]+:', '') | regex_search('^[0-9]+[.][0-9]+') | default('',
   true))
-  != __packages_branch and packages_stack == 'pgpool' }}
+  != __packages_branch and __packages_pgpool_package in __packages_names }}
 # policy-rc.d decides whether packages may start services. A file with this content is ours, or was left by an
 # interrupted run of the apt module.
 __packages_policy_content: "#!/bin/sh\nexit 101\n"

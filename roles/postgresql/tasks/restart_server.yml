@@ -5,10 +5,10 @@
     state: restarted
   register: __postgresql_restarted
   failed_when: false # on failure the old files are restored below
-  when: postgresql_cluster.patroni is not defined
+  when: not __postgresql_is_run_by_manager | bool
 
-# Restarting Patroni itself would release the leader key.
-- name: Have Patroni restart PostgreSQL
+# Restarting the manager's unit would cause a failover.
+- name: Have the cluster manager restart PostgreSQL
   ansible.builtin.command:
     argv: ["{{ postgresql_layout.libexec }}/guard", restart]
     chdir: /
@@ -16,7 +16,7 @@
   become_user: "{{ postgresql_os_user }}"
   changed_when: true
   failed_when: false # on failure the old files are restored below
-  when: postgresql_cluster.patroni is defined
+  when: __postgresql_is_run_by_manager | bool
 
 - name: Wait until the server answers and, if a standby, streams
   ansible.builtin.command:

@@ -117,6 +117,8 @@ __postgresql_files_query: >-
   or (pg_file_settings.name is null and strpos(error, concat('"', p.name, '"')) > 0)))
   union all
   select concat('pg_hba.conf:', line_number, ': ', error) from pg_hba_file_rules where error is not null) e))
+__postgresql_is_run_by_manager: >-
+  {{ postgresql_layout.manager_service | default('') == postgresql_layout.postgresql_service }}
 __postgresql_back_query: >-
   select not pg_is_in_recovery() or exists (select from pg_stat_wal_receiver where status = 'streaming')
 # This reason lets a run tell a pause left by an earlier run from any other pause.

@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "commands.hpp"
+#include "controller/decide/firewall.hpp"
 #include "controller/decide/preflight/preflight.hpp"
 #include "controller/decide/site.hpp"
 #include "controller/observe/role_facts.hpp"
@@ -35,6 +36,14 @@ RoleJson deployed_members(const RoleJson& nodes, const std::vector<std::string>&
   return members;
 }
 
+RoleJson firewall_json(const decide::FirewallPorts& ports) {
+  return {{"tcp", ports.tcp},
+          {"udp", ports.udp},
+          {"internal_tcp", ports.internal_tcp},
+          {"internal_udp", ports.internal_udp},
+          {"watched_tcp", ports.watched_tcp}};
+}
+
 RoleAnswer answer_state(const RoleJson& given) {
   auto cluster = model::from_json(given.at("cluster"));
   if (!cluster) return std::unexpected(cluster.error());
@@ -57,6 +66,7 @@ RoleAnswer answer_state(const RoleJson& given) {
                   {"adopted_standbys", adopted_standbys},
                   {"primaries", plan->writers},
                   {"missing", plan->missing},
+                  {"ports", firewall_json(decide::firewall_ports(run))},
                   {"known", deployed_members(given["nodes"], plan->holders)}};
 }
 

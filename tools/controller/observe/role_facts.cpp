@@ -3,6 +3,7 @@
 #include <charconv>
 #include <sstream>
 
+#include "model/description.hpp"
 #include "model/json.hpp"
 
 namespace pgmahout::observe {
@@ -51,6 +52,8 @@ std::optional<model::DeployedCluster> probed_description(const json& probe) {
                                      .etcd_port = ports->at("etcd_port"),
                                      .etcd_peer_port = ports->at("etcd_peer_port")};
   }
+  if (const auto whole = model::from_json(deployed))
+    cluster.manager_ports = model::traits_of(*whole).ports;
   const json members = probed_part(probe, "members");
   for (const auto& [name, member] : members.items()) cluster.ids[name] = member.at("id");
   return cluster;

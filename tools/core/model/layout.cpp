@@ -46,9 +46,13 @@ Layout el(const std::string& major) {
           .systemctl_command = "/usr/bin/systemctl"};
 }
 
-void add_pgpool(Layout& layout) { layout.arbiter_service = layout.pgpool_service; }
+void add_pgpool(Layout& layout) {
+  layout.manager_service = layout.pgpool_service;
+  layout.arbiter_service = layout.pgpool_service;
+}
 
 void add_patroni(Layout& layout) {
+  layout.manager_service = kPatroniService;
   layout.postgresql_service = kPatroniService;
   layout.arbiter_service = kEtcdService;
 }

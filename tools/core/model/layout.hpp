@@ -47,6 +47,7 @@ struct Layout {
   std::string systemctl_command;  ///< absolute path of systemctl(1)
   std::string
       arbiter_service;  ///< the unit that takes part in the quorum; empty: none on this node
+  std::string manager_service;  ///< the cluster manager's unit; it may be one of the others too
 };
 
 /// The path of pgBackRest's configuration on the node. The file contains secrets.

@@ -10,6 +10,7 @@
 #include "model/control_data.hpp"
 #include "model/preflight.hpp"
 #include "model/primary_record.hpp"
+#include "model/stack.hpp"
 
 // The roles probe the nodes, and send these results to the command, which decides.
 
@@ -27,6 +28,7 @@ struct DeployedCluster {
   std::string name;
   Stack stack = Stack::pgpool;
   std::optional<Patroni> patroni;  ///< its ports, with that stack
+  std::vector<ManagerPort> manager_ports;
   std::map<std::string, int> ids;  ///< of its nodes, by name
 };
 

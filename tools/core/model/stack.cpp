@@ -18,10 +18,11 @@ StackTraits pgpool_traits(const Cluster& cluster) {
                     std::to_string(pgpool.version.minor_number),
           .vip_service = "pgpool2",
           .failover_log = "pgpool2",
-          .ports = {{"pgmahout_pgpool_port", pgpool.port, "pgpool"},
-                    {"pgmahout_pcp_port", pgpool.pcp_port, "pgpool"},
+          .ports = {{"pgmahout_pgpool_port", pgpool.port, "pgpool", Callers::clients},
+                    {"pgmahout_pcp_port", pgpool.pcp_port, "pgpool", Callers::own_node},
                     {"pgmahout_watchdog_port", pgpool.watchdog_port, "pgpool"},
-                    {"pgmahout_heartbeat_port", pgpool.heartbeat_port, "pgpool", "udp"}},
+                    {"pgmahout_heartbeat_port", pgpool.heartbeat_port, "pgpool", Callers::nodes,
+                     "udp"}},
           .client_port = pgpool.port,
           .login_port = pgpool.port,
           .arbiters = cluster.nodes,
@@ -46,6 +47,7 @@ StackTraits patroni_traits(const Cluster& cluster) {
           .client_port = cluster.proxy.write_port,
           .login_port = cluster.postgresql.port,
           .arbiters = std::span(cluster.nodes).first(std::min(members, cluster.nodes.size())),
+          .fewest_nodes = 3,
           .runs_server = true};
 }
 

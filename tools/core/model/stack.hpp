@@ -32,11 +32,15 @@ class PerStack {
   std::array<Value, 2> values_;
 };
 
+/// Who connects to a port.
+enum class Callers : std::uint8_t { clients, nodes, own_node };
+
 /// A port that the manager opens on a node.
 struct ManagerPort {
   std::string_view setting;
   std::uint16_t number = 0;
   std::string_view program;
+  Callers callers = Callers::nodes;
   std::string_view protocol = "tcp";
 };
 
@@ -53,6 +57,7 @@ struct StackTraits {
   std::uint16_t client_port = 0;  ///< where applications write, on the virtual IP
   std::uint16_t login_port = 0;   ///< where nodes reach the primary on the virtual IP, as any role
   std::span<const Node> arbiters;
+  std::size_t fewest_nodes = 1;  ///< that must stay when a node is retired
   /// It starts PostgreSQL itself, chooses the synchronous standbys and keeps slots on all nodes.
   bool runs_server = false;
   /// It serves clients itself, from pools of connections. Without that they need HAProxy.

@@ -2,7 +2,9 @@
 
 #include "model/description.hpp"
 #include "model/layout.hpp"
+#include "model/names.hpp"
 #include "model/private_value.hpp"
+#include "model/stack.hpp"
 #include "model/synchronous.hpp"
 #include "render/roles.hpp"
 
@@ -26,6 +28,7 @@ json to_json(const model::Layout& layout) {
           {"pgpool_log", layout.pgpool_log},
           {"pgpool_conf_group", layout.pgpool_conf_group},
           {"arbiter_service", layout.arbiter_service},
+          {"manager_service", layout.manager_service},
           {"libexec", layout.libexec},
           {"etc", layout.etc},
           {"state", layout.state},
@@ -132,6 +135,9 @@ json to_json(const model::Cluster& cluster, const std::vector<RenderedHost>& hos
                                 {"files", std::move(files)}};
   }
   return {{"cluster", model::to_json(cluster)},
+          {"stack",
+           {{"name", model::name_of(cluster.stack)},
+            {"fewest_nodes", model::traits_of(cluster).fewest_nodes}}},
           {"users", users(cluster)},
           {"databases", databases(cluster)},
           {"extensions", extensions(cluster)},

@@ -145,6 +145,7 @@ class Upkeep {
   bool drop_slots_of_removed(const Context& bounded) {
     const auto status = read_key(bounded, "status");
     const auto record = context_.store.read(kMemberSlotsRecord);
+    report(record);
     if (!status || !record) return false;
     const auto retained = retained_slots(status->value);
     const auto before = retained_slots(record->value_or(""));
