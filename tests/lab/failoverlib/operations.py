@@ -423,22 +423,6 @@ def diagnosed(trial: Trial) -> None:
     _expect_bundle(trial, away)
 
 
-def patroni_restarted_asks_for_nothing(trial: Trial) -> None:
-    """A restarted Patroni drops the recovery targets from the file of a primary that it promoted."""
-    cluster, host = trial.cluster, trial.primary
-    trial.fault(f"Patroni on {host} is killed",
-                lambda: cluster.on(host, "systemctl", "kill", "--kill-whom=main", "--signal=KILL", cluster.unit))
-
-    def is_marked() -> bool:
-        pgmahout(cluster, "reload", "--yes")
-        return cluster.sql(host, "SELECT pending_restart FROM pg_settings WHERE name = 'recovery_target'") == "t"
-
-    expect(trial, wait_for(is_marked, 30, 2), "PostgreSQL marked nothing: this proves nothing")
-    for words in (("reload", "--yes"), ("verify", "--settle", "20")):
-        ended = pgmahout(cluster, *words)
-        expect(trial, ended.code == OK and "recovery_target" not in ended.said, f"{words[0]}: {ended.code} {ended.said}")
-
-
 def patroni_diagnosed(trial: Trial) -> None:
     """A standby's etcd is stopped, its Patroni stands still, and its configuration is broken; diagnose names each."""
     cluster, away = trial.cluster, trial.bystander()

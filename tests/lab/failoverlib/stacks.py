@@ -11,7 +11,7 @@ from pathlib import Path
 from failoverlib import site, watch
 from failoverlib.cluster import ROOT, Cluster, Failed, run, wait_for
 from failoverlib.lab import FATAL, play_site
-from failoverlib.operations import expect
+from failoverlib.operations import OK, expect, pgmahout
 from failoverlib.trial import Trial
 
 
@@ -88,6 +88,28 @@ def parameters_changed(trial: Trial) -> None:
             expect(trial, live == shown, f"{host} runs with {live}, not {shown}")
     expect(trial, cluster.primary() == trial.primary, "the primary has changed")
     cluster.sql(trial.primary, "SELECT pg_drop_replication_slot('of_others')")
+
+
+def patroni_restarted_asks_for_nothing(trial: Trial) -> None:
+    """A restarted Patroni drops the recovery targets from the file of a primary that it promoted."""
+    cluster, host = trial.cluster, trial.primary
+    trial.fault(f"Patroni on {host} is killed",
+                lambda: cluster.on(host, "systemctl", "kill", "--kill-whom=main", "--signal=KILL", cluster.unit))
+
+    def is_marked() -> bool:
+        pgmahout(cluster, "reload", "--yes")
+        return cluster.sql(host, "SELECT pending_restart FROM pg_settings WHERE name = 'recovery_target'") == "t"
+
+    expect(trial, wait_for(is_marked, 30, 2), "PostgreSQL marked nothing: this proves nothing")
+    for words in (("reload", "--yes"), ("verify", "--settle", "20")):
+        ended = pgmahout(cluster, *words)
+        expect(trial, ended.code == OK and "recovery_target" not in ended.said, f"{words[0]}: {ended.code} {ended.said}")
+    started = cluster.sql(host, "SELECT pg_postmaster_start_time()")
+    playbook(cluster, "playbooks/rolling_restart.yml")
+    # The role asks the server only after it has reloaded a file.
+    cluster.on(host, "sh", "-ec", "sed -i '$a # by hand' /etc/postgresql/*/main/pg_hba.conf")
+    play_site(cluster, "--tags=postgresql", "-e", "pgmahout_restart_primary=true")
+    expect(trial, cluster.sql(host, "SELECT pg_postmaster_start_time()") == started, f"a playbook restarted {host}")
 
 
 def member_left(trial: Trial) -> None:
