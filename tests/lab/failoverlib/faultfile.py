@@ -29,6 +29,13 @@ postmaster() { head -n 1 "$(data)/postmaster.pid"; }
 pcp() { tool=$1; shift; timeout 20 sudo -u postgres -E "$tool" -h localhost -w -U pgpool "$@"; }
 etcd() { tls=/etc/pgmahout/tls; . /etc/pgmahout/etcd.env; env -i etcdctl --endpoints "$ETCD_ADVERTISE_CLIENT_URLS" \\
   --cacert $tls/members.crt --cert $tls/member.pem --key $tls/member.pem "$@"; }
+# The shared disk can fail for etcd while PostgreSQL's disks stay well.
+etcd_to_shared_disk() { own=/var/lib/pgmahout-etcd; shared=/srv/shared/etcd-$(hostname)
+  systemctl stop pgmahout-etcd; rm -rf "$shared"; cp -a $own "$shared"; mount --bind "$shared" $own
+  systemctl start pgmahout-etcd; until etcd endpoint health; do sleep 1; done; }
+etcd_to_own_disk() { own=/var/lib/pgmahout-etcd; shared=/srv/shared/etcd-$(hostname)
+  systemctl stop pgmahout-etcd; umount $own; rm -r $own/member; mv "$shared/member" $own
+  systemctl start pgmahout-etcd; until etcd endpoint health; do sleep 1; done; }
 replace_primary() { case $unit in
   *patroni) patronictl -c /etc/pgmahout/patroni.yml switchover --force ;;
   *) pcp pcp_detach_node -n "$1" ;;

@@ -1,7 +1,7 @@
 ---
 row: ""
 stack: patroni
-fault: every etcd stands still for half a second at a time, as on a slow disk
+fault: every etcd stands still for half a second at a time
 break:
   - all: >-
       pid=$(systemctl show --property MainPID --value pgmahout-etcd);
