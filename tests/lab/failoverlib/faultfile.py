@@ -36,6 +36,11 @@ etcd_to_shared_disk() { own=/var/lib/pgmahout-etcd; shared=/srv/shared/etcd-$(ho
 etcd_to_own_disk() { own=/var/lib/pgmahout-etcd; shared=/srv/shared/etcd-$(hostname)
   systemctl stop pgmahout-etcd; umount $own; rm -r $own/member; mv "$shared/member" $own
   systemctl start pgmahout-etcd; until etcd endpoint health; do sleep 1; done; }
+# Patroni undoes a cascade that it did not make itself.
+replicate_from() { sed -i "s/^{/{ \\"tags\\": {\\"replicatefrom\\": \\"$1\\"},/" /etc/pgmahout/patroni.yml
+  systemctl reload pgmahout-patroni
+  until [ "$(sql "SELECT sender_host FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = "$2" ]; do sleep 0.1; done; }
+replicate_from_leader() { sed -i 's/^{ "tags".*/{/' /etc/pgmahout/patroni.yml; systemctl reload pgmahout-patroni; }
 replace_primary() { case $unit in
   *patroni) patronictl -c /etc/pgmahout/patroni.yml switchover --force ;;
   *) pcp pcp_detach_node -n "$1" ;;
