@@ -153,7 +153,8 @@
     cluster_facts_postgresql_version: >-
       {{ cluster_facts_result.msg.cluster.postgresql.version | string | regex_search('^[0-9]+') }}
     cluster_facts_pgpool_version: "{{ cluster_facts_result.msg.cluster.pgpool.version | string }}"
-    cluster_facts_stack: "{{ cluster_facts_result.msg.stack.name }}"
+    # An older command names no stack. The role cluster_state then says that the versions differ.
+    cluster_facts_stack: "{{ cluster_facts_result.msg.stack.name | default('pgpool') }}"
     cluster_facts_further_packages: >-
       {{ pgmahout_packages | default([]) + (['haproxy'] if cluster_facts_result.msg.cluster.proxy is defined else [])
       + (['pgbackrest'] if cluster_facts_result.msg.cluster.backup is defined else [])

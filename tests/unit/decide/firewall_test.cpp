@@ -20,7 +20,9 @@ model::Cluster cluster_of_stack(model::Stack stack) {
 
 // The ports for this inventory, on a node where an earlier run left that description.
 decide::FirewallPorts ports_after(const model::Cluster& deployed, const model::Cluster& wanted) {
-  const nlohmann::json node{{"name", "p1"}, {"value", {{"deployed", model::to_json(deployed)}}}};
+  const nlohmann::json probe{{"data", {{"state", "cluster"}}},
+                             {"deployed", model::to_json(deployed)}};
+  const nlohmann::json node{{"name", "p1"}, {"value", probe}};
   return decide::firewall_ports(
       {.cluster = wanted, .nodes = observe::probed_nodes(nlohmann::json::array({node}))});
 }
