@@ -40,6 +40,8 @@ STATES = (
     # Without the role cluster_facts, the user's setting names the command.
     replace(sees("/older exited with 2. It must have the same version as the roles", BARE, BARE),
             facts={"cluster_facts_binary": "", "pgmahout_command": "{{ here }}/older"}, programs={"older": "exit 2"}),
+    replace(sees("The pgmahout command is older than the roles", BARE, BARE),
+            facts={"cluster_facts_binary": "{{ here }}/older"}, programs={"older": "cat >/dev/null; echo {}"}),
     replace(sees("p2 did not take part", BARE, PRIMARY), words=("--limit", "p1")),
     sees("+cluster_state_adopted: p1 cluster_state_adopted_standbys: - p2", dict(PRIMARY, adopting=True),
          dict(STANDBY, adopting=True), adopt="p1"),

@@ -156,7 +156,7 @@ members:
   returned: always
   type: dict
 deployed:
-  description: That whole description. Empty if there is none.
+  description: That description, without the user's settings and access rules. Empty if there is none.
   returned: always
   type: dict
 server:
@@ -397,7 +397,11 @@ def deployed(path: str) -> dict:
     """The cluster description that an earlier run left on the node."""
     try:
         with open(path) as text:
-            return dict(json.load(text).items())
+            description = json.load(text)
+        # An older description holds the keys in these in clear, and Ansible prints the result with -v.
+        for server in ("postgresql", "pgpool"):
+            description.get(server, {}).update(settings={}, hba_rules=[])
+        return description
     except (OSError, ValueError, AttributeError):
         return {}
 

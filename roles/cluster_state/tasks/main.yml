@@ -30,6 +30,14 @@
   register: cluster_state_seen
   run_once: true
 
+- name: Check that the command gave the whole answer
+  ansible.builtin.assert:
+    that:
+      - cluster_state_seen.ports is defined
+    fail_msg: "Nothing was changed: The pgmahout command is older than the roles. Build or install their version."
+    quiet: true
+  run_once: true
+
 - name: Set the facts that later plays use
   ansible.builtin.set_fact:
     cluster_state_is_bare: >-

@@ -32,7 +32,7 @@ class PerStack {
   std::array<Value, 2> values_;
 };
 
-/// Who connects to a port.
+/// The firewall admits these callers to a port.
 enum class Callers : std::uint8_t { clients, nodes, own_node };
 
 /// A port that the manager opens on a node.
