@@ -23,5 +23,5 @@ target_compile_definitions(pgmahout_dependencies INTERFACE SPDLOG_FMT_EXTERNAL
   SPDLOG_COMPILED_LIB
   YAML_CPP_STATIC_DEFINE)
 target_link_libraries(pgmahout_dependencies INTERFACE
-  PkgConfig::LIBSSH PkgConfig::LIBPQ PkgConfig::LIBCURL OpenSSL::Crypto Threads::Threads
+  PkgConfig::LIBSSH PkgConfig::LIBPQ OpenSSL::Crypto Threads::Threads
   nlohmann_json::nlohmann_json CLI11::CLI11 ${YAML_CPP_STATIC} ${IDN_STATIC})

@@ -35,9 +35,9 @@ set(CPACK_DEBIAN_PACKAGE_HOMEPAGE "https://pgmahout.invalid")
 # versions are those of the symbols that are used; tests/packages/run checks them against the executables.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS OFF)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
-  "libc6 (>= 2.34), libstdc++6 (>= 11), libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64, libcurl4 | libcurl4t64")
+  "libc6 (>= 2.34), libstdc++6 (>= 11), libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64")
 set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS
-  "${CPACK_DEBIAN_PACKAGE_DEPENDS}, libmicrohttpd12 (>= 0.9.71) | libmicrohttpd12t64")
+  "${CPACK_DEBIAN_PACKAGE_DEPENDS}, libcurl4 | libcurl4t64, libmicrohttpd12 (>= 0.9.71) | libmicrohttpd12t64")
 # Only recommended, because Ansible may be installed by other means. Older versions have too old an ansible-core.
 set(CPACK_DEBIAN_CONTROLLER_PACKAGE_RECOMMENDS "ansible (>= 7.7), openssh-client")
 # On a machine that is both controller and node, the controller's command wins, because it must match the playbooks.

@@ -16,7 +16,8 @@ file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS node/*.cpp)
 file(GLOB PROGRAM_SOURCES CONFIGURE_DEPENDS node/programs/*.cpp)
 list(REMOVE_ITEM NODE_SOURCES ${PROGRAM_SOURCES})
 add_library(pgmahout_node STATIC ${NODE_SOURCES})
-target_link_libraries(pgmahout_node PUBLIC pgmahout_core)
+# Only here: loading libcurl and what it needs would add milliseconds to every start of the command.
+target_link_libraries(pgmahout_node PUBLIC pgmahout_core PRIVATE PkgConfig::LIBCURL)
 
 file(GLOB_RECURSE CONTROLLER_SOURCES CONFIGURE_DEPENDS controller/*.cpp)
 file(GLOB COMMAND_SOURCES CONFIGURE_DEPENDS controller/commands/*.cpp)

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "ports/store.hpp"
+#include "node/ports/store.hpp"
 
 namespace pgmahout::simulate {
 

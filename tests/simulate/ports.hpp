@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "node/act/context.hpp"
-#include "ports/echo.hpp"
-#include "ports/watchdog.hpp"
+#include "node/ports/echo.hpp"
+#include "node/ports/watchdog.hpp"
 #include "world.hpp"
 
 namespace pgmahout::simulate {

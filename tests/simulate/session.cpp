@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "model/heard.hpp"
+#include "node/model/heard.hpp"
 
 namespace pgmahout::simulate {
 

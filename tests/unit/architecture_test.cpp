@@ -124,6 +124,28 @@ std::vector<std::string> trespasses(const fs::path& root) {
   return found;
 }
 
+// The headers of core that only one side includes. The builders of rendered files stay together,
+// although a few of them also answer one side.
+std::vector<std::string> one_sided(const fs::path& root) {
+  std::map<fs::path, Rooms> sides;
+  for (const fs::path& file : sources_below(root)) {
+    const auto relative = fs::relative(file, root);
+    for (const Include& include : includes_of(file)) {
+      const auto included = included_file(relative, include.header);
+      if (include.ours && included != fs::path(relative).replace_extension(".hpp"))
+        sides[included].insert(place_of(relative).side);
+    }
+  }
+  std::vector<std::string> found;
+  for (const auto& [header, users] : sides) {
+    const Place place = place_of(header);
+    if (place.side == "core" && place.room != "render" && users.size() == 1 &&
+        !users.contains("core"))
+      found.push_back(header.string() + " belongs to " + *users.begin());
+  }
+  return found;
+}
+
 std::vector<std::string> impurities(const fs::path& root, const Rooms& rooms) {
   std::vector<std::string> found;
   for (const fs::path& file : sources_below(root)) {
@@ -173,6 +195,10 @@ TEST_CASE("a file includes only core or its own side, and only the rooms before 
   CHECK(trespasses(tools()) == std::vector<std::string>{});
 }
 
+TEST_CASE("core holds only what both sides need") {
+  CHECK(one_sided(tools()) == std::vector<std::string>{});
+}
+
 TEST_CASE("model, decide, plan and render have no clock, files, log or network") {
   CHECK(impurities(tools(), {"model", "decide", "plan", "render"}) == std::vector<std::string>{});
 }
@@ -208,11 +234,11 @@ TEST_CASE("the wall clock is read only for people, certificates, backups and tho
                          "controller/agent/today.hpp", "controller/commands/bootstrap.cpp",
                          "controller/commands/render.cpp", "controller/commands/restore.cpp",
                          "controller/commands/status.cpp", "controller/inventory/rules/tls.cpp",
-                         "core/ports/clock.cpp", "core/ports/clock.hpp", "core/ports/moment.cpp",
-                         "node/act/backup/make.cpp", "node/act/backup/queue.cpp",
-                         "node/act/backup/test_restore.cpp", "node/act/go_back/lead.cpp",
-                         "node/act/guard/reachability_watch.cpp", "node/act/report_self.cpp",
-                         "node/programs/metrics.cpp"});
+                         "core/ports/clock.cpp", "core/ports/clock.hpp",
+                         "controller/ports/moment.cpp", "node/act/backup/make.cpp",
+                         "node/act/backup/queue.cpp", "node/act/backup/test_restore.cpp",
+                         "node/act/go_back/lead.cpp", "node/act/guard/reachability_watch.cpp",
+                         "node/act/report_self.cpp", "node/programs/metrics.cpp"});
 }
 
 TEST_CASE("the test sees a forbidden include") {
@@ -228,4 +254,13 @@ TEST_CASE("the test sees a forbidden include") {
   CHECK(trespasses(tree.root()).size() == 2);
   tree.add("core/attic/a.cpp", "\n");
   CHECK(trespasses(tree.root()).size() == 3);
+}
+
+TEST_CASE("the test sees a file of core that only one side needs") {
+  const Tree tree;
+  tree.add("core/ports/a.cpp", "#include \"ports/a.hpp\"\n");
+  tree.add("node/act/a.hpp", "#include \"ports/a.hpp\"\n");
+  CHECK(one_sided(tree.root()) == std::vector<std::string>{"core/ports/a.hpp belongs to node"});
+  tree.add("controller/act/a.hpp", "#include \"ports/a.hpp\"\n");
+  CHECK(one_sided(tree.root()).empty());
 }

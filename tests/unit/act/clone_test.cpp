@@ -14,8 +14,8 @@
 #include "node/act/conninfo.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/pgpool/pgpool_call.hpp"
+#include "node/ports/local/systemd_server.hpp"
 #include "ports/files.hpp"
-#include "ports/local/systemd_server.hpp"
 #include "temporary_directory.hpp"
 
 using namespace pgmahout;

@@ -13,9 +13,9 @@
 #include "node/act/context.hpp"
 #include "node/act/guard/last_observation.hpp"
 #include "node/act/manager.hpp"
+#include "node/ports/local/pgpool_process.hpp"
 #include "observe/report_json.hpp"
 #include "ports/local/network_devices.hpp"
-#include "ports/local/pgpool_process.hpp"
 
 /// One node of three with fake ports, for faults that real servers do not show on demand. Time
 /// passes only during a sleep; all actions are recorded.

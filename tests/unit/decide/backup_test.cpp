@@ -1,13 +1,13 @@
 #include <doctest/doctest.h>
 
+#include "controller/decide/backup/lost.hpp"
 #include "decide/backup/abandoned_timelines.hpp"
 #include "decide/backup/backup_node.hpp"
 #include "decide/backup/choice.hpp"
 #include "decide/backup/due.hpp"
-#include "decide/backup/fate.hpp"
 #include "decide/backup/holes.hpp"
-#include "decide/backup/lost.hpp"
 #include "model/moment.hpp"
+#include "node/decide/backup/fate.hpp"
 #include "observed.hpp"
 
 using namespace pgmahout;

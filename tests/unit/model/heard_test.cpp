@@ -1,4 +1,4 @@
-#include "model/heard.hpp"
+#include "node/model/heard.hpp"
 
 #include <doctest/doctest.h>
 

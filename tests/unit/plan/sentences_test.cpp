@@ -1,4 +1,4 @@
-#include "plan/sentences.hpp"
+#include "controller/plan/sentences.hpp"
 
 #include <doctest/doctest.h>
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "ports/terminal.hpp"
+#include "controller/ports/terminal.hpp"
 
 namespace pgmahout::ports::test {
 

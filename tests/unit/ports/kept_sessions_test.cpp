@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
+#include "node/ports/session_pool.hpp"
 #include "ports/fake_clock.hpp"
-#include "ports/session_pool.hpp"
 
 using namespace pgmahout;
 using ports::Duration;

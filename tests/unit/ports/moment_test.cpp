@@ -1,4 +1,4 @@
-#include "ports/moment.hpp"
+#include "controller/ports/moment.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "ports/local/pgbackrest.hpp"
+#include "node/ports/local/pgbackrest.hpp"
 
 #include <doctest/doctest.h>
 

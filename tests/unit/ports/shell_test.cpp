@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "ports/local/systemd_server.hpp"
+#include "node/ports/local/systemd_server.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/stream_capture.hpp"
 #include "temporary_directory.hpp"

@@ -9,12 +9,12 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "controller/ports/ssh/ssh_host_probe.hpp"
 #include "ports/file_descriptor.hpp"
 #include "ports/files.hpp"
 #include "ports/local/child.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/ssh/proxy_process.hpp"
-#include "ports/ssh/ssh_host_probe.hpp"
 
 using namespace pgmahout;
 namespace fs = std::filesystem;

@@ -1,4 +1,4 @@
-#include "ports/store.hpp"
+#include "node/ports/store.hpp"
 
 #include <doctest/doctest.h>
 #include <sys/resource.h>

@@ -1,5 +1,5 @@
 // Asks a stand-in for the watchdog, over a socket like its own.
-#include "ports/local/watchdog_socket.hpp"
+#include "node/ports/local/watchdog_socket.hpp"
 
 #include <arpa/inet.h>
 #include <doctest/doctest.h>

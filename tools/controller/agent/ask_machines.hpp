@@ -1,7 +1,7 @@
 #pragma once
 
+#include "controller/model/preflight.hpp"
 #include "model/cluster.hpp"
-#include "model/preflight.hpp"
 #include "model/update.hpp"
 #include "ports/shell.hpp"
 #include "ports/task_runner.hpp"

@@ -4,11 +4,11 @@
 #include <iostream>
 
 #include "controller/agent/ask_agents.hpp"
+#include "controller/ports/local/become.hpp"
 #include "inventory_options.hpp"
 #include "model/deployed.hpp"
 #include "observe/description.hpp"
 #include "ports/agent/client.hpp"
-#include "ports/local/become.hpp"
 #include "ports/local/network_devices.hpp"
 
 namespace pgmahout::cli {

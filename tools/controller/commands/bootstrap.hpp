@@ -7,11 +7,11 @@
 
 #include "controller/decide/bootstrap/host_keys.hpp"
 #include "controller/inventory/load.hpp"
+#include "controller/ports/ssh/ssh_host_probe.hpp"
+#include "controller/ports/terminal.hpp"
 #include "model/bootstrap.hpp"
 #include "ports/machine_shell.hpp"
-#include "ports/ssh/ssh_host_probe.hpp"
 #include "ports/task_runner.hpp"
-#include "ports/terminal.hpp"
 
 namespace pgmahout::cli {
 

@@ -4,9 +4,9 @@
 
 #include "commands.hpp"
 #include "controller/agent/ask_agents.hpp"
+#include "controller/ports/local/standard_terminal.hpp"
 #include "controller/report/change.hpp"
 #include "decide/preconditions.hpp"
-#include "ports/local/standard_terminal.hpp"
 
 namespace pgmahout::cli {
 

@@ -2,7 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "model/command_line.hpp"
+#include "controller/model/command_line.hpp"
 
 namespace pgmahout::cli {
 

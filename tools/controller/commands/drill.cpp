@@ -13,10 +13,10 @@
 #include "controller/decide/drill/judge.hpp"
 #include "controller/decide/drill/proposal.hpp"
 #include "controller/observe/drill_figures.hpp"
+#include "controller/ports/local/standard_terminal.hpp"
 #include "controller/report/change.hpp"
 #include "controller/report/drill.hpp"
 #include "ports/clock.hpp"
-#include "ports/local/standard_terminal.hpp"
 #include "ports/postgres/libpq_sql.hpp"
 #include "ports/signal_stop.hpp"
 

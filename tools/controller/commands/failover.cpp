@@ -3,9 +3,9 @@
 #include "change.hpp"
 #include "commands.hpp"
 #include "controller/decide/failover_change.hpp"
+#include "controller/plan/sentences.hpp"
 #include "decide/status/evidence.hpp"
 #include "model/json.hpp"
-#include "plan/sentences.hpp"
 #include "ports/signal_stop.hpp"
 
 namespace pgmahout::cli {

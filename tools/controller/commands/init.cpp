@@ -6,8 +6,8 @@
 #include "controller/act/init/complete.hpp"
 #include "controller/act/init/make.hpp"
 #include "controller/act/init/place.hpp"
+#include "controller/ports/local/standard_terminal.hpp"
 #include "controller/report/made_inventory.hpp"
-#include "ports/local/standard_terminal.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/signal_stop.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "controller/act/bootstrap/playbook.hpp"
 #include "controller/agent/ask_machines.hpp"
-#include "ports/local/host_names.hpp"
+#include "controller/ports/local/host_names.hpp"
 #include "ports/local/local_shell.hpp"
 #include "status_line.hpp"
 

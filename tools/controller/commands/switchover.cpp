@@ -5,8 +5,8 @@
 #include "change.hpp"
 #include "commands.hpp"
 #include "controller/agent/order_switchover.hpp"
-#include "plan/sentences.hpp"
-#include "ports/moment.hpp"
+#include "controller/plan/sentences.hpp"
+#include "controller/ports/moment.hpp"
 #include "ports/signal_stop.hpp"
 
 namespace pgmahout::cli {

@@ -5,9 +5,9 @@
 #include <set>
 #include <string>
 
+#include "controller/model/found_server.hpp"
+#include "controller/model/new_inventory.hpp"
 #include "model/error.hpp"
-#include "model/found_server.hpp"
-#include "model/new_inventory.hpp"
 
 namespace pgmahout::decide {
 

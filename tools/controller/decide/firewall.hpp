@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/site.hpp"
+#include "controller/model/site.hpp"
 
 namespace pgmahout::decide {
 

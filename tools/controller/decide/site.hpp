@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "controller/model/site.hpp"
 #include "model/error.hpp"
-#include "model/site.hpp"
 
 // The decisions of the roles. Each refusal comes before the run has changed anything.
 

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "model/preflight.hpp"
+#include "controller/model/preflight.hpp"
 #include "ports/shell.hpp"
 
 namespace pgmahout::observe {

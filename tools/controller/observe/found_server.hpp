@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/found_server.hpp"
+#include "controller/model/found_server.hpp"
 #include "ports/shell.hpp"
 
 namespace pgmahout::observe {

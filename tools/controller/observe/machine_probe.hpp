@@ -3,8 +3,8 @@
 #include <string>
 #include <string_view>
 
+#include "controller/model/preflight.hpp"
 #include "model/cluster.hpp"
-#include "model/preflight.hpp"
 #include "ports/shell.hpp"
 
 namespace pgmahout::observe {

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "model/command_line.hpp"
+#include "controller/model/command_line.hpp"
 
 namespace pgmahout::report {
 

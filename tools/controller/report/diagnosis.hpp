@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "model/diagnosis.hpp"
+#include "controller/model/diagnosis.hpp"
 #include "report/text_style.hpp"
 
 namespace pgmahout::report {

@@ -7,15 +7,15 @@
 
 #include "model/cluster.hpp"
 #include "model/layout.hpp"
+#include "node/ports/http.hpp"
+#include "node/ports/local_pgpool.hpp"
+#include "node/ports/local_server.hpp"
+#include "node/ports/store.hpp"
+#include "node/ports/watchdog.hpp"
 #include "ports/addresses.hpp"
-#include "ports/http.hpp"
-#include "ports/local_pgpool.hpp"
-#include "ports/local_server.hpp"
 #include "ports/shell.hpp"
 #include "ports/sql.hpp"
-#include "ports/store.hpp"
 #include "ports/task_runner.hpp"
-#include "ports/watchdog.hpp"
 
 namespace pgmahout::act {
 

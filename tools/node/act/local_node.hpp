@@ -7,11 +7,11 @@
 
 #include "model/layout.hpp"
 #include "node/act/context.hpp"
-#include "ports/local/curl_http.hpp"
+#include "node/ports/local/curl_http.hpp"
+#include "node/ports/local/pgpool_process.hpp"
+#include "node/ports/local/systemd_server.hpp"
+#include "node/ports/local/watchdog_socket.hpp"
 #include "ports/local/network_devices.hpp"
-#include "ports/local/pgpool_process.hpp"
-#include "ports/local/systemd_server.hpp"
-#include "ports/local/watchdog_socket.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/postgres/libpq_sql.hpp"
 

@@ -8,7 +8,7 @@
 #include "node/act/guard/last_observation.hpp"
 #include "node/act/guard/reachability_watch.hpp"
 #include "node/act/switchover.hpp"
-#include "ports/echo.hpp"
+#include "node/ports/echo.hpp"
 
 namespace pgmahout::act {
 

@@ -5,7 +5,7 @@
 
 #include "model/monitoring.hpp"
 #include "node/act/context.hpp"
-#include "ports/session_pool.hpp"
+#include "node/ports/session_pool.hpp"
 
 namespace pgmahout::act {
 

@@ -8,7 +8,7 @@
 #include <system_error>
 
 #include "model/control_data.hpp"
-#include "ports/local/systemd_server.hpp"
+#include "node/ports/local/systemd_server.hpp"
 
 namespace pgmahout::observe {
 

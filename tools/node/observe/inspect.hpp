@@ -1,7 +1,7 @@
 #pragma once
 
+#include "node/ports/login.hpp"
 #include "observe/inspect_request.hpp"
-#include "ports/login.hpp"
 #include "ports/shell.hpp"
 #include "ports/sql.hpp"
 

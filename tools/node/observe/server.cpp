@@ -7,7 +7,7 @@
 #include <charconv>
 #include <string_view>
 
-#include "model/heard.hpp"
+#include "node/model/heard.hpp"
 #include "node/observe/sql_values.hpp"
 
 namespace pgmahout::observe {

@@ -3,8 +3,8 @@
 #include <filesystem>
 #include <vector>
 
+#include "controller/ports/host_probe.hpp"
 #include "model/bootstrap.hpp"
-#include "ports/host_probe.hpp"
 #include "ports/task_runner.hpp"
 
 namespace pgmahout::act {

@@ -2,8 +2,8 @@
 
 #include <string>
 
+#include "controller/ports/host_probe.hpp"
 #include "model/bootstrap.hpp"
-#include "ports/host_probe.hpp"
 #include "ports/shell.hpp"
 
 namespace pgmahout::act {

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "controller/model/new_inventory.hpp"
+#include "controller/ports/terminal.hpp"
 #include "model/error.hpp"
-#include "model/new_inventory.hpp"
 #include "ports/shell.hpp"
-#include "ports/terminal.hpp"
 
 namespace pgmahout::act {
 

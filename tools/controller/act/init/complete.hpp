@@ -3,8 +3,8 @@
 #include <expected>
 
 #include "controller/inventory/init/questions.hpp"
+#include "controller/ports/terminal.hpp"
 #include "model/error.hpp"
-#include "ports/terminal.hpp"
 
 namespace pgmahout::act {
 

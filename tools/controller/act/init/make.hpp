@@ -6,8 +6,8 @@
 #include <stop_token>
 #include <string>
 
+#include "controller/model/new_inventory.hpp"
 #include "model/error.hpp"
-#include "model/new_inventory.hpp"
 #include "model/secret.hpp"
 
 namespace pgmahout::act {

@@ -2,8 +2,8 @@
 
 #include <string>
 
+#include "controller/model/diagnosis.hpp"
 #include "decide/status/status.hpp"
-#include "model/diagnosis.hpp"
 #include "model/node_evidence.hpp"
 #include "model/verification.hpp"
 

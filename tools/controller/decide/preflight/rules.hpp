@@ -6,8 +6,8 @@
 
 #include "controller/decide/outcome.hpp"
 #include "controller/decide/preflight/limits.hpp"
+#include "controller/model/preflight.hpp"
 #include "model/cluster.hpp"
-#include "model/preflight.hpp"
 
 namespace pgmahout::decide {
 

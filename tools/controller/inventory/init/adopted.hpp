@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "model/new_inventory.hpp"
+#include "controller/model/new_inventory.hpp"
 
 namespace pgmahout::inventory {
 

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/new_inventory.hpp"
+#include "controller/model/new_inventory.hpp"
 
 namespace pgmahout::inventory {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "controller/model/new_inventory.hpp"
 #include "model/error.hpp"
-#include "model/new_inventory.hpp"
 
 namespace pgmahout::inventory {
 

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "decide/backup/fate.hpp"
 #include "model/control_data.hpp"
 #include "model/wal_file.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/poll_servers.hpp"
+#include "node/decide/backup/fate.hpp"
 #include "node/observe/server.hpp"
 #include "ports/clock.hpp"
 #include "ports/files.hpp"

@@ -6,7 +6,7 @@
 
 #include "model/node_state.hpp"
 #include "node/act/context.hpp"
-#include "ports/backups.hpp"
+#include "node/ports/backups.hpp"
 
 namespace pgmahout::act {
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "node/act/context.hpp"
-#include "ports/backups.hpp"
+#include "node/ports/backups.hpp"
 #include "ports/file_descriptor.hpp"
 
 namespace pgmahout::act {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "node/act/context.hpp"
-#include "ports/backups.hpp"
+#include "node/ports/backups.hpp"
 
 namespace pgmahout::act {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "node/act/context.hpp"
-#include "ports/backups.hpp"
+#include "node/ports/backups.hpp"
 
 namespace pgmahout::act {
 

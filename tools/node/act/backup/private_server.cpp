@@ -6,8 +6,8 @@
 #include <filesystem>
 
 #include "node/act/clone/standby_files.hpp"
+#include "node/ports/local/pgbackrest.hpp"
 #include "ports/files.hpp"
-#include "ports/local/pgbackrest.hpp"
 #include "render/quote.hpp"
 #include "render/template.hpp"
 

@@ -5,8 +5,8 @@
 #include "decide/backup/choice.hpp"
 #include "model/system_identifier.hpp"
 #include "node/act/context.hpp"
-#include "ports/backups.hpp"
-#include "ports/local/pgbackrest.hpp"
+#include "node/ports/backups.hpp"
+#include "node/ports/local/pgbackrest.hpp"
 
 namespace pgmahout::act {
 

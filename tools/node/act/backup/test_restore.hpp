@@ -5,7 +5,7 @@
 
 #include "model/node_report.hpp"
 #include "node/act/context.hpp"
-#include "ports/backups.hpp"
+#include "node/ports/backups.hpp"
 
 namespace pgmahout::act {
 

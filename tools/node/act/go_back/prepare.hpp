@@ -8,7 +8,7 @@
 #include "decide/backup/choice.hpp"
 #include "model/node_report.hpp"
 #include "node/act/context.hpp"
-#include "ports/backups.hpp"
+#include "node/ports/backups.hpp"
 
 // Point-in-time restore of the whole cluster: one node prepares the data while the others serve
 // clients. Then it becomes primary, and the others follow it.

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/heard.hpp"
 #include "model/stack.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
+#include "node/model/heard.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {

@@ -8,7 +8,7 @@
 #include "node/act/context.hpp"
 #include "node/act/guard/last_observation.hpp"
 #include "node/decide/isolation.hpp"
-#include "ports/session_pool.hpp"
+#include "node/ports/session_pool.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::act {

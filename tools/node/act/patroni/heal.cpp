@@ -17,7 +17,7 @@
 #include "node/act/poll_servers.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 #include "node/act/stopwatch.hpp"
-#include "ports/session_pool.hpp"
+#include "node/ports/session_pool.hpp"
 #include "render/patroni.hpp"
 #include "render/quote.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "node/act/context.hpp"
 #include "node/act/guard/last_observation.hpp"
-#include "ports/echo.hpp"
+#include "node/ports/echo.hpp"
 
 namespace pgmahout::act::patroni {
 

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "model/error.hpp"
+#include "node/ports/local_pgpool.hpp"
 #include "ports/clock.hpp"
-#include "ports/local_pgpool.hpp"
 
 namespace pgmahout::act {
 

@@ -7,7 +7,7 @@
 #include "node/act/context.hpp"
 #include "node/act/guard/back_off.hpp"
 #include "node/decide/neighbour.hpp"
-#include "ports/echo.hpp"
+#include "node/ports/echo.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::act {

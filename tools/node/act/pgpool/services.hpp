@@ -3,7 +3,7 @@
 #include "node/act/context.hpp"
 #include "node/act/guard/last_observation.hpp"
 #include "node/act/guard/reachability_watch.hpp"
-#include "ports/echo.hpp"
+#include "node/ports/echo.hpp"
 
 namespace pgmahout::act {
 

@@ -6,8 +6,8 @@
 #include "node/agent/operations/operations.hpp"
 #include "node/observe/inspect_parts.hpp"
 #include "node/observe/write_probe.hpp"
+#include "node/ports/postgres/libpq_login.hpp"
 #include "observe/inspection_json.hpp"
-#include "ports/postgres/libpq_login.hpp"
 
 namespace pgmahout::agent {
 

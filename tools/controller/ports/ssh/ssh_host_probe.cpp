@@ -1,0 +1,23 @@
+#include "controller/ports/ssh/ssh_host_probe.hpp"
+
+#include "ports/ssh/session.hpp"
+
+namespace pgmahout::ports::ssh {
+
+namespace {
+
+// A machine that does not answer within this time is not going to.
+constexpr Duration kProbeTimeout{15000};
+
+}  // namespace
+
+model::Result<model::HostKey> SshHostProbe::host_key(const Target& target,
+                                                     const Deadline& deadline) {
+  return Session::look_at_host_key(target, deadline.within(kProbeTimeout));
+}
+
+model::Result<bool> SshHostProbe::lets_in(const Target& target, const Deadline& deadline) {
+  return Session::lets_in(target, deadline.within(kProbeTimeout));
+}
+
+}  // namespace pgmahout::ports::ssh

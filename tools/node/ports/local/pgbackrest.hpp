@@ -1,0 +1,118 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/ports/backups.hpp"
+#include "ports/shell.hpp"
+
+namespace pgmahout::ports::local {
+
+/// The server of this machine and how pgBackRest is run for it.
+struct PgBackRestSetup {
+  std::string node;     ///< for messages
+  std::string options;  ///< configuration file for all commands; contains secrets
+  std::string ssh;      ///< program that logs in to the primary
+  std::string locks;    ///< directory, created if missing
+  std::string data_directory;
+  std::string socket;  ///< directory of the Unix-domain socket
+  std::uint16_t port = 5432;
+  std::string superuser;
+};
+
+/// A request of pgBackRest on another node to this node's server.
+struct RemoteBackupRequest {
+  std::string about;  ///< "backup": its files; "check": whether it archives
+  int process = 0;    ///< number of the parallel process that asks
+
+  bool operator==(const RemoteBackupRequest&) const = default;
+};
+
+/// Backups by pgBackRest.
+class PgBackRest : public Backups {
+ public:
+  PgBackRest(Shell& shell, PgBackRestSetup place) : shell_(shell), place_(std::move(place)) {}
+
+  [[nodiscard]] model::Result<void> prepare(const model::SystemIdentifier& cluster,
+                                            const Deadline& deadline) override;
+  [[nodiscard]] model::Result<void> push(const model::SystemIdentifier& cluster,
+                                         const std::string& file,
+                                         const Deadline& deadline) override;
+  [[nodiscard]] model::Result<bool> fetch(const model::SystemIdentifier& cluster,
+                                          const std::string& data, const std::string& name,
+                                          const std::string& path,
+                                          const Deadline& deadline) override;
+  [[nodiscard]] model::Result<model::StoredBackups> list(const model::SystemIdentifier& cluster,
+                                                         const Deadline& deadline) override;
+  [[nodiscard]] model::Result<void> make(const model::SystemIdentifier& cluster,
+                                         const BackupOrder& order,
+                                         const Deadline& deadline) override;
+
+  [[nodiscard]] model::Result<void> catch_up(const model::SystemIdentifier& cluster,
+                                             const Deadline& deadline) override;
+  [[nodiscard]] model::Result<std::vector<model::ArchivedWal>> wal(
+      const model::SystemIdentifier& cluster, const Deadline& deadline) override;
+  [[nodiscard]] model::Result<std::vector<model::SystemIdentifier>> clusters(
+      const Deadline& deadline) override;
+  [[nodiscard]] model::Result<std::optional<std::string>> history(
+      const model::SystemIdentifier& cluster, model::Timeline timeline,
+      const Deadline& deadline) override;
+  [[nodiscard]] model::Result<void> restore(const model::SystemIdentifier& cluster,
+                                            const RestoreOrder& order,
+                                            const Deadline& deadline) override;
+
+  /// The command that serves a request of pgBackRest on a standby.
+  [[nodiscard]] std::vector<std::string> serving(const model::SystemIdentifier& cluster,
+                                                 const RemoteBackupRequest& question) const;
+
+ private:
+  [[nodiscard]] model::Result<std::string> info(const model::SystemIdentifier& cluster,
+                                                const Deadline& deadline);
+  [[nodiscard]] model::Result<std::string> archive_of(const model::SystemIdentifier& cluster,
+                                                      const Deadline& deadline);
+  [[nodiscard]] std::vector<std::string> command(const model::SystemIdentifier& cluster) const;
+  [[nodiscard]] Command backup_here(const model::SystemIdentifier& cluster,
+                                    const BackupOrder& order) const;
+  [[nodiscard]] Command backup_by_host(const model::SystemIdentifier& cluster,
+                                       const BackupOrder& order, const std::string& options) const;
+  [[nodiscard]] std::vector<std::string> own_server() const;
+  [[nodiscard]] std::vector<std::string> primary_of(const model::Node& primary) const;
+  [[nodiscard]] model::Result<ShellResult> run(const Command& command,
+                                               const Deadline& deadline) const;
+  [[nodiscard]] model::Result<ShellResult> judge(model::Result<ShellResult> result,
+                                                 const Command& command) const;
+
+  Shell& shell_;
+  PgBackRestSetup place_;
+  /// By stanza, the archive's id in the last "info". Each "info" costs several round trips.
+  std::map<std::string, std::string> archives_;
+};
+
+/// Parses "pgbackrest info --output=json". Kind refused: the repository was never initialised for
+/// the cluster. If pgBackRest cannot read the repository, the error carries its message.
+[[nodiscard]] model::Result<model::StoredBackups> parse_backup_info(const std::string& text);
+
+/// The WAL files in the output of "pgbackrest repo-ls --output=json" for an archive.
+[[nodiscard]] std::vector<model::ArchivedWal> parse_archive(const std::string& text);
+
+/// The clusters that have a backup, from the output of "info" for all stanzas.
+[[nodiscard]] std::vector<model::SystemIdentifier> clusters_in(const std::string& text);
+
+/// The id of the newest archive in the output of "info", e.g. "15-1".
+[[nodiscard]] std::string newest_part_in(const std::string& text);
+
+/// Parses the command of an SSH login as a pgBackRest request; nullopt for any other command.
+[[nodiscard]] std::optional<RemoteBackupRequest> question_in(std::string_view command);
+
+/// The percentage in a line like "... backup file base/1/1255 (608KB, 12.34%) checksum ...";
+/// nullopt for other lines.
+[[nodiscard]] std::optional<int> percent_in(std::string_view line);
+
+/// A one-line cause from pgBackRest's error output, with a remedy if one is known.
+[[nodiscard]] model::Error explain_failure(const std::string& text);
+
+}  // namespace pgmahout::ports::local
