@@ -1,7 +1,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "controller/agent/controller.hpp"
+#include "controller/agent/reach.hpp"
 #include "controller/decide/diagnose/diagnose.hpp"
 #include "controller/decide/history/history.hpp"
 #include "controller/observe/history_json.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "faults.hpp"
-#include "plan/plan.hpp"
+#include "plan/failover.hpp"
 
 namespace pgmahout::simulate {
 

@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "controller/agent/controller.hpp"
+#include "controller/agent/reach.hpp"
 #include "controller/agent/today.hpp"
 #include "controller/observe/controller_probe.hpp"
 #include "controller/observe/machine_probe.hpp"

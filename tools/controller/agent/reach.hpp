@@ -12,6 +12,10 @@
 
 namespace pgmahout::agent {
 
+/// The SSH target of a node for the controller, from Ansible's connection variables.
+[[nodiscard]] ports::Target controller_target(const model::Cluster& cluster,
+                                              const model::Node& node);
+
 /// How a command reaches the nodes' agents: from the controller with Ansible's connection
 /// variables, or from a node with the key of the OS user postgres.
 struct Reach {
@@ -20,7 +24,7 @@ struct Reach {
   std::vector<std::string> argv;  ///< the command line that runs the agent there
 };
 
-/// The route from the controller.
+/// The route from the controller. It runs the agent as the OS user postgres, by sudo.
 [[nodiscard]] Reach from_controller(ports::Shell& shell, const model::Cluster& cluster);
 
 /// The same route with a connect timeout of one second, so that an unreachable host does not delay

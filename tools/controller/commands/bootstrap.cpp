@@ -16,7 +16,7 @@
 #include "controller/act/bootstrap/login.hpp"
 #include "controller/act/bootstrap/password.hpp"
 #include "controller/act/bootstrap/playbook.hpp"
-#include "controller/agent/controller.hpp"
+#include "controller/agent/reach.hpp"
 #include "controller/inventory/configuration.hpp"
 #include "controller/ports/local/standard_terminal.hpp"
 #include "controller/report/bootstrap.hpp"

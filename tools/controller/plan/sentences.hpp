@@ -5,7 +5,7 @@
 
 #include "model/cluster.hpp"
 #include "model/node_state.hpp"
-#include "plan/plan.hpp"
+#include "plan/failover.hpp"
 
 namespace pgmahout::plan {
 

@@ -6,7 +6,6 @@
 #include "decide/retry.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/pgpool/automatic_failover.hpp"
-#include "node/act/pgpool/crowded_server.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/pgpool/pgpool_remedies.hpp"
 #include "node/act/pgpool/watchdog.hpp"

@@ -5,13 +5,15 @@
 #include "model/stack.hpp"
 #include "node/act/clone/clone.hpp"
 #include "node/act/clone/standby_files.hpp"
+#include "node/act/clone/workplace.hpp"
 #include "node/act/conninfo.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
+#include "node/act/journal.hpp"
 #include "node/act/rejoin/discarded_timelines.hpp"
 #include "node/act/rejoin/diverged.hpp"
+#include "node/act/rejoin/facts.hpp"
 #include "node/act/rejoin/missing_wal.hpp"
-#include "node/act/rejoin/rejoin_run.hpp"
 #include "node/act/rejoin/rewind.hpp"
 #include "node/act/rejoin/turn.hpp"
 #include "node/act/repoint.hpp"
@@ -72,7 +74,42 @@ model::Rejoin policy_for(const Context& context, const Request& request) {
   return request.by_hand && policy == model::Rejoin::manual ? model::Rejoin::clone : policy;
 }
 
-}  // namespace
+// One rejoin: inspects, decides and acts, and inspects again when an action has changed the facts.
+class Run {
+ public:
+  Run(const Context& context, const Request& request, const clone::Workplace& workplace);
+
+  [[nodiscard]] model::Result<Outcome> go();
+
+ private:
+  [[nodiscard]] model::Result<void> try_until_it_streams();
+  [[nodiscard]] model::Result<void> choose(const Sight& sight);
+  /// True: the node is a streaming standby. False: inspect again.
+  [[nodiscard]] model::Result<bool> step(const Sight& sight);
+  /// Records what the failure revealed. Returns whether another round is worthwhile.
+  [[nodiscard]] bool learns_from(const model::Error& error, const Sight& sight);
+  [[nodiscard]] model::Result<void> perform(const Sight& sight);
+  [[nodiscard]] model::Result<void> stop();
+  [[nodiscard]] model::Result<void> keep_diverged(const Sight& sight);
+  [[nodiscard]] model::Result<void> undo_branch(const Sight& sight) const;
+  [[nodiscard]] model::Result<void> repoint_it(const Sight& sight);
+  [[nodiscard]] model::Result<void> start_it(const Sight& sight);
+  [[nodiscard]] model::Result<void> rewind_it(const Sight& sight);
+  [[nodiscard]] model::Result<void> copy_it();
+  [[nodiscard]] model::Result<void> write_files() const;
+  [[nodiscard]] model::Result<void> release_and_start() const;
+  [[nodiscard]] model::Result<void> release() const;
+  void prepare_primary() const;
+
+  const Context& context_;
+  const Request& request_;
+  const clone::Workplace& workplace_;
+  Context steady_;  ///< like context_, but not cancelled when the caller goes away
+  Journal journal_;
+  Outcome outcome_;
+  bool rewind_failed_ = false;
+  bool wal_is_gone_ = false;
+};
 
 Run::Run(const Context& context, const Request& request, const clone::Workplace& workplace)
     : context_(context),
@@ -282,6 +319,8 @@ void Run::prepare_primary() const {
   if (auto slots = make_peer_slots(context_, request_.primary); !slots)
     context_.log.warn("node={} slots: {}", request_.primary.name, to_string(slots.error()));
 }
+
+}  // namespace
 
 model::Result<decide::RejoinDecision> preview(const Context& context, const Request& request) {
   if (auto free = check_not_held(context); !free) return std::unexpected(free.error());

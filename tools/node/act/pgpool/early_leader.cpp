@@ -1,4 +1,4 @@
-#include "node/act/pgpool/early_failover.hpp"
+#include "node/act/pgpool/early_leader.hpp"
 
 #include <algorithm>
 
@@ -13,6 +13,9 @@ namespace pgmahout::act {
 
 namespace {
 
+constexpr ports::Duration kToTake{2500};
+constexpr ports::Duration kLeaderQueryInterval{200};
+
 constexpr ports::Duration kEarlyFailoverTimeout{60000};
 constexpr ports::Duration kToFindOut{1000};
 
@@ -25,6 +28,14 @@ ports::Duration left_to_tolerate(const settings::Timers& timers) {
 }
 
 }  // namespace
+
+void EarlyVipTakeover::look(const std::set<int>& silent) {
+  const auto now = context_.deadline.clock().now();
+  if (silent == settled_ || now < next_look_) return;
+  next_look_ = now + kLeaderQueryInterval;
+  if (silent.empty() || inherit_vip(within(context_, kToTake), silent) != Inheritance::unknown)
+    settled_ = silent;
+}
 
 EarlyFailover::EarlyFailover(const Context& context, const settings::Timers& timers)
     : context_(context), patience_(left_to_tolerate(timers)) {}

@@ -9,6 +9,21 @@
 
 namespace pgmahout::act {
 
+/// Takes the virtual IP over from an unreachable leader, before the watchdogs have elected a new
+/// one.
+class EarlyVipTakeover {
+ public:
+  explicit EarlyVipTakeover(const Context& context) : context_(context) {}
+
+  /// Call at every poll with the unreachable nodes. Takes a second when it takes the address.
+  void look(const std::set<int>& silent);
+
+ private:
+  const Context& context_;
+  std::set<int> settled_;  ///< unreachable nodes for which the holder is decided
+  ports::TimePoint next_look_;
+};
+
 /// Starts the failover early when the primary and the watchdog leader become unreachable together.
 /// The guard of the next leader does what its Pgpool-II would do after the election, which takes
 /// three times as long. It is the same failover with the same locks and proofs, so the second
