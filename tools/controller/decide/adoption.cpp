@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <charconv>
 #include <string_view>
 #include <utility>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::decide {
 
@@ -137,11 +138,7 @@ void add_rules(const FoundServer& found, model::AdoptedServer& adopted) {
         "virtual IP");
 }
 
-int number_in(const std::string& text) {
-  int number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return number;
-}
+int number_in(const std::string& text) { return model::leading_number<int>(text).value_or(0); }
 
 int number_of(const FoundServer& found, const std::string& name) {
   return number_in(value_of(found, name));

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <string_view>
 
+#include "model/parse.hpp"
 #include "settings/address.hpp"
 
 namespace pgmahout::inventory {
@@ -36,14 +36,6 @@ std::expected<Range, std::string> split_range(const std::string& text) {
   return Range{parts[0].empty() ? "0" : parts[0], parts[1], parts.size() == 3 ? parts[2] : "1"};
 }
 
-std::optional<std::int64_t> to_number(const std::string& text) {
-  std::int64_t number = 0;
-  const char* end = text.data() + text.size();
-  const auto parsed = std::from_chars(text.data(), end, number);
-  if (parsed.ec != std::errc{} || parsed.ptr != end) return std::nullopt;
-  return number;
-}
-
 // The index of a single letter in kLetters; nullopt for any other text.
 std::optional<std::int64_t> to_letter(const std::string& text) {
   if (text.size() != 1) return std::nullopt;
@@ -64,9 +56,9 @@ std::expected<Bounds, std::string> bounds_of(const Range& range) {
   const auto first = to_letter(range.begin);
   const auto last = to_letter(range.end);
   const bool letters = first && last;
-  const auto begin = letters ? first : to_number(range.begin);
-  const auto end = letters ? last : to_number(range.end);
-  const auto step = to_number(range.step);
+  const auto begin = letters ? first : model::parse_number<std::int64_t>(range.begin);
+  const auto end = letters ? last : model::parse_number<std::int64_t>(range.end);
+  const auto step = model::parse_number<std::int64_t>(range.step);
   if (!begin || !end || !step || *step <= 0 || *begin < 0)
     return std::unexpected("the range is neither of numbers nor of letters");
   if (*begin > *end) return std::unexpected("the range ends before it begins");
@@ -144,7 +136,7 @@ std::expected<HostPattern, std::string> expand_pattern(const std::string& patter
   std::string name = pattern;
   const std::size_t colon = port_colon(pattern);
   if (colon != std::string::npos) {
-    result.port = to_number(pattern.substr(colon + 1));
+    result.port = model::parse_number<std::int64_t>(pattern.substr(colon + 1));
     name = pattern.substr(0, colon);
     if (is_bracketed_address(name)) name = name.substr(1, name.size() - 2);
   }

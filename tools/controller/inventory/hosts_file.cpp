@@ -2,12 +2,12 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <optional>
 #include <utility>
 
 #include "controller/inventory/host_pattern.hpp"
 #include "controller/inventory/lookalike.hpp"
+#include "model/parse.hpp"
 
 namespace pgmahout::inventory {
 
@@ -98,11 +98,7 @@ class Reader {
     if (const auto* number = std::get_if<std::int64_t>(&value.data)) return *number;
     if (const auto* flag = std::get_if<bool>(&value.data)) return *flag ? 1 : 0;
     if (!value.text() || value.vault) return std::nullopt;
-    std::int64_t number = 0;
-    const char* end = value.text()->data() + value.text()->size();
-    const auto parsed = std::from_chars(value.text()->data(), end, number);
-    if (parsed.ec != std::errc{} || parsed.ptr != end) return std::nullopt;
-    return number;
+    return model::parse_number<std::int64_t>(*value.text());
   }
 
   void add_child(std::size_t group, const Entry& entry) {

@@ -10,6 +10,7 @@
 
 #include "controller/inventory/builder.hpp"
 #include "controller/inventory/to_json.hpp"
+#include "model/parse.hpp"
 #include "settings/scalars.hpp"
 
 namespace pgmahout::inventory {
@@ -42,12 +43,6 @@ std::unexpected<model::Error> not_plain(const Place& place) {
                 "looks like a reference with !unsafe");
 }
 
-std::string_view trimmed(std::string_view text) {
-  const std::size_t first = std::min(text.find_first_not_of(" \t\r\n"), text.size());
-  text.remove_prefix(first);
-  return text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
-}
-
 bool is_identifier(std::string_view text) {
   const auto is_word = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
   return !text.empty() && std::isdigit(static_cast<unsigned char>(text.front())) == 0 &&
@@ -74,7 +69,7 @@ model::Result<std::vector<Piece>> split(const Value& value) {
     if (rest.empty()) break;
     const std::size_t close = rest.find("}}");
     if (close == std::string_view::npos) return not_plain(value.place);
-    const std::string_view name = trimmed(rest.substr(2, close - 2));
+    const std::string_view name = model::trimmed(rest.substr(2, close - 2));
     if (!is_identifier(name)) return not_plain(value.place);
     pieces.push_back({true, std::string(name)});
     rest.remove_prefix(close + 2);

@@ -12,6 +12,8 @@
 #include <optional>
 #include <string_view>
 
+#include "model/parse.hpp"
+
 namespace pgmahout::inventory {
 
 namespace {
@@ -56,10 +58,7 @@ bool is_base60_tail(std::string_view text) {
 
 Scalar from_digits(const std::string& digits, int base, double sign) {
   const std::string signed_digits = (sign < 0 ? "-" : "") + digits;
-  std::int64_t number = 0;
-  const char* end = signed_digits.data() + signed_digits.size();
-  const auto parsed = std::from_chars(signed_digits.data(), end, number, base);
-  if (parsed.ec == std::errc{}) return number;
+  if (const auto number = model::leading_number<std::int64_t>(signed_digits, base)) return *number;
   double large = 0;
   for (const char digit : digits) {
     const int value = is_digit(digit) ? digit - '0' : (digit | 0x20) - 'a' + 10;

@@ -5,10 +5,10 @@
 #include <openssl/hmac.h>
 
 #include <array>
-#include <charconv>
 #include <string_view>
 
 #include "controller/inventory/vault_crypto.hpp"
+#include "model/parse.hpp"
 
 namespace pgmahout::inventory {
 
@@ -62,8 +62,7 @@ bool fits_verifier(std::string_view verifier, const std::string& password) {
   if (colon == std::string_view::npos || dollar == std::string_view::npos || colon > dollar ||
       last < dollar)
     return false;
-  int rounds = 0;
-  std::from_chars(verifier.data(), verifier.data() + colon, rounds);
+  const int rounds = model::leading_number<int>(verifier.substr(0, colon)).value_or(0);
   constexpr int kMostRounds = 10'000'000;
   if (rounds < 1 || rounds > kMostRounds) return false;
   const std::string salt = from_base64(verifier.substr(colon + 1, dollar - colon - 1));

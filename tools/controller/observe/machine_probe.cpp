@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <functional>
 #include <utility>
 
@@ -13,6 +12,7 @@
 #include "model/json.hpp"
 #include "model/lower_case.hpp"
 #include "model/names.hpp"
+#include "model/parse.hpp"
 
 namespace pgmahout::observe {
 
@@ -28,10 +28,7 @@ constexpr std::size_t kMostOfOneKind = 1000;
 constexpr std::array<std::string_view, 3> kOrigins{"pgdg", "distribution", "none"};
 
 std::optional<std::int64_t> number_of(Value text) {
-  std::int64_t number = 0;
-  const auto [end, failure] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (failure != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return number;
+  return model::parse_number<std::int64_t>(text);
 }
 
 // Splits the text at its first space.

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 
 #include "controller/observe/root_script.hpp"
 #include "model/layout.hpp"
+#include "model/parse.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::observe {
@@ -137,9 +137,7 @@ std::pair<LookText, LookText> halves(LookText text, LookText separator) {
 }
 
 std::int64_t kb_of(LookText text) {
-  std::int64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return std::max<std::int64_t>(number, 0);
+  return std::max<std::int64_t>(model::leading_number<std::int64_t>(text).value_or(0), 0);
 }
 
 // apt-get(8) prints "Inst NAME [INSTALLED] (CANDIDATE ORIGIN, ORIGIN [ARCHITECTURE]) []" or "Remv

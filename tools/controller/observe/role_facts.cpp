@@ -1,10 +1,10 @@
 #include "controller/observe/role_facts.hpp"
 
-#include <charconv>
 #include <sstream>
 
 #include "model/description.hpp"
 #include "model/json.hpp"
+#include "model/parse.hpp"
 
 namespace pgmahout::observe {
 
@@ -92,10 +92,8 @@ void read_probed_services(const json& probe, model::MachineProbe& machine) {
 }  // namespace
 
 std::int64_t number_from_ansible(const json& object, const char* name) {
-  std::int64_t number = model::field<std::int64_t>(object, name, 0);
-  const auto text = model::field<std::string>(object, name, "");
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return number;
+  return model::leading_number<std::int64_t>(model::field<std::string>(object, name, ""))
+      .value_or(model::field<std::int64_t>(object, name, 0));
 }
 
 std::vector<model::ProbedNode> probed_nodes(const json& nodes) {

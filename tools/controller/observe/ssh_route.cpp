@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <map>
 #include <sstream>
 
 #include "controller/inventory/configuration.hpp"
+#include "model/parse.hpp"
 #include "model/scrub.hpp"
 
 namespace pgmahout::observe {
@@ -229,8 +229,7 @@ model::SshRoute read_ssh_way(const SshQuestion& question, const std::string& out
                       .user = value_of(options, "user"),
                       .key_alias = value_of(options, "hostkeyalias")};
   if (way.host.empty()) way.host = question.host;
-  const std::string port = value_of(options, "port");
-  std::from_chars(port.data(), port.data() + port.size(), way.port);
+  way.port = model::leading_number<std::uint16_t>(value_of(options, "port")).value_or(way.port);
   way.key_files = key_files(options, {{'%', "%"},
                                       {'d', inventory::expand_home("~").string()},
                                       {'h', way.host},

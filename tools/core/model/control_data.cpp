@@ -1,8 +1,9 @@
 #include "model/control_data.hpp"
 
 #include <array>
-#include <charconv>
 #include <utility>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::model {
 
@@ -24,10 +25,7 @@ WalPosition parse_min_recovery(const std::string& output) {
 }
 
 std::uint64_t parse_segment_size(const std::string& output) {
-  const std::string text = control_value(output, "Bytes per WAL segment");
-  std::uint64_t bytes = 0;
-  std::from_chars(text.data(), text.data() + text.size(), bytes);
-  return bytes;
+  return leading_number<std::uint64_t>(control_value(output, "Bytes per WAL segment")).value_or(0);
 }
 
 // Each limit with its label in the output of pg_controldata.
@@ -40,12 +38,9 @@ constexpr std::array<std::pair<const char*, const char*>, 5> kLimitLabels{
 
 std::map<std::string, std::int64_t> parse_limits(const std::string& output) {
   std::map<std::string, std::int64_t> limits;
-  for (const auto& [name, label] : kLimitLabels) {
-    const std::string text = control_value(output, label);
-    std::int64_t value = 0;
-    const auto parsed = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (parsed.ec == std::errc{}) limits[name] = value;
-  }
+  for (const auto& [name, label] : kLimitLabels)
+    if (const auto value = leading_number<std::int64_t>(control_value(output, label)))
+      limits[name] = *value;
   return limits;
 }
 

@@ -1,11 +1,11 @@
 #include "model/deployed.hpp"
 
-#include <charconv>
 #include <optional>
 #include <set>
 #include <type_traits>
 
 #include "model/names.hpp"
+#include "model/parse.hpp"
 
 namespace pgmahout::model {
 
@@ -50,7 +50,7 @@ void read_setting(const std::string& text, Value& value) {
   } else if constexpr (std::is_same_v<Value, bool>) {
     value = text == "true";
   } else if constexpr (std::is_integral_v<Value>) {
-    std::from_chars(text.data(), text.data() + text.size(), value);
+    value = leading_number<Value>(text).value_or(value);
   } else {
     value = text;
   }

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "model/lower_case.hpp"
+#include "model/parse.hpp"
 
 namespace pgmahout::model {
 
@@ -53,11 +53,8 @@ std::optional<std::uint8_t> parse_days(std::string_view text) {
 }
 
 std::optional<int> parse_two_digits(std::string_view text, int below) {
-  int number = 0;
-  const char* end = text.data() + text.size();
-  const auto [next, failure] = std::from_chars(text.data(), end, number);
-  if (text.size() != 2 || failure != std::errc{} || next != end || number < 0 || number >= below)
-    return std::nullopt;
+  const auto number = parse_number<int>(text);
+  if (text.size() != 2 || !number || *number < 0 || *number >= below) return std::nullopt;
   return number;
 }
 

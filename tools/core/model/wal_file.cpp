@@ -3,8 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <ranges>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::model {
 
@@ -16,11 +17,7 @@ constexpr std::uint64_t kLogFile = std::uint64_t{1} << 32U;
 }  // namespace
 
 std::optional<std::uint64_t> parse_hex(std::string_view text) {
-  std::uint64_t value = 0;
-  const char* end = text.data() + text.size();
-  const auto [next, failure] = std::from_chars(text.data(), end, value, 16);
-  if (failure != std::errc{} || next != end) return std::nullopt;
-  return value;
+  return parse_number<std::uint64_t>(text, 16);
 }
 
 std::optional<WalFile> parse_wal_name(std::string_view name, std::uint64_t segment_bytes) {

@@ -3,20 +3,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::model {
 
 namespace {
 
 std::optional<std::uint32_t> parse_half(std::string_view text) {
-  if (text.empty() || text.size() > 8) return std::nullopt;
-  std::uint32_t value = 0;
-  const char* end = text.data() + text.size();
-  const auto [next, failure] = std::from_chars(text.data(), end, value, 16);
-  if (failure != std::errc{} || next != end) return std::nullopt;
-  return value;
+  return text.size() > 8 ? std::nullopt : parse_number<std::uint32_t>(text, 16);
 }
 
 Error malformed(std::string what) { return {.kind = ErrorKind::invalid, .what = std::move(what)}; }
@@ -81,11 +77,8 @@ std::string to_string(Lsn lsn) {
 }
 
 Result<Timeline> parse_timeline(std::string_view text) {
-  std::uint32_t number = 0;
-  const char* end = text.data() + text.size();
-  const auto [next, failure] = std::from_chars(text.data(), end, number);
-  if (failure != std::errc{} || next != end || number == 0)
-    return std::unexpected(malformed(fmt::format("\"{}\" is not a timeline", text)));
+  const auto number = parse_number<std::uint32_t>(text).value_or(0);
+  if (number == 0) return std::unexpected(malformed(fmt::format("\"{}\" is not a timeline", text)));
   return Timeline{number};
 }
 

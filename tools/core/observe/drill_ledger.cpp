@@ -1,9 +1,9 @@
 #include "observe/drill_ledger.hpp"
 
 #include <array>
-#include <charconv>
 
 #include "model/json.hpp"
+#include "model/parse.hpp"
 
 namespace pgmahout::observe {
 
@@ -34,9 +34,7 @@ model::Error not_read(const std::string& what) {
 }
 
 std::int64_t number_in(const std::optional<std::string>& cell) {
-  std::int64_t number = 0;
-  if (cell) std::from_chars(cell->data(), cell->data() + cell->size(), number);
-  return number;
+  return model::leading_number<std::int64_t>(cell.value_or("")).value_or(0);
 }
 
 }  // namespace

@@ -10,11 +10,12 @@
 
 #include <array>
 #include <cerrno>
-#include <charconv>
 #include <csignal>
 #include <cstring>
 #include <string_view>
 #include <vector>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::ports {
 
@@ -35,8 +36,7 @@ std::vector<int> open_descriptors() {
   if (directory == nullptr) return numbers;
   while (const dirent* entry = readdir(directory)) {
     const std::string_view name(static_cast<const char*>(entry->d_name));
-    int number = -1;
-    std::from_chars(name.data(), name.data() + name.size(), number);
+    const int number = model::parse_number<int>(name).value_or(-1);
     if (number > STDERR_FILENO && number != dirfd(directory)) numbers.push_back(number);
   }
   closedir(directory);

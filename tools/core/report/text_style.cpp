@@ -4,9 +4,10 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cstdlib>
 #include <sstream>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::report {
 
@@ -23,10 +24,7 @@ std::string_view environment(const char* name) {
 int terminal_width() {
   winsize size{};
   if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0) return size.ws_col;
-  int columns = kUnlimited;
-  const std::string_view text = environment("COLUMNS");
-  std::from_chars(text.data(), text.data() + text.size(), columns);
-  return columns;
+  return model::leading_number<int>(environment("COLUMNS")).value_or(kUnlimited);
 }
 
 }  // namespace

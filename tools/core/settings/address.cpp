@@ -2,7 +2,7 @@
 
 #include <arpa/inet.h>
 
-#include <charconv>
+#include "model/parse.hpp"
 
 namespace pgmahout::settings {
 
@@ -58,12 +58,8 @@ std::optional<Network> parse_network(const std::string& text) {
   const std::size_t slash = text.find('/');
   if (slash == std::string::npos) return std::nullopt;
   const auto base = parse_address(text.substr(0, slash));
-  int prefix = -1;
-  const char* begin = text.data() + slash + 1;
-  const char* end = text.data() + text.size();
-  const auto parsed = std::from_chars(begin, end, prefix);
-  const bool complete = parsed.ec == std::errc{} && parsed.ptr == end;
-  if (!base || !complete || prefix < 0 || prefix > base->bits()) return std::nullopt;
+  const int prefix = model::parse_number<int>(text.substr(slash + 1)).value_or(-1);
+  if (!base || prefix < 0 || prefix > base->bits()) return std::nullopt;
   return Network{*base, prefix};
 }
 

@@ -1,7 +1,8 @@
 #include "settings/backup_target.hpp"
 
 #include <algorithm>
-#include <charconv>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::settings {
 
@@ -21,11 +22,8 @@ bool is_folder(std::string_view text) {
 }
 
 std::optional<std::uint16_t> parse_port(std::string_view text) {
-  std::uint16_t port = 0;
-  const char* end = text.data() + text.size();
-  const auto [next, failure] = std::from_chars(text.data(), end, port);
-  if (failure != std::errc{} || next != end || port == 0) return std::nullopt;
-  return port;
+  const auto port = model::parse_number<std::uint16_t>(text);
+  return port == 0 ? std::nullopt : port;
 }
 
 }  // namespace

@@ -6,9 +6,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <string>
 #include <string_view>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::settings {
 
@@ -19,9 +20,7 @@ std::int64_t number_of(const model::Pgpool& pgpool, const std::string& name,
                        std::int64_t otherwise) {
   const auto found = pgpool.settings.find(name);
   if (found == pgpool.settings.end()) return otherwise;
-  std::int64_t number = otherwise;
-  std::from_chars(found->second.data(), found->second.data() + found->second.size(), number);
-  return number;
+  return model::leading_number<std::int64_t>(found->second).value_or(otherwise);
 }
 
 // Keeps max_connections, which needs a restart, constant for three to five nodes.

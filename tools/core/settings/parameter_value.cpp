@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "model/lower_case.hpp"
+#include "model/parse.hpp"
 #include "settings/nearest.hpp"
 #include "settings/scalars.hpp"
 
@@ -29,7 +30,6 @@ constexpr std::array<Unit, 5> kSizes{
 constexpr std::array<Unit, 6> kTimes{
     {{"d", 86400e6}, {"h", 3600e6}, {"min", 60e6}, {"s", 1e6}, {"ms", 1e3}, {"us", 1}}};
 constexpr double kBlock = 8192;
-constexpr std::string_view kBlanks = " \t\n\v\f\r";
 
 std::span<const Unit> units_beside(std::string_view unit) {
   if (is_size(unit)) return kSizes;
@@ -52,12 +52,6 @@ double front(const std::string& text, bool integer, char** end) {
     errno = 0;
   }
   return std::strtod(text.c_str(), end);
-}
-
-std::string_view trimmed(std::string_view text) {
-  const auto first = text.find_first_not_of(kBlanks);
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(kBlanks) - first + 1);
 }
 
 // Rounds a fraction to the next smaller unit, if there is one: 30.1GB to whole MB.
@@ -106,16 +100,6 @@ std::vector<std::string_view> split(std::string_view words) {
 bool among(std::string_view words, const std::string& value) {
   return std::ranges::any_of(
       split(words), [&](std::string_view word) { return model::lower_case(word) == value; });
-}
-
-bool begins(std::string_view word, const std::string& value) {
-  return !value.empty() && word.starts_with(value);
-}
-
-bool is_flag(const std::string& value) {
-  return begins("true", value) || begins("false", value) || begins("yes", value) ||
-         begins("no", value) || value == "on" || value == "of" || value == "off" || value == "1" ||
-         value == "0";
 }
 
 std::string_view unit_meant(std::string_view unit, const std::string& written) {
@@ -215,7 +199,8 @@ std::optional<double> read_number(const ParameterFacts& facts, const std::string
   char* end = nullptr;
   std::optional<double> number = front(value, integer, &end);
   if (end == value.c_str() || errno == ERANGE || std::isnan(*number)) return std::nullopt;
-  if (const auto unit = trimmed(end); !unit.empty()) number = convert(*number, unit, facts.unit);
+  if (const auto unit = model::trimmed(end); !unit.empty())
+    number = convert(*number, unit, facts.unit);
   if (number && integer) number = std::rint(*number);
   return number;
 }
@@ -234,7 +219,7 @@ std::optional<WrongValue> wrong_value(const ParameterFacts& facts, std::string_v
                                       const std::string& value) {
   if (facts.takes == Takes::word) return wrong_word(facts, server, value);
   if (facts.takes != Takes::flag) return wrong_number(facts, server, value);
-  if (is_flag(model::lower_case(value))) return std::nullopt;
+  if (model::parse_flag(value).has_value()) return std::nullopt;
   return WrongValue{fmt::format("{} is neither on nor off", quoted(value)), "write on or off"};
 }
 

@@ -4,8 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cmath>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::settings {
 
@@ -14,15 +15,6 @@ namespace {
 constexpr std::size_t kShownLength = 60;
 // Shorter text is useless as a password and reveals little of a longer one.
 constexpr std::size_t kShortestSecret = 6;
-
-template <typename Number>
-std::optional<Number> from_text(const std::string& text) {
-  Number number{};
-  const char* end = text.data() + text.size();
-  const auto parsed = std::from_chars(text.data(), end, number);
-  if (parsed.ec != std::errc{} || parsed.ptr != end) return std::nullopt;
-  return number;
-}
 
 bool is_one_of(const std::string& text, std::initializer_list<std::string_view> words) {
   return std::ranges::find(words, text) != words.end();
@@ -37,7 +29,7 @@ std::optional<std::int64_t> as_integer(const Value& value) {
     return std::trunc(*number) == *number && std::abs(*number) < kExact
                ? std::optional(static_cast<std::int64_t>(*number))
                : std::nullopt;
-  return value.text() ? from_text<std::int64_t>(*value.text()) : std::nullopt;
+  return value.text() ? model::parse_number<std::int64_t>(*value.text()) : std::nullopt;
 }
 
 std::optional<double> as_number(const Value& value) {
@@ -45,7 +37,7 @@ std::optional<double> as_number(const Value& value) {
     return static_cast<double>(*number);
   const auto* number = std::get_if<double>(&value.data);
   const auto found = number         ? std::optional(*number)
-                     : value.text() ? from_text<double>(*value.text())
+                     : value.text() ? model::parse_number<double>(*value.text())
                                     : std::nullopt;
   return found && std::isfinite(*found) ? found : std::nullopt;
 }

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <string_view>
 
+#include "model/parse.hpp"
 #include "settings/scalars.hpp"
 
 namespace pgmahout::settings {
@@ -114,11 +114,8 @@ constexpr std::array<Override, 10> kOverrides{{
 constexpr int kLargest = 1'000'000;
 
 model::Result<int> number(const std::string& parameter, const std::string& text) {
-  int value = 0;
-  const char* end = text.data() + text.size();
-  const auto parsed = std::from_chars(text.data(), end, value);
-  if (parsed.ec == std::errc{} && parsed.ptr == end && value >= 0 && value <= kLargest)
-    return value;
+  const int value = model::parse_number<int>(text).value_or(-1);
+  if (value >= 0 && value <= kLargest) return value;
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::invalid,
                    .what = parameter + " must be a plain number, not " + shown(text),

@@ -3,11 +3,11 @@
 #include <sys/stat.h>
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 #include <system_error>
 
 #include "model/control_data.hpp"
+#include "model/parse.hpp"
 #include "node/ports/local/systemd_server.hpp"
 
 namespace pgmahout::observe {
@@ -49,11 +49,9 @@ model::Result<model::SystemIdentifier> identifier_of(ports::Shell& shell, const 
 model::Timeline timeline_of(const std::string& name) {
   constexpr std::size_t kSegment = 24;
   constexpr std::size_t kDigits = 8;
-  std::uint32_t number = 0;
-  const char* end = name.data() + std::min(name.size(), kDigits);
   const bool has_one = name.size() == kSegment || name.ends_with(".history");
-  if (!has_one || std::from_chars(name.data(), end, number, 16).ptr != end) return {};
-  return {number};
+  if (!has_one) return {};
+  return {model::parse_number<std::uint32_t>(name.substr(0, kDigits), 16).value_or(0)};
 }
 
 }  // namespace

@@ -3,10 +3,10 @@
 #include <sys/stat.h>
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <string_view>
 
+#include "model/parse.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::observe {
@@ -24,9 +24,9 @@ std::optional<HistoryFileText> named(std::string_view name) {
   constexpr std::size_t kDigits = 8;
   HistoryFileText file;
   if (name.size() < kDigits) return std::nullopt;
-  const char* end = name.data() + kDigits;
-  const auto [next, failure] = std::from_chars(name.data(), end, file.timeline.number, 16);
-  if (failure != std::errc{} || next != end || file.timeline.number == 0) return std::nullopt;
+  file.timeline.number =
+      model::parse_number<std::uint32_t>(name.substr(0, kDigits), 16).value_or(0);
+  if (file.timeline.number == 0) return std::nullopt;
   const auto rest = name.substr(kDigits);
   file.undone = rest.starts_with(".history.") && rest.ends_with(".undone");
   if (rest != ".history" && !file.undone) return std::nullopt;

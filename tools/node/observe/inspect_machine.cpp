@@ -5,11 +5,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <memory>
 #include <sstream>
 #include <utility>
 
+#include "model/parse.hpp"
 #include "node/observe/inspect_parts.hpp"
 #include "ports/files.hpp"
 
@@ -63,9 +63,8 @@ std::string os_release(const std::string& text, const std::string& name) {
 std::int64_t memory_mb() {
   const auto text = ports::read_file("/proc/meminfo");
   if (!text || !text->starts_with("MemTotal:")) return 0;
-  const auto digits = text->find_first_of("0123456789");
-  std::int64_t kib = 0;
-  std::from_chars(text->data() + digits, text->data() + text->size(), kib);
+  const auto rest = model::trimmed(std::string_view(*text).substr(text->find(':') + 1));
+  const auto kib = model::leading_number<std::int64_t>(rest).value_or(0);
   constexpr std::int64_t kStep = 64;
   return kib / 1024 / kStep * kStep;
 }

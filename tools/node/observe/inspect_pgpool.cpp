@@ -3,13 +3,13 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstring>
 #include <filesystem>
 #include <set>
 #include <sstream>
 
 #include "model/lower_case.hpp"
+#include "model/parse.hpp"
 #include "node/observe/inspect_parts.hpp"
 #include "node/observe/sql_values.hpp"
 #include "ports/files.hpp"
@@ -22,12 +22,6 @@ using model::PgpoolState;
 using model::WatchdogState;
 using ports::Rows;
 
-int to_int(const std::string& text) {
-  int value = -1;
-  std::from_chars(text.data(), text.data() + text.size(), value);
-  return value;
-}
-
 void read_parameters(const Rows& rows, PgpoolState& state) {
   for (const ports::Row& row : rows.rows)
     state.parameters[model::lower_case(cell(rows, row, "item"))] = cell(rows, row, "value");
@@ -35,13 +29,14 @@ void read_parameters(const Rows& rows, PgpoolState& state) {
 
 void read_backends(const Rows& rows, PgpoolState& state) {
   for (const ports::Row& row : rows.rows)
-    state.backends.push_back({.id = to_int(cell(rows, row, "node_id")),
-                              .host = cell(rows, row, "hostname"),
-                              .status = cell(rows, row, "status"),
-                              .role = cell(rows, row, "role"),
-                              .live_status = cell(rows, row, "pg_status"),
-                              .live_role = cell(rows, row, "pg_role"),
-                              .replication_state = cell(rows, row, "replication_state")});
+    state.backends.push_back(
+        {.id = model::leading_number<int>(cell(rows, row, "node_id")).value_or(-1),
+         .host = cell(rows, row, "hostname"),
+         .status = cell(rows, row, "status"),
+         .role = cell(rows, row, "role"),
+         .live_status = cell(rows, row, "pg_status"),
+         .live_role = cell(rows, row, "pg_role"),
+         .replication_state = cell(rows, row, "replication_state")});
 }
 
 // "4.3.5 (tamahomeboshi)"
@@ -51,15 +46,9 @@ std::string read_version(const Rows& rows) {
   return text.substr(0, text.find(' '));
 }
 
-std::string trimmed(const std::string& text) {
-  const auto first = text.find_first_not_of(" \t\r");
-  if (first == std::string::npos) return {};
-  return text.substr(first, text.find_last_not_of(" \t\r") - first + 1);
-}
-
 // One "Label : value" line of pcp_watchdog_info --verbose. "Node Name" starts a member. Some labels
 // also appear in the cluster's section, so they count only once a member has started.
-void read_line(const std::string& label, const std::string& value, WatchdogState& state) {
+void read_line(std::string_view label, std::string_view value, WatchdogState& state) {
   if (label == "Quorum state") state.quorum = value;
   if (label == "Local node escalation") state.escalated = value == "YES";
   // Up to 4.1 the leader is called master.
@@ -82,10 +71,8 @@ std::int64_t voluntary_switches(const fs::path& process) {
   const std::string status = ports::read_file(process / "status").value_or("");
   const auto at = status.find(kLabel);
   if (at == std::string::npos) return 0;
-  const auto digits = status.find_first_of("0123456789", at + kLabel.size());
-  std::int64_t count = 0;
-  std::from_chars(status.data() + digits, status.data() + status.size(), count);
-  return count;
+  const auto rest = model::trimmed(std::string_view(status).substr(at + kLabel.size()));
+  return model::leading_number<std::int64_t>(rest).value_or(0);
 }
 
 bool is_process(const fs::path& path) {
@@ -120,7 +107,8 @@ std::string address_of(const std::string& hexadecimal) {
   const std::size_t count = hexadecimal.size() / 8;
   if (count != 1 && count != 4) return hexadecimal;
   for (std::size_t at = 0; at < count; ++at)
-    std::from_chars(hexadecimal.data() + at * 8, hexadecimal.data() + at * 8 + 8, words.at(at), 16);
+    words.at(at) =
+        model::parse_number<std::uint32_t>(hexadecimal.substr(at * 8, 8), 16).value_or(0);
   std::array<char, INET6_ADDRSTRLEN> text{};
   inet_ntop(count == 1 ? AF_INET : AF_INET6, words.data(), text.data(), text.size());
   return text.data();
@@ -174,7 +162,7 @@ model::Result<WatchdogState> parse_watchdog(const std::string& output) {
   for (std::string line; std::getline(lines, line);) {
     const auto colon = line.find(':');
     if (colon == std::string::npos) continue;
-    read_line(trimmed(line.substr(0, colon)), trimmed(line.substr(colon + 1)), state);
+    read_line(model::trimmed(line.substr(0, colon)), model::trimmed(line.substr(colon + 1)), state);
   }
   if (state.members.empty() || state.quorum.empty())
     return std::unexpected(model::Error{.what = "cannot parse the output of pcp_watchdog_info",
@@ -212,8 +200,7 @@ std::vector<std::string> parse_udp_sockets(const std::string& text, std::uint16_
     words >> slot >> local;
     const auto colon = local.find(':');
     if (colon == std::string::npos) continue;
-    unsigned int number = 0;
-    std::from_chars(local.data() + colon + 1, local.data() + local.size(), number, 16);
+    const auto number = model::leading_number<unsigned int>(local.substr(colon + 1), 16);
     if (number == port) addresses.insert(address_of(local.substr(0, colon)));
   }
   return {addresses.begin(), addresses.end()};

@@ -2,10 +2,10 @@
 
 #include <sys/statvfs.h>
 
-#include <charconv>
 #include <sstream>
 #include <utility>
 
+#include "model/parse.hpp"
 #include "node/observe/log_tail.hpp"
 
 namespace pgmahout::observe {
@@ -57,9 +57,8 @@ std::optional<std::int64_t> oom_kills_in(const std::string& vmstat) {
 
 std::int64_t load_percent_in(const std::string& loadavg) {
   constexpr double kMost = 1e6;
-  double load = 0;
-  const auto read = std::from_chars(loadavg.data(), loadavg.data() + loadavg.size(), load);
-  const bool sensible = read.ec == std::errc() && load >= 0 && load < kMost;
+  const double load = model::leading_number<double>(loadavg).value_or(0);
+  const bool sensible = load >= 0 && load < kMost;
   return sensible ? static_cast<std::int64_t>(load * 100) : 0;
 }
 

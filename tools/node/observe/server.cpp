@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <string_view>
 
+#include "model/parse.hpp"
 #include "node/model/heard.hpp"
 #include "node/observe/sql_values.hpp"
 
@@ -96,8 +96,7 @@ class StateReader : public RowReader {
 // integer could be undefined, gives 0; no record counts as fresh at uptime 0.
 std::int64_t uptime_ms(const std::string& text) {
   constexpr double kLongest = 1e12;
-  double seconds = 0;
-  std::from_chars(text.data(), text.data() + text.size(), seconds);
+  const double seconds = model::leading_number<double>(text).value_or(0);
   return seconds > 0 && seconds < kLongest ? static_cast<std::int64_t>(seconds * 1000) : 0;
 }
 

@@ -1,7 +1,8 @@
 #include "node/observe/sql_values.hpp"
 
 #include <algorithm>
-#include <charconv>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::observe {
 
@@ -12,9 +13,7 @@ std::optional<std::string> RowReader::optional_text() {
 std::optional<std::int64_t> RowReader::optional_number() {
   const auto digits = optional_text();
   if (!digits) return std::nullopt;
-  std::int64_t value = 0;
-  std::from_chars(digits->data(), digits->data() + digits->size(), value);
-  return value;
+  return model::leading_number<std::int64_t>(*digits).value_or(0);
 }
 
 std::string cell(const ports::Rows& rows, const ports::Row& row, const std::string& column) {

@@ -1,7 +1,8 @@
 #include "node/observe/standby_limits.hpp"
 
-#include <charconv>
 #include <map>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::observe {
 
@@ -31,9 +32,7 @@ model::Result<Limits> ask(ports::Sql& sql, const ports::SqlTarget& target, const
 // A value that is not a plain number is left for the server to check.
 bool is_less(const std::string& left, const std::string& right) {
   const auto number = [](const std::string& text) {
-    std::int64_t value = -1;
-    (void)std::from_chars(text.data(), text.data() + text.size(), value);
-    return value;
+    return model::leading_number<std::int64_t>(text).value_or(-1);
   };
   return number(left) >= 0 && number(left) < number(right);
 }

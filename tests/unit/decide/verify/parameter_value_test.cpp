@@ -55,6 +55,13 @@ TEST_CASE("switches and enumerations") {
   CHECK_FALSE(same_postgresql_value("local", other("on", "enum")));
 }
 
+TEST_CASE("a switch that the inventory accepts abbreviated is no difference") {
+  CHECK(same_postgresql_value("of", other("off", "bool")));
+  CHECK(same_postgresql_value("tru", other("on", "bool")));
+  CHECK_FALSE(same_postgresql_value("fal", other("on", "bool")));
+  CHECK(same_pgpool_value("log_connections", "ye", "on"));
+}
+
 TEST_CASE("strings are compared to the letter") {
   CHECK(same_postgresql_value("a b", other("a b", "string")));
   CHECK_FALSE(same_postgresql_value("A", other("a", "string")));

@@ -5,11 +5,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <sstream>
 
 #include "controller/agent/order_switchover.hpp"
 #include "model/layout.hpp"
+#include "model/parse.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::agent {
@@ -142,9 +142,7 @@ bool is_of(int family, const std::string& address) {
 }
 
 bool is_port(const std::string& text) {
-  std::uint16_t port = 0;
-  const auto [end, failure] = std::from_chars(text.data(), text.data() + text.size(), port);
-  return failure == std::errc() && end == text.data() + text.size() && port != 0;
+  return model::parse_number<std::uint16_t>(text).value_or(0) != 0;
 }
 
 // The priority puts this table before all others, so that none lets blocked traffic through. IPv6

@@ -2,8 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <ranges>
+
+#include "model/parse.hpp"
 
 namespace pgmahout::decide {
 
@@ -83,11 +84,8 @@ bool says(std::string_view line, const KnownMessage& known) {
 
 std::optional<std::int64_t> digits(std::string_view text, std::size_t from, std::size_t count) {
   if (text.size() < from + count) return std::nullopt;
-  std::int64_t value = 0;
-  const auto* end = text.data() + from + count;
-  const auto read = std::from_chars(text.data() + from, end, value);
-  if (read.ec != std::errc() || read.ptr != end || value < 0) return std::nullopt;
-  return value;
+  const auto value = model::parse_number<std::int64_t>(text.substr(from, count));
+  return value >= 0 ? value : std::nullopt;
 }
 
 // Days since 1970 in the Gregorian calendar. Years start in March here, so that the leap day is the

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "model/lower_case.hpp"
+#include "model/parse.hpp"
 
 namespace pgmahout::decide {
 
@@ -39,12 +40,6 @@ struct Quantity {
   std::string_view unit;
 };
 
-std::string_view trim(std::string_view text) {
-  const auto first = text.find_first_not_of(' ');
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(' ') - first + 1);
-}
-
 // "0600": the servers read integers as C does.
 bool is_octal(std::string_view text) {
   return text.size() > 1 && text.front() == '0' &&
@@ -53,7 +48,7 @@ bool is_octal(std::string_view text) {
 
 // "128MB", "5 min", "0x10", "0600", "-1", "1.5": the number and what stands behind it.
 std::optional<Quantity> read_quantity(std::string_view text) {
-  text = trim(text);
+  text = model::trimmed(text);
   double number = 0;
   const char* end = text.data() + text.size();
   auto [rest, failure] = std::from_chars(text.data(), end, number);
@@ -67,7 +62,8 @@ std::optional<Quantity> read_quantity(std::string_view text) {
     number = static_cast<double>(whole);
   }
   if (failure != std::errc{}) return std::nullopt;
-  return Quantity{number, trim(std::string_view(rest, static_cast<std::size_t>(end - rest)))};
+  return Quantity{number,
+                  model::trimmed(std::string_view(rest, static_cast<std::size_t>(end - rest)))};
 }
 
 // How many of the smallest unit one `name` holds; "8kB" is eight kB. Empty name: nothing.
@@ -94,14 +90,8 @@ bool nearly(double left, double right) {
   return std::abs(left - right) <= 1e-9 * std::max({1.0, std::abs(left), std::abs(right)});
 }
 
-// Any unambiguous prefix is allowed in the file; the whole words cover what people write.
 std::optional<bool> read_bool(std::string_view text) {
-  const std::string word = model::lower_case(trim(text));
-  if (word == "on" || word == "true" || word == "yes" || word == "1" || word == "t" || word == "y")
-    return true;
-  if (word == "off" || word == "false" || word == "no" || word == "0" || word == "f" || word == "n")
-    return false;
-  return std::nullopt;
+  return model::parse_flag(model::trimmed(text));
 }
 
 bool same_number(std::string_view rendered, std::string_view live, std::string_view base,
@@ -114,7 +104,7 @@ bool same_number(std::string_view rendered, std::string_view live, std::string_v
 
 // Enumerations whose "on" has other spellings: on is a word of the enumeration, true its alias.
 bool same_enum(std::string_view rendered, std::string_view live) {
-  const std::string left = model::lower_case(trim(rendered));
+  const std::string left = model::lower_case(model::trimmed(rendered));
   const std::string right = model::lower_case(live);
   if (left == right) return true;
   const auto left_switch = read_bool(left);

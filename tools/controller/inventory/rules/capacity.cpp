@@ -1,10 +1,10 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <charconv>
 
 #include "controller/inventory/rules/rules.hpp"
 #include "model/lower_case.hpp"
+#include "model/parse.hpp"
 #include "settings/derived.hpp"
 
 namespace pgmahout::inventory::rules {
@@ -28,10 +28,7 @@ std::int64_t effective(const model::Parameters& given, const std::string& name,
   const auto parameters = model::with_lower_case_names(given);
   const auto found = parameters.find(name);
   if (found == parameters.end()) return otherwise;
-  std::int64_t number = 0;
-  const char* end = found->second.data() + found->second.size();
-  const auto parsed = std::from_chars(found->second.data(), end, number);
-  return parsed.ec == std::errc{} && parsed.ptr == end ? number : otherwise;
+  return model::parse_number<std::int64_t>(found->second).value_or(otherwise);
 }
 
 void enough_connections(const RuleContext& context) {

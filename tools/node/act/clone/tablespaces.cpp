@@ -4,9 +4,9 @@
 #include <sys/stat.h>
 
 #include <array>
-#include <charconv>
 #include <filesystem>
 
+#include "model/parse.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act::clone {
@@ -28,9 +28,7 @@ bool is_free(const fs::path& location) {
 }
 
 std::uint64_t to_number(const std::optional<std::string>& text) {
-  std::uint64_t number = 0;
-  if (text) std::from_chars(text->data(), text->data() + text->size(), number);
-  return number;
+  return model::leading_number<std::uint64_t>(text.value_or("")).value_or(0);
 }
 
 }  // namespace

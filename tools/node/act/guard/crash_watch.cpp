@@ -1,11 +1,11 @@
 #include "node/act/guard/crash_watch.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "decide/failover.hpp"
 #include "model/json.hpp"
+#include "model/parse.hpp"
 #include "model/wal_file.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
@@ -83,9 +83,8 @@ void note_replay(const Context& context, std::uint64_t bytes) {
        {}},
       context.deadline.within(kToAskForUptime));
   if (!rows || rows->rows.empty()) return;
-  const std::string text = rows->rows.front().front().value_or("");
-  std::uint64_t took = 0;
-  std::from_chars(text.data(), text.data() + text.size(), took);
+  const auto took =
+      model::leading_number<std::uint64_t>(rows->rows.front().front().value_or("")).value_or(0);
   if (took == 0) return;
   const nlohmann::json record{{"bytes_per_ms", bytes / took}};
   if (const auto done = context.store.write(kReplayRecord, record.dump() + "\n"); !done)

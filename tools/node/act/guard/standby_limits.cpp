@@ -1,10 +1,10 @@
 #include "node/act/guard/standby_limits.hpp"
 
-#include <charconv>
 #include <limits>
 #include <map>
 #include <sstream>
 
+#include "model/parse.hpp"
 #include "node/act/connections.hpp"
 #include "node/observe/config_text.hpp"
 #include "ports/files.hpp"
@@ -30,10 +30,8 @@ const std::map<std::string, std::int64_t>& defaults() {
 std::int64_t configured(const std::string& name, const model::Parameters& files) {
   const auto found = files.find(name);
   if (found == files.end()) return defaults().at(name);
-  std::int64_t value = 0;
-  const auto& text = found->second;
-  const auto parsed = std::from_chars(text.data(), text.data() + text.size(), value);
-  return parsed.ec == std::errc{} ? value : std::numeric_limits<std::int64_t>::max();
+  return model::leading_number<std::int64_t>(found->second)
+      .value_or(std::numeric_limits<std::int64_t>::max());
 }
 
 // PostgreSQL rewrites the file at each ALTER SYSTEM, but lines in this format come out unchanged.

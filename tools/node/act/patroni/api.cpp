@@ -2,9 +2,8 @@
 
 #include <openssl/evp.h>
 
-#include <charconv>
-
 #include "model/json.hpp"
+#include "model/parse.hpp"
 #include "model/stack.hpp"
 #include "render/patroni.hpp"
 #include "render/subject.hpp"
@@ -77,10 +76,10 @@ model::Result<void> put_if(const Context& context, const json& condition, const 
 
 std::int64_t metric(const std::string& page, const std::string& name) {
   const auto found = page.find("\n" + name + " ");
-  double value = 0;
-  if (found != std::string::npos)
-    std::from_chars(page.data() + found + name.size() + 2, page.data() + page.size(), value);
-  return static_cast<std::int64_t>(value);
+  if (found == std::string::npos) return 0;
+  const auto value =
+      model::leading_number<double>(std::string_view(page).substr(found + name.size() + 2));
+  return static_cast<std::int64_t>(value.value_or(0));
 }
 
 }  // namespace
@@ -142,10 +141,8 @@ model::Result<void> delete_key(const Context& context, const std::string& name) 
 }
 
 std::int64_t etcd_number(const json& object, const char* name) {
-  const auto text = model::field<std::string>(object, name, "");
-  std::int64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return number;
+  return model::leading_number<std::int64_t>(model::field<std::string>(object, name, ""))
+      .value_or(0);
 }
 
 model::Result<json> ask_patroni(const Context& context, const std::string& method,

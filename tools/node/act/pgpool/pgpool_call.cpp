@@ -1,6 +1,6 @@
 #include "node/act/pgpool/pgpool_call.hpp"
 
-#include <charconv>
+#include "model/parse.hpp"
 
 namespace pgmahout::act {
 
@@ -10,10 +10,8 @@ enum Position : std::size_t { kNodeId = 0, kHost = 1, kNewMain = 4, kOldPrimary 
 
 model::Result<int> number(const std::vector<std::string>& arguments, Position position) {
   const std::string& text = arguments.at(position);
-  const char* begin = text.data() + std::min(text.find_first_not_of(' '), text.size());
-  int value = 0;
-  const auto [next, failure] = std::from_chars(begin, text.data() + text.size(), value);
-  if (failure == std::errc{} && next == text.data() + text.size()) return value;
+  const auto digits = text.substr(std::min(text.find_first_not_of(' '), text.size()));
+  if (const auto value = model::parse_number<int>(digits)) return *value;
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::usage,
       .what = "argument " + std::to_string(position + 1) + " is not a number: \"" + text + "\"",

@@ -11,6 +11,7 @@
 #include <sstream>
 
 #include "model/moment.hpp"
+#include "model/parse.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::ports::local {
@@ -318,10 +319,7 @@ std::optional<int> percent_in(std::string_view line) {
   const auto end = line.find("%) ");
   const auto comma = line.rfind(", ", end);
   if (end == std::string_view::npos || comma == std::string_view::npos) return std::nullopt;
-  int percent = 0;
-  const auto [next, failure] = std::from_chars(line.data() + comma + 2, line.data() + end, percent);
-  if (failure != std::errc{}) return std::nullopt;
-  return percent;
+  return model::leading_number<int>(line.substr(comma + 2));
 }
 
 }  // namespace pgmahout::ports::local

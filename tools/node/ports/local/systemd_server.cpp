@@ -8,11 +8,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
 
+#include "model/parse.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::ports::local {
@@ -122,10 +122,7 @@ std::optional<Duration> SystemdServer::last_start(const Deadline& deadline) {
   const auto shown = show("InactiveExitTimestampMonotonic,ActiveEnterTimestampMonotonic", deadline);
   if (!shown) return std::nullopt;
   const auto microseconds = [&](const std::string& property) {
-    const auto text = shown_value(*shown, property);
-    std::int64_t value = 0;
-    std::from_chars(text.data(), text.data() + text.size(), value);
-    return value;
+    return model::leading_number<std::int64_t>(shown_value(*shown, property)).value_or(0);
   };
   const auto begun = microseconds("InactiveExitTimestampMonotonic");
   const auto ended = microseconds("ActiveEnterTimestampMonotonic");
