@@ -28,10 +28,8 @@ unsigned control_at(std::string_view text, std::size_t at) {
   return (letter < ' ' && letter != '\n' && letter != '\t') || letter == kDelete ? letter : 0;
 }
 
-std::size_t colour_at(std::string_view text, std::size_t at) {
-  for (const auto colour : kColours)
-    if (text.substr(at).starts_with(colour)) return colour.size();
-  return 0;
+bool is_colour(std::string_view rest) {
+  return std::ranges::any_of(kColours, [&](auto colour) { return rest.starts_with(colour); });
 }
 
 bool moves_cursor(std::string_view text) {
@@ -48,17 +46,16 @@ std::string lines_up(std::size_t count) { return fmt::format("\033[{}A", count);
 std::string plain(std::string_view text) {
   std::string result;
   result.reserve(text.size());
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t colour = text[at] == '\033' ? colour_at(text, at) : 0;
+  std::size_t copied = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
     const unsigned control = control_at(text, at);
-    if (colour > 0 || (control == 0 && text[at] != '\0')) {
-      result += text.substr(at, std::max<std::size_t>(colour, 1));
-      at += std::max<std::size_t>(colour, 1);
-    } else {
-      result += fmt::format("\\u{:04x}", control);
-      at += control >= 0x80 ? 2 : 1;
-    }
+    if ((control == 0 && text[at] != '\0') || is_colour(text.substr(at))) continue;
+    result += text.substr(copied, at - copied);
+    result += fmt::format("\\u{:04x}", control);
+    if (control >= 0x80) ++at;
+    copied = at + 1;
   }
+  result += text.substr(copied);
   return result;
 }
 
