@@ -57,43 +57,30 @@ void hold_to_table(const std::vector<Section>& sections, const SettingRules& rul
         throw std::logic_error(unknown->what);
 }
 
-TemplateData rows(const std::vector<std::pair<std::string, std::string>>& lines) {
-  TemplateData list(TemplateData::type::list);
-  for (const auto& [name, value] : lines) {
-    TemplateData row;
-    row.set("name", name);
-    row.set("value", value);
-    list.push_back(row);
-  }
-  return list;
-}
-
 TemplateData note_lines(const std::string& note) {
   TemplateData list(TemplateData::type::list);
   for (std::size_t begin = 0; begin < note.size();) {
     const auto end = std::min(note.find('\n', begin), note.size());
-    TemplateData row;
-    row.set("line", note.substr(begin, end - begin));
-    list.push_back(row);
+    list.push_back(note.substr(begin, end - begin));
     begin = end + 1;
   }
   return list;
 }
 
 Result<TemplateData> section_data(const Section& section, const Quote& quote) {
-  std::vector<std::pair<std::string, std::string>> lines;
+  TemplateData lines(TemplateData::type::list);
   for (const auto& parameter : section.parameters) {
     auto value = quote(parameter.value);
     if (!value) {
       value.error().what = parameter.name + ": " + value.error().what;
       return std::unexpected(value.error());
     }
-    lines.emplace_back(parameter.name, *value);
+    lines.push_back(parameter.name + " = " + *value);
   }
   TemplateData data;
   data.set("title", section.title);
   data.set("notes", note_lines(section.note));
-  data.set("parameters", rows(lines));
+  data.set("parameters", lines);
   return data;
 }
 

@@ -56,8 +56,8 @@ struct SettingRules {
 /// How a format quotes a value.
 using Quote = std::function<model::Result<std::string>(std::string_view)>;
 
-/// The template of that name, filled with the sections ("sections", each with title, note and
-/// "parameters" of name and value).
+/// The template of that name, filled with the sections ("sections", each with "title", and
+/// "notes" and "parameters" as lists of lines).
 [[nodiscard]] model::Result<std::string> fill_sections(std::string_view template_name,
                                                        const std::vector<Section>& sections,
                                                        const Quote& quote);
