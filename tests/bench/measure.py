@@ -16,13 +16,13 @@ def seconds_of(action: Callable[[], object]) -> float:
     return time.monotonic() - begun
 
 
-def command(*words: str | Path) -> Callable[[], None]:
-    """Runs it with the output thrown away; an exit code other than 0 ends the bench."""
+def command(*words: str | Path, quiet: bool = False) -> Callable[[], None]:
+    """Runs it with the output thrown away, if quiet its messages too; an exit code other than 0 ends the bench."""
     argv = [os.fspath(word) for word in words]
 
     def go() -> None:
         subprocess.run(argv, cwd=ROOT, check=True, stdin=subprocess.DEVNULL,
-                       stdout=subprocess.DEVNULL)
+                       stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL if quiet else None)
     return go
 
 
