@@ -96,6 +96,20 @@ TEST_CASE("a fenced server stays down, a self-fenced server is started through t
   CHECK(node.server.done == Done{"start"});
 }
 
+TEST_CASE("a server that a failover has released is started through the gate, unless it is held") {
+  for (const bool held : {false, true}) {
+    FakeNode node;
+    const auto context = node.context();
+    act::CrashWatch crash_watch(context, *node.last_look);
+    crash(node);
+    node.server.service = ServiceState::stopped;
+    node.store.records[model::kFenceRecord] =
+        to_text(model::Fence{.reason = "replaced", .released = true, .held = held});
+    look_for(crash_watch, node, Duration{1000}, Duration{50});
+    CHECK(node.server.done == (held ? Done{} : Done{"start"}));
+  }
+}
+
 TEST_CASE("a crashed primary that is to be replaced is handed over once, then started after all") {
   FakeNode node;
   node.cluster.restart = model::Restart::never;

@@ -24,6 +24,9 @@ bool takeover_may_be_quicker(const CrashQuestion& question) {
 CrashDecision decide_crash(const CrashQuestion& question) {
   if (question.fenced) return {CrashAction::leave, "it is fenced"};
   if (question.isolated) return {CrashAction::start, "it was cut off and may be primary still"};
+  // That failover orders one start. If the gate is shut then, no later failover may come back to
+  // this node, while the others wait for it.
+  if (question.released) return {CrashAction::start, "no node has replaced it"};
   if (question.service != model::ServiceState::failed)
     return {CrashAction::leave, "systemd does not report it as failed"};
   if (!question.was_primary) return {CrashAction::start, "a standby has crashed"};

@@ -13,6 +13,7 @@ struct CrashQuestion {
   model::ServiceState service = model::ServiceState::stopped;
   bool fenced = false;
   bool isolated = false;  ///< it fenced itself because it was cut off
+  bool released = false;  ///< the failover that fenced it has given up
   bool was_primary = false;
   model::Restart restart = model::Restart::first;
   bool has_room = true;         ///< its disks have room for the next WAL segment

@@ -130,8 +130,9 @@ std::optional<decide::CrashQuestion> CrashWatch::question() {
   decide::CrashQuestion question{
       // A server that this guard stopped to have it replaced may look cleanly stopped to systemd.
       .service = ended_ ? model::ServiceState::failed : *service,
-      .fenced = *fence && !(*fence)->isolated,
+      .fenced = *fence && (*fence)->keeps_down(),
       .isolated = *fence && (*fence)->isolated,
+      .released = *fence && (*fence)->released,
       .was_primary = last_look_.get().is_primary,
       .restart = context_.cluster.restart,
       .has_room = true,
