@@ -24,9 +24,15 @@ constexpr Time kWithoutRows{5'000'000};
 // Faults have their own generator, so that removing one changes nothing else in the day.
 constexpr std::uint64_t kOfFaults = 0x6661756C74;
 constexpr std::uint64_t kFirstDayOfMajority = 1'000'000'000;
+constexpr std::uint64_t kFirstRareDay = 2'000'000'000;
+
+Beginning beginning_of(std::uint64_t number) {
+  return number < kFirstRareDay ? Beginning::ordinary : Beginning::rare;
+}
 
 const act::Manager& manager_of(std::uint64_t number) {
-  return number < kFirstDayOfMajority ? act::pgpool_manager() : majority_manager();
+  const bool of_majority = number >= kFirstDayOfMajority && number < kFirstRareDay;
+  return of_majority ? majority_manager() : act::pgpool_manager();
 }
 
 int hosts_of(std::uint64_t number) { return number % 8 == 7 ? 5 : 3; }
@@ -99,11 +105,26 @@ bool writes_come_through_address(const World& world) {
   return world.now() - world.ledger.last_through_address() <= kWithoutRows;
 }
 
+// Whether the leading Pgpool-II has detached a standby that streams.
+bool leaves_a_standby_out(const World& world) {
+  for (std::size_t host = 0; host < world.servers.size(); ++host) {
+    const auto& server = *world.servers.at(host);
+    const auto leaves_it_out = [&](const auto& pgpool) {
+      return pgpool->leads() && !pgpool->has_attached(static_cast<int>(host));
+    };
+    if (server.phase == Phase::recovery && server.source() >= 0 &&
+        std::ranges::any_of(world.pgpools, leaves_it_out))
+      return true;
+  }
+  return false;
+}
+
 // One server accepts writes, all others stream from it, no failover runs, and the virtual IP works.
 bool is_whole(const World& world) {
   if (!writes_come_in(world)) return false;
   if (world.has_pgpool() && !(world.virtual_ip.is_at_home() && writes_come_through_address(world)))
     return false;
+  if (world.has_pgpool() && leaves_a_standby_out(world)) return false;
   const auto primary = std::ranges::find(world.servers, Phase::primary,
                                          [](const auto& server) { return server->phase; });
   if (primary == world.servers.end()) return false;
@@ -130,7 +151,7 @@ void heal(World& world) {
 
 Schedule schedule_of(std::uint64_t number) {
   Random random(number ^ kOfFaults);
-  return draw_faults(random, hosts_of(number), kWhole, kFaults);
+  return draw_faults(random, hosts_of(number), kWhole, kFaults, beginning_of(number));
 }
 
 Day live(std::uint64_t number, const Schedule& schedule, const Telling& telling) {
@@ -156,6 +177,8 @@ Day live(std::uint64_t number, const Schedule& schedule, const Telling& telling)
     day.broken.push_back(
         fmt::format("in the end nobody can write through the virtual IP, since {:.1f} s",
                     static_cast<double>(world.ledger.last_through_address().count()) / 1e6));
+  if (world.has_pgpool() && leaves_a_standby_out(world))
+    day.broken.emplace_back("in the end the leading Pgpool-II leaves a standby out");
   world.scheduler.finish();
   return day;
 }

@@ -134,6 +134,57 @@ Schedule draw_start_behind_a_cut(Random& random, int hosts, Time from) {
   return {crash, cut};
 }
 
+Fault lasting(Fault fault, Time least, Time most, Random& random) {
+  fault.lasts = random.between(least, most);
+  return fault;
+}
+
+constexpr Time kAllDay{25'000'000};
+
+// The leader dies with the lock of follow_primary, after its successor has learnt the new primary.
+Schedule draw_orphaned_lock(Random& random, int /*hosts*/, Time from) {
+  constexpr std::array<std::string_view, 3> kEnds{"power loss", "the postmaster is killed",
+                                                  "a node is detached"};
+  return {drawn(random, "leaders die while the others are told to follow", kPrimary, from),
+          drawn_from(random, kEnds, kPrimary, from + random.between(Time{0}, kQuick))};
+}
+
+// A standby cannot store its freeze, and the primary is back soon after the failover has begun.
+Schedule draw_failed_freeze(Random& random, int hosts, Time from) {
+  constexpr std::array<std::string_view, 4> kAbsences{"pause", "partition", "power loss",
+                                                      "the postmaster is stopped by SIGSTOP"};
+  const Fault absence =
+      lasting(drawn_from(random, kAbsences, kPrimary, from), kClose, 3 * kClose, random);
+  return {absence, drawn(random, "no space for PostgreSQL", 1 + random.below(hosts - 1),
+                         from + random.between(Time{0}, kLongestDelay))};
+}
+
+// A standby that is behind is promoted by hand. The standby that has confirmed the rest is away
+// when the old primary has to rejoin.
+Schedule draw_hasty_promotion(Random& random, int /*hosts*/, Time from) {
+  Fault cut = lasting(drawn(random, "one link is cut", kPrimary, from), kQuick, kClose, random);
+  const Fault promotion = drawn(random, "a standby is promoted by hand", kPrimary, from + kQuick);
+  Fault away = drawn(random, "power loss", 2, promotion.when + random.between(Time{0}, kShortest));
+  away.lasts = kAllDay;
+  return {cut, promotion, away,
+          drawn_from(random, kLosses, kPrimary, away.when + random.between(Time{0}, kClose))};
+}
+
+// A standby misses a failover. It is back, and follows the old primary, while the new one recovers
+// from a crash.
+Schedule draw_missed_failover(Random& random, int hosts, Time from) {
+  const int late = 1 + random.below(hosts - 1);
+  const Fault absence =
+      lasting(drawn(random, "guard watch is killed", late, from), 3 * kClose, 4 * kClose, random);
+  const Fault end = drawn(random, "the postmaster is killed", late, from + kShortest);
+  Fault loss = drawn(random, "power loss", kPrimary, from + kQuick);
+  loss.lasts = kAllDay;
+  Fault crash = drawn(random, "the postmaster is killed with much to replay", kWhoeverIsPrimary,
+                      from + absence.lasts + random.between(Time{0}, kClose) - kQuick);
+  crash.delay = 2 * kLongestDelay;
+  return {absence, end, loss, crash};
+}
+
 struct Opening {
   int percent;
   Schedule (*draw)(Random& random, int hosts, Time from);
@@ -143,10 +194,17 @@ constexpr std::array kOpenings{Opening{15, draw_close_race}, Opening{5, draw_cra
                                Opening{5, draw_straggler},   Opening{5, draw_two_failovers},
                                Opening{5, draw_late_fence},  Opening{5, draw_start_behind_a_cut}};
 
-// How a day begins: mostly with nothing in particular.
-Schedule draw_opening(Random& random, int hosts, Time from) {
+// Chance brings these about on one day in tens of thousands.
+constexpr std::array kRareOpenings{Opening{25, draw_orphaned_lock}, Opening{25, draw_failed_freeze},
+                                   Opening{25, draw_hasty_promotion},
+                                   Opening{25, draw_missed_failover}};
+
+// How a day begins. An ordinary one mostly begins with nothing in particular.
+Schedule draw_opening(Random& random, int hosts, Time from, Beginning beginning) {
+  const auto openings =
+      beginning == Beginning::rare ? std::span<const Opening>(kRareOpenings) : kOpenings;
   int drawn = random.below(100);
-  for (const auto& opening : kOpenings) {
+  for (const auto& opening : openings) {
     if (drawn < opening.percent) return opening.draw(random, hosts, from);
     drawn -= opening.percent;
   }
@@ -173,8 +231,8 @@ void strike(World& world, const Fault& fault) {
 
 }  // namespace
 
-Schedule draw_faults(Random& random, int hosts, Time from, Time until) {
-  Schedule schedule = draw_opening(random, hosts, from);
+Schedule draw_faults(Random& random, int hosts, Time from, Time until, Beginning beginning) {
+  Schedule schedule = draw_opening(random, hosts, from, beginning);
   const int faults = schedule.empty() ? 1 + random.below(5) : random.below(3);
   Time when = schedule.empty() ? from : schedule.back().when;
   for (int index = 0; index < faults && when < until; ++index) {

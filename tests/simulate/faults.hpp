@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -21,8 +22,12 @@ struct Fault {
 
 using Schedule = std::vector<Fault>;
 
+/// Rare days begin with a situation that ordinary days hardly ever reach.
+enum class Beginning : std::uint8_t { ordinary, rare };
+
 /// The faults of a day, some of them in the middle of what the last one set off.
-[[nodiscard]] Schedule draw_faults(Random& random, int hosts, Time from, Time until);
+[[nodiscard]] Schedule draw_faults(Random& random, int hosts, Time from, Time until,
+                                   Beginning beginning);
 
 /// Schedules the faults in a world; each ends some time later.
 void play(World& world, const Schedule& schedule);

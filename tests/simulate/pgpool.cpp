@@ -146,6 +146,8 @@ std::optional<int> Pgpool::routes_to() const {
   return primary_;
 }
 
+bool Pgpool::has_attached(int node) const { return up_.at(static_cast<std::size_t>(node)); }
+
 void Pgpool::fail_over(const Task& task) {
   const auto node = static_cast<std::size_t>(task.node);
   if (up_.at(node) != task.down) return;

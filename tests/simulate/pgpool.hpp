@@ -41,6 +41,7 @@ class Pgpool {
   [[nodiscard]] bool has_quorum() const;
   /// The server that a writing client reaches; empty if the client has to wait.
   [[nodiscard]] std::optional<int> routes_to() const;
+  [[nodiscard]] bool has_attached(int node) const;
 
  private:
   struct Task {
