@@ -104,7 +104,8 @@ SCENARIOS = (
          settings="pgmahout_standbys_lost: degrade\npgmahout_durability: preferred\n"),
     # Only clients of the primary's own node still reach it, and write the rows that are lost.
     *(Case(scenario, "primary", settings="pgmahout_synchronous: 'off'\npgmahout_durability: preferred\n")
-      for scenario in (policies.asynchronous_primary_lost, policies.asynchronous_primary_sees_a_freeze)),
+      for scenario in (policies.asynchronous_primary_lost, policies.asynchronous_primary_sees_a_freeze,
+                       policies.asynchronous_primary_returns_during_a_recovery)),
 )
 
 # Scenarios that run only when they are named.
@@ -120,7 +121,8 @@ EACH_COMMIT = ("postmaster_killed", "switchover", "power_loss_primary_not_leader
 
 # Scenarios with these prefixes apply only to the stack pgpool.
 OF_PGPOOL = ("failover_killed", "failover_by_two", "escalation", "vip_left", "online_recovery", "attached_by_hand",
-             "page_of_operations", "diagnosed", "two_writers_are_seen", "asynchronous_primary_sees_a_freeze")
+             "page_of_operations", "diagnosed", "two_writers_are_seen", "asynchronous_primary_sees_a_freeze",
+             "asynchronous_primary_returns")
 ONLY_FOR = {"pgpool": OF_PGPOOL, "patroni": ("patroni_",)}
 OF_OTHERS = tuple(prefix for stack, prefixes in ONLY_FOR.items() if stack != STACK for prefix in prefixes)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 
 from failoverlib import health
-from failoverlib.cluster import AS_POSTGRES, Cluster
+from failoverlib.cluster import AS_POSTGRES, Cluster, wait_for
 from failoverlib.scenarios import AWAY_SECONDS, kill_postmaster
 from failoverlib.trial import Trial
 
@@ -68,6 +68,44 @@ def asynchronous_primary_sees_a_freeze(trial: Trial) -> None:
     trial.wait_for_writes()
     trial.wrong += health.wait_healthy(cluster, trial.patience.heal)
     trial.told_lost = told_lost(cluster, host) - before
+
+
+# The startup process reads this file, and waits there if it is a pipe.
+HOLD_START = "cd $0/pg_logical && mv replorigin_checkpoint kept && mkfifo replorigin_checkpoint"
+LET_START = "cd $0/pg_logical && exec 3>replorigin_checkpoint && mv kept replorigin_checkpoint && cat replorigin_checkpoint >&3"
+# Twice as long as the gate waits for just any server that is starting.
+RECOVERY_SECONDS = 20
+
+
+def asynchronous_primary_returns_during_a_recovery(trial: Trial) -> None:
+    """pgmahout_synchronous: off. A stopped standby misses the failover, and the new primary is slow to start again. Only
+    that standby answers the old primary's gate."""
+    cluster, old = trial.cluster, trial.primary
+    absent, new = trial.standbys
+    data = cluster.sql(new, "SHOW data_directory")
+
+    def unit(host: str, *words: str) -> None:
+        cluster.on(host, "systemctl", *words, cluster.unit, seconds=60)
+    trial.fault(f"{absent} is stopped", lambda: unit(absent, "stop"))
+    # A stop in order loses no row. The mask keeps the server from starting before the scene is set.
+    cluster.on(old, "sh", "-c", f"systemctl mask {cluster.unit} && sync && systemctl stop {cluster.unit}", seconds=60)
+    trial.power_off(old)
+    trial.wait_for_writes()
+    trial.fault(f"{new} is stopped", lambda: unit(new, "stop"))
+    cluster.on(new, *AS_POSTGRES, "sh", "-c", HOLD_START, data)
+    trial.boot(old)
+    unit(new, "start", "--no-block")
+    if not wait_for(lambda: bool(cluster.try_on(new, "cat", f"{data}/postmaster.pid")), trial.patience.flow):
+        trial.wrong.append(f"{new} did not pass its gate")
+    unit(absent, "start")
+    unit(old, "unmask")
+    unit(old, "start", "--no-block")
+    if wait_for(lambda: old in cluster.primaries(), RECOVERY_SECONDS):
+        trial.wrong.append(f"{old} is primary while {new} recovers")
+    elif "is still starting, on timeline" not in cluster.on(old, "journalctl", "--boot", "--no-pager"):
+        trial.wrong.append(f"something else kept {old} down: this proves nothing")
+    trial.repair(new, f"{new} ends its recovery", lambda: cluster.on(new, *AS_POSTGRES, "sh", "-c", LET_START, data))
+    trial.wait_for_writes()
 
 
 def told_lost(cluster: Cluster, host: str) -> int:

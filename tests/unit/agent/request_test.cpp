@@ -128,6 +128,7 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
                                                  {"status", Asker::node},
                                                  {"stop", Asker::node},
                                                  {"switchover", Asker::node},
+                                                 {"timeline", Asker::node},
                                                  {"unfence", Asker::node},
                                                  {"vip-drop", Asker::node},
                                                  {"vip-take", Asker::node},

@@ -13,4 +13,10 @@ namespace pgmahout::act {
                                                                      const model::Node& node,
                                                                      ports::Duration patience);
 
+/// Asks another node's agent for the newest timeline in its data directory. A server that is
+/// starting cannot tell it. Timeline 0 if the agent does not answer, or is too old for the
+/// question.
+[[nodiscard]] model::Timeline ask_timeline(const Context& context, const model::Node& node,
+                                           ports::Duration patience);
+
 }  // namespace pgmahout::act

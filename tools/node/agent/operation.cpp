@@ -62,7 +62,7 @@ constexpr std::chrono::seconds kWaysTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 48> kOperations{{
+constexpr std::array<Operation, 49> kOperations{{
     {"attach", Asker::node, kAttachFields, kAttachTime, attach},
     {"backup", Asker::node, kBackupFields, kBackupTime, backup},
     {"backups", Asker::node, {}, kBackupsTime, backups},
@@ -105,6 +105,7 @@ constexpr std::array<Operation, 48> kOperations{{
     {"status", Asker::node, {}, kObserveTime, status},
     {"stop", Asker::node, {}, kServiceTime, stop},
     {"switchover", Asker::node, kSwitchoverFields, kSwitchoverTime, switchover},
+    {"timeline", Asker::node, {}, kObserveTime, timeline},
     {"unfence", Asker::node, kUnfenceFields, kFenceTime, unfence},
     {"vip-drop", Asker::node, {}, kVipTime, vip_drop},
     {"vip-take", Asker::node, kVipFields, kVipTime, vip_take},

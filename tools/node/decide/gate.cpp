@@ -106,6 +106,10 @@ class Gate {
 
   // The sign that a promotion may be under way, or may have happened out of sight; or empty.
   [[nodiscard]] std::string may_be_replaced() const {
+    for (const auto& [name, timeline] : question_.still_starting)
+      if (timeline > self_.server->timeline && !replication_.is_strict())
+        return name + " is still starting, on timeline " + std::to_string(timeline.number) +
+               ": it may be primary";
     for (const auto& peer : peers_.nodes) {
       if (!peer.server) continue;
       if (peer.server->promoting || (peer.server->frozen && peer.server->in_turn))

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -21,6 +22,8 @@ struct GateQuestion {
   bool as_standby = false;           ///< it would come up in recovery
   bool has_led = false;              ///< it has a primary record, so the cluster has had standbys
   std::string starting;              ///< another node whose server is just starting
+  /// The servers that have been starting for long, with the timeline of their data; 0: unknown.
+  std::map<std::string, model::Timeline> still_starting;
 };
 
 enum class GateAction : std::uint8_t {
@@ -44,6 +47,8 @@ struct GateDecision {
 ///
 /// It waits while:
 /// - another server is just starting;
+/// - another server is still starting on a newer timeline, unless replication is strict. The
+///   standbys may have missed its promotion;
 /// - a failover holds its lock on a frozen standby;
 /// - a standby is frozen and a node is silent, because the silent node may have been promoted;
 /// - a standby follows a silent node, for the same reason;

@@ -124,6 +124,11 @@ decide::GateQuestion read_gate(Fields fields, const Scene& scene, const Seen& se
   question.history = fields.has("history") ? fields.history("history", timeline)
                                            : model::TimelineHistory{.timeline = timeline};
   if (fields.has("starting")) question.starting = fields.text("starting");
+  if (fields.has("still_starting")) {
+    auto timelines = fields.below("still_starting");
+    for (const auto& name : timelines.keys())
+      question.still_starting[name] = timeline_in(timelines, name);
+  }
   if (fields.has("fenced")) question.fence = fields.text("fenced");
   fields.done();
   return question;

@@ -64,6 +64,16 @@ void ask_peers(const Context& context, decide::GateQuestion& question) {
   }
 }
 
+// Recovery from a crash can take much longer than the gate waits for just any server.
+void ask_slow_starters(const Context& context, decide::GateQuestion& question) {
+  question.starting.clear();
+  question.still_starting.clear();
+  for (const auto& peer : question.seen.nodes)
+    if (is_starting(peer))
+      question.still_starting[peer.name] =
+          ask_timeline(context, *context.cluster.find(peer.name), 2 * kPeerQueryTimeout);
+}
+
 // Timeline 1 has no history file. A missing file means an unknown history.
 model::TimelineHistory read_history(const Context& context, model::Timeline timeline) {
   const auto text = context.server.data_file("pg_wal/" + history_file_name(timeline));
@@ -141,7 +151,7 @@ model::Result<void> pass_gate(const Context& context) {
   const auto patience = context.deadline.within(kToStart);
   const auto settled = [&] {
     if (!question->fence && !question->as_standby) ask_peers(context, *question);
-    if (patience.over()) question->starting.clear();
+    if (patience.over()) ask_slow_starters(context, *question);
     decision = decide::decide_gate(*question);
     context.log.info("gate: {}", decision.reason);
     return decision.action != decide::GateAction::wait;

@@ -86,6 +86,10 @@ model::Result<nlohmann::json> observe_node(const Request& /*request*/, const Ses
   return observe::server_to_json(server);
 }
 
+model::Result<nlohmann::json> timeline(const Request& /*request*/, const Session& session) {
+  return nlohmann::json{{"timeline", newest_timeline(session.context).number}};
+}
+
 model::Result<nlohmann::json> status(const Request& /*request*/, const Session& session) {
   return observe::report_to_json(act::report_self(session.context));
 }

@@ -87,6 +87,10 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> observe_node(const Request& request,
                                                          const Session& session);
 
+/// {} -> {"timeline":THE NEWEST IN THE DATA DIRECTORY, 0 WITHOUT DATA}, whatever the server does
+[[nodiscard]] model::Result<nlohmann::json> timeline(const Request& request,
+                                                     const Session& session);
+
 /// {} -> the node's status (observe/report_json.hpp); takes at most two seconds
 [[nodiscard]] model::Result<nlohmann::json> status(const Request& request, const Session& session);
 

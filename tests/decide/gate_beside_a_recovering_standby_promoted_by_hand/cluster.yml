@@ -1,0 +1,2 @@
+---
+nodes: [postgres1, postgres2, postgres3]
