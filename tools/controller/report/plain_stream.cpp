@@ -48,6 +48,7 @@ std::string plain(std::string_view text) {
   result.reserve(text.size());
   std::size_t copied = 0;
   for (std::size_t at = 0; at < text.size(); ++at) {
+    if (text[at] >= ' ' && text[at] <= '~') continue;
     const unsigned control = control_at(text, at);
     if ((control == 0 && text[at] != '\0') || is_colour(text.substr(at))) continue;
     result += text.substr(copied, at - copied);

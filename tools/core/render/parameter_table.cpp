@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <cstring>
 #include <vector>
 
 namespace pgmahout::render {
@@ -20,6 +21,10 @@ bool same_name(std::string_view left, std::string_view right, bool ignore_case) 
 }
 
 bool contains(const ParameterRow& row, std::string_view name, bool ignore_case) {
+  // Most rows lack the name, and a search finds that out faster than a split.
+  if (!ignore_case &&
+      ::memmem(row.names.data(), row.names.size(), name.data(), name.size()) == nullptr)
+    return false;
   std::string_view rest = row.names;
   while (!rest.empty()) {
     const auto end = std::min(rest.find(' '), rest.size());

@@ -119,7 +119,7 @@ Result<std::string> fill_sections(std::string_view template_name,
     list.push_back(*data);
   }
   TemplateData data;
-  data.set("sections", list);
+  data["sections"] = std::move(list);
   return fill(template_name, data);
 }
 
