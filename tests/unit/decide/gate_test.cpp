@@ -128,3 +128,15 @@ TEST_CASE("a primary may be replaced only without a quorum and without enough st
   CHECK_FALSE(replaced(false, 2, kProvesNothing));
   CHECK(replaced(false, 1, {.confirmations = 2}));
 }
+
+TEST_CASE("a successor needs the quorum unless enough standbys are left to it") {
+  const auto needs = [](const std::vector<model::NodeState>& standbys, int nodes,
+                        const model::Replication& replication) {
+    return decide::successor_needs_quorum(gate_with(standbys, nodes).seen, replication);
+  };
+  CHECK_FALSE(needs({peer(2), peer(2)}, 3, {}));
+  CHECK(needs({peer(2)}, 3, {}));
+  CHECK(needs({peer(2), peer(2)}, 3, {.durability = model::Durability::preferred}));
+  CHECK_FALSE(needs({peer(2), peer(2), peer(2)}, 5, {.confirmations = 2}));
+  CHECK(needs({peer(2), peer(2)}, 5, {.confirmations = 2}));
+}

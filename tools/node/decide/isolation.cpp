@@ -1,5 +1,7 @@
 #include "node/decide/isolation.hpp"
 
+#include <algorithm>
+
 namespace pgmahout::decide {
 
 bool standbys_suffice(const Contact& contact, const model::Replication& replication) {
@@ -10,6 +12,13 @@ bool standbys_suffice(const Contact& contact, const model::Replication& replicat
 
 bool may_be_replaced(const Contact& contact, const model::Replication& replication) {
   return !contact.quorum && !standbys_suffice(contact, replication);
+}
+
+bool successor_needs_quorum(const model::Observation& seen, const model::Replication& replication) {
+  const auto standbys = std::ranges::count_if(seen.nodes, &model::NodeState::is_standby);
+  return !standbys_suffice({.standbys_heard = static_cast<int>(standbys) - 1,
+                            .other_nodes = static_cast<int>(seen.nodes.size()) - 1},
+                           replication);
 }
 
 std::string failover_against(const std::string& primary, const model::Observation& seen) {

@@ -23,6 +23,11 @@ struct Contact {
 /// Whether enough standbys reply to make the question to the watchdog unnecessary.
 [[nodiscard]] bool standbys_suffice(const Contact& contact, const model::Replication& replication);
 
+/// Whether a standby that is promoted now would have too few standbys to go on without a quorum.
+/// While the watchdogs elect a leader, its guard would then stop it at once.
+[[nodiscard]] bool successor_needs_quorum(const model::Observation& seen,
+                                          const model::Replication& replication);
+
 /// The sign that a failover is replacing that primary right now, or empty: it holds its lock on a
 /// frozen standby that followed this primary.
 [[nodiscard]] std::string failover_against(const std::string& primary,

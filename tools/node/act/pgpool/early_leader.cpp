@@ -8,6 +8,7 @@
 #include "node/act/pgpool/escalation.hpp"
 #include "node/act/pgpool/watchdog.hpp"
 #include "node/act/poll_servers.hpp"
+#include "node/decide/isolation.hpp"
 
 namespace pgmahout::act {
 
@@ -69,6 +70,7 @@ void EarlyFailover::replace_one_of(const std::set<int>& gone) {
   const auto call = decide::failover_to_retry({.seen = seen, .self = context_.self.id});
   next_.failed(now());
   if (!call || !gone.contains(call->node_id)) return;
+  if (decide::successor_needs_quorum(seen, context_.cluster.replication)) return;
   context_.log.warn("{} and the watchdog leader are unreachable: this node starts the failover",
                     context_.cluster.nodes.at(static_cast<std::size_t>(call->node_id)).name);
   const auto done = automatic_failover(within(context_, kEarlyFailoverTimeout), *call);

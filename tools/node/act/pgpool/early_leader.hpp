@@ -27,7 +27,8 @@ class EarlyVipTakeover {
 /// Starts the failover early when the primary and the watchdog leader become unreachable together.
 /// The guard of the next leader does what its Pgpool-II would do after the election, which takes
 /// three times as long. It is the same failover with the same locks and proofs, so the second
-/// caller finds it done.
+/// caller finds it done. It leaves the failover to the election if the new primary would need the
+/// quorum.
 class EarlyFailover {
  public:
   EarlyFailover(const Context& context, const settings::Timers& timers);
