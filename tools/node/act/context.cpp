@@ -4,14 +4,11 @@
 
 namespace pgmahout::act {
 
-Context within(const Context& context, ports::Duration cap) {
-  Context part = context;
-  part.deadline = context.deadline.within(cap);
-  return part;
-}
+namespace {
 
-Context with_sql_port(const Context& context, ports::Sql& sql) {
-  return {.cluster = context.cluster,
+// A reference cannot be pointed elsewhere, so such a copy names every member.
+Context copy_with(const Context& context, const model::Cluster& cluster, ports::Sql& sql) {
+  return {.cluster = cluster,
           .self = context.self,
           .layout = context.layout,
           .shell = context.shell,
@@ -27,6 +24,22 @@ Context with_sql_port(const Context& context, ports::Sql& sql) {
           .log = context.log,
           .on_primary = context.on_primary,
           .http = context.http};
+}
+
+}  // namespace
+
+Context within(const Context& context, ports::Duration cap) {
+  Context part = context;
+  part.deadline = context.deadline.within(cap);
+  return part;
+}
+
+Context with_sql_port(const Context& context, ports::Sql& sql) {
+  return copy_with(context, context.cluster, sql);
+}
+
+Context with_cluster(const Context& context, const model::Cluster& cluster) {
+  return copy_with(context, cluster, context.sql);
 }
 
 ports::SqlTarget superuser_at(const Context& context, const model::Node& node) {

@@ -50,6 +50,9 @@ struct Context {
 /// A copy of the context that uses another SQL port. `sql` must outlive it.
 [[nodiscard]] Context with_sql_port(const Context& context, ports::Sql& sql);
 
+/// A copy of the context with other settings of the same nodes. `cluster` must outlive it.
+[[nodiscard]] Context with_cluster(const Context& context, const model::Cluster& cluster);
+
 /// The node's PostgreSQL over the network, as the superuser, with the password from ~/.pgpass.
 [[nodiscard]] ports::SqlTarget superuser_at(const Context& context, const model::Node& node);
 

@@ -695,21 +695,7 @@ model::Result<void> run_it(const Context& context, const ByHand& wish) {
   if (!wish.allow_data_loss) return failover(context, call);
   model::Cluster relaxed = context.cluster;
   relaxed.replication.durability = model::Durability::preferred;
-  const Context lenient{.cluster = relaxed,
-                        .self = context.self,
-                        .layout = context.layout,
-                        .shell = context.shell,
-                        .sql = context.sql,
-                        .server = context.server,
-                        .pgpool = context.pgpool,
-                        .watchdog = context.watchdog,
-                        .addresses = context.addresses,
-                        .store = context.store,
-                        .runner = context.runner,
-                        .manager = context.manager,
-                        .deadline = context.deadline,
-                        .log = context.log};
-  return failover(lenient, call);
+  return failover(with_cluster(context, relaxed), call);
 }
 
 }  // namespace
