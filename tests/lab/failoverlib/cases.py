@@ -105,6 +105,7 @@ SCENARIOS = (
     # Only clients of the primary's own node still reach it, and write the rows that are lost.
     *(Case(scenario, "primary", settings="pgmahout_synchronous: 'off'\npgmahout_durability: preferred\n")
       for scenario in (policies.asynchronous_primary_lost, policies.asynchronous_primary_sees_a_freeze,
+                       policies.asynchronous_primary_sees_a_freeze_of_a_cascade,
                        policies.asynchronous_primary_returns_during_a_recovery)),
 )
 

@@ -54,20 +54,34 @@ def asynchronous_primary_lost(trial: Trial) -> None:
 def asynchronous_primary_sees_a_freeze(trial: Trial) -> None:
     """pgmahout_synchronous: off. The standbys look as if Pgpool-II's failover were at work on them, and could not reach
     the primary."""
+    freeze_as_followers_of(trial, trial.primary)
+
+
+def asynchronous_primary_sees_a_freeze_of_a_cascade(trial: Trial) -> None:
+    """The same, but no standby names the primary as the node that it followed."""
+    freeze_as_followers_of(trial, trial.standbys[0])
+
+
+def freeze_as_followers_of(trial: Trial, followed: str) -> None:
     cluster, host = trial.cluster, trial.primary
     before = told_lost(cluster, host)
+    stops_before = stops_for_a_freeze(cluster, host)
     statements = ("SELECT pg_advisory_lock(x'70676d61686f7574'::bigint)", "SET pgmahout.followed = ''",
-                  f"ALTER SYSTEM SET pgmahout.followed = '{cluster.node(host).address}'",
+                  f"ALTER SYSTEM SET pgmahout.followed = '{cluster.node(followed).address}'",
                   "ALTER SYSTEM SET primary_conninfo = ''", "SELECT pg_reload_conf()", "SELECT pg_sleep(4)")
     freeze = (*AS_POSTGRES, "psql", "-X", *(f"--command={each}" for each in statements))
     trial.fault("both standbys are locked and frozen",
                 lambda: cluster.everywhere(lambda standby: cluster.on(standby, *freeze), trial.standbys))
-    if not any("has frozen its standby" in line.get("stopped", "") for line in cluster.journal(host)):
+    if stops_for_a_freeze(cluster, host) == stops_before:
         trial.wrong.append(f"the guard of {host} did not stop its server")
     trial.repaired, trial.returning = time.monotonic(), host
     trial.wait_for_writes()
     trial.wrong += health.wait_healthy(cluster, trial.patience.heal)
     trial.told_lost = told_lost(cluster, host) - before
+
+
+def stops_for_a_freeze(cluster: Cluster, host: str) -> int:
+    return sum("has frozen its standby" in line.get("stopped", "") for line in cluster.journal(host))
 
 
 # The startup process reads this file, and waits there if it is a pipe.

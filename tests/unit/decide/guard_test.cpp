@@ -155,6 +155,20 @@ TEST_CASE("a failover is against a primary only while it holds a frozen standby 
   CHECK(against_n0(true, true, "n2").empty());
 }
 
+TEST_CASE("a standby that followed another one belongs to the primary of its timeline") {
+  auto standby = observed::standby(2, 900);
+  standby.server->frozen = standby.server->in_turn = true;
+  standby.server->followed = "n1";
+  auto primary = observed::primary(0);
+  const auto against_n0 = [&] {
+    return decide::failover_against("n0", {{primary, observed::silent(1), standby}});
+  };
+  CHECK(against_n0() == "a failover has frozen its standby n2");
+  // This failover has replaced n1 by n0.
+  ++primary.server->timeline.number;
+  CHECK(against_n0().empty());
+}
+
 TEST_CASE("a node needs no repair when it is the primary or streams from it") {
   using namespace observed;
   CHECK(mended({primary(0), hearing(1, 900, 0, 10), silent(2)}, 0) == RepairAction::lead);

@@ -22,9 +22,15 @@ bool successor_needs_quorum(const model::Observation& seen, const model::Replica
 }
 
 std::string failover_against(const std::string& primary, const model::Observation& seen) {
+  const auto self = std::ranges::find(seen.nodes, primary, &model::NodeState::name);
+  const bool writes = self != seen.nodes.end() && self->accepts_writes();
+  // The failover that promoted this primary holds standbys too, but on an older timeline.
+  const auto is_its_standby = [&](const model::ServerState& standby) {
+    return standby.followed == primary || (writes && standby.timeline == self->server->timeline);
+  };
   for (const auto& node : seen.nodes)
     if (node.is_standby() && node.server->frozen && node.server->in_turn &&
-        node.server->followed == primary)
+        is_its_standby(*node.server))
       return "a failover has frozen its standby " + node.name;
   return "";
 }

@@ -29,7 +29,7 @@ struct Contact {
                                           const model::Replication& replication);
 
 /// The sign that a failover is replacing that primary right now, or empty: it holds its lock on a
-/// frozen standby that followed this primary.
+/// frozen standby that followed this primary, directly or through another standby.
 [[nodiscard]] std::string failover_against(const std::string& primary,
                                            const model::Observation& seen);
 
