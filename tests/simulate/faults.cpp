@@ -185,6 +185,19 @@ Schedule draw_missed_failover(Random& random, int hosts, Time from) {
   return {absence, end, loss, crash};
 }
 
+// One host cannot reach the primary, and the other standby is told to follow that host. A user
+// there fails over, while the primary still has its quorum and its guard is late.
+Schedule draw_failover_of_a_living_primary(Random& random, int /*hosts*/, Time from) {
+  Fault cut = drawn(random, "one link is cut", kPrimary, from);
+  cut.lasts = kAllDay;
+  const Fault astray = drawn(random, "a standby is told to follow another one", kPrimary,
+                             from + random.between(kQuick, 2 * kClose));
+  const Time when = astray.when + random.between(Time{0}, kShortest);
+  return {cut, astray, drawn(random, "two run failover at once", kPrimary, when),
+          lasting(drawn(random, "guard watch is killed", kPrimary, when + kShortest), kShortest,
+                  kQuick, random)};
+}
+
 struct Opening {
   int percent;
   Schedule (*draw)(Random& random, int hosts, Time from);
@@ -196,8 +209,9 @@ constexpr std::array kOpenings{Opening{15, draw_close_race}, Opening{5, draw_cra
 
 // Chance brings these about on one day in tens of thousands.
 constexpr std::array kRareOpenings{Opening{25, draw_orphaned_lock}, Opening{25, draw_failed_freeze},
-                                   Opening{25, draw_hasty_promotion},
-                                   Opening{25, draw_missed_failover}};
+                                   Opening{17, draw_hasty_promotion},
+                                   Opening{16, draw_failover_of_a_living_primary},
+                                   Opening{17, draw_missed_failover}};
 
 // How a day begins. An ordinary one mostly begins with nothing in particular.
 Schedule draw_opening(Random& random, int hosts, Time from, Beginning beginning) {
