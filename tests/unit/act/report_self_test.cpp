@@ -49,3 +49,15 @@ TEST_CASE("a report has Pgpool-II's view of each node") {
   CHECK(report.beliefs->at(1).up);
   CHECK_FALSE(report.beliefs->at(2).up);
 }
+
+TEST_CASE("systemd is asked about the other units only on request") {
+  const auto asked = [](observe::Units units) {
+    FakeNode node;
+    node.sql.silent = true;
+    (void)act::report_own_side(node.context(), units);
+    return fmt::format("{}", fmt::join(node.shell.lines, "\n"));
+  };
+  CHECK(asked(observe::Units::of_failover).contains("pgmahout-heal.service"));
+  CHECK_FALSE(asked(observe::Units::of_failover).contains("pgmahout-proxy.service"));
+  CHECK(asked(observe::Units::all).contains("pgmahout-proxy.service"));
+}

@@ -111,7 +111,7 @@ struct NodeReport {
   Result<ServerReport> server = std::unexpected(not_asked());
   std::optional<Fence> fence;
   std::optional<Pause> pause;    ///< of automatic failover
-  std::vector<UnitState> units;  ///< PostgreSQL's, Pgpool-II's and the guard's
+  std::vector<UnitState> units;  ///< those that a failover needs; for `verify` all
   bool holds_vip = false;
   Result<WatchdogView> watchdog = std::unexpected(not_asked());
   Result<BackendViews> beliefs = std::unexpected(not_asked());  ///< the local Pgpool-II's view

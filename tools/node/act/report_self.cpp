@@ -16,7 +16,6 @@
 #include "node/act/pause.hpp"
 #include "node/act/reachability.hpp"
 #include "node/act/vip.hpp"
-#include "node/observe/inspect_parts.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/server_report.hpp"
 #include "node/observe/sshd_config.hpp"
@@ -108,22 +107,23 @@ void renew_report(const Context& context, model::NodeReport& report, ports::Dura
                       [&] { report.watchdog = context.manager.leadership(bounded); }});
 }
 
-model::NodeReport report_own_side(const Context& context, ports::Duration patience) {
+model::NodeReport report_own_side(const Context& context, observe::Units units,
+                                  ports::Duration patience) {
   const Context bounded = within(context, patience);
   model::NodeReport report{
       .agent_version = PGMAHOUT_VERSION,
       .last_change = last_change(context),
       .ways = noted_ways(context),
-      .certificate_days = certificate_days(context),
       .backup = backup_if_wanted(context),
       .trial = noted_trial(context),
       .going_back = go_back::prepared(context),
       .keeps_out = observe::sshd_login_obstacles(observe::this_user(), kSshdConfig),
       .settings = model::deployed_settings(context.cluster)};
   context.runner.run({[&] { renew_report(context, report, patience); },
+                      [&] { report.certificate_days = certificate_days(context); },
                       [&] {
-                        report.units =
-                            observe::inspect_units(context.layout, context.shell, bounded.deadline);
+                        report.units = observe::inspect_units(context.layout, units, context.shell,
+                                                              bounded.deadline);
                       }});
   return report;
 }

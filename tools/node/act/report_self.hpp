@@ -2,6 +2,7 @@
 
 #include "model/node_report.hpp"
 #include "node/act/context.hpp"
+#include "node/observe/inspect_parts.hpp"
 
 namespace pgmahout::act {
 
@@ -15,6 +16,7 @@ inline constexpr ports::Duration kToReport{1500};
 
 /// The same without Pgpool-II's view, which costs a process per node.
 [[nodiscard]] model::NodeReport report_own_side(const Context& context,
+                                                observe::Units units = observe::Units::of_failover,
                                                 ports::Duration patience = kToReport);
 
 /// Refreshes the parts that change quickly and cost no process: the server, the fence, the virtual

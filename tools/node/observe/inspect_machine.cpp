@@ -168,16 +168,19 @@ std::vector<model::UnitState> parse_units(const std::string& output) {
   return units;
 }
 
-std::vector<model::UnitState> inspect_units(const model::Layout& layout, ports::Shell& shell,
-                                            const ports::Deadline& deadline) {
+std::vector<model::UnitState> inspect_units(const model::Layout& layout, Units units,
+                                            ports::Shell& shell, const ports::Deadline& deadline) {
+  std::vector services{layout.postgresql_service, layout.arbiter_service, layout.guard_service,
+                       layout.heal_service};
+  if (units == Units::all)
+    services.insert(services.end(),
+                    {layout.proxy_service, layout.archive_service, layout.metrics_service,
+                     layout.node_exporter_service, layout.postgres_exporter_service,
+                     layout.prometheus_service, layout.alertmanager_service});
   ports::Command command{.argv = {layout.systemctl_command, "show",
                                   "--property=Id,ActiveState,UnitFileState,ExecStartPre", "--"}};
-  for (const auto* service :
-       {&layout.postgresql_service, &layout.arbiter_service, &layout.guard_service,
-        &layout.heal_service, &layout.proxy_service, &layout.archive_service,
-        &layout.metrics_service, &layout.node_exporter_service, &layout.postgres_exporter_service,
-        &layout.prometheus_service, &layout.alertmanager_service})
-    if (!service->empty()) command.argv.push_back(*service + ".service");
+  for (const auto& service : services)
+    if (!service.empty()) command.argv.push_back(service + ".service");
   const auto shown = shell.run({}, command, deadline);
   return shown ? parse_units(shown->output) : std::vector<model::UnitState>{};
 }

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+
 #include "node/observe/inspect.hpp"
 
 // The parts of inspect().
@@ -27,8 +29,11 @@ namespace pgmahout::observe {
 /// password.
 [[nodiscard]] std::map<std::string, std::string> parse_pool_passwords(const std::string& text);
 
+/// systemd takes over a millisecond for each unit, so only `verify` asks for all.
+enum class Units : std::uint8_t { of_failover, all };
+
 /// The state of the cluster's systemd units on this node.
-[[nodiscard]] std::vector<model::UnitState> inspect_units(const model::Layout& layout,
+[[nodiscard]] std::vector<model::UnitState> inspect_units(const model::Layout& layout, Units units,
                                                           ports::Shell& shell,
                                                           const ports::Deadline& deadline);
 [[nodiscard]] std::vector<model::UnitState> parse_units(const std::string& output);

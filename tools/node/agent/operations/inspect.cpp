@@ -45,8 +45,9 @@ model::Result<nlohmann::json> inspect(const Request& request, const Session& ses
   bounded.deadline = before_the_answer(session.context);
   model::NodeInspection node;
   model::NodeReport report;
-  bounded.runner.run({[&] { node = observe::inspect(*question, ports, bounded.deadline); },
-                      [&] { report = act::report_own_side(bounded, kToReportForVerify); }});
+  bounded.runner.run(
+      {[&] { node = observe::inspect(*question, ports, bounded.deadline); },
+       [&] { report = act::report_own_side(bounded, observe::Units::all, kToReportForVerify); }});
   node.report = std::move(report);
   bounded.manager.inspect(bounded, node);
   return observe::inspection_to_json(node);
