@@ -1,6 +1,7 @@
 #include "decide/failover.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "decide/present_primary.hpp"
 
@@ -27,6 +28,17 @@ bool knows_another_primary(const PgpoolCall& call, const model::Observation& obs
   const auto known =
       std::ranges::find(observation.nodes, call.old_primary_id, &model::NodeState::id);
   return known == observation.nodes.end() || !known->is_standby();
+}
+
+// A standby that is promoted takes the timeline after its own. If that is the primary's, nothing
+// tells their WAL apart afterwards. A server promoted by hand is undone in another way.
+bool is_ahead_of_all_standbys(const model::NodeState& primary,
+                              const model::Observation& observation) {
+  if (!primary.accepts_writes() || !primary.server->elected) return false;
+  auto standbys = observation.nodes | std::views::filter(&model::NodeState::is_standby);
+  return !standbys.empty() && std::ranges::all_of(standbys, [&](const model::NodeState& standby) {
+    return standby.server->timeline < primary.server->timeline;
+  });
 }
 
 }  // namespace
@@ -137,6 +149,9 @@ FailoverDecision decide_failover(const PgpoolCall& call, const model::Observatio
   if (const auto* writer = writer_beside(observation, lost->id); writer && lost->accepts_writes())
     return {.action = FailoverAction::wait,
             .reason = writer->name + " was promoted by hand and accepts writes still"};
+  if (is_ahead_of_all_standbys(*lost, observation))
+    return {.action = FailoverAction::wait,
+            .reason = lost->name + " accepts writes, and no standby has reached its timeline yet"};
   if (const auto heard = heard_elsewhere(observation, fresh_ms))
     return {.action = FailoverAction::wait,
             .reason = heard->witness->name + " still hears " + heard->silent->name +

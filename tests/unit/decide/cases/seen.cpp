@@ -48,6 +48,7 @@ model::ServerState read_server(Fields& fields, const Scene& scene) {
   state.history = fields.history("history", state.timeline);
   if (!state.in_recovery) {
     state.write = fields.lsn("primary");
+    state.elected = fields.flag("elected");
     return state;
   }
   state.receive = fields.lsn("standby");

@@ -1,0 +1,4 @@
+---
+nodes: [postgres1, postgres2, postgres3]
+synchronous: "off"
+durability: preferred
