@@ -233,7 +233,9 @@ class FakeNode {
     bool silent = false;
     bool in_recovery = false;
     bool frozen = false;             ///< it follows no primary
+    bool in_turn = false;            ///< a failover holds its lock
     bool elected = false;            ///< a failover began its timeline
+    std::set<std::string> starting;  ///< nodes that turn every login away
     std::string resume_refused;      ///< why resuming replay fails
     std::set<std::string> standbys;  ///< nodes that are in recovery anyway
     std::string sessions_end;        ///< the error with which Pgpool-II ends each session
@@ -292,6 +294,9 @@ class FakeNode {
       if (silent)
         return std::unexpected(pgmahout::model::Error{.kind = pgmahout::model::ErrorKind::no_answer,
                                                       .what = "PostgreSQL did not answer in time"});
+      if (starting.contains(target.node))
+        return std::unexpected(
+            pgmahout::model::Error{.what = "the database system is starting up"});
       ++logins;
       return std::make_unique<Session>(*this, target.node);
     }
@@ -315,7 +320,7 @@ class FakeNode {
               std::nullopt,
               std::nullopt,
               elected ? "t" : "f",
-              "f"};
+              in_turn ? "t" : "f"};
     }
   };
 

@@ -8,6 +8,7 @@
 #include "node/act/failover/promote.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/crash_watch.hpp"
+#include "node/act/guard/freeze_watch.hpp"
 #include "node/act/guard/health_answer.hpp"
 #include "node/act/guard/node_role_repair.hpp"
 #include "node/act/guard/primary_record.hpp"
@@ -399,6 +400,30 @@ TEST_CASE("a primary that is cut off is stopped also when its disk is full") {
   node.store.full = true;
   look_for(watch, node, Duration{4000}, Duration{250});
   CHECK(node.server.done == Done{"stop at once"});
+}
+
+TEST_CASE("a starting primary is stopped when a failover freezes a standby of its timeline") {
+  const auto done_on_timeline = [](std::uint32_t timeline) {
+    FakeNode node;
+    node.server.control.checkpoint.timeline = {timeline};
+    node.sql.starting = {"n0"};
+    node.sql.in_recovery = node.sql.frozen = node.sql.in_turn = true;
+    const auto context = node.context();
+    act::FreezeWatch(context, *node.last_look).look();
+    return node.server.done;
+  };
+  CHECK(done_on_timeline(1) == Done{"stop at once"});
+  // The standbys are on timeline 1, so that failover may be the one that promoted this server.
+  CHECK(done_on_timeline(2).empty());
+}
+
+TEST_CASE("a context with another cluster still announces a new primary") {
+  FakeNode node;
+  int calls = 0;
+  auto context = node.context();
+  context.on_primary = [&] { ++calls; };
+  act::with_cluster(context, node.cluster).on_primary();
+  CHECK(calls == 1);
 }
 
 TEST_CASE("a self-fence does not replace a permanent fence") {

@@ -1,8 +1,19 @@
 #include "node/decide/isolation.hpp"
 
 #include <algorithm>
+#include <optional>
 
 namespace pgmahout::decide {
+
+namespace {
+
+std::optional<model::Timeline> timeline_as_primary(const model::NodeState& node) {
+  if (node.accepts_writes()) return node.server->timeline;
+  if (node.stopped) return node.stopped->timeline;
+  return std::nullopt;
+}
+
+}  // namespace
 
 bool standbys_suffice(const Contact& contact, const model::Replication& replication) {
   const bool proof_needed = replication.durability == model::Durability::required;
@@ -23,10 +34,10 @@ bool successor_needs_quorum(const model::Observation& seen, const model::Replica
 
 std::string failover_against(const std::string& primary, const model::Observation& seen) {
   const auto self = std::ranges::find(seen.nodes, primary, &model::NodeState::name);
-  const bool writes = self != seen.nodes.end() && self->accepts_writes();
+  const auto timeline = self == seen.nodes.end() ? std::nullopt : timeline_as_primary(*self);
   // The failover that promoted this primary holds standbys too, but on an older timeline.
   const auto is_its_standby = [&](const model::ServerState& standby) {
-    return standby.followed == primary || (writes && standby.timeline == self->server->timeline);
+    return standby.followed == primary || standby.timeline == timeline;
   };
   for (const auto& node : seen.nodes)
     if (node.is_standby() && node.server->frozen && node.server->in_turn &&

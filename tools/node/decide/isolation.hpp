@@ -29,7 +29,8 @@ struct Contact {
                                           const model::Replication& replication);
 
 /// The sign that a failover is replacing that primary right now, or empty: it holds its lock on a
-/// frozen standby that followed this primary, directly or through another standby.
+/// frozen standby that followed this primary, directly or through another standby. The second needs
+/// the primary's timeline, from its server or from its data directory.
 [[nodiscard]] std::string failover_against(const std::string& primary,
                                            const model::Observation& seen);
 

@@ -1,5 +1,7 @@
 #include "node/act/guard/freeze_watch.hpp"
 
+#include <algorithm>
+
 #include "decide/failover.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
@@ -31,7 +33,7 @@ void FreezeWatch::run() {
 
 void FreezeWatch::look() {
   if (!is_unheard_primary()) return;
-  const auto reason = decide::failover_against(context_.self.name, around_.anew(kToSeeFreeze).seen);
+  const auto reason = decide::failover_against(context_.self.name, observe());
   if (reason.empty() || !is_unheard_primary()) return;
   context_.log.error("{}: stopping the server immediately", reason);
   const Journal journal(context_, "guard");
@@ -41,6 +43,20 @@ void FreezeWatch::look() {
   if (!fenced)
     context_.log.critical("the server may still be running: {}", to_string(fenced.error()));
   journal.note({{"stopped", reason}, {"done", fenced.has_value()}});
+}
+
+// A starting server cannot tell its timeline. The control file is read only while a standby is
+// frozen, because a recovery may take hours.
+model::Observation FreezeWatch::observe() {
+  auto seen = around_.anew(kToSeeFreeze).seen;
+  auto& self = seen.nodes.at(static_cast<std::size_t>(context_.self.id));
+  const auto is_frozen = [](const model::NodeState& node) {
+    return node.server && node.server->frozen;
+  };
+  if (self.server || std::ranges::none_of(seen.nodes, is_frozen)) return seen;
+  if (const auto control = context_.server.control_data(context_.deadline.within(kToSeeFreeze)))
+    self.stopped = {.has_data = true, .timeline = control->timeline()};
+  return seen;
 }
 
 // A server that has not answered yet comes up as primary if its gate removed standby.signal.

@@ -21,6 +21,7 @@ class FreezeWatch {
   void look();
 
  private:
+  [[nodiscard]] model::Observation observe();
   [[nodiscard]] bool is_unheard_primary() const;
 
   const Context& context_;
