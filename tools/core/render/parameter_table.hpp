@@ -1,10 +1,12 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/error.hpp"
 #include "model/version.hpp"
@@ -51,12 +53,20 @@ struct Renamed {
 
 /// All parameters of one server across its versions. Pgpool-II silently ignores unknown parameters,
 /// so only those listed here for the exact version are written to a file.
-struct ParameterTable {
+class ParameterTable {
+ public:
+  /// Whether DateStyle and datestyle are the same parameter.
+  enum class Case : std::uint8_t { matters, ignored };
+
+  ParameterTable(std::string_view product_name, std::span<const ParameterRow> all,
+                 std::span<const Renamed> new_names, Case letter_case);
+
   std::string_view product;  ///< for messages: "PostgreSQL"
   std::span<const ParameterRow> rows;
   std::span<const Renamed> renamed;
-  bool ignores_case = false;  ///< whether DateStyle and datestyle are the same parameter
 
+  /// The same text for all spellings of one parameter.
+  [[nodiscard]] std::string key(std::string_view name) const;
   /// The row of that parameter at that version, or null. A node's number at the end of a name is
   /// understood where the shape has one.
   [[nodiscard]] const ParameterRow* find(std::string_view name, const model::Version& at) const;
@@ -66,6 +76,12 @@ struct ParameterTable {
   /// that do and the name to write instead.
   [[nodiscard]] std::optional<model::Error> unknown(const std::string& name,
                                                     const model::Version& at) const;
+
+ private:
+  [[nodiscard]] std::vector<const ParameterRow*> rows_of(std::string_view name) const;
+
+  Case case_;
+  std::multimap<std::string, const ParameterRow*> by_name_;
 };
 
 /// Whether a change needs a restart of the server; a reload is enough for all others.

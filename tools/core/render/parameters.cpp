@@ -25,7 +25,7 @@ bool matches(const OwnedParameter& owned, std::string_view name) {
 }
 
 std::optional<model::Error> refusal(const std::string& name, const SettingRules& rules) {
-  const std::string spelled = rules.table.ignores_case ? model::lower_case(name) : name;
+  const std::string spelled = rules.table.key(name);
   for (const auto& owned : rules.owned)
     if (matches(owned, spelled))
       return model::Error{.kind = model::ErrorKind::invalid,
@@ -37,15 +37,12 @@ std::optional<model::Error> refusal(const std::string& name, const SettingRules&
   return unknown;
 }
 
-bool same(std::string_view left, std::string_view right, bool ignore_case) {
-  return ignore_case ? model::lower_case(left) == model::lower_case(right) : left == right;
-}
-
 // Our own line of that name, or null.
-Parameter* find(std::vector<Section>& sections, std::string_view name, bool ignore_case) {
+Parameter* find(std::vector<Section>& sections, std::string_view name,
+                const ParameterTable& table) {
   for (auto& section : sections)
     for (auto& parameter : section.parameters)
-      if (same(parameter.name, name, ignore_case)) return &parameter;
+      if (table.key(parameter.name) == table.key(name)) return &parameter;
   return nullptr;
 }
 
@@ -80,7 +77,7 @@ Result<TemplateData> section_data(const Section& section, const Quote& quote) {
   TemplateData data;
   data.set("title", section.title);
   data.set("notes", note_lines(section.note));
-  data.set("parameters", lines);
+  data["parameters"] = std::move(lines);
   return data;
 }
 
@@ -94,7 +91,7 @@ Result<std::vector<Section>> with_settings(std::vector<Section> ours,
   Section own{.title = "Settings of the inventory", .note = "", .parameters = {}};
   for (const auto& [name, value] : settings) {
     if (auto error = refusal(name, rules)) return std::unexpected(*error);
-    if (Parameter* line = find(ours, name, rules.table.ignores_case))
+    if (Parameter* line = find(ours, name, rules.table))
       line->value = value;
     else
       own.parameters.push_back({name, value});

@@ -132,11 +132,12 @@ constexpr Renamed kPgpoolRenamed[] = {
     {"wd_initial_node_showup_time", "wd_no_show_node_removal_timeout"},
 };
 
-constexpr ParameterTable kPgpoolTable{
-    .product = "Pgpool-II", .rows = kPgpoolRows, .renamed = kPgpoolRenamed};
-
 }  // namespace
 
-const ParameterTable& pgpool_parameters() { return kPgpoolTable; }
+const ParameterTable& pgpool_parameters() {
+  static const ParameterTable kTable("Pgpool-II", kPgpoolRows, kPgpoolRenamed,
+                                     ParameterTable::Case::matters);
+  return kTable;
+}
 
 }  // namespace pgmahout::render

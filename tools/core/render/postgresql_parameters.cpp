@@ -183,13 +183,12 @@ constexpr std::array<Renamed, 4> kPostgresqlRenamed{{
     {"sort_mem", "work_mem"},
 }};
 
-constexpr ParameterTable kPostgresqlTable{.product = "PostgreSQL",
-                                          .rows = kPostgresqlRows,
-                                          .renamed = kPostgresqlRenamed,
-                                          .ignores_case = true};
-
 }  // namespace
 
-const ParameterTable& postgresql_parameters() { return kPostgresqlTable; }
+const ParameterTable& postgresql_parameters() {
+  static const ParameterTable kTable("PostgreSQL", kPostgresqlRows, kPostgresqlRenamed,
+                                     ParameterTable::Case::ignored);
+  return kTable;
+}
 
 }  // namespace pgmahout::render
