@@ -66,7 +66,8 @@ struct ChildEnds {
   bool has_terminal;  // that of the parent
 };
 
-// Only async-signal-safe calls: other threads of the parent may have held any lock at fork.
+// Only async-signal-safe calls: until exec the child shares the memory of the parent, whose other
+// threads run on.
 [[noreturn]] void become(const ChildEnds& ends, char* const* argv, char* const* environment) {
   if (ends.has_terminal)
     setpgid(0, 0);
@@ -86,6 +87,22 @@ struct ChildEnds {
   const int reason = errno;
   (void)!write(ends.failure, &reason, sizeof reason);
   _exit(127);
+}
+
+// fork would copy the page tables of forty libraries, which costs more than many a program's run.
+// posix_spawn cannot make a child die with its parent. Signals are blocked, because a handler of
+// ours would run in the child on the parent's memory. Returns -1 and sets errno on failure.
+pid_t spawn(const ChildEnds& ends, char* const* argv, char* const* environment) {
+  sigset_t all;
+  sigset_t before;
+  sigfillset(&all);
+  pthread_sigmask(SIG_SETMASK, &all, &before);
+  // NOLINTBEGIN(clang-analyzer-security.insecureAPI.vfork,clang-analyzer-unix.Vfork)
+  const pid_t pid = vfork();
+  if (pid == 0) become(ends, argv, environment);
+  // NOLINTEND(clang-analyzer-security.insecureAPI.vfork,clang-analyzer-unix.Vfork)
+  pthread_sigmask(SIG_SETMASK, &before, nullptr);
+  return pid;
 }
 
 // Blocks until exec has happened or failed, which is at once.
@@ -149,9 +166,8 @@ model::Result<Child> start(const Command& command, model::Result<Pipes> pipes, b
                        pipes->failure.write.get(),
                        getpid(),
                        has_terminal};
-  const pid_t pid = fork();
+  const pid_t pid = spawn(ends, argv.get(), environment.get());
   if (pid < 0) return std::unexpected(system_error("cannot fork"));
-  if (pid == 0) become(ends, argv.get(), environment.get());
   pipes->failure.write.reset();
   if (const int reason = exec_failure(pipes->failure.read); reason != 0) {
     waitpid(pid, nullptr, 0);
