@@ -1,3 +1,5 @@
+#include <openssl/crypto.h>
+
 #include <exception>
 #include <iostream>
 
@@ -55,6 +57,8 @@ int run(int argc, char** argv) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  // The kernel frees OpenSSL's tables faster than its handler at exit does.
+  OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
   const pgmahout::report::PlainStream output(std::cout);
   const pgmahout::report::PlainStream messages(std::cerr);
   try {
