@@ -224,19 +224,20 @@ class Cluster:
         raise Failed("the watchdog has no leader")
 
     def move_leader(self, host: str) -> None:
-        """Restarts Pgpool-II where the leader is until it is on that host."""
+        """Stops one leading Pgpool-II after the other, because the highest priority wins each election."""
         if self.stack == "patroni":
             self.etcdctl(self.leader(), "move-leader", self.etcdctl(host, "endpoint", "status").split(", ")[1])
             return
-        for _ in range(10):
-            present = self.leader()
-            if present == host:
-                return
-            self.on(present, "systemctl", "restart", "pgpool2", seconds=60)
-            # A Pgpool-II that restarts within a second wins the election again. The loop then restarts it once more.
-            if not wait_for(lambda: self._leads_elsewhere(present), 20):
-                wait_for(lambda: self._leads_elsewhere(""), HANGS)
-        raise Failed(f"the leader did not move to {host}")
+        stopped: list[str] = []
+        try:
+            while (present := self.leader()) != host:
+                stopped.append(present)
+                self.on(present, "systemctl", "stop", "pgpool2", seconds=60)
+                if not wait_for(lambda: self._leads_elsewhere(present), HANGS):
+                    raise Failed(f"the leader did not move from {present} to {host}")
+        finally:
+            for each in stopped:
+                self.on(each, "systemctl", "start", "pgpool2", seconds=60)
 
     def _leads_elsewhere(self, host: str) -> bool:
         try:
