@@ -33,6 +33,7 @@ class Case:
     fresh: bool = False
     called: str = ""
     port: int = 0  # of the first client, where it is not the usual one
+    routes: tuple[str, ...] = ("haproxy",)  # of the further clients
 
     @property
     def name(self) -> str:
@@ -91,7 +92,8 @@ SCENARIOS = (
     Case(operations.held_down_by_hand),
     Case(operations.restarted_and_reloaded),
     Case(operations.attached_by_hand),
-    Case(operations.page_of_operations, fresh=True),
+    # status would name the client behind HAProxy, which does not encrypt.
+    Case(operations.page_of_operations, fresh=True, routes=()),
     Case(operations.diagnosed),
     Case(operations.patroni_diagnosed),
     Case(stacks.patroni_restarted_asks_for_nothing),
