@@ -19,7 +19,7 @@ PAGES = ROOT / "build/test-logs"
 # reconnecting. The median of the rounds is compared, because a login that hangs in Pgpool-II until its timeout affects
 # only one client.
 APART_SECONDS = 0.15
-# While the virtual IP moves, one client alone may have to repeat its SYN or wait for its timeout. Half the rounds then
+# While the virtual IP moves, one client alone may have to repeat its SYN or wait for its timeout. The gaps then
 # differ by one or two seconds.
 LOGIN_TIMEOUT_SECONDS = 2
 
