@@ -98,7 +98,7 @@ pid_t spawn(const ChildEnds& ends, char* const* argv, char* const* environment) 
   sigfillset(&all);
   pthread_sigmask(SIG_SETMASK, &all, &before);
   // NOLINTBEGIN(clang-analyzer-security.insecureAPI.vfork,clang-analyzer-unix.Vfork)
-  const pid_t pid = vfork();
+  const pid_t pid = vfork();  // NOLINT(bugprone-unsafe-functions): we wait for exec in any case
   if (pid == 0) become(ends, argv, environment);
   // NOLINTEND(clang-analyzer-security.insecureAPI.vfork,clang-analyzer-unix.Vfork)
   pthread_sigmask(SIG_SETMASK, &before, nullptr);
