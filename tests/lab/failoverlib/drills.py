@@ -19,9 +19,6 @@ PAGES = ROOT / "build/test-logs"
 # reconnecting. The median of the rounds is compared, because a login that hangs in Pgpool-II until its timeout affects
 # only one client.
 APART_SECONDS = 0.15
-# While the virtual IP moves, one client alone may have to repeat its SYN or wait for its timeout. The gaps then
-# differ by one or two seconds.
-LOGIN_TIMEOUT_SECONDS = 2
 
 
 def drill_of(scenario: str) -> Scenario:
@@ -67,8 +64,7 @@ def _compare_rounds(trial: Trial, scenario: str, rounds: list[dict]) -> None:
     breaks = [*(_monotonic(told["broke_at"]) for told in rounds), time.monotonic()]
     apart = [_compare(trial, scenario, told, begun, ended)
              for told, (begun, ended) in zip(rounds, pairwise(breaks))]
-    address_moves = scenario == "leader" and trial.cluster.stack == "pgpool"
-    expect(trial, bool(apart) and median(apart) <= APART_SECONDS + (LOGIN_TIMEOUT_SECONDS if address_moves else 0),
+    expect(trial, bool(apart) and median(apart) <= APART_SECONDS,
            f"drill {scenario} and the ledger tell gaps that are {apart} s apart")
 
 
