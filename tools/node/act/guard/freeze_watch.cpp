@@ -33,7 +33,7 @@ void FreezeWatch::run() {
 
 void FreezeWatch::look() {
   if (!is_unheard_primary()) return;
-  const auto reason = decide::failover_against(context_.self.name, observe());
+  const auto reason = find_failover();
   if (reason.empty() || !is_unheard_primary()) return;
   context_.log.error("{}: stopping the server immediately", reason);
   const Journal journal(context_, "guard");
@@ -45,18 +45,20 @@ void FreezeWatch::look() {
   journal.note({{"stopped", reason}, {"done", fenced.has_value()}});
 }
 
-// A starting server cannot tell its timeline. The control file is read only while a standby is
-// frozen, because a recovery may take hours.
-model::Observation FreezeWatch::observe() {
+// A starting server cannot tell its timeline. The control file is read last, because a slow disk
+// must not delay the stop, and only while a standby is frozen, because a recovery may take hours.
+std::string FreezeWatch::find_failover() {
   auto seen = around_.anew(kToSeeFreeze).seen;
+  if (auto reason = decide::failover_against(context_.self.name, seen); !reason.empty())
+    return reason;
   auto& self = seen.nodes.at(static_cast<std::size_t>(context_.self.id));
   const auto is_frozen = [](const model::NodeState& node) {
     return node.server && node.server->frozen;
   };
-  if (self.server || std::ranges::none_of(seen.nodes, is_frozen)) return seen;
+  if (self.server || std::ranges::none_of(seen.nodes, is_frozen)) return "";
   if (const auto control = context_.server.control_data(context_.deadline.within(kToSeeFreeze)))
     self.stopped = {.has_data = true, .timeline = control->timeline()};
-  return seen;
+  return decide::failover_against(context_.self.name, seen);
 }
 
 // A server that has not answered yet comes up as primary if its gate removed standby.signal.

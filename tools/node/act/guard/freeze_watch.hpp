@@ -1,5 +1,7 @@
 #pragma once
 
+#include <string>
+
 #include "node/act/context.hpp"
 #include "node/act/guard/cluster_poller.hpp"
 #include "node/act/guard/last_observation.hpp"
@@ -21,7 +23,7 @@ class FreezeWatch {
   void look();
 
  private:
-  [[nodiscard]] model::Observation observe();
+  [[nodiscard]] std::string find_failover();
   [[nodiscard]] bool is_unheard_primary() const;
 
   const Context& context_;
