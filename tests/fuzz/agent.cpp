@@ -7,6 +7,7 @@
 #include "controller/observe/history_json.hpp"
 #include "controller/report/diagnosis.hpp"
 #include "controller/report/history.hpp"
+#include "controller/report/status.hpp"
 #include "decide/status/status.hpp"
 #include "model/json.hpp"
 #include "node/act/fence.hpp"
@@ -17,7 +18,6 @@
 #include "ports/agent/wire.hpp"
 #include "ports/fake_clock.hpp"
 #include "readers.hpp"
-#include "report/status.hpp"
 
 namespace pgmahout::fuzz {
 

@@ -124,24 +124,38 @@ std::vector<std::string> trespasses(const fs::path& root) {
   return found;
 }
 
-// The headers of core that only one side includes. The builders of rendered files stay together,
-// although a few of them also answer one side.
-std::vector<std::string> one_sided(const fs::path& root) {
-  std::map<fs::path, Rooms> sides;
+// The headers that a side needs, directly or through other files of core. The tables of settings
+// and of rendered files stay whole, so both sides count as needing them.
+std::set<fs::path> needed_by(const fs::path& root, const std::string& side) {
+  std::vector<fs::path> unread;
   for (const fs::path& file : sources_below(root)) {
-    const auto relative = fs::relative(file, root);
-    for (const Include& include : includes_of(file)) {
-      const auto included = included_file(relative, include.header);
-      if (include.ours && included != fs::path(relative).replace_extension(".hpp"))
-        sides[included].insert(place_of(relative).side);
+    const Place place = place_of(fs::relative(file, root));
+    if (place.side == side || place.room == "render" || place.room == "settings")
+      unread.push_back(fs::relative(file, root));
+  }
+  std::set<fs::path> needed;
+  while (!unread.empty()) {
+    const auto file = unread.back();
+    unread.pop_back();
+    for (const Include& include : includes_of(root / file)) {
+      const auto header = included_file(file, include.header);
+      if (include.ours && needed.insert(header).second)
+        unread.insert(unread.end(), {header, fs::path(header).replace_extension(".cpp")});
     }
   }
+  return needed;
+}
+
+// The headers of core that only one side needs.
+std::vector<std::string> one_sided(const fs::path& root) {
+  const auto node = needed_by(root, "node");
+  const auto controller = needed_by(root, "controller");
   std::vector<std::string> found;
-  for (const auto& [header, users] : sides) {
-    const Place place = place_of(header);
-    if (place.side == "core" && place.room != "render" && users.size() == 1 &&
-        !users.contains("core"))
-      found.push_back(header.string() + " belongs to " + *users.begin());
+  for (const fs::path& file : sources_below(root / "core")) {
+    const auto header = fs::relative(file, root);
+    if (node.contains(header) != controller.contains(header))
+      found.push_back(header.string() + " belongs to " +
+                      (node.contains(header) ? "node" : "controller"));
   }
   return found;
 }
@@ -258,9 +272,19 @@ TEST_CASE("the test sees a forbidden include") {
 
 TEST_CASE("the test sees a file of core that only one side needs") {
   const Tree tree;
+  tree.add("core/ports/a.hpp", "\n");
   tree.add("core/ports/a.cpp", "#include \"ports/a.hpp\"\n");
   tree.add("node/act/a.hpp", "#include \"ports/a.hpp\"\n");
   CHECK(one_sided(tree.root()) == std::vector<std::string>{"core/ports/a.hpp belongs to node"});
   tree.add("controller/act/a.hpp", "#include \"ports/a.hpp\"\n");
   CHECK(one_sided(tree.root()).empty());
+}
+
+TEST_CASE("the test sees files of core that only include each other for one side") {
+  const Tree tree;
+  tree.add("core/model/a.hpp", "\n");
+  tree.add("core/report/a.hpp", "\n");
+  tree.add("core/report/a.cpp", "#include \"model/a.hpp\"\n");
+  tree.add("controller/commands/a.cpp", "#include \"report/a.hpp\"\n");
+  CHECK(one_sided(tree.root()).size() == 2);
 }

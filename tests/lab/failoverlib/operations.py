@@ -19,7 +19,7 @@ SCHEMAS = ROOT / "docs/schemas"
 PAGE = ROOT / "docs/operations.md"
 PLAYED = ROOT / "build/test-logs/operations.md"
 OK, NOT_WELL, INVALID, REFUSED, INCOMPLETE, NO_ANSWER = 0, 1, 3, 4, 6, 7
-# Phrases by which a refusal reports that a node did not answer (tools/core/decide/preconditions.cpp).
+# Phrases by which a refusal reports that a node did not answer (tools/controller/decide/changes/preconditions.cpp).
 SILENCE = ("does not answer", "do not answer", "does not report its view")
 # Debian's own Python, because another one lacks Debian's modules.
 VALIDATE = ("/usr/bin/python3", "-c",

@@ -1,12 +1,14 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <set>
 
-#include "controller/decide/failover_change.hpp"
-#include "controller/decide/pause.hpp"
-#include "controller/decide/rejoin_change.hpp"
-#include "decide/preconditions.hpp"
-#include "decide/switchover.hpp"
+#include "controller/decide/changes/failover_proposal.hpp"
+#include "controller/decide/changes/pause_proposal.hpp"
+#include "controller/decide/changes/preconditions.hpp"
+#include "controller/decide/changes/rejoin_proposal.hpp"
+#include "controller/decide/changes/switchover_proposal.hpp"
+#include "decide/failover.hpp"
 #include "reported.hpp"
 
 using namespace pgmahout;
@@ -262,10 +264,38 @@ TEST_CASE("the leader must be able to stop and start every node") {
   CHECK(closed.evidence == "it fails on n1: no key");
   CHECK_FALSE(closed.next.empty());
   CHECK_FALSE(decide::orders_all(leader, std::unexpected(model::Error{.what = "silent"})).holds);
-  CHECK(decide::stops_and_starts(leader, {}).holds);
+  CHECK(decide::holds_if<void>("node.controllable", {}).holds);
   const auto cannot =
-      decide::stops_and_starts(leader, std::unexpected(model::Error{.what = "no room"}));
+      decide::holds_if<void>("node.controllable", std::unexpected(model::Error{.what = "no room"}));
   CHECK_FALSE(cannot.holds);
   CHECK(cannot.evidence == "no room");
   CHECK_FALSE(cannot.next.empty());
+}
+
+TEST_CASE("every precondition has its own id, a next step and only known placeholders") {
+  std::set<std::string_view> ids;
+  for (const auto& rule : decide::kPreconditionRules) {
+    CAPTURE(rule.id);
+    CHECK(ids.insert(rule.id).second);
+    const auto failed = decide::holds_unless(decide::PreconditionId(rule.id), "no");
+    CHECK(failed.id == rule.id);
+    CHECK_FALSE(failed.next.empty());
+    CHECK_FALSE((failed.what + failed.next).contains('{'));
+  }
+}
+
+TEST_CASE("a name that looks like a placeholder stays as the user typed it") {
+  CHECK(is_missing(switchover_of({}, "{other}"), "{other} is a node of the cluster"));
+}
+
+TEST_CASE("an error without a text still fails its precondition") {
+  CHECK_FALSE(decide::holds_if<void>("restore.alone", std::unexpected(model::Error{})).holds);
+}
+
+TEST_CASE("a standby without a position is not reported as 0 bytes behind") {
+  Reported told;
+  told.server(0).standbys.front().lag_bytes.reset();
+  const auto near = switchover_of(told, "n1").preconditions.back();
+  CHECK(near.id == "candidate.near");
+  CHECK(near.evidence == "n1 has not reported its position yet");
 }

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "controller/decide/clone_change.hpp"
+#include "controller/decide/changes/clone_proposal.hpp"
 
 using namespace pgmahout;
 using decide::CloneAction;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "controller/decide/restore_change.hpp"
+#include "controller/decide/changes/restore_proposal.hpp"
 #include "reported.hpp"
 
 using namespace pgmahout;

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "controller/decide/attach_change.hpp"
-#include "controller/decide/hold_change.hpp"
-#include "controller/decide/reload_change.hpp"
-#include "controller/decide/restart_change.hpp"
+#include "controller/decide/changes/attach_proposal.hpp"
+#include "controller/decide/changes/fence_proposal.hpp"
+#include "controller/decide/changes/reload_proposal.hpp"
+#include "controller/decide/changes/restart_proposal.hpp"
 #include "reported.hpp"
 
 using namespace pgmahout;
@@ -161,7 +161,7 @@ TEST_CASE("a primary without a successor is not restarted") {
     told.stop(id);
     told.forget(id);
   }
-  CHECK(lacks(restart_of(told), "can take the place of n0"));
+  CHECK(lacks(restart_of(told), "a standby can be promoted"));
   CHECK(restart_of(told, {"n1", "n2"}).allowed());
 }
 

@@ -1,9 +1,8 @@
-#include "controller/decide/update_change.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
+#include "controller/decide/changes/update_proposal.hpp"
 #include "reported.hpp"
 
 using namespace pgmahout;

@@ -15,7 +15,7 @@ model::Proposal sample_proposal() {
           .cluster = "zoo",
           .from = "n0",
           .to = "n1",
-          .preconditions = {{.what = "every node answers", .holds = true}},
+          .preconditions = {{.id = "nodes.answer", .what = "every node answers", .holds = true}},
           .steps = {"stop: n0", "promote: n1"}};
 }
 
@@ -111,8 +111,10 @@ TEST_CASE("golden: changes for programs") {
           {.proposal = proposal,
            .result = model::ChangeResult{.what = "n1 is primary", .primary = "n1", .took_ms = 9}}),
       "tests/schemas/change/done.json");
-  proposal.preconditions.front() = {
-      .what = "every node answers", .evidence = "n2 did not", .next = "see pgmahout status"};
+  proposal.preconditions.front() = {.id = "nodes.answer",
+                                    .what = "every node answers",
+                                    .evidence = "n2 did not",
+                                    .next = "see pgmahout status"};
   const model::Error error{.kind = model::ErrorKind::refused, .what = "refused", .hint = "see"};
   test::check_golden(report::change_json({.proposal = proposal, .error = error, .exit_code = 4}),
                      "tests/schemas/change/refused.json");
@@ -121,11 +123,12 @@ TEST_CASE("golden: changes for programs") {
                  .packages = {{"postgresql-15", "15.18", "15.20", "Debian-Security:12/stable"}},
                  .postgresql = true}},
       .gives_place = "n0"};
-  const model::Proposal updating{.command = "update",
-                                 .cluster = "zoo",
-                                 .preconditions = {{.what = "every node answers", .holds = true}},
-                                 .steps = {"install: n1"},
-                                 .update = update};
+  const model::Proposal updating{
+      .command = "update",
+      .cluster = "zoo",
+      .preconditions = {{.id = "nodes.answer", .what = "every node answers", .holds = true}},
+      .steps = {"install: n1"},
+      .update = update};
   test::check_golden(report::change_json({.proposal = updating, .dry_run = true}),
                      "tests/schemas/change/update.json");
 }

@@ -1,4 +1,4 @@
-#include "report/copy_progress.hpp"
+#include "controller/report/copy_progress.hpp"
 
 #include <doctest/doctest.h>
 

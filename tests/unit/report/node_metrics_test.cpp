@@ -1,4 +1,4 @@
-#include "report/node_metrics.hpp"
+#include "node/report/node_metrics.hpp"
 
 #include <doctest/doctest.h>
 
@@ -6,7 +6,7 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "report/status.hpp"
+#include "controller/report/status.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

@@ -1,11 +1,11 @@
-#include "report/status.hpp"
+#include "controller/report/status.hpp"
 
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
+#include "controller/report/table.hpp"
 #include "golden.hpp"
-#include "report/table.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

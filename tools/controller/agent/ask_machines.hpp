@@ -1,8 +1,8 @@
 #pragma once
 
 #include "controller/model/preflight.hpp"
+#include "controller/model/update.hpp"
 #include "model/cluster.hpp"
-#include "model/update.hpp"
 #include "ports/shell.hpp"
 #include "ports/task_runner.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "change.hpp"
 #include "commands.hpp"
-#include "controller/decide/attach_change.hpp"
+#include "controller/decide/changes/attach_proposal.hpp"
 #include "decide/status/evidence.hpp"
 #include "model/stack.hpp"
 #include "ports/signal_stop.hpp"

@@ -4,9 +4,9 @@
 
 #include "commands.hpp"
 #include "controller/agent/ask_agents.hpp"
+#include "controller/decide/changes/preconditions.hpp"
 #include "controller/ports/local/standard_terminal.hpp"
 #include "controller/report/change.hpp"
-#include "decide/preconditions.hpp"
 
 namespace pgmahout::cli {
 
@@ -84,7 +84,8 @@ void rehearse_at(Access& access, const model::Node& node, const std::stop_token&
   if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;
   const ports::Deadline deadline(access.clock(), kToRehearse, stop);
   proposal.preconditions.push_back(
-      decide::stops_and_starts(node, agent::ask_to_rehearse(access.reach(), node, deadline)));
+      decide::holds_if("node.controllable", agent::ask_to_rehearse(access.reach(), node, deadline),
+                       {.node = node.name}));
 }
 
 void print_step(const ChangeOptions& options, const std::string& step) {

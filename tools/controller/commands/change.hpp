@@ -6,7 +6,7 @@
 #include <string>
 
 #include "access.hpp"
-#include "model/change.hpp"
+#include "controller/model/change.hpp"
 #include "model/exit_code.hpp"
 
 namespace pgmahout::cli {

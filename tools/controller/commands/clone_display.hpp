@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "controller/report/copy_progress.hpp"
 #include "model/error.hpp"
-#include "report/copy_progress.hpp"
 
 namespace pgmahout::cli {
 

@@ -13,13 +13,13 @@
 #include "controller/decide/history/history.hpp"
 #include "controller/report/diagnosis.hpp"
 #include "controller/report/history.hpp"
+#include "controller/report/status.hpp"
 #include "controller/report/verification.hpp"
 #include "decide/status/status.hpp"
 #include "model/description.hpp"
 #include "model/scrub.hpp"
 #include "observe/evidence_json.hpp"
 #include "ports/signal_stop.hpp"
-#include "report/status.hpp"
 #include "verify.hpp"
 
 namespace pgmahout::cli {

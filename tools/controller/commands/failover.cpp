@@ -2,7 +2,7 @@
 
 #include "change.hpp"
 #include "commands.hpp"
-#include "controller/decide/failover_change.hpp"
+#include "controller/decide/changes/failover_proposal.hpp"
 #include "controller/plan/sentences.hpp"
 #include "decide/status/evidence.hpp"
 #include "model/json.hpp"

@@ -2,7 +2,7 @@
 
 #include "change.hpp"
 #include "commands.hpp"
-#include "controller/decide/hold_change.hpp"
+#include "controller/decide/changes/fence_proposal.hpp"
 #include "ports/signal_stop.hpp"
 
 namespace pgmahout::cli {

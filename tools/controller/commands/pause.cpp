@@ -1,9 +1,8 @@
-#include "controller/decide/pause.hpp"
-
 #include <memory>
 
 #include "change.hpp"
 #include "commands.hpp"
+#include "controller/decide/changes/pause_proposal.hpp"
 #include "decide/status/evidence.hpp"
 #include "ports/signal_stop.hpp"
 

@@ -3,7 +3,8 @@
 #include "change.hpp"
 #include "clone_display.hpp"
 #include "commands.hpp"
-#include "controller/decide/rejoin_change.hpp"
+#include "controller/decide/changes/preconditions.hpp"
+#include "controller/decide/changes/rejoin_proposal.hpp"
 #include "decide/status/evidence.hpp"
 #include "model/json.hpp"
 #include "ports/signal_stop.hpp"
@@ -30,16 +31,11 @@ void ask_for_steps(Access& access, const model::Node& node, const std::string& p
                    model::Proposal& proposal) {
   const auto answer = agent::call(access.reach(), node, request_to_follow(primary, true),
                                   ports::Deadline(access.clock(), kToPreview));
-  model::Precondition can{.what = node.name + " can become a standby of " + primary,
-                          .holds = answer.has_value()};
-  if (answer) {
+  proposal.preconditions.push_back(
+      decide::holds_if("rejoin.possible", answer, {.node = node.name, .other = primary}));
+  if (answer)
     proposal.steps = {model::field<std::string>(*answer, "action", "") + ": " +
                       model::field<std::string>(*answer, "reason", "")};
-  } else {
-    can.evidence = answer.error().what;
-    can.next = answer.error().hint;
-  }
-  proposal.preconditions.push_back(can);
 }
 
 model::Result<model::ChangeResult> rejoin_it(const RejoinOptions& options, Access& access,

@@ -5,7 +5,7 @@
 
 #include "change.hpp"
 #include "commands.hpp"
-#include "controller/decide/reload_change.hpp"
+#include "controller/decide/changes/reload_proposal.hpp"
 #include "decide/status/evidence.hpp"
 #include "model/json.hpp"
 #include "ports/signal_stop.hpp"

@@ -3,7 +3,7 @@
 #include "change.hpp"
 #include "commands.hpp"
 #include "controller/agent/order_switchover.hpp"
-#include "controller/decide/restart_change.hpp"
+#include "controller/decide/changes/restart_proposal.hpp"
 #include "decide/status/evidence.hpp"
 #include "decide/status/nodes.hpp"
 #include "model/stack.hpp"

@@ -13,7 +13,9 @@
 #include "controller/agent/ask_agents.hpp"
 #include "controller/agent/restore_lock.hpp"
 #include "controller/decide/backup/lost.hpp"
-#include "controller/decide/restore_change.hpp"
+#include "controller/decide/changes/preconditions.hpp"
+#include "controller/decide/changes/restore_proposal.hpp"
+#include "controller/report/copy_progress.hpp"
 #include "controller/report/plain_stream.hpp"
 #include "decide/backup/backup_node.hpp"
 #include "decide/status/evidence.hpp"
@@ -22,7 +24,6 @@
 #include "model/wal_position.hpp"
 #include "ports/agent/wire.hpp"
 #include "ports/signal_stop.hpp"
-#include "report/copy_progress.hpp"
 
 namespace pgmahout::cli {
 
@@ -257,7 +258,7 @@ std::jthread take_turn(const RestoreOptions& options, Access& access, const mode
     if (!reports.nodes.at(static_cast<std::size_t>(node.id))) continue;
     auto turn = agent::take_restore_lock(access.reach(), node,
                                          ports::Deadline(access.clock(), kToTakeTurn, stop));
-    proposal.preconditions.push_back(model::holds_if(turn, "no other restore is running"));
+    proposal.preconditions.push_back(decide::holds_if("restore.alone", turn));
     return turn ? *std::move(turn) : std::jthread();
   }
   return {};
@@ -327,7 +328,7 @@ class WholeRestore {
 
   void add_plan(const model::Reports& reports, model::Proposal& proposal) {
     const auto plan = ask_for_plan();
-    proposal.preconditions.push_back(model::holds_if(plan, "the backups reach that moment"));
+    proposal.preconditions.push_back(decide::holds_if("restore.covered", plan));
     if (!plan) return;
     auto step = fmt::format("restore the backup {} ({}) and replay the WAL of timeline {}",
                             model::field<std::string>(*plan, "backup", ""),

@@ -12,10 +12,10 @@
 #include "commands.hpp"
 #include "controller/report/connection.hpp"
 #include "controller/report/plain_stream.hpp"
+#include "controller/report/status.hpp"
 #include "decide/status/status.hpp"
 #include "ports/signal_stop.hpp"
 #include "render/template.hpp"
-#include "report/status.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::cli {

@@ -1,10 +1,9 @@
-#include "decide/switchover.hpp"
-
 #include <memory>
 
 #include "change.hpp"
 #include "commands.hpp"
 #include "controller/agent/order_switchover.hpp"
+#include "controller/decide/changes/switchover_proposal.hpp"
 #include "controller/plan/sentences.hpp"
 #include "controller/ports/moment.hpp"
 #include "ports/signal_stop.hpp"

@@ -5,7 +5,7 @@
 #include "controller/act/bootstrap/node_package.hpp"
 #include "controller/act/bootstrap/playbook.hpp"
 #include "controller/agent/ask_machines.hpp"
-#include "controller/decide/update_change.hpp"
+#include "controller/decide/changes/update_proposal.hpp"
 #include "decide/status/evidence.hpp"
 #include "inventory_options.hpp"
 #include "playbook_display.hpp"

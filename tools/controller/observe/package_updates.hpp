@@ -3,8 +3,8 @@
 #include <string>
 #include <string_view>
 
+#include "controller/model/update.hpp"
 #include "model/cluster.hpp"
-#include "model/update.hpp"
 #include "ports/shell.hpp"
 
 namespace pgmahout::observe {

@@ -4,8 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "report/copy_progress.hpp"
-#include "report/table.hpp"
+#include "controller/report/copy_progress.hpp"
+#include "controller/report/table.hpp"
 
 namespace pgmahout::report {
 

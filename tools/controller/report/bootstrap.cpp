@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "controller/report/or_null.hpp"
 #include "controller/report/verification.hpp"
-#include "report/or_null.hpp"
 
 namespace pgmahout::report {
 

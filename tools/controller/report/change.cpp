@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "report/entry.hpp"
-#include "report/or_null.hpp"
-#include "report/table.hpp"
+#include "controller/report/entry.hpp"
+#include "controller/report/or_null.hpp"
+#include "controller/report/table.hpp"
 
 namespace pgmahout::report {
 
@@ -138,7 +138,8 @@ std::string change_json(const ChangeReport& report) {
   const auto& proposal = report.proposal;
   ordered_json conditions = ordered_json::array();
   for (const auto& condition : proposal.preconditions)
-    conditions.push_back({{"what", condition.what},
+    conditions.push_back({{"id", condition.id},
+                          {"what", condition.what},
                           {"holds", condition.holds},
                           {"evidence", condition.evidence},
                           {"next", condition.next}});

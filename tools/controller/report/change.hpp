@@ -3,9 +3,9 @@
 #include <optional>
 #include <string>
 
-#include "model/change.hpp"
+#include "controller/model/change.hpp"
+#include "controller/report/text_style.hpp"
 #include "model/error.hpp"
-#include "report/text_style.hpp"
 
 namespace pgmahout::report {
 

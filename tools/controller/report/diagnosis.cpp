@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "report/entry.hpp"
-#include "report/or_null.hpp"
+#include "controller/report/entry.hpp"
+#include "controller/report/or_null.hpp"
 
 namespace pgmahout::report {
 

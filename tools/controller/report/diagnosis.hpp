@@ -3,7 +3,7 @@
 #include <string>
 
 #include "controller/model/diagnosis.hpp"
-#include "report/text_style.hpp"
+#include "controller/report/text_style.hpp"
 
 namespace pgmahout::report {
 

@@ -1,7 +1,7 @@
 #include <nlohmann/json.hpp>
 
 #include "controller/report/drill.hpp"
-#include "report/or_null.hpp"
+#include "controller/report/or_null.hpp"
 
 namespace pgmahout::report {
 

@@ -2,7 +2,7 @@
 
 #include "controller/report/drill.hpp"
 #include "controller/report/drill_words.hpp"
-#include "report/table.hpp"
+#include "controller/report/table.hpp"
 
 namespace pgmahout::report {
 

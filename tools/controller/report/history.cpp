@@ -6,8 +6,8 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "controller/report/or_null.hpp"
 #include "model/names.hpp"
-#include "report/or_null.hpp"
 
 namespace pgmahout::report {
 

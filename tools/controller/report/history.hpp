@@ -2,8 +2,8 @@
 
 #include <string>
 
+#include "controller/report/text_style.hpp"
 #include "model/cluster_history.hpp"
-#include "report/text_style.hpp"
 
 namespace pgmahout::report {
 

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <string_view>
 
-#include "report/entry.hpp"
+#include "controller/report/entry.hpp"
 
 namespace pgmahout::report {
 

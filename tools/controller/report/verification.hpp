@@ -3,8 +3,8 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
+#include "controller/report/text_style.hpp"
 #include "model/verification.hpp"
-#include "report/text_style.hpp"
 
 namespace pgmahout::report {
 

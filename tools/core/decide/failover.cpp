@@ -4,6 +4,7 @@
 #include <ranges>
 
 #include "decide/present_primary.hpp"
+#include "decide/refuse.hpp"
 
 namespace pgmahout::decide {
 
@@ -159,6 +160,26 @@ FailoverDecision decide_failover(const PgpoolCall& call, const model::Observatio
   return {.action = FailoverAction::replace,
           .reason = lost->name + " is lost and no node is primary",
           .old_primary_answers = lost->accepts_writes()};
+}
+
+bool is_part_of_failover(const model::ServerState& server) {
+  return server.in_turn || server.promoting || server.frozen;
+}
+
+model::Result<void> gives_up_its_place(const std::string& from, const model::Observation& seen,
+                                       const model::Replication& replication) {
+  const auto* primary = present_primary(seen, replication);
+  if (primary == nullptr || primary->name != from)
+    return refuse(from + " is not primary any more, " +
+                      (primary == nullptr ? "and the cluster has no primary right now"
+                                          : primary->name + " is"),
+                  "see pgmahout status, and repeat the switchover if you still need it");
+  const auto part = std::ranges::find_if(seen.nodes, [](const model::NodeState& node) {
+    return node.server && is_part_of_failover(*node.server);
+  });
+  if (part == seen.nodes.end()) return {};
+  return refuse("a failover is in progress: " + part->name + " is involved",
+                "wait until it is over, half a minute at most");
 }
 
 }  // namespace pgmahout::decide

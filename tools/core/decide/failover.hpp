@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "model/error.hpp"
 #include "model/node_state.hpp"
 #include "model/replication.hpp"
 
@@ -82,5 +83,14 @@ struct HeardElsewhere {
 /// timeline number again.
 [[nodiscard]] const model::NodeState* writer_beside(const model::Observation& observation,
                                                     int lost_id);
+
+/// Whether a failover has locked or frozen this server, or is promoting it.
+[[nodiscard]] bool is_part_of_failover(const model::ServerState& server);
+
+/// Refuses unless `from` is still the primary and no failover is in progress. The primary may have
+/// changed since the caller checked.
+[[nodiscard]] model::Result<void> gives_up_its_place(const std::string& from,
+                                                     const model::Observation& seen,
+                                                     const model::Replication& replication);
 
 }  // namespace pgmahout::decide

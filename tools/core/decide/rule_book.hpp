@@ -1,9 +1,11 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "model/cluster_status.hpp"
 
@@ -370,36 +372,48 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "pgmahout verify -i INVENTORY shows details; run site.yml"},
 });
 
-/// The index of the row that has `id` in that column. An unknown id throws, which in a constant
-/// expression is a compile error.
-[[nodiscard]] constexpr std::size_t rule_index(std::string_view DiagnosisRule::*column,
-                                               std::string_view id) {
-  std::size_t index = 0;
-  while (kRuleBook.at(index).*column != id) ++index;
-  return index;
-}
-
-/// A row of the rule book, written as a string literal. An id without a row does not compile.
-template <std::string_view DiagnosisRule::*Column>
+/// A row of a chapter, written as a string literal. An id without a row does not compile.
+template <const auto& Chapter, auto Column>
 struct RuleBookId {
-  std::size_t index;
+  std::size_t index = 0;
 
-  consteval RuleBookId(const char* id) : index(rule_index(Column, id)) {}
+  consteval RuleBookId(const char* id) : RuleBookId(std::string_view(id)) {}
+  /// For an id that is known only at run time. An unknown id throws.
+  constexpr explicit RuleBookId(std::string_view id) {
+    while (Chapter.at(index).*Column != id) ++index;
+  }
   constexpr explicit RuleBookId(std::size_t row) : index(row) {}
-  constexpr const DiagnosisRule* operator->() const { return &kRuleBook.at(index); }
+  constexpr const auto* operator->() const { return &Chapter.at(index); }
   bool operator==(const RuleBookId&) const = default;
 };
 
-using DiagnosisId = RuleBookId<&DiagnosisRule::id>;
-using FindingId = RuleBookId<&DiagnosisRule::finding>;
+using DiagnosisId = RuleBookId<kRuleBook, &DiagnosisRule::id>;
+using FindingId = RuleBookId<kRuleBook, &DiagnosisRule::finding>;
 
-/// A text of the rule book with the node's name filled in.
-[[nodiscard]] inline std::string with_node(std::string_view text, std::string_view node) {
-  constexpr std::string_view kPlaceholder = "{node}";
-  std::string result(text);
-  for (auto at = result.find(kPlaceholder); at != std::string::npos;
-       at = result.find(kPlaceholder, at + node.size()))
-    result.replace(at, kPlaceholder.size(), node);
+/// The values of the placeholders in a rule's texts.
+struct RuleNames {
+  std::string_view node;
+  std::string_view other;  ///< a second node
+  std::string_view manager;
+  std::string_view package;
+  std::string_view version;
+};
+
+/// A rule's text with its placeholders filled in. A value is never searched for placeholders.
+[[nodiscard]] inline std::string with_names(std::string_view text, const RuleNames& names) {
+  const std::array<std::pair<std::string_view, std::string_view>, 5> values{
+      {{"{node}", names.node},
+       {"{other}", names.other},
+       {"{manager}", names.manager},
+       {"{package}", names.package},
+       {"{version}", names.version}}};
+  std::string result;
+  while (!text.empty()) {
+    const auto* found = std::ranges::find_if(
+        values, [&](const auto& value) { return text.starts_with(value.first); });
+    result += found == values.end() ? text.substr(0, 1) : found->second;
+    text.remove_prefix(found == values.end() ? 1 : found->first.size());
+  }
   return result;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <stdexcept>
 
 namespace pgmahout::report {
@@ -90,6 +91,25 @@ void MetricsText::value(const Labels& labels, double number) {
 void MetricsText::one(std::string_view name, const Labels& labels, double number) {
   family(name);
   value(labels, number);
+}
+
+void add_findings(MetricsText& metrics, const std::vector<model::Finding>& findings) {
+  using model::Severity;
+  metrics.family("findings");
+  for (const auto severity :
+       {Severity::note, Severity::warning, Severity::unknown, Severity::critical})
+    metrics.value(
+        {{"severity", std::string(to_string(severity))}},
+        static_cast<double>(std::ranges::count(findings, severity, &model::Finding::severity)));
+  if (findings.empty()) return;
+  metrics.family("finding");
+  std::set<std::pair<std::string, std::string>> written;  // a series may appear only once
+  for (const auto& finding : findings)
+    if (written.emplace(finding.id, finding.node).second)
+      metrics.value({{"id", finding.id},
+                     {"severity", std::string(to_string(finding.severity))},
+                     {"node", finding.node}},
+                    1);
 }
 
 }  // namespace pgmahout::report

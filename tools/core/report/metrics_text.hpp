@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "model/cluster_status.hpp"
+
 namespace pgmahout::report {
 
 /// A metric family that we export to Prometheus.
@@ -38,5 +40,8 @@ class MetricsText {
   std::string name_;
   std::string text_;
 };
+
+/// Adds the number of findings and a sample for each.
+void add_findings(MetricsText& metrics, const std::vector<model::Finding>& findings);
 
 }  // namespace pgmahout::report

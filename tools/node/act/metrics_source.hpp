@@ -3,8 +3,8 @@
 #include <mutex>
 #include <optional>
 
-#include "model/monitoring.hpp"
 #include "node/act/context.hpp"
+#include "node/model/metric_values.hpp"
 #include "node/ports/session_pool.hpp"
 
 namespace pgmahout::act {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "decide/failover.hpp"
 #include "decide/present_primary.hpp"
-#include "decide/switchover.hpp"
 #include "model/stack.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/cluster.hpp"
-#include "model/monitoring.hpp"
+#include "node/model/metric_values.hpp"
 
 namespace pgmahout::decide {
 

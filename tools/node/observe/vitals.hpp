@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/monitoring.hpp"
+#include "node/model/metric_values.hpp"
 #include "ports/sql.hpp"
 
 namespace pgmahout::observe {

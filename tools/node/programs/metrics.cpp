@@ -6,8 +6,8 @@
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/metrics_source.hpp"
 #include "node/act/tool.hpp"
+#include "node/report/node_metrics.hpp"
 #include "programs.hpp"
-#include "report/node_metrics.hpp"
 
 namespace pgmahout {
 

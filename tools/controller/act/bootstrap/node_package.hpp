@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "model/update.hpp"
+#include "controller/model/update.hpp"
 
 namespace pgmahout::act {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "controller/agent/drill/context.hpp"
-#include "model/change.hpp"
+#include "controller/model/change.hpp"
 #include "model/drill.hpp"
 #include "model/stack.hpp"
 

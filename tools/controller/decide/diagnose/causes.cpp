@@ -84,10 +84,8 @@ bool pgpool_hangs(const Case& seen, const model::Node& node) {
 }
 
 Sighting sighting_of(const Case& seen, const model::Finding& finding) {
-  Sighting sighting{DiagnosisId(rule_index(&DiagnosisRule::finding, finding.id)),
-                    finding.node,
-                    {finding.what},
-                    finding.severity};
+  Sighting sighting{
+      DiagnosisId(FindingId(finding.id).index), finding.node, {finding.what}, finding.severity};
   const model::Node* node = seen.given.cluster.find(finding.node);
   if (node == nullptr) return sighting;
   if (is_finding(finding, "standby.not_streaming")) refine_stopped_stream(seen, *node, sighting);

@@ -16,10 +16,10 @@ std::vector<Diagnosis> diagnoses_of(std::vector<Sighting> sightings) {
     all.push_back({.id = std::string(rule->id),
                    .severity = severity.value_or(rule->severity),
                    .node = node,
-                   .what = with_node(rule->what, node),
+                   .what = with_names(rule->what, {.node = node}),
                    .evidence = std::move(evidence),
-                   .why = with_node(rule->why, node),
-                   .next = with_node(rule->next, node)});
+                   .why = with_names(rule->why, {.node = node}),
+                   .next = with_names(rule->next, {.node = node})});
   return all;
 }
 

@@ -1,8 +1,8 @@
 #include "controller/decide/drill/proposal.hpp"
 
-#include "decide/preconditions.hpp"
+#include "controller/decide/changes/preconditions.hpp"
+#include "controller/decide/changes/switchover_proposal.hpp"
 #include "decide/status/status.hpp"
-#include "decide/switchover.hpp"
 
 namespace pgmahout::decide {
 
@@ -14,20 +14,14 @@ using model::Precondition;
 constexpr std::size_t kFewestNodes = 3;
 
 Precondition has_three_nodes(const model::Cluster& cluster) {
-  const bool holds = cluster.nodes.size() >= kFewestNodes;
-  return {
-      .what = "the cluster has three nodes or more",
-      .holds = holds,
-      .evidence = holds ? "" : "it has " + std::to_string(cluster.nodes.size()),
-      .next = holds ? "" : "a smaller cluster loses its quorum when the drill takes a node down"};
+  const auto nodes = cluster.nodes.size();
+  return holds_unless("drill.three_nodes",
+                      nodes < kFewestNodes ? "it has " + std::to_string(nodes) : "");
 }
 
 Precondition status_is_well(const DrillRequest& wish) {
   const auto complaints = complaints_of(wish.cluster, wish.reports);
-  return {.what = "pgmahout status finds no problem",
-          .holds = complaints.empty(),
-          .evidence = complaints.empty() ? "" : complaints.front(),
-          .next = complaints.empty() ? "" : "see pgmahout status"};
+  return holds_unless("drill.healthy", complaints.empty() ? "" : complaints.front());
 }
 
 const model::Node* victim_of(DrillScenario scenario, const Evidence& evidence) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/change.hpp"
+#include "controller/model/change.hpp"
 #include "model/cluster.hpp"
 #include "model/drill.hpp"
 #include "model/node_report.hpp"

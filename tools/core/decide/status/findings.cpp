@@ -28,7 +28,7 @@ class Findings {
                     .severity = rule->severity,
                     .node = node,
                     .what = std::move(what),
-                    .next = with_node(rule->next, node)});
+                    .next = with_names(rule->next, {.node = node})});
     return all_.back();
   }
 

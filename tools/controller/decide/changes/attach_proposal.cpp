@@ -1,0 +1,43 @@
+#include "controller/decide/changes/attach_proposal.hpp"
+
+#include <algorithm>
+
+#include "controller/decide/changes/preconditions.hpp"
+#include "decide/status/nodes.hpp"
+#include "model/stack.hpp"
+
+namespace pgmahout::decide {
+
+namespace {
+
+model::Precondition is_primary_or_streams(const Evidence& evidence, const model::Node& node) {
+  const bool replicates = evidence.primary == &node || evidence.streams(node);
+  return holds_unless("node.replicates",
+                      replicates ? "" : node.name + " is not the primary and does not stream",
+                      {.node = node.name});
+}
+
+bool is_up(const Evidence& evidence, const model::Node& node) {
+  const auto* beliefs = leading_beliefs(evidence);
+  if (beliefs == nullptr) return false;
+  return std::ranges::any_of(*beliefs,
+                             [&](const auto& belief) { return belief.id == node.id && belief.up; });
+}
+
+}  // namespace
+
+model::Proposal propose_attach(const model::Cluster& cluster, const model::Reports& reports,
+                               const std::string& name) {
+  const Evidence evidence = gather(cluster, reports);
+  const model::Node* node = cluster.find(name);
+  model::Proposal proposal{.command = "attach", .cluster = cluster.name, .to = name};
+  proposal.preconditions = {node_answers(evidence, name, node)};
+  if (node == nullptr) return proposal;
+  proposal.preconditions.push_back(is_primary_or_streams(evidence, *node));
+  proposal.preconditions.push_back(leader_has_quorum(evidence));
+  if (is_up(evidence, *node)) proposal.nothing_to_do = name + " is attached already";
+  proposal.steps = {"tell " + model::traits_of(cluster).manager + " to use it again: " + name};
+  return proposal;
+}
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,51 @@
+#include "controller/decide/changes/clone_proposal.hpp"
+
+#include <algorithm>
+
+#include "controller/decide/changes/preconditions.hpp"
+
+namespace pgmahout::decide {
+
+namespace {
+
+bool does_nothing(const CloneForecast& forecast) {
+  return forecast.decision && forecast.decision->action == CloneAction::nothing;
+}
+
+std::string step_of(const CloneForecast& forecast, const std::string& source) {
+  switch (forecast.decision->action) {
+    case CloneAction::nothing:
+      break;
+    case CloneAction::start:
+      return "start PostgreSQL, which is a complete standby: " + forecast.node;
+    case CloneAction::copy:
+      return "copy the data of " + source + ", replacing the existing data: " + forecast.node;
+    case CloneAction::stop_and_copy:
+      return "stop PostgreSQL, copy the data of " + source +
+             ", replacing the existing data: " + forecast.node;
+  }
+  return "leave it alone, " + forecast.decision->reason + ": " + forecast.node;
+}
+
+}  // namespace
+
+model::Proposal propose_clone(const model::Cluster& cluster,
+                              const model::Result<std::string>& primary,
+                              const std::vector<CloneForecast>& forecasts, bool from_backups) {
+  model::Proposal proposal{.command = "clone", .cluster = cluster.name};
+  proposal.preconditions = {holds_if("clone.source", primary)};
+  if (!primary) return proposal;
+  for (const auto& forecast : forecasts)
+    proposal.preconditions.push_back(
+        holds_if("clone.possible", forecast.decision, {.node = forecast.node, .other = *primary}));
+  if (!proposal.allowed()) return proposal;
+  for (const auto& forecast : forecasts)
+    proposal.steps.push_back(step_of(forecast, from_backups ? "the last backup" : *primary));
+  if (std::ranges::all_of(forecasts, does_nothing))
+    for (const auto& forecast : forecasts)
+      proposal.nothing_to_do += (proposal.nothing_to_do.empty() ? "" : "; ") + forecast.node +
+                                ": " + forecast.decision->reason;
+  return proposal;
+}
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,158 @@
+#pragma once
+
+#include <array>
+#include <string_view>
+
+#include "decide/rule_book.hpp"
+
+namespace pgmahout::decide {
+
+/// A condition of a planned change. If it fails, the change is refused.
+struct PreconditionRule {
+  std::string_view id;
+  std::string_view what;  ///< what must hold
+  std::string_view why;
+  std::string_view next;  ///< the usual next step; a check may know a better one
+};
+
+/// The rule book's chapter on changes. The placeholders are the members of RuleNames.
+inline constexpr auto kPreconditionRules = std::to_array<PreconditionRule>({
+    // The cluster.
+    {"nodes.answer", "every node answers",
+     "a silent node may be primary, or be needed to confirm commits",
+     "bring them back; to leave the primary anyway, stop PostgreSQL there, and a failover does the "
+     "rest"},
+    {"primary.one", "exactly one node is primary", "the other nodes follow it during the change",
+     "see pgmahout status"},
+    {"standbys.stream", "every other node streams from the primary",
+     "commits wait if too few standbys remain",
+     "see pgmahout status; pgmahout-heal repairs standbys"},
+    {"nodes.unfenced", "no node is fenced", "a fenced node confirms no commits",
+     "pgmahout-heal makes a fenced node a standby; see pgmahout status"},
+    {"nodes.guarded", "pgmahout-guard and pgmahout-heal run on every node",
+     "they bring the old primary back", "systemctl enable --now pgmahout-guard pgmahout-heal"},
+    {"manager.quorum", "a {manager} leads, with a quorum",
+     "the leader changes the roles of the nodes",
+     "start {manager} on enough nodes; see pgmahout status"},
+    {"manager.agrees", "{manager} knows the role of every node", "it acts on its own view",
+     "the guards correct it within seconds"},
+    {"failover.on", "automatic failover is on",
+     "a pause also stops a planned change of the primary", "pgmahout resume"},
+    {"failover.idle", "no failover is at work", "the primary may change at any moment",
+     "wait until it is over, half a minute at most"},
+
+    // The node that is changed.
+    {"node.known", "{node} is a node of the cluster", "only a node can be promoted",
+     "see pgmahout status for their names"},
+    {"nodes.known", "every name is that of a node", "a misspelt node would be left out",
+     "see pgmahout status for their names"},
+    {"node.answers", "{node} is a node of the cluster, and answers",
+     "its agent carries the change out", "is the machine up?"},
+    {"node.runs", "PostgreSQL runs on {node}", "only a running server can reload",
+     "a server that starts reads its files anyway; see pgmahout status"},
+    {"node.controllable", "PostgreSQL can be stopped and started on {node}",
+     "the server might stop and stay down", "see pgmahout status"},
+    {"node.controls_all", "{node} can stop and start PostgreSQL on every node",
+     "it must fence the old primary", "see pgmahout status"},
+    {"node.replicates", "{node} is the primary, or streams from it",
+     "clients would read old rows there", "pgmahout rejoin {node} makes it a standby"},
+
+    // switchover and restart.
+    {"candidate.exists", "a standby can be promoted", "the primary needs a successor",
+     "see pgmahout status"},
+    {"candidate.near", "{node} is close behind and replays",
+     "clients wait until it has replayed everything",
+     "wait until it has replayed; see pgmahout status --watch"},
+    {"candidate.confirmed", "{node} replaces {other} as primary, as confirmed earlier",
+     "the cluster may change while the command waits",
+     "see pgmahout status, and repeat the switchover if you still need it"},
+
+    // failover.
+    {"failover.no_primary", "nobody is primary", "a second primary would accept writes too",
+     "to change the primary of a cluster that works: pgmahout switchover; while a node is away: "
+     "stop PostgreSQL on {node}, and a failover does the rest"},
+    {"failover.standby", "a standby answers", "the lost primary needs a successor",
+     "see pgmahout status"},
+    {"failover.candidate", "{node} is a standby that answers",
+     "only a running standby can be promoted", "see pgmahout status"},
+    {"failover.lost_known", "the lost primary is known", "it must be fenced",
+     "bring another node back; see pgmahout status"},
+    {"failover.alone", "no other failover is at work", "two failovers could promote two nodes",
+     "wait until it is over, a minute at most"},
+    {"failover.proof", "it can be proven that no acknowledged commit is lost, or a loss is allowed",
+     "a silent standby may have the only copy of a commit",
+     "bring one back; or give such commits up with --allow-data-loss, which keeps what is known of "
+     "them"},
+    {"failover.majority", "this is not the smaller part of a split network",
+     "the larger part may have a primary", "bring another host back"},
+
+    // fence, rejoin and clone.
+    {"fence.standby", "{node} is not the primary", "clients could not write",
+     "pgmahout switchover first"},
+    {"fence.commits", "commits are confirmed without {node}", "every commit would wait",
+     "bring another standby back first; see pgmahout status"},
+    {"fence.other_primary", "another node that accepts writes may stay without {node}",
+     "a stale primary lacks acknowledged commits", "pgmahout fence {other}"},
+    {"rejoin.possible", "{node} can become a standby of {other}",
+     "its data must not be discarded by mistake", "see pgmahout status"},
+    {"clone.source", "the primary is known", "a copy of a stale primary lacks commits",
+     "see pgmahout status"},
+    {"clone.possible", "{node} can be made a standby of {other}",
+     "its data must not be discarded by mistake", "see pgmahout status"},
+
+    // restore.
+    {"restore.repository", "the cluster has a backup repository", "the data come from there",
+     "set it in the inventory, and run site.yml"},
+    {"restore.nodes_answer", "the primary and most nodes answer, or all do",
+     "a silent primary may have commits that no other node has", "bring them back first"},
+    {"restore.none_pending", "no other node has started a restore",
+     "only one restored node can become primary",
+     "continue it there, or end it with pgmahout restore --cancel"},
+    {"restore.alone", "no other restore is running", "two restores would stop each other's nodes",
+     "see pgmahout status"},
+    {"restore.covered", "the backups reach that moment",
+     "the node's data are replaced before replay begins", "see pgmahout backup list"},
+    {"restore.other_primary", "another node is primary",
+     "a cancelled restore copies the data from there",
+     "run the restore again; pgmahout restore --undo then returns to the state before it"},
+
+    // update.
+    {"update.reports", "every machine reports its packages", "the plan is made from the reports",
+     "see pgmahout preflight"},
+    {"update.apt", "apt installs the packages on every node",
+     "other packages restart the servers on their own",
+     "update by hand: on each standby run \"dnf update\" for the packages, then pgmahout restart "
+     "NODE; update the primary last, after pgmahout switchover"},
+    {"update.sources", "every package source can be read", "an update might be missed",
+     "repair the node's access to it, or remove it from /etc/apt/sources.list.d"},
+    {"update.installable", "apt can install the updates", "the update would stop halfway",
+     "run \"apt-get --simulate upgrade\" on that node for details"},
+    {"update.servers_only", "no other package is changed, and none is removed",
+     "other software on the node may depend on it",
+     "first install these packages on every node with apt-get install, or correct the package "
+     "sources"},
+    {"update.unheld", "no package to be updated is held",
+     "an administrator has pinned that version",
+     "release the package with apt-mark unhold; if needed, run apt-mark hold after the update"},
+    {"update.branch", "{manager} stays at {version}",
+     "its configuration is rendered for that branch",
+     "site.yml keeps apt on the inventory's branch; run it first"},
+    {"update.space", "there is space on disk for the updates", "the update would stop halfway",
+     "free disk space on that node, for example with \"apt-get clean\""},
+    {"update.same_versions", "all nodes get the same versions",
+     "an older standby might not replay what a newer primary writes",
+     "\"apt-cache policy {package}\" shows each node's package sources"},
+    {"update.no_downgrade", "no node has a newer pgmahout than this machine",
+     "the nodes get this machine's version", "install that version on this machine first"},
+
+    // drill.
+    {"drill.three_nodes", "the cluster has three nodes or more",
+     "a smaller cluster loses its quorum when a node is down",
+     "add a node with playbooks/add_node.yml"},
+    {"drill.healthy", "pgmahout status finds no problem", "the drill would add a second fault",
+     "see pgmahout status"},
+});
+
+using PreconditionId = RuleBookId<kPreconditionRules, &PreconditionRule::id>;
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,95 @@
+#include "controller/decide/changes/restart_proposal.hpp"
+
+#include <algorithm>
+
+#include "controller/decide/changes/preconditions.hpp"
+#include "controller/decide/changes/switchover_proposal.hpp"
+#include "model/stack.hpp"
+
+namespace pgmahout::decide {
+
+namespace {
+
+bool is_wanted(const RestartWish& wish, const model::Node& node) {
+  return wish.names.empty() || std::ranges::find(wish.names, node.name) != wish.names.end();
+}
+
+bool is_stopped(const Evidence& evidence, const model::Node& node) {
+  const auto* report = evidence.report(node);
+  return report != nullptr && !report->postmaster;
+}
+
+// Restarting such a node takes no working standby away.
+bool is_away(const Evidence& evidence, const model::Node& node) {
+  return is_stopped(evidence, node) || evidence.is_idle_standby(node);
+}
+
+RestartOrder order_of(const RestartWish& wish, const Evidence& evidence) {
+  RestartOrder order;
+  for (const model::Node& node : wish.cluster.nodes) {
+    if (!is_wanted(wish, node)) continue;
+    if (evidence.primary == &node)
+      order.primary = &node;
+    else
+      order.standbys.push_back(&node);
+  }
+  std::ranges::stable_partition(order.standbys,
+                                [&](const auto* node) { return is_away(evidence, *node); });
+  if (order.primary != nullptr) order.successor = best_candidate(evidence);
+  return order;
+}
+
+model::Precondition names_are_known(const RestartWish& wish) {
+  std::vector<std::string> unknown;
+  for (const std::string& name : wish.names)
+    if (wish.cluster.find(name) == nullptr) unknown.push_back(name);
+  return holds_unless("nodes.known",
+                      unknown.empty() ? "" : "the cluster has no " + listed(unknown));
+}
+
+// The other nodes must stream while one restarts. A standby that does not stream is no obstacle if
+// the user names it: the restart is meant to repair it.
+model::Precondition others_are_there(const RestartWish& wish, const Evidence& evidence) {
+  return others_stream(evidence, [&](const model::Node& node) {
+    return wish.names.empty() ? is_stopped(evidence, node)
+                              : is_wanted(wish, node) && is_away(evidence, node);
+  });
+}
+
+std::vector<std::string> steps_of(const RestartOrder& order, const std::string& manager) {
+  std::vector<std::string> steps;
+  for (const auto* node : order.standbys)
+    steps.push_back("restart, and wait until it streams and " + manager +
+                    " uses it: " + node->name);
+  if (order.primary != nullptr && order.successor != nullptr)
+    steps.push_back("make " + order.successor->name + " primary, which restarts " +
+                    order.primary->name + " as a standby");
+  return steps;
+}
+
+}  // namespace
+
+RestartOrder restart_order(const RestartWish& wish) {
+  return order_of(wish, gather(wish.cluster, wish.reports));
+}
+
+model::Proposal propose_restart(const RestartWish& wish) {
+  const Evidence evidence = gather(wish.cluster, wish.reports);
+  const RestartOrder order = order_of(wish, evidence);
+  model::Proposal proposal{.command = "restart", .cluster = wish.cluster.name};
+  proposal.preconditions = {names_are_known(wish),        every_node_answers(evidence),
+                            one_primary(evidence),        others_are_there(wish, evidence),
+                            nobody_is_fenced(evidence),   all_are_guarded(evidence),
+                            no_failover_at_work(evidence)};
+  if (order.primary != nullptr) {
+    proposal.from = order.primary->name;
+    if (order.successor != nullptr) proposal.to = order.successor->name;
+    for (const auto& condition :
+         {candidate_exists(order.successor), leader_has_quorum(evidence), not_paused(evidence)})
+      proposal.preconditions.push_back(condition);
+  }
+  proposal.steps = steps_of(order, model::traits_of(wish.cluster).manager);
+  return proposal;
+}
+
+}  // namespace pgmahout::decide

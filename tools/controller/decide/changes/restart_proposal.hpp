@@ -1,0 +1,37 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "controller/model/change.hpp"
+#include "model/cluster.hpp"
+#include "model/node_report.hpp"
+
+namespace pgmahout::decide {
+
+/// A restart of PostgreSQL requested by the user.
+struct RestartWish {
+  const model::Cluster& cluster;
+  const model::Reports& reports;
+  std::vector<std::string> names;  ///< empty: on all of them
+};
+
+/// The order of a restart: first the nodes that are stopped or do not stream, then the other
+/// standbys, one at a time. The primary comes last: a standby is promoted, and it starts as a
+/// standby.
+struct RestartOrder {
+  std::vector<const model::Node*> standbys;
+  const model::Node* primary = nullptr;  ///< null: it is not among them
+  const model::Node* successor = nullptr;
+
+  bool operator==(const RestartOrder&) const = default;
+};
+
+/// The order for the nodes' current state.
+[[nodiscard]] RestartOrder restart_order(const RestartWish& wish);
+
+/// Checks the preconditions. A node that an earlier restart left stopped is no obstacle and is
+/// started. Nor is a named standby that does not stream.
+[[nodiscard]] model::Proposal propose_restart(const RestartWish& wish);
+
+}  // namespace pgmahout::decide

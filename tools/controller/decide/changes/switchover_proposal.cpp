@@ -1,0 +1,86 @@
+#include "controller/decide/changes/switchover_proposal.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "controller/decide/changes/preconditions.hpp"
+
+namespace pgmahout::decide {
+
+namespace {
+
+using model::Precondition;
+
+// Lag is compared in whole segments. A few bytes change all the time, and the proposed standby must
+// be the one that is promoted.
+constexpr std::int64_t kWalSegmentBytes = std::int64_t{16} << 20U;
+
+Precondition candidate_is_known(const SwitchoverWish& wish, const model::Node* candidate) {
+  if (wish.to.empty()) return candidate_exists(candidate);
+  return holds_unless("node.known", candidate == nullptr ? "the cluster has no such node" : "",
+                      {.node = wish.to});
+}
+
+// The user gets the node that was confirmed.
+const model::Node* candidate_of(const SwitchoverWish& wish, const Evidence& evidence) {
+  if (!wish.to.empty()) return wish.cluster.find(wish.to);
+  if (wish.agreed != nullptr) return wish.cluster.find(wish.agreed->to);
+  return best_candidate(evidence);
+}
+
+// How the situation differs from what the user confirmed; empty if it does not.
+std::string difference(const model::Proposal& now, const model::Proposal& agreed) {
+  if (now.from.empty()) return "no node is primary";
+  if (now.from != agreed.from) return now.from + " is primary";
+  if (now.to == agreed.to) return "";
+  return (now.to.empty() ? "no node" : now.to) + " would be promoted";
+}
+
+Precondition is_as_agreed(const model::Proposal& now, const model::Proposal& agreed) {
+  return holds_unless("candidate.confirmed", difference(now, agreed),
+                      {.node = agreed.to, .other = agreed.from});
+}
+
+}  // namespace
+
+const model::Node* best_candidate(const Evidence& evidence) {
+  const auto rank = [&](const model::Node& node) {
+    const auto* row = evidence.row(node);
+    const bool confirms = row->sync_state == "sync" || row->sync_state == "quorum";
+    return std::tuple(!confirms, row->lag_bytes.value_or(0) / kWalSegmentBytes, node.id);
+  };
+  const model::Node* best = nullptr;
+  for (const model::Node& node : evidence.cluster.nodes) {
+    if (evidence.primary == &node || !evidence.streams(node)) continue;
+    if (best == nullptr || rank(node) < rank(*best)) best = &node;
+  }
+  return best;
+}
+
+model::Proposal propose_switchover(const SwitchoverWish& wish) {
+  const Evidence evidence = gather(wish.cluster, wish.reports);
+  const model::Node* candidate = candidate_of(wish, evidence);
+  model::Proposal proposal{.command = "switchover", .cluster = wish.cluster.name};
+  if (evidence.primary != nullptr) proposal.from = evidence.primary->name;
+  if (candidate != nullptr) proposal.to = candidate->name;
+  if (candidate != nullptr && candidate == evidence.primary && wish.agreed == nullptr)
+    proposal.nothing_to_do = candidate->name + " is primary already";
+  proposal.preconditions = {candidate_is_known(wish, candidate),
+                            every_node_answers(evidence),
+                            one_primary(evidence),
+                            others_stream(evidence),
+                            nobody_is_fenced(evidence),
+                            all_are_guarded(evidence),
+                            leader_has_quorum(evidence),
+                            manager_agrees(evidence),
+                            not_paused(evidence),
+                            no_failover_at_work(evidence)};
+  if (wish.agreed != nullptr)
+    proposal.preconditions.push_back(is_as_agreed(proposal, *wish.agreed));
+  if (candidate != nullptr && candidate != evidence.primary)
+    proposal.preconditions.push_back(
+        candidate_is_near(evidence, *candidate, wish.limits.lag_bytes));
+  return proposal;
+}
+
+}  // namespace pgmahout::decide

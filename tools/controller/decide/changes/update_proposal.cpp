@@ -1,0 +1,342 @@
+#include "controller/decide/changes/update_proposal.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <map>
+#include <set>
+
+#include "controller/decide/changes/preconditions.hpp"
+#include "controller/decide/changes/switchover_proposal.hpp"
+#include "controller/decide/preflight/limits.hpp"
+#include "model/stack.hpp"
+
+namespace pgmahout::decide {
+
+namespace {
+
+using model::Node;
+using model::NodeUpdate;
+using model::PackageChange;
+using model::PackageReport;
+using model::Precondition;
+using PackageNames = std::vector<std::string>;
+
+constexpr const char* kOwnPackage = "pgmahout-node";
+// As much as a switchover allows a standby to be behind.
+constexpr std::int64_t kUpdateLagBytes = std::int64_t{16} << 20U;
+// Room for the other files that apt and dpkg write.
+constexpr std::int64_t kSpareKb = 50LL * 1024;
+
+// The packages built from the sources of PostgreSQL and the cluster managers, and extensions.
+bool is_of_servers(const std::string& package) {
+  constexpr std::array<std::string_view, 8> kBegin{
+      "postgresql", "libpq", "libecpg", "libpgtypes", "pgpool2", "libpgpool", "patroni", "etcd-"};
+  return std::ranges::any_of(kBegin, [&](auto begin) { return package.starts_with(begin); });
+}
+
+// "0.2.0-1" as 0, 2, 0, 1.
+std::vector<int> version_numbers(const std::string& version) {
+  std::vector<int> numbers;
+  bool inside = false;
+  for (const char letter : version) {
+    const bool digit = letter >= '0' && letter <= '9';
+    if (digit && !inside) numbers.push_back(0);
+    if (digit) numbers.back() = numbers.back() % 1000000 * 10 + (letter - '0');
+    inside = digit;
+  }
+  return numbers;
+}
+
+std::string package_version(const PackageReport& look, const std::string& package) {
+  const auto found = look.installed.find(package);
+  return found == look.installed.end() ? "" : found->second;
+}
+
+std::string own_package_version(const PackageReport& look) {
+  const auto version = package_version(look, kOwnPackage);
+  return version.empty() ? package_version(look, "pgmahout") : version;
+}
+
+/// The input of the preconditions.
+struct UpdateSituation {
+  const UpdateWish& wish;
+  Evidence evidence;
+
+  /// The node's package report, or null.
+  [[nodiscard]] const PackageReport* look(const Node& node) const {
+    const auto found = wish.looks.find(node.name);
+    return found == wish.looks.end() || !found->second ? nullptr : &*found->second;
+  }
+  [[nodiscard]] std::string server_package() const {
+    return "postgresql-" + std::to_string(wish.cluster.postgresql.version.major_number);
+  }
+  /// Whether an earlier update was interrupted on this node.
+  [[nodiscard]] bool was_begun(const Node& node) const {
+    const auto* mine = look(node);
+    const auto* primarys = evidence.primary == nullptr ? nullptr : look(*evidence.primary);
+    if (mine == nullptr || primarys == nullptr) return false;
+    return mine->interrupted || mine->postgresql.outdated ||
+           package_version(*mine, server_package()) != package_version(*primarys, server_package());
+  }
+  [[nodiscard]] bool is_there(const Node& node) const {
+    return evidence.primary == &node || evidence.streams(node);
+  }
+};
+
+bool restarts_for(const model::ServicePackages& service,
+                  const std::vector<PackageChange>& changes) {
+  return service.outdated || std::ranges::any_of(changes, [&](const auto& change) {
+           return service.packages.contains(change.name);
+         });
+}
+
+NodeUpdate node_update(const UpdateSituation& situation, const Node& node) {
+  NodeUpdate update{.node = node.name};
+  const auto* look = situation.look(node);
+  if (look == nullptr) return update;
+  update.packages = look->changes;
+  update.completes = look->interrupted;
+  const bool is_away = !situation.is_there(node) && situation.was_begun(node);
+  update.postgresql = restarts_for(look->postgresql, look->changes) || is_away;
+  update.arbiter = restarts_for(look->arbiter, look->changes);
+  update.pgmahout = look->pgmahout.outdated;
+  const auto& own = situation.wish.own;
+  if (!own.version.empty() && own.sha256 != look->marker) {
+    update.packages.push_back(
+        {kOwnPackage, own_package_version(*look), own.version, "this machine"});
+    update.pgmahout = true;
+  }
+  return update;
+}
+
+bool has_update(const NodeUpdate& update) {
+  return !update.packages.empty() || update.completes || update.postgresql || update.arbiter ||
+         update.pgmahout;
+}
+
+model::Update update_plan(const UpdateSituation& situation) {
+  model::Update plan{.arbiter = model::traits_of(situation.wish.cluster).arbiter_program};
+  const auto add = [&](const Node& node) {
+    if (auto update = node_update(situation, node); has_update(update))
+      plan.nodes.push_back(std::move(update));
+  };
+  const auto* primary = situation.evidence.primary;
+  for (const bool there : {false, true})
+    for (const Node& node : situation.wish.cluster.nodes)
+      if (&node != primary && situation.is_there(node) == there) add(node);
+  if (primary == nullptr) return plan;
+  add(*primary);
+  if (!plan.nodes.empty() && plan.nodes.back().node == primary->name &&
+      plan.nodes.back().postgresql)
+    plan.gives_place = primary->name;
+  return plan;
+}
+
+/// A precondition that is checked on each machine; the evidence names the machines that fail.
+template <typename Lacks>
+Precondition on_each_machine(const UpdateSituation& situation, PreconditionId rule,
+                             const Lacks& lacks, const RuleNames& names = {}) {
+  std::string evidence;
+  for (const Node& node : situation.wish.cluster.nodes) {
+    const auto* look = situation.look(node);
+    const std::string lack = look == nullptr ? "" : lacks(*look);
+    if (!lack.empty()) evidence += (evidence.empty() ? "" : "; ") + node.name + ": " + lack;
+  }
+  return holds_unless(rule, evidence, names);
+}
+
+Precondition machines_answer(const UpdateSituation& situation) {
+  for (const auto& [node, look] : situation.wish.looks) {
+    if (!look)
+      return holds_unless("update.reports", node + ": " + look.error().what, {}, look.error().hint);
+    if (!look->is_root)
+      return holds_unless("update.reports", node + ": the SSH user cannot become root", {},
+                          "give that user passwordless sudo; see pgmahout preflight");
+    if (!look->whole)
+      return holds_unless("update.reports", node + ": its package report is incomplete", {},
+                          "run it again");
+  }
+  return holds_unless("update.reports", "");
+}
+
+Precondition apt_works(const UpdateSituation& situation) {
+  return on_each_machine(situation, "update.apt", [](const PackageReport& look) {
+    if (look.manager == "apt") return std::string();
+    return look.manager.empty()
+               ? std::string("it has no apt")
+               : "it has " + look.manager + ", whose packages restart the servers on their own";
+  });
+}
+
+Precondition sources_answer(const UpdateSituation& situation) {
+  return on_each_machine(situation, "update.sources",
+                         [](const PackageReport& look) { return look.source_error; });
+}
+
+// An interrupted installation is completed first, and checked again then.
+Precondition apt_agrees(const UpdateSituation& situation) {
+  return on_each_machine(situation, "update.installable", [](const PackageReport& look) {
+    return look.interrupted ? std::string() : look.apt_error;
+  });
+}
+
+Precondition others_stay(const UpdateSituation& situation) {
+  return on_each_machine(situation, "update.servers_only", [](const PackageReport& look) {
+    PackageNames others;
+    for (const auto& change : look.changes)
+      if (change.candidate.empty())
+        others.push_back(change.name + " would be removed");
+      else if (!is_of_servers(change.name))
+        others.push_back(change.name + " would become " + change.candidate);
+    return others.empty() ? "" : listed(others);
+  });
+}
+
+Precondition nothing_is_held(const UpdateSituation& situation) {
+  return on_each_machine(situation, "update.unheld", [](const PackageReport& look) {
+    PackageNames held;
+    for (const auto& change : look.changes)
+      if (std::ranges::find(look.held, change.name) != look.held.end()) held.push_back(change.name);
+    return held.empty() ? "" : listed(held, "is held", "are held");
+  });
+}
+
+// PostgreSQL's major version is part of its packages' names.
+Precondition branch_stays(const UpdateSituation& situation) {
+  const auto stack = model::traits_of(situation.wish.cluster);
+  const auto other_branch = [&](const PackageReport& look) {
+    for (const auto& change : look.changes)
+      if (change.name == stack.package && !is_of_branch(change.candidate, stack.branch))
+        return "it would become " + change.candidate;
+    return std::string();
+  };
+  return on_each_machine(situation, "update.branch", other_branch,
+                         {.manager = stack.manager, .version = stack.branch});
+}
+
+Precondition there_is_space(const UpdateSituation& situation) {
+  return on_each_machine(situation, "update.space", [](const PackageReport& look) {
+    for (const auto& [path, free_kb] : look.free_kb)
+      if (!look.changes.empty() && free_kb < look.needs_kb + kSpareKb)
+        return std::to_string(free_kb / 1024) + " MiB are free in " + path + ", " +
+               std::to_string((look.needs_kb + kSpareKb) / 1024) + " are needed";
+    return std::string();
+  });
+}
+
+// With different versions, a standby might replay WAL that a newer primary wrote for a fixed bug.
+// Or the nodes' sources are out of step, and the next run changes the packages again.
+Precondition all_get_the_same(const UpdateSituation& situation) {
+  std::map<std::string, std::map<std::string, PackageNames>> nodes;  // by package, by version
+  for (const Node& node : situation.wish.cluster.nodes) {
+    const auto* look = situation.look(node);
+    if (look == nullptr || look->interrupted) continue;
+    auto versions = look->installed;
+    for (const auto& change : look->changes) versions[change.name] = change.candidate;
+    for (const auto& [package, version] : versions)
+      if (is_of_servers(package)) nodes[package][version].push_back(node.name);
+  }
+  for (const auto& [package, versions] : nodes) {
+    if (versions.size() < 2) continue;
+    PackageNames found;
+    for (const auto& [version, names] : versions) found.push_back(version + " on " + listed(names));
+    return holds_unless("update.same_versions", package + " would be " + listed(found),
+                        {.package = package});
+  }
+  return holds_unless("update.same_versions", "");
+}
+
+Precondition ours_is_newer(const UpdateSituation& situation) {
+  const auto& own = situation.wish.own;
+  return on_each_machine(situation, "update.no_downgrade", [&](const PackageReport& look) {
+    const auto version = own_package_version(look);
+    const bool newer =
+        !own.version.empty() && version_numbers(version) > version_numbers(own.version);
+    return newer ? "it has " + version + ", this machine has " + own.version : "";
+  });
+}
+
+Precondition standbys_are_there(const UpdateSituation& situation) {
+  return others_stream(situation.evidence,
+                       [&](const Node& node) { return situation.was_begun(node); });
+}
+
+Precondition nobody_lags(const UpdateSituation& situation) {
+  const auto& evidence = situation.evidence;
+  for (const Node& node : situation.wish.cluster.nodes) {
+    if (evidence.primary == &node || !evidence.streams(node)) continue;
+    if (auto near = candidate_is_near(evidence, node, kUpdateLagBytes); !near.holds) return near;
+  }
+  return holds_unless("candidate.near", "", {.node = "every standby"});
+}
+
+// Machines that did not report, or do not use apt, are not checked.
+std::vector<Precondition> package_conditions(const UpdateSituation& situation) {
+  std::vector<Precondition> conditions{machines_answer(situation)};
+  if (conditions.back().holds) conditions.push_back(apt_works(situation));
+  if (!conditions.back().holds) return conditions;
+  for (auto& condition :
+       {sources_answer(situation), apt_agrees(situation), others_stay(situation),
+        nothing_is_held(situation), branch_stays(situation), there_is_space(situation),
+        all_get_the_same(situation), ours_is_newer(situation)})
+    conditions.push_back(condition);
+  return conditions;
+}
+
+std::vector<Precondition> cluster_conditions(const UpdateSituation& situation) {
+  const auto& evidence = situation.evidence;
+  return {
+      every_node_answers(evidence), one_primary(evidence),         standbys_are_there(situation),
+      nobody_lags(situation),       nobody_is_fenced(evidence),    all_are_guarded(evidence),
+      leader_has_quorum(evidence),  no_failover_at_work(evidence), not_paused(evidence)};
+}
+
+std::string update_step(const NodeUpdate& update, const std::string& manager) {
+  const std::string what = update.completes ? "complete the interrupted installation, and install"
+                           : update.packages.empty() ? "keep the installed packages"
+                                                     : "install";
+  if (update.postgresql)
+    return what + ", restart PostgreSQL, and wait until it streams and " + manager +
+           " uses it: " + update.node;
+  return what + ", without a restart of PostgreSQL: " + update.node;
+}
+
+PackageNames update_steps(const UpdateSituation& situation, const model::Update& plan) {
+  PackageNames steps;
+  PackageNames arbiters;
+  for (const auto& update : plan.nodes) {
+    if (update.node == plan.gives_place) {
+      const auto* successor = best_candidate(situation.evidence);
+      steps.push_back("make " + (successor == nullptr ? "a standby" : successor->name) +
+                      " primary instead of " + update.node + ": clients must reconnect");
+    }
+    steps.push_back(update_step(update, model::traits_of(situation.wish.cluster).manager));
+    if (update.arbiter) arbiters.push_back(update.node);
+  }
+  constexpr model::PerStack<const char*> kRestartArbiters{
+      "restart Pgpool-II one node at a time, the leader last (this moves the virtual IP): ",
+      "restart etcd one member at a time: "};
+  if (!arbiters.empty())
+    steps.push_back(kRestartArbiters.of(situation.wish.cluster.stack) + listed(arbiters));
+  return steps;
+}
+
+}  // namespace
+
+model::Proposal propose_update(const UpdateWish& wish) {
+  const UpdateSituation situation{wish, gather(wish.cluster, wish.reports)};
+  model::Proposal proposal{.command = "update", .cluster = wish.cluster.name};
+  proposal.preconditions = package_conditions(situation);
+  const auto plan = update_plan(situation);
+  proposal.update = plan;
+  if (plan.nodes.empty() && proposal.allowed()) {
+    proposal.nothing_to_do = "all nodes run the latest packages of their sources";
+    return proposal;
+  }
+  for (auto& condition : cluster_conditions(situation)) proposal.preconditions.push_back(condition);
+  proposal.steps = update_steps(situation, plan);
+  return proposal;
+}
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,95 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "controller/report/copy_progress.hpp"
+#include "controller/report/entry.hpp"
+#include "controller/report/status.hpp"
+#include "controller/report/table.hpp"
+
+namespace pgmahout::report {
+
+namespace {
+
+using model::ClusterStatus;
+using model::NodeStatus;
+
+const std::string& or_nobody(const std::string& name) {
+  static const std::string kNobody = "nobody";
+  return name.empty() ? kNobody : name;
+}
+
+// A pause is shown at the top: the cluster may look healthy, but a lost primary is not replaced.
+std::string pause_line(const ClusterStatus& status, const TextStyle& style) {
+  const auto found = std::ranges::find(status.findings, "failover.paused", &model::Finding::id);
+  if (found == status.findings.end()) return "";
+  const std::string text = indented(found->what, 0, "", style.width);
+  return in_tone(text.substr(0, text.size() - 1), Tone::bad, style) + "\n";
+}
+
+std::string head(const ClusterStatus& status) {
+  std::string text =
+      fmt::format("cluster {}: primary {}, virtual IP {} on {}, {}\n", status.cluster,
+                  or_nobody(status.primary), status.vip, or_nobody(status.vip_holder),
+                  status.quorum ? or_nobody(status.leader) + " leads a quorum" : "no quorum");
+  if (status.last_change)
+    text += fmt::format("last change: {} from {} to {}, lost: {}\n", status.last_change->at,
+                        status.last_change->from, status.last_change->to, status.last_change->loss);
+  if (!status.last_backup.empty()) text += "last backup: " + status.last_backup + "\n";
+  if (!status.last_trial.empty()) text += "last test restore: " + status.last_trial + "\n";
+  return text;
+}
+
+std::string lag_cell(const NodeStatus& node) {
+  if (!node.lag_bytes) return node.role == model::Role::standby ? "unknown" : "";
+  std::string cell = human_bytes(static_cast<std::uint64_t>(*node.lag_bytes));
+  if (node.lag_ms) cell += fmt::format(", {:.1f} s", static_cast<double>(*node.lag_ms) / 1000);
+  return cell;
+}
+
+// An asterisk marks a role other than the expected one.
+std::string role_cell(const NodeStatus& node) {
+  if (node.role == model::Role::unknown || node.role == model::Role::none) return "";
+  const bool odd = node.expected != model::Role::unknown && node.role != node.expected;
+  return std::string(to_string(node.role)) + (odd ? "*" : "");
+}
+
+Table table_of(const ClusterStatus& status) {
+  Table table{.columns = {{"node"},
+                          {"role"},
+                          {"state"},
+                          {"timeline", 1},
+                          {"position", 4},
+                          {"behind"},
+                          {"sync", 2},
+                          {"slot", 5},
+                          {status.manager, 3},
+                          {status.arbiter, 6},
+                          {"guard", 7}}};
+  for (const NodeStatus& node : status.nodes) {
+    const bool has_position = node.timeline.number != 0;
+    table.rows.push_back({node.name, role_cell(node), node.state,
+                          has_position ? std::to_string(node.timeline.number) : "",
+                          has_position ? to_string(node.lsn) : "", lag_cell(node), node.sync,
+                          node.slot, node.pgpool, node.watchdog, node.guarded ? "on" : "off"});
+  }
+  return table;
+}
+
+std::string finding_text(const model::Finding& finding, const TextStyle& style) {
+  const std::string where = finding.node.empty() ? "" : finding.node + ": ";
+  return entry_text(
+      {.mark = mark_of(finding.severity), .what = where + finding.what, .next = finding.next},
+      kSeverityMargin, style);
+}
+
+}  // namespace
+
+std::string status_text(const ClusterStatus& status, const TextStyle& style) {
+  std::string text = head(status) + pause_line(status, style) + "\n" +
+                     table_text(table_of(status), style.width) + "\n";
+  for (const auto& finding : status.findings) text += finding_text(finding, style);
+  return text + (status.findings.empty() ? "all is well\n" : "");
+}
+
+}  // namespace pgmahout::report
