@@ -3,13 +3,13 @@
 #include <algorithm>
 
 #include "decide/retry.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/guard/crash_watch.hpp"
 #include "node/act/guard/freeze_watch.hpp"
 #include "node/act/guard/gate.hpp"
 #include "node/act/guard/node_role_repair.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/guard/server_watch.hpp"
-#include "node/act/poll_servers.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::simulate {

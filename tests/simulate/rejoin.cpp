@@ -1,9 +1,9 @@
 #include "rejoin.hpp"
 
+#include "node/act/ask_nodes.hpp"
 #include "node/act/checkpoint.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
-#include "node/act/poll_servers.hpp"
 #include "node/act/repoint.hpp"
 #include "node/decide/rejoin.hpp"
 #include "node/decide/repair.hpp"

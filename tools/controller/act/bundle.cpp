@@ -79,9 +79,7 @@ model::Result<void> pack(ports::Shell& shell, const fs::path& directory, const f
                                         "--owner=0", "--group=0", "--numeric-owner",
                                         "--file=" + archive.string(),
                                         "--directory=" + directory.string(), kFolder}};
-  const auto packed = ports::expect_success(shell.run({}, command, deadline), {}, command);
-  if (!packed) return std::unexpected(packed.error());
-  return {};
+  return model::without_value(ports::run_checked(shell, {}, command, deadline));
 }
 
 // Never overwrites a file that appeared in the meantime.

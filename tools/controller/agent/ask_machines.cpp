@@ -19,8 +19,7 @@ model::Result<model::PackageReport> ask_one_machine(ports::Shell& shell,
                                                     const ports::Target& target,
                                                     const ports::Command& question,
                                                     const ports::Deadline& deadline) {
-  const auto answer =
-      ports::expect_success(shell.run(target, question, deadline), target, question);
+  const auto answer = ports::run_checked(shell, target, question, deadline);
   if (answer) return observe::read_package_look(answer->output);
   auto error = answer.error();
   error.command.clear();  // the whole script would be unreadable in a message

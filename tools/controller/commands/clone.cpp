@@ -120,7 +120,7 @@ class Clone {
                        [&](const std::string& name) { return clone_one(name, primary, display); });
     for (const auto& answer : answers)
       if (!answer) return std::unexpected(failure(answer.error()));
-    const auto took = std::chrono::duration_cast<ports::Duration>(access_.clock().now() - begun);
+    const auto took = access_.clock().since(begun);
     return model::ChangeResult{
         .what = decide::listed(options_.nodes) +
                 (options_.start ? ": streaming from " : ": made a standby of ") + primary,

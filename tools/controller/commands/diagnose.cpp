@@ -151,7 +151,7 @@ std::string history_of(Access& access, const std::stop_token& stop) {
 std::string versions_of(const model::Cluster& cluster, const model::Reports& reports) {
   std::string text = std::string("pgmahout here: ") + PGMAHOUT_VERSION + "\n";
   for (const auto& node : cluster.nodes) {
-    const auto& report = reports.nodes.at(static_cast<std::size_t>(node.id));
+    const auto& report = reports.at(node.id);
     text += node.name + ": pgmahout " + (report ? report->agent_version : "unknown") +
             ", PostgreSQL " + (report && report->server ? report->server->version : "unknown") +
             "\n";

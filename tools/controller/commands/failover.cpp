@@ -50,8 +50,7 @@ model::Result<model::ChangeResult> fail_over(const FailoverOptions& options, Acc
   const auto answer = agent::call(access.reach(), where, request,
                                   ports::Deadline(access.clock(), kToFailOver, change.stop));
   if (!answer) return std::unexpected(answer.error());
-  return told(*answer,
-              std::chrono::duration_cast<ports::Duration>(access.clock().now() - begun).count());
+  return told(*answer, access.clock().since(begun).count());
 }
 
 model::ExitCode failover(const FailoverOptions& options) {

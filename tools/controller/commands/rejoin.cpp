@@ -47,7 +47,7 @@ model::Result<model::ChangeResult> rejoin_it(const RejoinOptions& options, Acces
       ports::Deadline(access.clock(), kToRejoin, change.stop),
       [&](const nlohmann::json& said) { display.progress(options.node, said); });
   if (!answer) return std::unexpected(answer.error());
-  const auto took = std::chrono::duration_cast<ports::Duration>(access.clock().now() - begun);
+  const auto took = access.clock().since(begun);
   return model::ChangeResult{.what = options.node + " streams from " + primary + " (" +
                                      model::field<std::string>(*answer, "action", "") + ")",
                              .primary = primary,

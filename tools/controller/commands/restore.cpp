@@ -255,7 +255,7 @@ std::jthread take_turn(const RestoreOptions& options, Access& access, const mode
                        const std::stop_token& stop, model::Proposal& proposal) {
   if (options.change.dry_run || !proposal.allowed()) return {};
   for (const auto& node : access.cluster().nodes) {
-    if (!reports.nodes.at(static_cast<std::size_t>(node.id))) continue;
+    if (!reports.at(node.id)) continue;
     auto turn = agent::take_restore_lock(access.reach(), node,
                                          ports::Deadline(access.clock(), kToTakeTurn, stop));
     proposal.preconditions.push_back(decide::holds_if("restore.alone", turn));
@@ -276,11 +276,9 @@ model::Result<nlohmann::json> ask_for_restore(const RestoreOptions& options, Acc
 model::Result<void> give_up(const RestoreOptions& options, Access& access, const model::Node& node,
                             const std::string& primary, const std::stop_token& stop) {
   print_step(options.change, "copying the data of " + primary + " to " + node.name);
-  const auto done = ask_for_restore(options, access, node,
-                                    {{"operation", "restore-give-up"}, {"primary", primary}},
-                                    ports::Deadline(access.clock(), kToBringBack, stop));
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(ask_for_restore(
+      options, access, node, {{"operation", "restore-give-up"}, {"primary", primary}},
+      ports::Deadline(access.clock(), kToBringBack, stop)));
 }
 
 /// One restore of the whole cluster.
@@ -305,7 +303,7 @@ class WholeRestore {
     const auto turn = take_turn(options_, access_, reports, stop_.token(), change.proposal);
     if (change.proposal.allowed() && stage_ == Stage::prepare) add_plan(reports, change.proposal);
     if (change.proposal.allowed() && stage_ == Stage::tidy_up)
-      moment_ = reports.nodes.at(static_cast<std::size_t>(to_->id))->going_back->moment;
+      moment_ = reports.at(to_->id)->going_back->moment;
     return confirm_and_apply(options_.change, change);
   }
 
@@ -431,11 +429,9 @@ class WholeRestore {
           .what = "only the earlier, interrupted restore to " + moment_ + " was completed",
           .hint = "run this command again for the new target"});
     if (auto done = wait_for_standbys(); !done) return std::unexpected(done.error());
-    return model::ChangeResult{
-        .what = to_->name + " is primary, with the data of " + moment_,
-        .primary = to_->name,
-        .took_ms =
-            std::chrono::duration_cast<ports::Duration>(access_.clock().now() - begun).count()};
+    return model::ChangeResult{.what = to_->name + " is primary, with the data of " + moment_,
+                               .primary = to_->name,
+                               .took_ms = access_.clock().since(begun).count()};
   }
 
   // Commits block until enough standbys stream. The nodes rejoin automatically, some by a full

@@ -84,8 +84,7 @@ class Switchover {
         access_.reach(), {*leader_, proposal.from, proposal.to}, deadline,
         [&](const std::string& step) { print_step(options_.change, step); });
     if (!primary) return std::unexpected(primary.error());
-    const auto took =
-        std::chrono::duration_cast<ports::Duration>(access_.clock().now() - begun).count();
+    const auto took = access_.clock().since(begun).count();
     return model::ChangeResult{.what = *primary + " is primary, and all nodes follow it",
                                .primary = *primary,
                                .took_ms = took};

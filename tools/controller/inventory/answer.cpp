@@ -1,12 +1,11 @@
 #include "controller/inventory/answer.hpp"
 
-#include <openssl/evp.h>
-
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <optional>
 
 #include "controller/inventory/document.hpp"
+#include "model/byte_text.hpp"
 
 namespace pgmahout::inventory {
 
@@ -14,17 +13,6 @@ namespace {
 
 using settings::Value;
 using settings::ValuePtr;
-
-std::optional<std::string> from_base64(const std::string& text) {
-  std::string plain(text.size() / 4 * 3 + 1, '\0');
-  const int length = EVP_DecodeBlock(reinterpret_cast<unsigned char*>(plain.data()),
-                                     reinterpret_cast<const unsigned char*>(text.data()),
-                                     static_cast<int>(text.size()));
-  const auto padding = static_cast<int>(std::ranges::count(text, '='));
-  if (length < padding) return std::nullopt;
-  plain.resize(static_cast<std::size_t>(length - padding));
-  return plain;
-}
 
 std::vector<std::string> texts_of(const ValuePtr& value) {
   std::vector<std::string> texts;
@@ -44,7 +32,7 @@ std::unexpected<model::Error> unreadable() {
 }  // namespace
 
 model::Result<Answer> read_answer(const std::string& text, Diagnostics& diagnostics) {
-  const auto json = from_base64(text);
+  const auto json = model::from_base64(text);
   if (!json || !nlohmann::json::accept(*json)) return unreadable();
   const auto value = read_json({*json, kAnsiblePlace}, diagnostics);
   if (!value || !(*value)->map()) return unreadable();

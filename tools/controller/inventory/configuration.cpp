@@ -7,9 +7,9 @@
 #include <cstdlib>
 #include <sstream>
 
-#include "controller/inventory/blanks.hpp"
 #include "controller/inventory/configuration.hpp"
 #include "controller/inventory/file.hpp"
+#include "model/parse.hpp"
 
 namespace pgmahout::inventory {
 
@@ -41,12 +41,12 @@ std::string from_configuration(const fs::path& file, std::string_view key,
   std::istringstream lines(text);
   std::string section;
   for (std::string line; std::getline(lines, line);) {
-    const std::string content = without_blanks(line.substr(0, line.find(" ;")));
+    const std::string content(model::trimmed(line.substr(0, line.find(" ;"))));
     if (content.starts_with('[')) section = content;
     const std::size_t equals = content.find('=');
     if (section == wanted && equals != std::string::npos &&
-        without_blanks(content.substr(0, equals)) == key)
-      return without_blanks(content.substr(equals + 1));
+        model::trimmed(content.substr(0, equals)) == key)
+      return std::string(model::trimmed(content.substr(equals + 1)));
   }
   return {};
 }

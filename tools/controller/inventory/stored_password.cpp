@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "controller/inventory/vault_crypto.hpp"
+#include "model/byte_text.hpp"
 #include "model/parse.hpp"
 
 namespace pgmahout::inventory {
@@ -27,16 +28,6 @@ std::string digest(const EVP_MD* kind, std::string_view text) {
   unsigned int size = 0;
   if (EVP_Digest(text.data(), text.size(), sum.data(), &size, kind, nullptr) != 1) return {};
   return {sum.begin(), sum.begin() + size};
-}
-
-std::string from_base64(std::string_view text) {
-  std::string bytes(text.size() / 4 * 3 + 3, '\0');
-  const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()), as_bytes(text),
-                                   static_cast<int>(text.size()));
-  if (size < 0) return {};
-  const auto padding = text.size() - (text.find_last_not_of('=') + 1);
-  bytes.resize(static_cast<std::size_t>(size) - std::min<std::size_t>(padding, 2));
-  return bytes;
 }
 
 std::string client_key(const std::string& password, const std::string& salt, int rounds) {
@@ -65,8 +56,10 @@ bool fits_verifier(std::string_view verifier, const std::string& password) {
   const int rounds = model::leading_number<int>(verifier.substr(0, colon)).value_or(0);
   constexpr int kMostRounds = 10'000'000;
   if (rounds < 1 || rounds > kMostRounds) return false;
-  const std::string salt = from_base64(verifier.substr(colon + 1, dollar - colon - 1));
-  const std::string wanted = from_base64(verifier.substr(dollar + 1, last - dollar - 1));
+  const std::string salt =
+      model::from_base64(verifier.substr(colon + 1, dollar - colon - 1)).value_or("");
+  const std::string wanted =
+      model::from_base64(verifier.substr(dollar + 1, last - dollar - 1)).value_or("");
   return !wanted.empty() && digest(EVP_sha256(), client_key(password, salt, rounds)) == wanted;
 }
 
@@ -76,7 +69,7 @@ bool is_password_of(const std::string& role, const model::Secret& stored,
                     const model::Secret& password) {
   const std::string& kept = stored.reveal();
   if (kept.starts_with("md5"))
-    return kept == "md5" + to_hex(digest(EVP_md5(), password.reveal() + role));
+    return kept == "md5" + model::to_hex(digest(EVP_md5(), password.reveal() + role));
   return kept.starts_with(kScramMark) && fits_verifier(kept, password.reveal());
 }
 

@@ -6,10 +6,11 @@
 #include <sstream>
 #include <vector>
 
-#include "controller/inventory/blanks.hpp"
 #include "controller/inventory/configuration.hpp"
 #include "controller/inventory/file.hpp"
 #include "controller/inventory/vault.hpp"
+#include "model/byte_text.hpp"
+#include "model/parse.hpp"
 
 namespace pgmahout::inventory {
 
@@ -80,7 +81,8 @@ model::Result<std::string> read_secret_file(const fs::path& path) {
 std::string Vault::envelope(const VaultBody& body) {
   constexpr std::size_t kLineLength = 80;
   const std::string digits =
-      to_hex(to_hex(body.salt) + "\n" + to_hex(body.mac) + "\n" + to_hex(body.ciphertext));
+      model::to_hex(model::to_hex(body.salt) + "\n" + model::to_hex(body.mac) + "\n" +
+                    model::to_hex(body.ciphertext));
   std::string text = std::string(kHeader) + "1.1;AES256\n";
   for (std::size_t at = 0; at < digits.size(); at += kLineLength)
     text += digits.substr(at, kLineLength) + "\n";
@@ -124,10 +126,10 @@ model::Result<model::Secret> find_vault_password(const std::optional<fs::path>& 
     return std::unexpected(
         refused(path, "the vault password file is a script; only Ansible runs it",
                 "give its output: --vault-password-file <(" + path.string() + ")"));
-  if (without_blanks(*text).empty())
+  if (model::trimmed(*text).empty())
     return std::unexpected(
         refused(path, "the vault password file is empty", "write the vault's password into it"));
-  return model::Secret(without_blanks(*text));
+  return model::Secret(std::string(model::trimmed(*text)));
 }
 
 }  // namespace pgmahout::inventory

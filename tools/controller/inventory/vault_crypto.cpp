@@ -105,18 +105,6 @@ std::optional<std::string> from_hex(std::string_view digits) {
   return bytes;
 }
 
-std::string to_hex(std::string_view bytes) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string digits;
-  digits.reserve(2 * bytes.size());
-  for (const char character : bytes) {
-    const auto byte = static_cast<unsigned char>(character);
-    digits += kDigits[byte / 16];
-    digits += kDigits[byte % 16];
-  }
-  return digits;
-}
-
 std::optional<VaultBody> encrypt(std::string_view plain, const model::Secret& password,
                                  const std::string& salt) {
   Keys keys;

@@ -18,9 +18,6 @@ struct VaultBody {
 /// Decodes hexadecimal digits; nullopt for other characters or an odd length.
 [[nodiscard]] std::optional<std::string> from_hex(std::string_view digits);
 
-/// Two lower-case digits for each byte.
-[[nodiscard]] std::string to_hex(std::string_view bytes);
-
 /// The inverse of decrypt(). Never reuse a salt with the same password: the two ciphertexts
 /// together would reveal their contents. Nullopt: libcrypto failed.
 [[nodiscard]] std::optional<VaultBody> encrypt(std::string_view plain,

@@ -12,8 +12,7 @@ model::Result<ports::ShellResult> run_here(ports::Shell& shell, std::vector<std:
                                            const ports::Deadline& deadline) {
   const ports::Target here{};
   const ports::Command command{.argv = std::move(argv), .environment = {{"LC_ALL", "C.UTF-8"}}};
-  return ports::expect_success(shell.run(here, command, deadline.within(kForAnsible)), here,
-                               command);
+  return ports::run_checked(shell, here, command, deadline.within(kForAnsible));
 }
 
 void add_collections(const nlohmann::ordered_json& folder,

@@ -468,7 +468,7 @@ model::Result<MachineProbe> ask_machine(ports::Shell& shell, const ports::Target
           std::chrono::duration_cast<ports::Duration>(deadline.clock().now().time_since_epoch())
               .count();
   };
-  const auto answer = ports::expect_success(shell.run(target, command, deadline), target, command);
+  const auto answer = ports::run_checked(shell, target, command, deadline);
   if (!answer) {
     auto error = answer.error();
     error.command.clear();  // it holds a whole script, which is too long for a message

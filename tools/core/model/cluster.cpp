@@ -10,6 +10,11 @@ const Node* Cluster::find(const std::string& node_name) const {
   return found == nodes.end() ? nullptr : &*found;
 }
 
+const Node* Cluster::find(int id) const {
+  const auto found = std::ranges::find(nodes, id, &Node::id);
+  return found == nodes.end() ? nullptr : &*found;
+}
+
 const Node& Cluster::initial_primary() const {
   const auto found = std::ranges::find(nodes, true, &Node::initial_primary);
   if (found == nodes.end()) throw std::logic_error("a validated cluster has an initial primary");

@@ -275,6 +275,9 @@ struct Cluster {
   Backup backup;
   std::vector<Node> nodes;  ///< by id
 
+  [[nodiscard]] const Node& at(int id) const { return nodes.at(static_cast<std::size_t>(id)); }
+  /// The node with that id, or null.
+  [[nodiscard]] const Node* find(int id) const;
   /// The node of that name, or null.
   [[nodiscard]] const Node* find(const std::string& node_name) const;
   /// The node that is primary when the cluster is created.

@@ -47,6 +47,13 @@ using Errors = std::vector<Error>;
 template <typename T>
 using Result = std::expected<T, Error>;
 
+/// Success or the error, for a caller that has no use for the value.
+template <typename T>
+[[nodiscard]] Result<void> without_value(const Result<T>& result) {
+  if (!result) return std::unexpected(result.error());
+  return {};
+}
+
 /// "file:line:column: [node] what (while command)\n  hint: ...", with the empty parts left out.
 [[nodiscard]] std::string to_string(const Error& error);
 

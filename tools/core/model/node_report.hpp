@@ -129,6 +129,10 @@ struct NodeReport {
 /// A snapshot of the reports of all nodes, by id.
 struct Reports {
   std::vector<Result<NodeReport>> nodes;
+
+  [[nodiscard]] const Result<NodeReport>& at(int id) const {
+    return nodes.at(static_cast<std::size_t>(id));
+  }
 };
 
 }  // namespace pgmahout::model

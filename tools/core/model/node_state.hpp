@@ -69,6 +69,9 @@ struct NodeState {
 
   [[nodiscard]] bool accepts_writes() const { return server && !server->in_recovery; }
   [[nodiscard]] bool is_standby() const { return server && server->in_recovery; }
+  [[nodiscard]] bool streams_from(const std::string& sender) const {
+    return is_standby() && server->receiving && server->sender == sender;
+  }
 };
 
 /// All nodes of the cluster at about one moment, by id.
@@ -76,6 +79,9 @@ struct Observation {
   std::vector<NodeState> nodes;
 
   [[nodiscard]] const NodeState& at(int id) const { return nodes.at(static_cast<std::size_t>(id)); }
+  [[nodiscard]] bool has_writer() const {
+    return std::ranges::any_of(nodes, &NodeState::accepts_writes);
+  }
 };
 
 }  // namespace pgmahout::model

@@ -43,9 +43,7 @@ model::Result<void> make_ledger(ports::Sql& sql, const ports::SqlTarget& target,
                                 const ports::Deadline& deadline) {
   const std::array<ports::Query, 4> statements{
       {{kQuietly, {}}, {kDrop, {}}, {kMakeSchema, {}}, {kMakeTable, {}}}};
-  const auto made = sql.run(target, statements, deadline);
-  if (!made) return std::unexpected(made.error());
-  return {};
+  return model::without_value(sql.run(target, statements, deadline));
 }
 
 model::Result<std::optional<std::string>> ledger_mark(ports::Sql& sql,
@@ -62,9 +60,7 @@ model::Result<std::optional<std::string>> ledger_mark(ports::Sql& sql,
 model::Result<void> drop_ledger(ports::Sql& sql, const ports::SqlTarget& target,
                                 const ports::Deadline& deadline) {
   const std::array<ports::Query, 2> statements{{{kQuietly, {}}, {kDrop, {}}}};
-  const auto dropped = sql.run(target, statements, deadline);
-  if (!dropped) return std::unexpected(dropped.error());
-  return {};
+  return model::without_value(sql.run(target, statements, deadline));
 }
 
 // No parameter is needed for a plain number, and most clients use the simple query protocol too.

@@ -14,6 +14,9 @@ class Clock {
  public:
   virtual ~Clock() = default;
   [[nodiscard]] virtual TimePoint now() const = 0;
+  [[nodiscard]] Duration since(TimePoint then) const {
+    return std::chrono::duration_cast<Duration>(now() - then);
+  }
   virtual void sleep_for(Duration duration) = 0;
   /// Like sleep_for(), but a stop request ends it. A clock that does not really wait may ignore it.
   virtual void sleep_unless_stopped(Duration duration, const std::stop_token& /*stop*/) {

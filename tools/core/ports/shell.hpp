@@ -79,4 +79,11 @@ class Shell {
                                                         const Target& target,
                                                         const Command& command);
 
+/// Runs the command, and applies expect_success().
+[[nodiscard]] inline model::Result<ShellResult> run_checked(Shell& shell, const Target& target,
+                                                            const Command& command,
+                                                            const Deadline& deadline) {
+  return expect_success(shell.run(target, command, deadline), target, command);
+}
+
 }  // namespace pgmahout::ports

@@ -6,6 +6,8 @@
 #include <memory>
 #include <vector>
 
+#include "model/byte_text.hpp"
+
 namespace pgmahout::render {
 
 namespace {
@@ -54,24 +56,6 @@ model::Result<Bytes> encrypt(const std::string& text, const KeyAndVector& with) 
   return out;
 }
 
-std::string base64(const Bytes& bytes) {
-  std::string text((bytes.size() + 2) / 3 * 4 + 1, '\0');
-  const int length = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()), bytes.data(),
-                                     static_cast<int>(bytes.size()));
-  text.resize(static_cast<std::size_t>(length));
-  return text;
-}
-
-std::string hexadecimal(const unsigned char* bytes, unsigned int count) {
-  constexpr std::string_view digits = "0123456789abcdef";
-  std::string text;
-  for (unsigned int index = 0; index < count; ++index) {
-    text += digits[bytes[index] >> 4U];
-    text += digits[bytes[index] & 15U];
-  }
-  return text;
-}
-
 }  // namespace
 
 model::Result<model::Secret> aes_entry(const model::Secret& password, const model::Secret& key) {
@@ -79,7 +63,7 @@ model::Result<model::Secret> aes_entry(const model::Secret& password, const mode
   if (!derived) return std::unexpected(derived.error());
   const auto bytes = encrypt(password.reveal(), *derived);
   if (!bytes) return std::unexpected(bytes.error());
-  return model::Secret("AES" + base64(*bytes));
+  return model::Secret("AES" + model::to_base64(std::string(bytes->begin(), bytes->end())));
 }
 
 model::Result<std::string> pcp_hash(const model::Secret& password) {
@@ -88,7 +72,7 @@ model::Result<std::string> pcp_hash(const model::Secret& password) {
   const std::string& text = password.reveal();
   if (EVP_Digest(text.data(), text.size(), digest.data(), &length, EVP_md5(), nullptr) != 1)
     return std::unexpected(cannot("compute the MD5 hash for pcp.conf"));
-  return hexadecimal(digest.data(), length);
+  return model::to_hex(std::string(digest.begin(), digest.begin() + length));
 }
 
 }  // namespace pgmahout::render

@@ -63,6 +63,11 @@ ports::Target agent_of(const Context& context, const model::Node& node) {
   return agent::peer_target(context.layout, node);
 }
 
+model::Result<ports::ShellResult> run_program(const Context& context,
+                                              const ports::Command& command) {
+  return ports::run_checked(context.shell, {.node = context.self.name}, command, context.deadline);
+}
+
 std::vector<const model::Node*> peers(const Context& context) {
   std::vector<const model::Node*> others;
   for (const auto& node : context.cluster.nodes)

@@ -62,6 +62,10 @@ struct Context {
 /// The node's agent, over SSH with the key that is restricted to it.
 [[nodiscard]] ports::Target agent_of(const Context& context, const model::Node& node);
 
+/// Runs a program on this node. An exit status other than 0 is an error.
+[[nodiscard]] model::Result<ports::ShellResult> run_program(const Context& context,
+                                                            const ports::Command& command);
+
 /// Every node but this one.
 [[nodiscard]] std::vector<const model::Node*> peers(const Context& context);
 

@@ -136,10 +136,9 @@ model::Result<void> hold(const Context& context, const std::string& reason,
     if (auto may = check_another_writes(context, beside); !may) return may;
   const Journal journal(context, "fence");
   journal.note({{"held", reason}});
-  const auto fenced = fence(context, {.reason = reason, .operation = journal.id(), .held = true},
-                            writes ? ports::StopMode::immediate : ports::StopMode::orderly);
-  if (!fenced) return std::unexpected(fenced.error());
-  return {};
+  return model::without_value(
+      fence(context, {.reason = reason, .operation = journal.id(), .held = true},
+            writes ? ports::StopMode::immediate : ports::StopMode::orderly));
 }
 
 model::Result<bool> let_go(const Context& context) {

@@ -4,13 +4,13 @@
 #include <tuple>
 
 #include "decide/status/status.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/evidence.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/report_self.hpp"
 #include "node/decide/failover_now.hpp"
 #include "node/observe/vitals.hpp"
 #include "observe/report_json.hpp"
-#include "ports/agent/client.hpp"
 #include "settings/derived.hpp"
 
 namespace pgmahout::act {
@@ -28,9 +28,7 @@ bool is_running(const model::NodeReport& report, const std::string& name) {
 
 model::Result<model::NodeReport> ask_report(const Context& context, const model::Node& node) {
   if (node.id == context.self.id) return report_self(context);
-  agent::Client client(context.shell, {context.layout.libexec + "/node"});
-  const auto answer =
-      client.call(agent_of(context, node), {{"operation", "status"}}, context.deadline);
+  const auto answer = ask_agent(context, node, {{"operation", "status"}});
   if (!answer) return std::unexpected(answer.error());
   return observe::report_from_json(*answer);
 }

@@ -38,11 +38,9 @@ model::Result<void> keep_a_record(const Context& context) {
 }
 
 model::Result<std::string> ask_sudo(const Context& context, const Words& about) {
-  const ports::Target here{.node = context.self.name};
   ports::Command command{.argv = {"sudo", "-n", "-l"}, .environment = {{"LC_ALL", "C"}}};
   command.argv.insert(command.argv.end(), about.begin(), about.end());
-  const auto done =
-      ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
+  const auto done = run_program(context, command);
   if (!done) return std::unexpected(done.error());
   return done->output;
 }
@@ -88,9 +86,7 @@ model::Result<void> may_act_as_root(const Context& context) {
 // A switchover needs the end of this node's WAL to prove that nothing is lost.
 model::Result<void> read_its_end(const Context& context) {
   if (!context.server.postmaster()) return {};
-  const auto control = context.server.control_data(context.deadline);
-  if (!control) return std::unexpected(control.error());
-  return {};
+  return model::without_value(context.server.control_data(context.deadline));
 }
 
 }  // namespace

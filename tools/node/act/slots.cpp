@@ -10,9 +10,7 @@ std::string text(const std::optional<std::string>& cell) { return cell.value_or(
 
 model::Result<void> run(const Context& context, const ports::SqlTarget& primary,
                         const ports::Query& query) {
-  const auto rows = ports::query(context.sql, primary, query, context.deadline);
-  if (!rows) return std::unexpected(rows.error());
-  return {};
+  return model::without_value(ports::query(context.sql, primary, query, context.deadline));
 }
 
 SlotState parse_slot(const ports::Row& row) {

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "node/observe/server.hpp"
+#include "node/act/ask_nodes.hpp"
 
 namespace pgmahout::act {
 
@@ -11,8 +11,7 @@ namespace {
 // Measures the progress of a standby that is not streaming yet: it may have much to replay before
 // it connects.
 model::Lsn reached(const Context& context, const model::Node& standby) {
-  const auto state = observe::ask_server(context.sql, superuser_at(context, standby),
-                                         context.deadline.within(ports::Duration{2000}));
+  const auto state = ask_server(context, standby, ports::Duration{2000});
   return state ? state->position().lsn : model::Lsn{};
 }
 

@@ -6,10 +6,10 @@
 #include "decide/failover.hpp"
 #include "decide/present_primary.hpp"
 #include "model/stack.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/poll_servers.hpp"
 #include "ports/process.hpp"
 
 namespace pgmahout::act {
@@ -89,7 +89,7 @@ model::Result<const model::Node*> Switchover::replace(const model::Node* to) con
 
 bool Switchover::is_home(const model::Node& node, const model::Node& primary,
                          const model::Observation& seen, const model::BackendViews& beliefs) const {
-  const auto& server = seen.nodes.at(static_cast<std::size_t>(node.id)).server;
+  const auto& server = seen.at(node.id).server;
   const auto belief = std::ranges::find(beliefs, node.id, &model::BackendView::id);
   if (belief == beliefs.end() || !belief->up) return false;
   if (node.id == primary.id) return belief->primary;

@@ -42,25 +42,19 @@ bool vip_is_here(const Context& context) {
 model::Result<bool> drop_vip(const Context& context) {
   const std::string device = context.addresses.device_with(context.cluster.vip);
   if (device.empty()) return false;
-  const ports::Target here{.node = context.self.name};
   const ports::Command command{.argv = {"sudo", "-n", context.layout.ip_command, "addr", "del",
                                         with_prefix(context), "dev", device}};
-  const auto done =
-      ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
+  const auto done = run_program(context, command);
   if (!done) return std::unexpected(done.error());
   return true;
 }
 
 // The arguments must match sudoers and pgpool.conf.
 model::Result<void> take_vip(const Context& context) {
-  const ports::Target here{.node = context.self.name};
   ports::Command command{.argv = {"sudo", "-n", context.layout.ip_command, "addr", "add",
                                   with_prefix(context), "dev", own_device(context)}};
   if (is_ipv6(context)) command.argv.insert(command.argv.end(), {"preferred_lft", "0"});
-  const auto done =
-      ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(run_program(context, command));
 }
 
 // arping -D exits with 0 when there was no reply.
@@ -78,12 +72,8 @@ model::Result<std::optional<std::string>> holder_of_vip(const Context& context) 
 
 model::Result<void> announce_vip(const Context& context) {
   if (is_ipv6(context)) return {};
-  const ports::Target here{.node = context.self.name};
   const auto command = arping(context, {"-U", context.cluster.vip});
-  const auto done =
-      ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(run_program(context, command));
 }
 
 }  // namespace pgmahout::act

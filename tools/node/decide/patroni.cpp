@@ -42,7 +42,7 @@ bool has_more_wal(const PromotionQuestion& question, const model::ServerState& o
 
 const model::ServerState* earlier_state(const PromotionQuestion& question, int id) {
   if (question.before.nodes.empty()) return nullptr;
-  const auto& server = question.before.nodes.at(static_cast<std::size_t>(id)).server;
+  const auto& server = question.before.at(id).server;
   return server ? &*server : nullptr;
 }
 
@@ -80,7 +80,7 @@ PromotionDecision unproven(Promotion action, std::string reason) {
 bool lease_ends_early(const LeaseQuestion& question) {
   if (question.paused || question.host_answers || question.renewed) return false;
   return std::ranges::none_of(question.seen.nodes, [&](const model::NodeState& node) {
-    return node.is_standby() && node.server->receiving && node.server->sender == question.leader &&
+    return node.streams_from(question.leader) &&
            node.server->heard_ms_ago.value_or(0) < question.witness_ms;
   });
 }

@@ -38,8 +38,8 @@ model::Result<model::SystemIdentifier> identifier_of(ports::Shell& shell, const 
   // pg_controldata translates its labels.
   const ports::Command command{.argv = {binaries + "/pg_controldata", "-D", directory.string()},
                                .environment = {{"LC_ALL", "C"}}};
-  const auto result = ports::expect_success(
-      shell.run(here, command, deadline.within(ports::Duration{10000})), here, command);
+  const auto result =
+      ports::run_checked(shell, here, command, deadline.within(ports::Duration{10000}));
   if (!result) return std::unexpected(result.error());
   return model::parse_system_identifier(
       model::control_value(result->output, "Database system identifier"));

@@ -180,7 +180,7 @@ model::Result<WatchdogState> inspect_watchdog(const InspectRequest& request, por
   const ports::Target here{.node = request.node, .ssh = {}};
   // Otherwise a hanging PCP process would use up the time of all later checks.
   const auto capped = deadline.within(std::chrono::seconds(5));
-  const auto shown = ports::expect_success(shell.run(here, command, capped), here, command);
+  const auto shown = ports::run_checked(shell, here, command, capped);
   if (!shown) return std::unexpected(shown.error());
   return parse_watchdog(shown->output);
 }

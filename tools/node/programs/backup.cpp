@@ -52,9 +52,7 @@ model::Result<void> prepare(const act::Context& context) {
   const auto& cluster = server->system_identifier;
   if (!server->in_recovery)
     if (auto done = backups.prepare(cluster, bounded.deadline); !done) return done;
-  const auto there = backups.list(cluster, bounded.deadline);
-  if (!there) return std::unexpected(there.error());
-  return {};
+  return model::without_value(backups.list(cluster, bounded.deadline));
 }
 
 model::Result<void> scheduled(const act::Context& context) {

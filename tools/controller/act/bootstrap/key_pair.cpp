@@ -14,8 +14,7 @@ model::Result<std::string> ssh_keygen(ports::Shell& shell, std::vector<std::stri
   const ports::Target here{};
   ports::Command command{.argv = {"ssh-keygen"}};
   command.argv.insert(command.argv.end(), arguments.begin(), arguments.end());
-  const auto done =
-      ports::expect_success(shell.run(here, command, deadline.within(kPatience)), here, command);
+  const auto done = ports::run_checked(shell, here, command, deadline.within(kPatience));
   if (!done) return std::unexpected(done.error());
   return done->output.substr(0, done->output.find('\n'));
 }

@@ -47,8 +47,7 @@ mv "$draft" /etc/sudoers.d/90-pgmahout-login
 model::Result<std::string> run_at(const LoginContext& means, const ports::Target& target,
                                   const ports::Command& command, const std::string& doing) {
   const auto deadline = means.deadline.within(kToSetUp);
-  const auto done =
-      ports::expect_success(means.shell.run(target, command, deadline), target, command);
+  const auto done = ports::run_checked(means.shell, target, command, deadline);
   if (done) return done->output;
   auto error = done.error();
   error.command = doing;  // the script itself would be unreadable in a message

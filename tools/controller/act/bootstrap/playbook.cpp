@@ -188,7 +188,7 @@ class PlaybookTracker {
     on_progress_(progress_, since(begun_), time_left(progress_, before_, since(play_begun_)));
   }
   [[nodiscard]] std::int64_t since(ports::TimePoint moment) const {
-    return std::chrono::duration_cast<ports::Duration>(clock_.now() - moment).count();
+    return clock_.since(moment).count();
   }
   void end_play(const std::string& play) {
     if (!play.empty()) took_[play] = since(play_begun_);

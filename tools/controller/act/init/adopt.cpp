@@ -42,7 +42,7 @@ model::Result<model::FoundServer> look_at(const model::NewNode& node, const std:
       .known_hosts_file = inventory::expand_home("~/.ssh/known_hosts").string()};
   const ports::Target target{.node = node.name, .ssh = *way ? observe::by_way(said, **way) : said};
   const auto question = observe::server_question(instance);
-  auto answer = ports::expect_success(shell.run(target, question, deadline), target, question);
+  auto answer = ports::run_checked(shell, target, question, deadline);
   if (answer) return observe::read_found_server(answer->output);
   answer.error().command.clear();  // the whole script would be unreadable in a message
   return std::unexpected(answer.error());

@@ -37,7 +37,7 @@ struct NodeShell {
     const auto target = world.reach.target_of(node);
     const ports::Command command{.argv = std::move(argv), .input = std::move(input)};
     const ports::Deadline deadline(world.clock, patience, stop);
-    return ports::expect_success(world.reach.shell.run(target, command, deadline), target, command);
+    return ports::run_checked(world.reach.shell, target, command, deadline);
   }
   model::Result<ports::ShellResult> as_root(Argv argv, std::string input = "",
                                             ports::Duration patience = kToDo) const {
@@ -99,11 +99,9 @@ model::Result<void> force_reboot(const NodeShell& hand, const std::function<void
 model::Result<void> switch_over(const DrillContext& world, const Break& plan,
                                 const std::function<void()>& at_the_break) {
   at_the_break();
-  const auto primary =
-      order_switchover(world.reach, {*plan.leader, plan.proposal.from, plan.proposal.to},
-                       world.within(kToSwitchOver), world.tell);
-  if (!primary) return std::unexpected(primary.error());
-  return {};
+  return model::without_value(order_switchover(world.reach,
+                                               {*plan.leader, plan.proposal.from, plan.proposal.to},
+                                               world.within(kToSwitchOver), world.tell));
 }
 
 constexpr std::array<BreakRow, 7> kBreaks{{

@@ -32,9 +32,7 @@ class Stopclock {
  public:
   explicit Stopclock(ports::Clock& clock) : clock_(clock), begun_(clock.now()) {}
 
-  [[nodiscard]] std::int64_t now_ms() const {
-    return std::chrono::duration_cast<ports::Duration>(clock_.now() - begun_).count();
-  }
+  [[nodiscard]] std::int64_t now_ms() const { return clock_.since(begun_).count(); }
   [[nodiscard]] ports::Clock& clock() const { return clock_; }
 
  private:

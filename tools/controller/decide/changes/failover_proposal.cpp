@@ -62,7 +62,7 @@ Precondition nobody_promotes(const Evidence& evidence) {
 const model::Node* lost_node(const Evidence& evidence) {
   const auto call = failover_to_retry({.seen = evidence.seen});
   if (!call) return nullptr;
-  return &evidence.cluster.nodes.at(static_cast<std::size_t>(call->node_id));
+  return &evidence.cluster.at(call->node_id);
 }
 
 }  // namespace

@@ -8,7 +8,7 @@ namespace pgmahout::decide {
 namespace {
 
 const model::NodeState& seen_of(const Evidence& evidence, const model::Node& node) {
-  return evidence.seen.nodes.at(static_cast<std::size_t>(node.id));
+  return evidence.seen.at(node.id);
 }
 
 // The node that the standbys follow has acknowledged commits, so it is never given up for a node

@@ -11,7 +11,7 @@ model::Proposal propose_pause(const model::Cluster& cluster, const model::Report
   model::Proposal proposal{.command = pause ? "pause" : "resume", .cluster = cluster.name};
   std::vector<std::string> to_change;
   for (const model::Node& node : cluster.nodes) {
-    const auto& report = reports.nodes.at(static_cast<std::size_t>(node.id));
+    const auto& report = reports.at(node.id);
     if (!report || report->pause.has_value() != pause) to_change.push_back(node.name);
   }
   if (to_change.empty())

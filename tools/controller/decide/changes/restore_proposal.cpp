@@ -120,8 +120,8 @@ model::Proposal propose_to_stay(const model::Cluster& cluster, const model::Repo
   proposal.preconditions = {holds_unless("restore.other_primary", objection)};
   if (evidence.primary != nullptr)
     proposal.steps = {"throw the data of " + node->name + " away, which are of " +
-                      reports.nodes.at(static_cast<std::size_t>(node->id))->going_back->moment +
-                      ", and copy those of " + evidence.primary->name};
+                      reports.at(node->id)->going_back->moment + ", and copy those of " +
+                      evidence.primary->name};
   return proposal;
 }
 

@@ -119,7 +119,7 @@ const model::Node* former_primary(const Case& seen) {
 void find_lost_primary(const Case& seen, Sightings& found) {
   const auto* node = former_primary(seen);
   if (node == nullptr) return;
-  const auto& report = seen.given.reports.nodes.at(static_cast<std::size_t>(node->id));
+  const auto& report = seen.given.reports.at(node->id);
   if (!report) {
     found.push_back({"primary.unreachable", node->name, {report.error().what}});
     return;

@@ -23,7 +23,7 @@ model::NodeState state_of(const model::Node& node, const model::Result<model::No
 const model::Node* find_leader(const model::Cluster& cluster, const model::Reports& reports) {
   std::string host;
   for (const model::Node& node : cluster.nodes) {
-    const auto& report = reports.nodes.at(static_cast<std::size_t>(node.id));
+    const auto& report = reports.at(node.id);
     if (!report || !report->watchdog) continue;
     if (report->watchdog->leader) return &node;
     if (host.empty()) host = report->watchdog->leader_host;
@@ -42,7 +42,7 @@ auto named(const Items& items, const std::string& name) -> decltype(&*items.begi
 }  // namespace
 
 const model::NodeReport* Evidence::report(const model::Node& node) const {
-  const auto& report = reports.nodes.at(static_cast<std::size_t>(node.id));
+  const auto& report = reports.at(node.id);
   return report ? &*report : nullptr;
 }
 
@@ -78,7 +78,7 @@ bool Evidence::any_node_answers() const {
 }
 
 bool Evidence::accepts_writes(const model::Node& node) const {
-  return seen.nodes.at(static_cast<std::size_t>(node.id)).accepts_writes();
+  return seen.at(node.id).accepts_writes();
 }
 
 bool Evidence::is_fenced(const model::Node& node) const {
@@ -115,8 +115,7 @@ Evidence gather(const model::Cluster& cluster, const model::Reports& reports) {
                     .primary = nullptr,
                     .leader = find_leader(cluster, reports)};
   for (const model::Node& node : cluster.nodes)
-    evidence.seen.nodes.push_back(
-        state_of(node, reports.nodes.at(static_cast<std::size_t>(node.id))));
+    evidence.seen.nodes.push_back(state_of(node, reports.at(node.id)));
   if (const auto* primary = present_primary(evidence.seen, cluster.replication))
     evidence.primary = cluster.find(primary->name);
   return evidence;
@@ -139,7 +138,7 @@ std::string listed(const std::vector<std::string>& names, const std::string& sin
 const model::Node* node_with_pending_restore(const model::Cluster& cluster,
                                              const model::Reports& reports) {
   for (const model::Node& node : cluster.nodes) {
-    const auto& report = reports.nodes.at(static_cast<std::size_t>(node.id));
+    const auto& report = reports.at(node.id);
     // A server that streams is part of the cluster again, and its record is stale.
     if (report && report->going_back && !(report->server && report->server->state.receiving))
       return &node;

@@ -46,7 +46,7 @@ class Findings {
 void add_silent_nodes(const Evidence& evidence, Findings& findings) {
   for (const model::Node& node : evidence.cluster.nodes) {
     if (!evidence.is_silent(node)) continue;
-    const auto& error = evidence.reports.nodes.at(static_cast<std::size_t>(node.id)).error();
+    const auto& error = evidence.reports.at(node.id).error();
     auto& finding =
         findings.add("node.silent", node.name, "it does not report its state: " + error.what);
     if (!error.hint.empty()) finding.next = error.hint;

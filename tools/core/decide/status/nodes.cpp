@@ -20,7 +20,7 @@ std::string state_without_server(const model::NodeReport& report) {
 }
 
 std::string state_of(const Evidence& evidence, const model::Node& node) {
-  const auto& report = evidence.reports.nodes.at(static_cast<std::size_t>(node.id));
+  const auto& report = evidence.reports.at(node.id);
   if (!report) return report.error().kind == model::ErrorKind::no_answer ? "silent" : "not asked";
   if (!report->server) return state_without_server(*report);
   const auto& server = report->server->state;

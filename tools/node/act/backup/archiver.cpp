@@ -5,10 +5,10 @@
 
 #include "model/control_data.hpp"
 #include "model/wal_file.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
-#include "node/act/poll_servers.hpp"
 #include "node/decide/backup/fate.hpp"
 #include "node/observe/server.hpp"
 #include "ports/clock.hpp"
@@ -40,7 +40,7 @@ bool Archiver::is_accepted(const model::ServerState& state) const {
   if (state.elected) return true;
   const auto seen = poll_servers(context_, kArchiverQueryTimeout);
   return std::ranges::any_of(seen.nodes, [&](const model::NodeState& node) {
-    return node.is_standby() && node.server->receiving && node.server->sender == context_.self.name;
+    return node.streams_from(context_.self.name);
   });
 }
 
@@ -116,8 +116,7 @@ void Archiver::fetch_what_the_last_primary_left(const Server& server) {
     const ports::Command archive{
         .argv = {render::archive_script(context_.layout), wal / file, file}};
     const auto deadline = context_.deadline.within(kToBring);
-    const auto done =
-        ports::expect_success(context_.shell.run(here, archive, deadline), here, archive);
+    const auto done = ports::run_checked(context_.shell, here, archive, deadline);
     if (!done) context_.log.warn("the backups may lack {}: {}", file, to_string(done.error()));
   }
 }

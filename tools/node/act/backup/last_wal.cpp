@@ -1,8 +1,8 @@
 #include "node/act/backup/last_wal.hpp"
 
+#include "node/act/ask_nodes.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
-#include "ports/agent/client.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act {
@@ -32,16 +32,12 @@ model::Result<void> push_last_wal(const Context& context, ports::Backups& backup
 
 model::Result<void> await_wal_of(const Context& context, ports::Backups& backups,
                                  const model::Node& primary) {
-  const auto bounded = context.deadline.within(kToCatchUp);
-  if (primary.name != context.self.name) {
-    agent::Client client(context.shell, {context.layout.libexec + "/node"});
-    const auto done =
-        client.call(agent_of(context, primary), {{"operation", "wal-so-far"}}, bounded);
-    return done ? model::Result<void>() : std::unexpected(done.error());
-  }
+  const Context bounded = within(context, kToCatchUp);
+  if (primary.name != context.self.name)
+    return model::without_value(ask_agent(bounded, primary, {{"operation", "wal-so-far"}}));
   const auto cluster = data_identifier(context);
   if (!cluster) return std::unexpected(cluster.error());
-  return backups.catch_up(*cluster, bounded);
+  return backups.catch_up(*cluster, bounded.deadline);
 }
 
 }  // namespace pgmahout::act

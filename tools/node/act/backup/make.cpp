@@ -6,10 +6,10 @@
 #include "decide/backup/choice.hpp"
 #include "decide/backup/due.hpp"
 #include "decide/backup/holes.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/checkpoint.hpp"
-#include "node/act/poll_servers.hpp"
 
 namespace pgmahout::act {
 
@@ -81,7 +81,7 @@ model::Result<void> make_due_backup(const Context& context, ports::Backups& back
     return {};
   }
   const model::Node& primary = *context.cluster.find(pair->primary);
-  const auto& state = *seen.nodes.at(static_cast<std::size_t>(primary.id)).server;
+  const auto& state = *seen.at(primary.id).server;
   auto done = make_due_backup(context, backups, primary, state.history);
   if (!done) note_missing_backup(context, done.error().what);
   return done;

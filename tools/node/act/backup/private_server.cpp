@@ -102,10 +102,7 @@ model::Result<void> PrivateServer::order(std::vector<std::string> words,
   command.argv.push_back("--timeout=" + std::to_string(seconds));
   command.argv.insert(command.argv.end(), words.begin(), words.end());
   const ports::Target here{.node = context_.self.name};
-  const auto done =
-      ports::expect_success(context_.shell.run(here, command, deadline), here, command);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(ports::run_checked(context_.shell, here, command, deadline));
 }
 
 // After a reboot the PID in the file may belong to another process.

@@ -9,13 +9,12 @@
 #include "decide/backup/due.hpp"
 #include "model/json.hpp"
 #include "model/moment.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/backup/aside.hpp"
 #include "node/act/backup/make.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/private_server.hpp"
 #include "node/act/backup/repository.hpp"
-#include "node/act/poll_servers.hpp"
-#include "ports/agent/client.hpp"
 #include "ports/clock.hpp"
 
 namespace pgmahout::act {
@@ -31,12 +30,8 @@ std::int64_t seconds_now(const Context& context) {
 }
 
 model::Result<void> run_here(const Context& context, std::vector<std::string> argv) {
-  const ports::Target here{.node = context.self.name};
   const ports::Command command{.argv = std::move(argv)};
-  const auto done =
-      ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(run_program(context, command));
 }
 
 // On some systems the amcheck extension is in a separate package.
@@ -94,9 +89,7 @@ model::Result<void> try_some_moment(const Context& context, ports::Backups& back
 std::string last_trial_of_all(const Context& context) {
   const auto own = noted_trial(context);
   const auto others = ports::at_once(context.runner, peers(context), [&](const model::Node* node) {
-    agent::Client client(context.shell, {context.layout.libexec + "/node"});
-    const auto report = client.call(agent_of(context, *node), {{"operation", "status"}},
-                                    context.deadline.within(kToAskPeer));
+    const auto report = ask_agent(within(context, kToAskPeer), *node, {{"operation", "status"}});
     if (!report || !report->contains("trial")) return std::string();
     return model::field<std::string>((*report)["trial"], "at", "");
   });
@@ -184,11 +177,9 @@ void make_due_trial(const Context& context, ports::Backups& backups) {
 model::Result<void> write_ledger(const Context& context) {
   // The oldest backup can be up to a week older than keep_days.
   const int days = context.cluster.backup.keep_days + 8;
-  const auto done =
-      ports::query(context.sql, local_superuser(context), {.text = fmt::format(kEnterMoment, days)},
-                   context.deadline.within(kForLedger));
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(ports::query(context.sql, local_superuser(context),
+                                           {.text = fmt::format(kEnterMoment, days)},
+                                           context.deadline.within(kForLedger)));
 }
 
 model::Result<void> check_ledger(const Context& context, const ports::SqlTarget& restored,

@@ -1,5 +1,6 @@
 #include "node/act/clone/clone.hpp"
 
+#include "node/act/ask_nodes.hpp"
 #include "node/act/clone/copy.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
@@ -40,8 +41,7 @@ std::optional<model::ServerState> ask_until_streaming(const Context& context,
 
 model::Result<decide::CloneFacts> look(const Context& context, const Request& request,
                                        const std::string& directory) {
-  const auto primary = observe::ask_server(context.sql, superuser_at(context, request.primary),
-                                           context.deadline.within(ports::Duration{5000}));
+  const auto primary = ask_server(context, request.primary, ports::Duration{5000});
   if (!primary) return std::unexpected(primary.error());
   const auto seen = observe::look_at_directory(context.shell, directory,
                                                context.layout.postgresql_bin, context.deadline);

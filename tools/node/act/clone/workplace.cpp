@@ -101,9 +101,7 @@ model::Result<void> Workplace::clean(const Journal& journal) const {
 }
 
 model::Result<void> Workplace::swap_in() const {
-  const auto changed_places = ports::exchange(copy_, data_, aside_);
-  if (!changed_places) return std::unexpected(changed_places.error());
-  return {};
+  return model::without_value(ports::exchange(copy_, data_, aside_));
 }
 
 }  // namespace pgmahout::act::clone

@@ -11,6 +11,7 @@
 
 #include "decide/present_primary.hpp"
 #include "model/names.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/failover/certificate.hpp"
 #include "node/act/failover/freeze.hpp"
 #include "node/act/failover/lock.hpp"
@@ -19,10 +20,8 @@
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/lost_hosts.hpp"
-#include "node/act/poll_servers.hpp"
 #include "node/act/repoint.hpp"
 #include "node/act/report_self.hpp"
-#include "node/act/stopped_server.hpp"
 #include "node/act/synchronous.hpp"
 #include "node/decide/election.hpp"
 #include "node/observe/server.hpp"
@@ -190,9 +189,7 @@ FailoverRun::FailoverRun(const Context& context, const decide::PgpoolCall& call,
       silence_(timers.wal_receiver_timeout),
       began_(context.deadline.clock().now()) {}
 
-const model::Node& FailoverRun::node(int id) const {
-  return context_.cluster.nodes.at(static_cast<std::size_t>(id));
-}
+const model::Node& FailoverRun::node(int id) const { return context_.cluster.at(id); }
 
 // The node that a standby followed before any failover froze it; if unknown, the lost node.
 const model::Node& FailoverRun::followed_by(int standby) const {
@@ -229,8 +226,7 @@ model::Observation FailoverRun::observe_locked() const {
     ports::SqlSession* session = lock_.at(node.id);
     const bool wrote = seen_.at(node.id).accepts_writes();
     if (wrote || (is_old && session == nullptr && node.id != call_.node_id)) {
-      auto news = observe::ask_server(context_.sql, superuser_at(context_, node),
-                                      context_.deadline.within(to_be_seen_));
+      auto news = ask_server(context_, node, to_be_seen_);
       if (wrote || (news && !news->in_recovery)) answer = std::move(news);
     }
     if (session != nullptr && !dropped_.contains(node.id) && !unfrozen_.contains(node.id))
@@ -516,13 +512,11 @@ model::Result<void> FailoverRun::fence_lost() {
     context_.log.info("node={} is out of reach, and no commit of it is confirmed", lost.name);
     return {};
   }
-  agent::Client client(context_.shell, {context_.layout.libexec + "/node"});
   const nlohmann::json request{{"operation", "fence"},
                                {"mode", answers ? "orderly" : "immediate"},
                                {"reason", "it was replaced as primary"},
                                {"for", journal_.id()}};
-  const auto answer = client.call(agent_of(context_, lost), request,
-                                  context_.deadline.within(answers ? kToStop : to_reach()));
+  const auto answer = ask_agent(within(context_, answers ? kToStop : to_reach()), lost, request);
   if (answer) {
     const auto outcome = outcome_from_json(*answer);
     is_fenced_ = true;
@@ -559,9 +553,7 @@ bool FailoverRun::fence_otherwise(const model::Node& lost, const nlohmann::json&
 bool FailoverRun::came_up(const model::Node& silent) const {
   model::NodeState state;
   const auto look = [&] {
-    state = observe::node_state(context_.cluster, silent,
-                                observe::ask_server(context_.sql, superuser_at(context_, silent),
-                                                    context_.deadline.within(kLostHostTimeout)));
+    state = poll_server(context_, silent, kLostHostTimeout);
     return !state.silence || !observe::turns_away(*state.silence);
   };
   const bool settled =
@@ -570,26 +562,19 @@ bool FailoverRun::came_up(const model::Node& silent) const {
 }
 
 model::Result<void> FailoverRun::release_lost() {
-  agent::Client client(context_.shell, {context_.layout.libexec + "/node"});
-  const auto lost = agent_of(context_, node(call_.node_id));
+  const auto& lost = node(call_.node_id);
   const char* lift =
       may_be_let_back_ && decide::is_followed_alone(seen_, call_.node_id) ? "unfence" : "release";
-  const auto lifted =
-      client.call(lost, {{"operation", lift}, {"for", journal_.id()}}, context_.deadline);
+  const auto lifted = ask_agent(context_, lost, {{"operation", lift}, {"for", journal_.id()}});
   if (!lifted) return std::unexpected(lifted.error());
-  const auto started = client.call(lost, {{"operation", "start"}}, context_.deadline);
-  if (!started) return std::unexpected(started.error());
-  return {};
+  return model::without_value(ask_agent(context_, lost, {{"operation", "start"}}));
 }
 
 // A server may have passed its gate just before the freeze. So its port must refuse for a while,
 // not only once.
 bool FailoverRun::stays_down(const model::Node& lost) const {
   const auto refuses = [&] {
-    return refuses_connections(
-        observe::node_state(context_.cluster, lost,
-                            observe::ask_server(context_.sql, superuser_at(context_, lost),
-                                                context_.deadline.within(kToComeUpAgain))));
+    return refuses_connections(poll_server(context_, lost, kToComeUpAgain));
   };
   bool refused = refuses_connections(seen_.at(lost.id));
   const auto answered = [&] {

@@ -30,7 +30,7 @@ model::Result<FailoverLock> FailoverLock::take(const Context& context,
   std::vector<const model::Node*> standbys;
   for (const auto& state : observation.nodes)
     if (state.id != lost_id && state.is_standby())
-      standbys.push_back(&context.cluster.nodes.at(static_cast<std::size_t>(state.id)));
+      standbys.push_back(&context.cluster.at(state.id));
   auto sessions = ports::at_once(context.runner, standbys, [&](const model::Node* node) {
     return context.sql.connect(superuser_at(context, *node), context.deadline);
   });

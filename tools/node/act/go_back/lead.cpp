@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "model/json.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/failover/certificate.hpp"
 #include "node/act/failover/promote.hpp"
 #include "node/act/fence.hpp"
@@ -15,7 +16,6 @@
 #include "node/act/repoint.hpp"
 #include "node/act/synchronous.hpp"
 #include "node/observe/server.hpp"
-#include "ports/agent/client.hpp"
 
 namespace pgmahout::act::go_back {
 
@@ -81,8 +81,7 @@ class Lead {
   [[nodiscard]] model::Result<nlohmann::json> order(const model::Node& node,
                                                     const nlohmann::json& request,
                                                     ports::Duration time) const {
-    agent::Client client(context_.shell, {context_.layout.libexec + "/node"});
-    return client.call(agent_of(context_, node), request, context_.deadline.within(time));
+    return ask_agent(within(context_, time), node, request);
   }
 
   // The primary comes first, so that the standbys receive all of its WAL.
@@ -282,8 +281,7 @@ class Lead {
 // A failover during the restore would have taken the timeline number of the restored data.
 model::Result<void> check_nobody_was_promoted(const Context& context, const model::Node* from) {
   if (from == nullptr || from == &context.self) return {};
-  const auto primary = observe::ask_server(context.sql, superuser_at(context, *from),
-                                           context.deadline.within(kToTell));
+  const auto primary = ask_server(context, *from, kToTell);
   if (!primary) return std::unexpected(primary.error());
   const auto control = context.server.control_data(context.deadline);
   if (!control) return std::unexpected(control.error());

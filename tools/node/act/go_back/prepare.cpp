@@ -45,12 +45,10 @@ model::PendingRestore abandoned_by_restore(const Context& context, const Order& 
 model::Result<void> keep_down(const Context& context, const Order& order) {
   const Journal journal(context, "go_back");
   journal.note({{"prepares", order.moment}});
-  const auto fenced = fence(
+  return model::without_value(fence(
       within(context, kToKeepDown),
       {.reason = "its data go back to " + order.moment, .operation = journal.id(), .held = true},
-      ports::StopMode::orderly);
-  if (!fenced) return std::unexpected(fenced.error());
-  return {};
+      ports::StopMode::orderly));
 }
 
 model::Result<void> catch_up(const Context& context, ports::Backups& backups, const Order& order) {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "node/act/poll_servers.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::act {
@@ -54,7 +54,7 @@ bool ClusterPoller::is_resting() {
 // The age of the last result. The caller holds the mutex.
 ports::Duration ClusterPoller::age() const {
   if (!last_) return ports::Duration::max();
-  return std::chrono::duration_cast<ports::Duration>(asking_.deadline.clock().now() - last_->begun);
+  return asking_.deadline.clock().since(last_->begun);
 }
 
 }  // namespace pgmahout::act

@@ -7,12 +7,12 @@
 #include "model/json.hpp"
 #include "model/parse.hpp"
 #include "model/wal_file.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/poll_servers.hpp"
 
 namespace pgmahout::act {
 

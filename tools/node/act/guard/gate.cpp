@@ -3,11 +3,11 @@
 #include <optional>
 
 #include "decide/present_primary.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/primary_record.hpp"
 #include "node/act/guard/standby_limits.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/stopped_server.hpp"
 #include "node/decide/gate.hpp"
 #include "node/observe/server.hpp"
 
@@ -27,16 +27,11 @@ bool is_starting(const model::NodeState& node) {
 // Asks the server, and the agent if the server does not run. A server that starts between the two
 // questions answers neither, so it is asked again.
 model::NodeState ask_peer(const Context& context, const model::Node& node) {
-  const auto ask_server = [&] {
-    return observe::node_state(context.cluster, node,
-                               observe::ask_server(context.sql, superuser_at(context, node),
-                                                   context.deadline.within(kPeerQueryTimeout)));
-  };
-  auto state = ask_server();
+  auto state = poll_server(context, node, kPeerQueryTimeout);
   if (state.silence && observe::is_refused(*state.silence)) {
     state.stopped = ask_stopped_server(context, node, 2 * kPeerQueryTimeout);
     if (state.stopped) return state;
-    state = ask_server();
+    state = poll_server(context, node, kPeerQueryTimeout);
   }
   if (state.silence && !is_starting(state))
     state.stopped = ask_stopped_server(context, node, 2 * kPeerQueryTimeout);
@@ -134,10 +129,8 @@ model::Result<void> open_gate(const Context& context, const decide::GateQuestion
 model::Result<void> fence_for(const Context& context, const std::string& reason) {
   const Journal journal(context, "gate");
   journal.note({{"fenced", reason}});
-  const auto done =
-      fence(context, {.reason = reason, .operation = journal.id()}, ports::StopMode::immediate);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(
+      fence(context, {.reason = reason, .operation = journal.id()}, ports::StopMode::immediate));
 }
 
 }  // namespace

@@ -36,11 +36,6 @@ constexpr ports::Duration kBeforeTidying{4000};
 // By then the node is attached, and has tidied up.
 constexpr ports::Duration kBeforeResting{30000};
 
-const model::Node* node_of(const model::Cluster& cluster, int id) {
-  const auto found = std::ranges::find(cluster.nodes, id, &model::Node::id);
-  return found == cluster.nodes.end() ? nullptr : &*found;
-}
-
 bool is_at_home(const decide::RepairDecision& decision) {
   return decision.action == RepairAction::lead || decision.action == RepairAction::follow;
 }
@@ -97,7 +92,7 @@ void NodeRoleRepair::look() {
   }
   // Failures while there was no primary say nothing about the next primary.
   if (decision.primary < 0) rejoin_.reset();
-  const model::Node* primary = node_of(context_.cluster, decision.primary);
+  const model::Node* primary = context_.cluster.find(decision.primary);
   if (decision.action == RepairAction::fence) fence_self(decision.reason);
   const bool is_to_rejoin = decision.action == RepairAction::rejoin && primary != nullptr;
   const auto astray = astray_beside_primary_.look(is_to_rejoin, now());
@@ -115,7 +110,7 @@ decide::RepairDecision NodeRoleRepair::decide_now() {
   add_fence(context_, question);
   question.unheard = unheard_.look(question.seen, context_.self.id, now());
   auto decision = decide::decide_repair(question);
-  const auto& self = question.seen.nodes.at(static_cast<std::size_t>(context_.self.id)).server;
+  const auto& self = question.seen.at(context_.self.id).server;
   question.led = self && has_led(context_, *self);
   question.leaderless_ms = leaderless_.look(decision.primary < 0, now()).count();
   look_at_service();

@@ -1,7 +1,6 @@
 #include "node/act/patroni/api.hpp"
 
-#include <openssl/evp.h>
-
+#include "model/byte_text.hpp"
 #include "model/json.hpp"
 #include "model/parse.hpp"
 #include "model/stack.hpp"
@@ -16,17 +15,8 @@ using nlohmann::json;
 
 constexpr ports::Duration kForOneMember{700};
 
-// libcrypto's base64 encoder and decoder share this signature, and pad their output with zeros.
-std::string recoded(const std::string& text,
-                    int (*code)(unsigned char*, const unsigned char*, int)) {
-  std::string result(2 * text.size() + 4, '\0');
-  code(reinterpret_cast<unsigned char*>(result.data()),
-       reinterpret_cast<const unsigned char*>(text.data()), static_cast<int>(text.size()));
-  return result.substr(0, result.find('\0'));
-}
-
 std::string path_of(const Context& context, const std::string& name) {
-  return recoded(render::kEtcdNamespace + context.cluster.name + "/" + name, EVP_EncodeBlock);
+  return model::to_base64(render::kEtcdNamespace + context.cluster.name + "/" + name);
 }
 
 std::string url_of(const model::Node& node, std::uint16_t port, const std::string& path) {
@@ -59,7 +49,7 @@ json part_of_answer(const json& object, const char* name) {
 }
 
 json put_of(const Context& context, const std::string& name, const std::string& value) {
-  return {{"key", path_of(context, name)}, {"value", recoded(value, EVP_EncodeBlock)}};
+  return {{"key", path_of(context, name)}, {"value", model::to_base64(value)}};
 }
 
 // One transaction: etcd checks the condition and writes at the same moment.
@@ -103,7 +93,7 @@ model::Result<Key> read_key(const Context& context, const std::string& name) {
   if (!answer) return std::unexpected(answer.error());
   Key key{.term = model::field<std::string>(part_of_answer(*answer, "header"), "raft_term", "")};
   for (const auto& entry : part_of_answer(*answer, "kvs")) {
-    key.value = recoded(model::field<std::string>(entry, "value", ""), EVP_DecodeBlock);
+    key.value = model::from_base64(model::field<std::string>(entry, "value", "")).value_or("");
     key.revision = model::field<std::string>(entry, "mod_revision", "");
     key.lease = model::field<std::string>(entry, "lease", "");
   }
@@ -122,22 +112,19 @@ model::Result<void> write_key_as_leader(const Context& context, const std::strin
                                         const std::string& value) {
   const json leads{{"key", path_of(context, "leader")},
                    {"target", "VALUE"},
-                   {"value", recoded(context.self.name, EVP_EncodeBlock)}};
+                   {"value", model::to_base64(context.self.name)}};
   return put_if(context, leads, put_of(context, name, value),
                 context.self.name + " does not hold the leader key");
 }
 
 model::Result<void> write_key(const Context& context, const std::string& name,
                               const std::string& value) {
-  const auto answer = ask_etcd(context, "kv/put", put_of(context, name, value));
-  if (!answer) return std::unexpected(answer.error());
-  return {};
+  return model::without_value(ask_etcd(context, "kv/put", put_of(context, name, value)));
 }
 
 model::Result<void> delete_key(const Context& context, const std::string& name) {
-  const auto answer = ask_etcd(context, "kv/deleterange", {{"key", path_of(context, name)}});
-  if (!answer) return std::unexpected(answer.error());
-  return {};
+  return model::without_value(
+      ask_etcd(context, "kv/deleterange", {{"key", path_of(context, name)}}));
 }
 
 std::int64_t etcd_number(const json& object, const char* name) {

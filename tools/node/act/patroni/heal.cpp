@@ -4,6 +4,7 @@
 
 #include "model/json.hpp"
 #include "model/synchronous.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/back_off.hpp"
 #include "node/act/guard/crash_watch.hpp"
@@ -14,7 +15,6 @@
 #include "node/act/patroni/promotion.hpp"
 #include "node/act/patroni/service.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/poll_servers.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 #include "node/act/stopwatch.hpp"
 #include "node/ports/session_pool.hpp"
@@ -51,12 +51,11 @@ class Upkeep {
     }
     const auto* leader = context_.cluster.find(key->value);
     const auto seen = poll_servers(with_sql_port(bounded, sessions_), kBetweenUpkeep);
-    if (leader == nullptr || !seen.nodes.at(static_cast<std::size_t>(leader->id)).accepts_writes())
-      return astray_.restart();
+    if (leader == nullptr || !seen.at(leader->id).accepts_writes()) return astray_.restart();
     const auto streams = [&](const model::NodeState& node) {
-      return node.is_standby() && node.server->receiving && node.server->sender == leader->name;
+      return node.streams_from(leader->name);
     };
-    const auto& self = seen.nodes.at(static_cast<std::size_t>(context_.self.id));
+    const auto& self = seen.at(context_.self.id);
     const bool leads = leader->id == self.id;
     const auto astray = astray_.look(!leads && !streams(self), now());
     if (self.server) report(leave_names_to_patroni());
@@ -133,10 +132,8 @@ class Upkeep {
     const std::array<ports::Query, 2> queries{
         {{.text = "ALTER SYSTEM RESET synchronous_standby_names"},
          {.text = "SELECT pg_reload_conf()"}}};
-    const auto done =
-        context_.sql.run(local_superuser(context_), queries, context_.deadline.within(kForUpkeep));
-    if (!done) return std::unexpected(done.error());
-    return {};
+    return model::without_value(
+        context_.sql.run(local_superuser(context_), queries, context_.deadline.within(kForUpkeep)));
   }
 
   // Patroni creates each member's slot on every node and never drops one. The names are kept in a

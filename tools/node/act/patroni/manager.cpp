@@ -1,15 +1,14 @@
 #include "node/act/manager.hpp"
 
 #include "model/json.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/heal.hpp"
 #include "node/act/patroni/promotion.hpp"
 #include "node/act/patroni/service.hpp"
 #include "node/act/patroni/watch.hpp"
-#include "node/act/poll_servers.hpp"
 #include "node/act/report_self.hpp"
 #include "node/observe/server.hpp"
-#include "ports/agent/client.hpp"
 
 namespace pgmahout::act {
 
@@ -66,13 +65,11 @@ const model::Node* candidate_for(const Context& context, const ByHand& wish) {
 // Forwards the request: only the candidate's own node can tell its gate that data loss is allowed.
 model::Result<ByHandOutcome> pass_on(const Context& context, const ByHand& wish,
                                      const model::Node& candidate) {
-  agent::Client client(context.shell, {context.layout.libexec + "/node"});
-  const auto answer = client.call(agent_of(context, candidate),
-                                  {{"operation", "failover"},
-                                   {"lost", wish.lost.name},
-                                   {"to", candidate.name},
-                                   {"allow_data_loss", wish.allow_data_loss}},
-                                  context.deadline);
+  const auto answer = ask_agent(context, candidate,
+                                {{"operation", "failover"},
+                                 {"lost", wish.lost.name},
+                                 {"to", candidate.name},
+                                 {"allow_data_loss", wish.allow_data_loss}});
   if (!answer) return std::unexpected(answer.error());
   const auto* primary = context.cluster.find(model::field<std::string>(*answer, "primary", ""));
   return ByHandOutcome{primary == nullptr ? &candidate : primary,

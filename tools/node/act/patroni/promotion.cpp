@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "model/json.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/failover/certificate.hpp"
 #include "node/act/failover/freeze.hpp"
 #include "node/act/failover/promote.hpp"
@@ -12,9 +13,7 @@
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/line.hpp"
 #include "node/act/patroni/notes.hpp"
-#include "node/act/poll_servers.hpp"
 #include "node/act/repoint.hpp"
-#include "node/act/stopped_server.hpp"
 #include "node/decide/patroni.hpp"
 #include "node/observe/server.hpp"
 #include "settings/timers.hpp"
@@ -97,9 +96,7 @@ class PromotionGate {
 
  private:
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
-  [[nodiscard]] const model::NodeState& self() const {
-    return seen_.nodes.at(static_cast<std::size_t>(context_.self.id));
-  }
+  [[nodiscard]] const model::NodeState& self() const { return seen_.at(context_.self.id); }
 
   void look() {
     const bool is_first = seen_.nodes.empty();
@@ -112,17 +109,13 @@ class PromotionGate {
     if (!self().server) return;
     // A primary does not stop itself while a standby answers it, so the wait counts from the last
     // contact.
-    if (self().server->receiving && !anybody_writes())
+    if (self().server->receiving && !seen_.has_writer())
       fed_ = std::max(fed_, now() - ports::Duration{self().server->heard_ms_ago.value_or(0)});
     if (!is_first) return;
     if (!self().server->follows.empty()) certificate_.from = self().server->follows;
     Silence silence(timers_.wal_receiver_timeout);
     silence.take_in(seen_, certificate_.began);
     certificate_.heard = silence.told();
-  }
-
-  [[nodiscard]] bool anybody_writes() const {
-    return std::ranges::any_of(seen_.nodes, &model::NodeState::accepts_writes);
   }
 
   // Patroni starts even a new cluster's first server as a standby. It has no passwords yet.
@@ -147,9 +140,9 @@ class PromotionGate {
   // Repoints the other standbys to this node. Their own Patroni would do that up to two seconds
   // later, or never if it hangs. Patroni removes these lines from postgresql.auto.conf again.
   void call_standbys() const {
-    if (anybody_writes()) return;
+    if (seen_.has_writer()) return;
     for (const auto* node : peers(context_)) {
-      const auto& server = seen_.nodes.at(static_cast<std::size_t>(node->id)).server;
+      const auto& server = seen_.at(node->id).server;
       if (!server || server->follows == context_.self.name) continue;
       if (const auto done = repoint(within(context_, kForOneRound), *node, context_.self); !done)
         context_.log.warn("{} does not follow yet: {}", node->name, done.error().what);
@@ -158,7 +151,7 @@ class PromotionGate {
 
   // If the gate gives way, Patroni points this node to the next leader.
   void freeze_self() const {
-    if (anybody_writes() || !self().is_standby() || self().server->frozen) return;
+    if (seen_.has_writer() || !self().is_standby() || self().server->frozen) return;
     const auto deadline = context_.deadline.within(kForOneRound);
     const auto session = context_.sql.connect(local_superuser(context_), deadline);
     const auto done = session ? freeze(**session, "", deadline) : std::unexpected(session.error());

@@ -82,7 +82,7 @@ model::Result<model::PatroniState> inspect_patroni(const Context& context) {
       .differing = differing_settings(render::patroni_settings(context.cluster), *live),
       .paused = model::field(*live, "pause", false)};
   for (const auto& member : *members) {
-    const auto& name = context.cluster.nodes.at(static_cast<std::size_t>(member.id)).name;
+    const auto& name = context.cluster.at(member.id).name;
     if (member.up) state.members.push_back(name);
     if (member.primary) state.leader = name;
   }
@@ -99,9 +99,7 @@ model::Result<void> pass_start_gate(const Context& context) {
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "Patroni may not start: " + (*fence)->reason,
                                         .hint = "see pgmahout status"});
-  const auto control = context.server.control_data(context.deadline);
-  if (!control) return std::unexpected(control.error());
-  return {};
+  return model::without_value(context.server.control_data(context.deadline));
 }
 
 // A paused Patroni starts no server by itself. Only a standby is started explicitly: a primary may
@@ -126,10 +124,8 @@ model::Result<void> await_server(const Context& context) {
 }
 
 model::Result<void> restart_server(const Context& context) {
-  const auto done = ask_patroni(within(context, std::chrono::hours{1}), "POST", "/restart",
-                                json{{"timeout", "1h"}});
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(ask_patroni(within(context, std::chrono::hours{1}), "POST",
+                                          "/restart", json{{"timeout", "1h"}}));
 }
 
 model::Result<void> stop_for_switchover(const Context& context) {

@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "node/act/ask_nodes.hpp"
 #include "node/act/connections.hpp"
 #include "node/act/guard/back_off.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
@@ -10,7 +11,6 @@
 #include "node/act/lost_hosts.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/poll_servers.hpp"
 #include "node/act/stopwatch.hpp"
 #include "node/act/vip.hpp"
 #include "node/decide/patroni.hpp"
@@ -155,7 +155,7 @@ class LeaseWatch {
 
   [[nodiscard]] bool is_gone(const model::Node& leader, const Key& key) const {
     const auto seen = poll_servers(context_, kToAskEtcd, lost_);
-    const auto& silence = seen.nodes.at(static_cast<std::size_t>(leader.id)).silence;
+    const auto& silence = seen.at(leader.id).silence;
     const auto lease =
         ask_etcd(within(context_, kToAskEtcd), "lease/timetolive", {{"ID", key.lease}});
     if (!lease) return false;

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "decide/present_primary.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/pgpool/pcp.hpp"
-#include "node/act/poll_servers.hpp"
 #include "settings/derived.hpp"
 
 namespace pgmahout::act {
@@ -70,11 +70,10 @@ bool is_crowded(const Context& context, const model::Node& node) {
 
 model::Result<void> automatic_failover(const Context& context, const decide::PgpoolCall& call) {
   auto done = unless_paused(context, call);
-  const bool is_known =
-      call.node_id >= 0 && std::cmp_less(call.node_id, context.cluster.nodes.size());
+  const auto* lost = context.cluster.find(call.node_id);
   // After any other error a promotion may still be under way.
-  if (!done && done.error().kind == model::ErrorKind::refused && is_known)
-    attach_if_primary(context, context.cluster.nodes[static_cast<std::size_t>(call.node_id)]);
+  if (!done && done.error().kind == model::ErrorKind::refused && lost != nullptr)
+    attach_if_primary(context, *lost);
   return done;
 }
 

@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "decide/retry.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/lost_hosts.hpp"
 #include "node/act/pgpool/automatic_failover.hpp"
 #include "node/act/pgpool/escalation.hpp"
 #include "node/act/pgpool/watchdog.hpp"
-#include "node/act/poll_servers.hpp"
 #include "node/decide/isolation.hpp"
 
 namespace pgmahout::act {
@@ -61,8 +61,7 @@ bool EarlyFailover::is_leader_gone(const std::set<int>& gone) const {
 
 void EarlyFailover::replace_one_of(const std::set<int>& gone) {
   const auto seen = poll_servers(context_, kToFindOut, gone);
-  const bool nobody =
-      std::ranges::none_of(seen.nodes, [](const auto& node) { return node.accepts_writes(); });
+  const bool nobody = !seen.has_writer();
   if (!nobody) {
     settled_ = gone;
     return;
@@ -72,7 +71,7 @@ void EarlyFailover::replace_one_of(const std::set<int>& gone) {
   if (!call || !gone.contains(call->node_id)) return;
   if (decide::successor_needs_quorum(seen, context_.cluster.replication)) return;
   context_.log.warn("{} and the watchdog leader are unreachable: this node starts the failover",
-                    context_.cluster.nodes.at(static_cast<std::size_t>(call->node_id)).name);
+                    context_.cluster.at(call->node_id).name);
   const auto done = automatic_failover(within(context_, kEarlyFailoverTimeout), *call);
   if (!done) context_.log.error("{}", to_string(done.error()));
 }

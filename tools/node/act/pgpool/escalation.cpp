@@ -1,11 +1,11 @@
 #include "node/act/pgpool/escalation.hpp"
 
 #include "model/json.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/lost_hosts.hpp"
 #include "node/act/pgpool/watchdog.hpp"
 #include "node/act/vip.hpp"
 #include "node/decide/vip.hpp"
-#include "ports/agent/client.hpp"
 
 namespace pgmahout::act {
 
@@ -13,12 +13,6 @@ namespace {
 
 // A live host answers immediately, and the virtual IP cannot come up until this is over.
 constexpr ports::Duration kToGiveItUp{1500};
-
-model::Result<nlohmann::json> order(const Context& context, const model::Node& node,
-                                    const nlohmann::json& request) {
-  agent::Client client(context.shell, {context.layout.libexec + "/node"});
-  return client.call(agent_of(context, node), request, context.deadline);
-}
 
 void tell_outcome(const Context& context, const model::Node& node,
                   const model::Result<nlohmann::json>& answer) {
@@ -78,8 +72,8 @@ void drop_vip_elsewhere(const Context& context) {
   const auto silent = lost_hosts(context);
   const auto others = peers(context);
   const auto answers = ports::at_once(context.runner, others, [&](const model::Node* node) {
-    return order(within(context, silent.contains(node->id) ? kLostHostTimeout : kToGiveItUp), *node,
-                 {{"operation", "vip-drop"}});
+    return ask_agent(within(context, silent.contains(node->id) ? kLostHostTimeout : kToGiveItUp),
+                     *node, {{"operation", "vip-drop"}});
   });
   bool all_known = true;
   for (std::size_t index = 0; index < others.size(); ++index) {
@@ -105,7 +99,7 @@ void hand_vip_on(const Context& context) {
   auto others = peers(context);
   std::erase_if(others, [&](const model::Node* node) { return silent.contains(node->id); });
   const auto answers = ports::at_once(context.runner, others, [&](const model::Node* node) {
-    return order(context, *node, {{"operation", "vip-take"}, {"from", context.self.name}});
+    return ask_agent(context, *node, {{"operation", "vip-take"}, {"from", context.self.name}});
   });
   for (std::size_t index = 0; index < others.size(); ++index)
     if (answers[index] && model::field(*answers[index], "changed", false))

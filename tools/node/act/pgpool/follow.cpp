@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "model/json.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/repoint.hpp"
 #include "node/act/streaming.hpp"
 #include "node/observe/server.hpp"
-#include "ports/agent/client.hpp"
 
 namespace pgmahout::act {
 
@@ -17,20 +17,8 @@ constexpr ports::Duration kToBeReached{1000};
 constexpr ports::Duration kToRejoin{5000};
 constexpr ports::Duration kPrimaryQueryTimeout{3000};
 
-const model::Node* find(const Context& context, int id) {
-  const auto found = std::ranges::find(context.cluster.nodes, id, &model::Node::id);
-  return found == context.cluster.nodes.end() ? nullptr : &*found;
-}
-
-model::Result<nlohmann::json> ask_agent(const Context& context, const model::Node& node,
-                                        nlohmann::json request, const ports::Deadline& deadline) {
-  agent::Client client(context.shell, {context.layout.libexec + "/node"});
-  return client.call(agent_of(context, node), std::move(request), deadline);
-}
-
 model::Result<void> check_primary(const Context& context, const model::Node& primary) {
-  const auto state = observe::ask_server(context.sql, superuser_at(context, primary),
-                                         context.deadline.within(kPrimaryQueryTimeout));
+  const auto state = ask_server(context, primary, kPrimaryQueryTimeout);
   if (!state) return std::unexpected(state.error());
   if (!state->in_recovery) return {};
   return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
@@ -46,8 +34,7 @@ model::Result<void> check_primary(const Context& context, const model::Node& pri
 std::string why_left_to_guard(const Context& context, const model::Node& node,
                               const model::Node& primary) {
   const auto ask = [&](const model::Node& asked) {
-    return observe::ask_server(context.sql, superuser_at(context, asked),
-                               context.deadline.within(kToBeReached));
+    return ask_server(context, asked, kToBeReached);
   };
   const auto state = ask(node);
   if (!state || !state->in_recovery) return "is not a running standby";
@@ -59,8 +46,8 @@ std::string why_left_to_guard(const Context& context, const model::Node& node,
 
 model::Result<void> let_it_follow(const Context& context, const model::Node& node,
                                   const model::Node& primary) {
-  auto answer = ask_agent(context, node, {{"operation", "rejoin"}, {"primary", primary.name}},
-                          context.deadline.within(kToRejoin));
+  auto answer = ask_agent(within(context, kToRejoin), node,
+                          {{"operation", "rejoin"}, {"primary", primary.name}});
   if (answer) {
     context.log.info("node={} rejoined: {}", node.name, model::to_line(*answer));
     return {};
@@ -74,8 +61,8 @@ model::Result<void> let_it_follow(const Context& context, const model::Node& nod
 }  // namespace
 
 model::Result<void> follow_primary(const Context& context, const decide::PgpoolCall& call) {
-  const model::Node* node = find(context, call.node_id);
-  const model::Node* primary = find(context, call.new_main_id);
+  const model::Node* node = context.cluster.find(call.node_id);
+  const model::Node* primary = context.cluster.find(call.new_main_id);
   if (node == nullptr || primary == nullptr)
     return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
                                         .what = "Pgpool-II names a node that is not in the "

@@ -149,7 +149,7 @@ void LostHostDetacher::look(const std::set<int>& silent) {
 }
 
 void LostHostDetacher::hand_over(int node) {
-  const auto& name = context_.cluster.nodes.at(static_cast<std::size_t>(node)).name;
+  const auto& name = context_.cluster.at(node).name;
   context_.log.warn("the host of {} is unreachable: detaching it from Pgpool-II now", name);
   const auto told = pcp(within(context_, kToAsk), "pcp_detach_node", {"-n", std::to_string(node)});
   if (told)

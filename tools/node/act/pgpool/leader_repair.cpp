@@ -52,8 +52,7 @@ bool knows_a_primary(const model::Observation& seen, const model::Replication& r
 const model::Node* left_out(const Context& context, const model::Observation& seen,
                             const model::NodeState* primary, const model::BackendViews& beliefs) {
   const auto streams = [&](const model::NodeState& node) {
-    return primary != nullptr && node.is_standby() && node.server->receiving &&
-           node.server->sender == primary->name;
+    return primary != nullptr && node.streams_from(primary->name);
   };
   for (const auto& backend : beliefs) {
     const auto node = std::ranges::find(seen.nodes, backend.id, &model::NodeState::id);
@@ -87,8 +86,7 @@ void LeaderRepair::look() {
     return;
   }
   const auto seen = around_.recent().seen;
-  const bool nobody =
-      std::ranges::none_of(seen.nodes, [](const auto& node) { return node.accepts_writes(); });
+  const bool nobody = !seen.has_writer();
   const auto answering = who_answers(seen);
   calm_ = calm_ && !nobody && answering == answering_;
   answering_ = answering;

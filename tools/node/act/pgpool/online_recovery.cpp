@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "model/json.hpp"
-#include "ports/agent/client.hpp"
+#include "node/act/ask_nodes.hpp"
 
 namespace pgmahout::act {
 
@@ -11,8 +11,7 @@ namespace {
 
 model::Result<nlohmann::json> ask(const Context& context, const model::Node& node,
                                   nlohmann::json request) {
-  agent::Client client(context.shell, {context.layout.libexec + "/node"});
-  auto answer = client.call(agent_of(context, node), std::move(request), context.deadline);
+  auto answer = ask_agent(context, node, std::move(request));
   if (answer) context.log.info("node={} answered {}", node.name, model::to_line(*answer));
   return answer;
 }
@@ -37,19 +36,15 @@ model::Result<void> rebuild(const Context& context, const model::Node& node) {
                                         .node = node.name});
   if (auto stopped = ask(context, node, {{"operation", "stop"}}); !stopped)
     return std::unexpected(stopped.error());
-  const auto copied = ask(context, node,
-                          {{"operation", "clone"},
-                           {"primary", context.self.name},
-                           {"replace", true},
-                           {"start", false}});
-  if (!copied) return std::unexpected(copied.error());
-  return {};
+  return model::without_value(ask(context, node,
+                                  {{"operation", "clone"},
+                                   {"primary", context.self.name},
+                                   {"replace", true},
+                                   {"start", false}}));
 }
 
 model::Result<void> start_remotely(const Context& context, const model::Node& node) {
-  const auto started = ask(context, node, {{"operation", "start"}});
-  if (!started) return std::unexpected(started.error());
-  return {};
+  return model::without_value(ask(context, node, {{"operation", "start"}}));
 }
 
 }  // namespace pgmahout::act

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <sstream>
 
+#include "node/act/ask_nodes.hpp"
 #include "node/observe/inspect_parts.hpp"
 #include "observe/report_json.hpp"
-#include "ports/agent/client.hpp"
 
 namespace pgmahout::act {
 
@@ -42,14 +42,12 @@ bool is_up(const Context& context, const model::Node& node) {
 model::Result<ports::ShellResult> pcp(const Context& context, const std::string& program,
                                       const std::vector<std::string>& arguments) {
   const auto& pgpool = context.cluster.pgpool;
-  const ports::Target here{.node = context.self.name};
   ports::Command command{
       .argv = {context.layout.pcp_bin + "/" + program, "-h", kHere, "-p",
                std::to_string(pgpool.pcp_port), "-U", pgpool.user, "-w"},
       .environment = {{"PCPPASSFILE", context.layout.postgres_home + "/.pcppass"}}};
   command.argv.insert(command.argv.end(), arguments.begin(), arguments.end());
-  return ports::expect_success(
-      context.shell.run(here, command, context.deadline.within(kPcpTimeout)), here, command);
+  return run_program(within(context, kPcpTimeout), command);
 }
 
 model::Result<model::BackendView> parse_node_info(int id, std::string_view output) {
@@ -94,9 +92,7 @@ model::Result<model::BackendViews> ask_pgpool_view(const Context& context) {
 
 model::Result<model::BackendViews> ask_pgpool_view_of(const Context& context,
                                                       const model::Node& node) {
-  agent::Client client(context.shell, {context.layout.libexec + "/node"});
-  const auto answer =
-      client.call(agent_of(context, node), {{"operation", "beliefs"}}, context.deadline);
+  const auto answer = ask_agent(context, node, {{"operation", "beliefs"}});
   if (!answer) return std::unexpected(answer.error());
   return observe::beliefs_from_json(*answer);
 }

@@ -1,4 +1,5 @@
 #include "decide/present_primary.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/guard/crash_watch.hpp"
 #include "node/act/guard/freeze_watch.hpp"
@@ -19,7 +20,6 @@
 #include "node/act/pgpool/session_watch.hpp"
 #include "node/act/pgpool/vip_watch.hpp"
 #include "node/act/pgpool/watchdog.hpp"
-#include "node/act/poll_servers.hpp"
 #include "node/ports/echo.hpp"
 
 namespace pgmahout::act {
@@ -128,13 +128,9 @@ model::Result<model::BackendViews> ask_all_beliefs(const Context& context) {
 // The arguments must match sudoers.
 model::Result<void> reload_pgpool(const Context& context) {
   if (!context.pgpool.runs()) return {};
-  const ports::Target here{.node = context.self.name};
   const ports::Command command{.argv = {"sudo", "-n", context.layout.systemctl_command, "reload",
                                         context.layout.pgpool_service}};
-  const auto done =
-      ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(run_program(context, command));
 }
 
 // Pgpool-II is informed only once there is a new primary. During its own failover it answers no
@@ -171,9 +167,7 @@ model::Result<ByHandOutcome> fail_over_and_tell(const Context& context, const By
 
 // The watchdog needs no votes for a node that is detached on purpose.
 model::Result<void> detach_now(const Context& context, const model::Node& node) {
-  const auto told = pcp(context, "pcp_detach_node", {"-n", std::to_string(node.id)});
-  if (!told) return std::unexpected(told.error());
-  return {};
+  return model::without_value(pcp(context, "pcp_detach_node", {"-n", std::to_string(node.id)}));
 }
 
 }  // namespace

@@ -4,9 +4,9 @@
 #include <memory>
 
 #include "decide/present_primary.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/pgpool/pcp.hpp"
-#include "node/act/poll_servers.hpp"
 
 namespace pgmahout::act {
 
@@ -33,7 +33,7 @@ const model::BackendView* to_attach(const model::BackendViews& beliefs, int prim
 // another node holds it, or the primary does not answer.
 std::unique_ptr<ports::SqlSession> take_turn(const Context& context,
                                              const model::NodeState& primary) {
-  const auto& node = context.cluster.nodes.at(static_cast<std::size_t>(primary.id));
+  const auto& node = context.cluster.at(primary.id);
   const auto deadline = context.deadline.within(kToLookAround);
   auto session = context.sql.connect(superuser_at(context, node), deadline);
   if (!session) return nullptr;
@@ -48,7 +48,7 @@ void force_pgpool_rescan(const Context& context, int primary_id,
                          const model::BackendViews& beliefs) {
   const auto* chosen = to_attach(beliefs, primary_id);
   if (chosen == nullptr) return;
-  const auto& node = context.cluster.nodes.at(static_cast<std::size_t>(chosen->id));
+  const auto& node = context.cluster.at(chosen->id);
   const Context bounded = within(context, kToDetachAndAttach);
   if (chosen->up) {
     const auto detached = pcp(bounded, "pcp_detach_node", {"-n", std::to_string(node.id)});

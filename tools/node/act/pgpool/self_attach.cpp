@@ -22,8 +22,7 @@ constexpr ports::Duration kToCalmDown{30000};
 // is shown as down, the search lasts search_primary_node_timeout and blocks all other attaches.
 bool SelfAttach::pgpool_calls_down(int primary) const {
   if (primary < 0) return false;
-  const auto belief = ask_backend_view(
-      within(context_, kToAttach), context_.cluster.nodes.at(static_cast<std::size_t>(primary)));
+  const auto belief = ask_backend_view(within(context_, kToAttach), context_.cluster.at(primary));
   return belief && !belief->up;
 }
 

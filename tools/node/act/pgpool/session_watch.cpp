@@ -1,9 +1,9 @@
 #include "node/act/pgpool/session_watch.hpp"
 
 #include "decide/present_primary.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/pgpool/pgpool_remedies.hpp"
-#include "node/act/poll_servers.hpp"
 
 namespace pgmahout::act {
 

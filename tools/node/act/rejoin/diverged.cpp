@@ -221,9 +221,7 @@ model::Result<void> copy_all(const std::vector<fs::path>& files, const fs::path&
   for (const auto& file : files)
     if (auto done = ports::copy_file(file, draft / file.filename()); !done) return done;
   if (auto done = ports::sync_directory(draft); !done) return done;
-  const auto renamed = ports::exchange(draft, whole, whole);
-  if (!renamed) return std::unexpected(renamed.error());
-  return {};
+  return model::without_value(ports::exchange(draft, whole, whole));
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "model/json.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
 #include "node/observe/data_directory.hpp"
 #include "node/observe/server.hpp"
@@ -119,8 +120,7 @@ model::Result<void> look_at_node(const Context& context, Sight& sight) {
 
 model::Result<void> look_at_primary(const Context& context, const model::Node& primary,
                                     decide::RejoinFacts& facts) {
-  auto state = observe::ask_server(context.sql, superuser_at(context, primary),
-                                   context.deadline.within(kToAnswer));
+  auto state = ask_server(context, primary, kToAnswer);
   if (!state) return std::unexpected(state.error());
   facts.primary = std::move(*state);
   facts.primary_name = primary.name;

@@ -221,12 +221,11 @@ model::Result<void> Run::perform(const Sight& sight) {
 model::Result<void> Run::stop() {
   Context bounded = steady_;
   bounded.deadline = steady_.deadline.within(kToStop);
-  const auto done = fence(bounded,
-                          {.reason = "it is being made a standby of " + request_.primary.name,
-                           .operation = journal_.id()},
-                          ports::StopMode::immediate);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(
+      fence(bounded,
+            {.reason = "it is being made a standby of " + request_.primary.name,
+             .operation = journal_.id()},
+            ports::StopMode::immediate));
 }
 
 model::Result<void> Run::keep_diverged(const Sight& sight) {

@@ -11,11 +11,10 @@ namespace {
 model::Result<ports::ShellResult> run_here(
     const Context& context, std::vector<std::string> argv,
     std::function<void(std::string_view)> on_error_line = {}) {
-  const ports::Target here{.node = context.self.name};
   const ports::Command command{.argv = std::move(argv),
                                .environment = {{"LC_ALL", "C"}},
                                .on_error_line = std::move(on_error_line)};
-  return ports::expect_success(context.shell.run(here, command, context.deadline), here, command);
+  return run_program(context, command);
 }
 
 // The crash recovery that pg_rewind would run itself, with two differences. It is a direct child,

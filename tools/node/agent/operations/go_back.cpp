@@ -1,3 +1,4 @@
+#include "node/act/ask_nodes.hpp"
 #include "node/act/backup/last_wal.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/clone/clone.hpp"
@@ -6,7 +7,6 @@
 #include "node/agent/operations/nodes.hpp"
 #include "node/agent/operations/operations.hpp"
 #include "node/agent/operations/restore_target.hpp"
-#include "node/observe/server.hpp"
 #include "ports/process.hpp"
 
 namespace pgmahout::agent {
@@ -51,8 +51,7 @@ bool has_newer_timeline(const act::Context& context, const model::Node* primary,
                         model::Timeline kept) {
   constexpr ports::Duration kToTellTimeline{3000};
   if (primary == nullptr) return false;
-  const auto state = observe::ask_server(context.sql, act::superuser_at(context, *primary),
-                                         context.deadline.within(kToTellTimeline));
+  const auto state = act::ask_server(context, *primary, kToTellTimeline);
   return state && state->timeline > kept;
 }
 

@@ -1,8 +1,8 @@
 #include "node/act/rejoin/rejoin.hpp"
 
 #include "decide/present_primary.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/poll_servers.hpp"
 #include "node/agent/operations/nodes.hpp"
 #include "node/agent/operations/operations.hpp"
 
@@ -13,8 +13,7 @@ namespace {
 // If so, a newer timeline on this node comes from a manual promotion, which the guard undoes too.
 bool keeps_its_standbys(const act::Context& context, const model::Node& primary) {
   const auto seen = act::poll_servers(context);
-  return decide::keeps_its_standbys(seen.nodes.at(static_cast<std::size_t>(primary.id)), seen,
-                                    context.cluster.replication);
+  return decide::keeps_its_standbys(seen.at(primary.id), seen, context.cluster.replication);
 }
 
 model::Result<nlohmann::json> answer_preview(const act::Context& context,

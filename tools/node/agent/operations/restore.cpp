@@ -71,14 +71,11 @@ model::Result<nlohmann::json> restore_dump(const Request& request, const Session
   const auto done = act::with_restored_data(context, place, *order, [&](const act::Aside& aside) {
     last_commit = aside.last_commit;
     order->on_step("dumping " + *database);
-    const ports::Target here{.node = context.self.name};
     const ports::Command dump{.argv = dump_argv(context, aside, *database, *tables),
                               .on_output_line = [&](std::string_view line) {
                                 session.progress({{"line", bytes_to_text(line)}});
                               }};
-    const auto dumped =
-        ports::expect_success(context.shell.run(here, dump, context.deadline), here, dump);
-    return dumped ? model::Result<void>() : std::unexpected(dumped.error());
+    return model::without_value(act::run_program(context, dump));
   });
   if (!done) return std::unexpected(done.error());
   return nlohmann::json{{"last_commit", last_commit}};

@@ -134,9 +134,7 @@ model::Result<void> PgBackRest::prepare(const model::SystemIdentifier& cluster,
   Command order{.argv = command(cluster)};
   append(order.argv, own_server());
   order.argv.emplace_back("stanza-create");
-  const auto done = run(order, deadline);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(run(order, deadline));
 }
 
 model::Result<void> PgBackRest::push(const model::SystemIdentifier& cluster,
@@ -145,9 +143,7 @@ model::Result<void> PgBackRest::push(const model::SystemIdentifier& cluster,
   // The lowest compression level, because it costs CPU time on the primary.
   append(order.argv,
          {"--pg1-path=" + place_.data_directory, "--compress-level=1", "archive-push", file});
-  const auto done = run(order, deadline);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(run(order, deadline));
 }
 
 model::Result<bool> PgBackRest::fetch(const model::SystemIdentifier& cluster,
@@ -245,9 +241,7 @@ model::Result<void> PgBackRest::make(const model::SystemIdentifier& cluster,
   backup.on_output_line = [&](std::string_view line) {
     if (const auto percent = percent_in(line)) order.on_progress(*percent);
   };
-  const auto done = run(backup, deadline);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(run(backup, deadline));
 }
 
 model::Result<void> PgBackRest::catch_up(const model::SystemIdentifier& cluster,
@@ -255,9 +249,7 @@ model::Result<void> PgBackRest::catch_up(const model::SystemIdentifier& cluster,
   Command order{.argv = command(cluster)};
   append(order.argv, own_server());
   order.argv.emplace_back("check");
-  const auto done = run(order, deadline);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(run(order, deadline));
 }
 
 // Read as a plain file, because "archive-get" needs a complete data directory.
@@ -285,9 +277,7 @@ model::Result<void> PgBackRest::restore(const model::SystemIdentifier& cluster,
   copy.on_output_line = [&](std::string_view line) {
     if (const auto percent = percent_in(line)) order.on_progress(*percent);
   };
-  const auto done = run(copy, deadline);
-  if (!done) return std::unexpected(done.error());
-  return {};
+  return model::without_value(run(copy, deadline));
 }
 
 std::vector<std::string> PgBackRest::serving(const model::SystemIdentifier& cluster,

@@ -65,7 +65,7 @@ model::Result<model::ControlData> SystemdServer::control_data(const Deadline& de
   const Target here{.node = place_.node};
   const Command command{.argv = {place_.binaries + "/pg_controldata", "-D", place_.data_directory},
                         .environment = {{"LC_ALL", "C"}}};
-  const auto done = expect_success(shell_.run(here, command, deadline), here, command);
+  const auto done = run_checked(shell_, here, command, deadline);
   if (!done) return std::unexpected(done.error());
   return model::parse_control_data(done->output);
 }
@@ -74,7 +74,7 @@ model::Result<model::ControlData> SystemdServer::control_data(const Deadline& de
 model::Result<void> SystemdServer::systemctl(const std::string& verb, const Deadline& deadline) {
   const Target here{.node = place_.node};
   const Command command{.argv = {"sudo", "-n", place_.systemctl, verb, place_.unit}};
-  auto done = expect_success(shell_.run(here, command, deadline), here, command);
+  auto done = run_checked(shell_, here, command, deadline);
   if (done) return {};
   done.error().hint = "see: journalctl -u " + place_.unit;
   return std::unexpected(done.error());
@@ -94,7 +94,7 @@ model::Result<std::string> SystemdServer::show(const std::string& properties,
   const Target here{.node = place_.node};
   const Command command{
       .argv = {place_.systemctl, "show", "--property=" + properties, place_.unit}};
-  const auto done = expect_success(shell_.run(here, command, deadline), here, command);
+  const auto done = run_checked(shell_, here, command, deadline);
   if (!done) return std::unexpected(done.error());
   return done->output;
 }

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
+
+#include "model/node_state.hpp"
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// Sends one request to the node's agent.
+[[nodiscard]] model::Result<nlohmann::json> ask_agent(const Context& context,
+                                                      const model::Node& node,
+                                                      nlohmann::json request);
+
+/// The state of the node's server, over the network. It names other servers by address only.
+[[nodiscard]] model::Result<model::ServerState> ask_server(const Context& context,
+                                                           const model::Node& node,
+                                                           ports::Duration timeout);
+
+/// The same as part of an observation, with the names of nodes.
+[[nodiscard]] model::NodeState poll_server(const Context& context, const model::Node& node,
+                                           ports::Duration timeout);
+
+/// Queries the servers of all nodes in parallel, this one included. Waits up to `patience` for an
+/// unreachable host, but only kLostHostTimeout for the nodes in `silent`.
+[[nodiscard]] model::Observation poll_servers(const Context& context,
+                                              ports::Duration patience = ports::Duration{2000},
+                                              const std::set<int>& silent = {});
+
+/// Asks another node's agent about its stopped server. Nothing if the server runs, if the agent
+/// does not answer in time, or if the answer is malformed: a guess could let a second primary up.
+[[nodiscard]] std::optional<model::StoppedServer> ask_stopped_server(const Context& context,
+                                                                     const model::Node& node,
+                                                                     ports::Duration patience);
+
+/// Asks another node's agent for the newest timeline in its data directory. A server that is
+/// starting cannot tell it. Timeline 0 if the agent does not answer, or is too old for the
+/// question.
+[[nodiscard]] model::Timeline ask_timeline(const Context& context, const model::Node& node,
+                                           ports::Duration patience);
+
+}  // namespace pgmahout::act
