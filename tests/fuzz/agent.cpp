@@ -80,7 +80,7 @@ void check_evidence(const nlohmann::json& answer) {
                                std::unexpected(model::Error{})}};
   const auto diagnoses = decide::diagnose(
       {.cluster = cluster, .reports = silent, .evidences = {{*evidence, *evidence, *evidence}}});
-  require(diagnoses.nobody_answers);
+  require(diagnoses.all_silent);
   only_read(report::diagnosis_text(diagnoses, {.colour = true, .width = 40}));
   require(nlohmann::json::accept(report::diagnosis_json(diagnoses)));
 }

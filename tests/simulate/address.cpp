@@ -39,7 +39,7 @@ std::optional<int> Address::reach() {
   return std::nullopt;
 }
 
-bool Address::is_at_home() const {
+bool Address::is_in_role() const {
   if (holders_.size() != 1) return false;
   const auto& pgpool = *world_.pgpools.at(static_cast<std::size_t>(*holders_.begin()));
   return pgpool.leads() && pgpool.has_quorum();

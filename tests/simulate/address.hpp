@@ -27,7 +27,7 @@ class Address {
   /// The host that a client reaches at the address, if any.
   [[nodiscard]] std::optional<int> reach();
   /// Exactly one host has it, which leads.
-  [[nodiscard]] bool is_at_home() const;
+  [[nodiscard]] bool is_in_role() const;
 
  private:
   World& world_;

@@ -15,13 +15,13 @@ namespace pgmahout::simulate {
 namespace {
 
 /// A log message that shows that a code path was reached, and the program that logs it.
-struct Sight {
+struct RejoinState {
   std::string_view process;
   std::string text;
   const char* never = nullptr;  ///< why it cannot happen here
 };
 
-void add_steps(std::vector<Sight>& sights) {
+void add_steps(std::vector<RejoinState>& sights) {
   using plan::StepKind;
   for (const auto kind :
        {StepKind::fence, StepKind::freeze, StepKind::unfreeze, StepKind::release, StepKind::slots,
@@ -29,63 +29,64 @@ void add_steps(std::vector<Sight>& sights) {
     sights.push_back({"failover", "step=" + to_string(kind) + " "});
 }
 
-void add_failover(std::vector<Sight>& sights) {
+void add_failover(std::vector<RejoinState>& sights) {
   constexpr const char* kKnowsNodes = "Pgpool-II and the cluster have the same nodes";
-  for (auto& sight :
-       std::vector<Sight>{{"failover", "is lost and no node is primary"},
-                          {"failover", "is primary already"},
-                          {"failover", "is a standby: no promotion for it"},
-                          {"failover", "the primary was not reported lost"},
-                          {"failover", "has been told to promote itself already"},
-                          {"failover", "which does not answer here"},
-                          {"failover", "Pgpool-II calls all nodes down"},
-                          {"failover", "a node that the cluster does not have", kKnowsNodes},
-                          {"failover", "is elected: "},
-                          {"failover", "no commit of it is confirmed any more"},
-                          {"failover", "until a primary that is cut off has stopped itself"},
-                          {"failover", "another failover is at work there"},
-                          {"failover", "no standby answers: nobody can be promoted"},
-                          {"failover", "cannot be proven that nothing acknowledged is lost"},
-                          {"failover", "still accepts writes and cannot be stopped"},
-                          {"failover", "was asked to promote itself and is not out of recovery"},
-                          {"failover", "lost: none"},
-                          {"failover", "which does not answer either, was followed last"},
-                          {"failover", "hosts are silent here"},
-                          {"failover", "lost: unknown"},
-                          {"failover", "lost: certain"}})
-    sights.push_back(std::move(sight));
+  for (auto& observed : std::vector<RejoinState>{
+           {"failover", "is lost and no node is primary"},
+           {"failover", "is primary already"},
+           {"failover", "is a standby: no promotion for it"},
+           {"failover", "the primary was not reported lost"},
+           {"failover", "has been told to promote itself already"},
+           {"failover", "which does not answer here"},
+           {"failover", "Pgpool-II calls all nodes down"},
+           {"failover", "a node that the cluster does not have", kKnowsNodes},
+           {"failover", "is elected: "},
+           {"failover", "no commit of it is confirmed any more"},
+           {"failover", "until a primary that is cut off has stopped itself"},
+           {"failover", "another failover is at work there"},
+           {"failover", "no standby answers: nobody can be promoted"},
+           {"failover", "cannot be proven that nothing acknowledged is lost"},
+           {"failover", "still accepts writes and cannot be stopped"},
+           {"failover", "was asked to promote itself and is not out of recovery"},
+           {"failover", "lost: none"},
+           {"failover", "which does not answer either, was followed last"},
+           {"failover", "hosts are silent here"},
+           {"failover", "lost: unknown"},
+           {"failover", "lost: certain"}})
+    sights.push_back(std::move(observed));
 }
 
-void add_gate(std::vector<Sight>& sights) {
-  for (auto& sight : std::vector<Sight>{{"gate", "gate: it is fenced"},
-                                        {"gate", "gate: it starts in recovery"},
-                                        {"gate", " is primary"},
-                                        {"gate", " is on timeline "},
-                                        {"gate", "a failover is at work"},
-                                        {"gate", "it may be primary"},
-                                        {"gate", "no other node knows of a newer primary"},
-                                        {"gate", "too few to know that none was promoted"}})
-    sights.push_back(std::move(sight));
+void add_gate(std::vector<RejoinState>& sights) {
+  for (auto& observed :
+       std::vector<RejoinState>{{"gate", "gate: it is fenced"},
+                                {"gate", "gate: it starts in recovery"},
+                                {"gate", " is primary"},
+                                {"gate", " is on timeline "},
+                                {"gate", "a failover is at work"},
+                                {"gate", "it may be primary"},
+                                {"gate", "no other node knows of a newer primary"},
+                                {"gate", "too few to know that none was promoted"}})
+    sights.push_back(std::move(observed));
 }
 
-void add_watch(std::vector<Sight>& sights) {
-  for (auto& sight :
-       std::vector<Sight>{{"watch", "it was cut off and may be primary still"},
-                          {"watch", "a standby has crashed: "},
-                          {"watch", "the primary has crashed: "},
-                          {"watch", "nobody has replaced the crashed primary"},
-                          {"watch", "the primary has crashed and is to be replaced"},
-                          {"watch", "neither the watchdog's quorum nor enough"},
-                          {"watch", "though its postmaster lives"},
-                          {"watch", "answers again: reported to the watchdog"},
-                          {"watch", " ms: reported to the watchdog"},
-                          {"watch", "is unreachable: detaching it from Pgpool-II now"}})
-    sights.push_back(std::move(sight));
+void add_watch(std::vector<RejoinState>& sights) {
+  for (auto& observed :
+       std::vector<RejoinState>{{"watch", "it was cut off and may be primary still"},
+                                {"watch", "a standby has crashed: "},
+                                {"watch", "the primary has crashed: "},
+                                {"watch", "nobody has replaced the crashed primary"},
+                                {"watch", "the primary has crashed and is to be replaced"},
+                                {"watch", "neither the watchdog's quorum nor enough"},
+                                {"watch", "though its postmaster lives"},
+                                {"watch", "answers again: reported to the watchdog"},
+                                {"watch", " ms: reported to the watchdog"},
+                                {"watch", "is unreachable: detaching it from Pgpool-II now"}})
+    sights.push_back(std::move(observed));
 }
 
-void add_heal(std::vector<Sight>& sights) {
+void add_heal(std::vector<RejoinState>& sights) {
   constexpr const char* kStandsFor = "the model replaces act/rejoin";
-  for (auto& sight : std::vector<Sight>{
+  for (auto& observed : std::vector<RejoinState>{
            {"heal", "it accepts writes that nobody else will have"},
            {"heal", "it is promoting itself", "a primary beside it would be a broken promise"},
            {"heal", "it streams from "},
@@ -111,42 +112,45 @@ void add_heal(std::vector<Sight>& sights) {
            {"heal", "so that systemd restarts it"},
            {"heal", "commits wait for standbys", "a failover handles that before it promotes"},
            {"heal", "is attached"}})
-    sights.push_back(std::move(sight));
+    sights.push_back(std::move(observed));
 }
 
-void add_follow(std::vector<Sight>& sights) {
-  for (auto& sight : std::vector<Sight>{{"follow_primary", "is not a running standby"},
-                                        {"follow_primary", " rejoined: "},
-                                        {"follow_primary", " streams from "},
-                                        {"follow_primary", "is attached"},
-                                        {"follow_primary", "the node stays detached until"},
-                                        {"follow_primary", "the node to follow is in recovery",
-                                         "Pgpool-II has seen it as primary a moment before"}})
-    sights.push_back(std::move(sight));
+void add_follow(std::vector<RejoinState>& sights) {
+  for (auto& observed :
+       std::vector<RejoinState>{{"follow_primary", "is not a running standby"},
+                                {"follow_primary", " rejoined: "},
+                                {"follow_primary", " streams from "},
+                                {"follow_primary", "is attached"},
+                                {"follow_primary", "the node stays detached until"},
+                                {"follow_primary", "the node to follow is in recovery",
+                                 "Pgpool-II has seen it as primary a moment before"}})
+    sights.push_back(std::move(observed));
 }
 
-void add_address(std::vector<Sight>& sights) {
-  for (auto& sight : std::vector<Sight>{{"escalation", " did not hold "},
-                                        {"escalation", " held "},
-                                        {"escalation", "unknown whether it holds"},
-                                        {"escalation", "is held by the machine"},
-                                        {"de_escalation", "taken down"},
-                                        {"de_escalation", "is not here"},
-                                        {"watch", "but no watchdog leads here"},
-                                        {"heal", "killing Pgpool-II so that systemd restarts it"},
-                                        {"heal", "view of the nodes differs from the leader's"}})
-    sights.push_back(std::move(sight));
+void add_address(std::vector<RejoinState>& sights) {
+  for (auto& observed :
+       std::vector<RejoinState>{{"escalation", " did not hold "},
+                                {"escalation", " held "},
+                                {"escalation", "unknown whether it holds"},
+                                {"escalation", "is held by the machine"},
+                                {"de_escalation", "taken down"},
+                                {"de_escalation", "is not here"},
+                                {"watch", "but no watchdog leads here"},
+                                {"heal", "killing Pgpool-II so that systemd restarts it"},
+                                {"heal", "view of the nodes differs from the leader's"}})
+    sights.push_back(std::move(observed));
 }
 
 // Messages of the model itself.
-void add_world(std::vector<Sight>& sights) {
-  for (auto& sight : std::vector<Sight>{{"PostgreSQL", "a standby streams from a standby"}})
-    sights.push_back(std::move(sight));
+void add_world(std::vector<RejoinState>& sights) {
+  for (auto& observed :
+       std::vector<RejoinState>{{"PostgreSQL", "a standby streams from a standby"}})
+    sights.push_back(std::move(observed));
 }
 
-const std::vector<Sight>& sights() {
+const std::vector<RejoinState>& sights() {
   static const auto all = [] {
-    std::vector<Sight> made;
+    std::vector<RejoinState> made;
     add_steps(made);
     add_failover(made);
     add_gate(made);
@@ -160,13 +164,15 @@ const std::vector<Sight>& sights() {
   return all;
 }
 
-std::string name_of(const Sight& sight) { return fmt::format("{}: {}", sight.process, sight.text); }
+std::string name_of(const RejoinState& observed) {
+  return fmt::format("{}: {}", observed.process, observed.text);
+}
 
 }  // namespace
 
 void count_message(const std::string& process, const std::string& message, Counts& counts) {
-  for (const auto& sight : sights())
-    if (sight.process == process && message.contains(sight.text)) ++counts[name_of(sight)];
+  for (const auto& observed : sights())
+    if (observed.process == process && message.contains(observed.text)) ++counts[name_of(observed)];
 }
 
 bool tell_coverage(const Counts& counts) {
@@ -179,7 +185,7 @@ bool tell_coverage(const Counts& counts) {
     all = all && (times > 0 || never != nullptr);
   };
   for (const auto& name : fault_names()) tell("fault: " + name, nullptr);
-  for (const auto& sight : sights()) tell(name_of(sight), sight.never);
+  for (const auto& observed : sights()) tell(name_of(observed), observed.never);
   return all;
 }
 

@@ -122,7 +122,7 @@ bool leaves_a_standby_out(const World& world) {
 // One server accepts writes, all others stream from it, no failover runs, and the virtual IP works.
 bool is_whole(const World& world) {
   if (!writes_come_in(world)) return false;
-  if (world.has_pgpool() && !(world.virtual_ip.is_at_home() && writes_come_through_address(world)))
+  if (world.has_pgpool() && !(world.virtual_ip.is_in_role() && writes_come_through_address(world)))
     return false;
   if (world.has_pgpool() && leaves_a_standby_out(world)) return false;
   const auto primary = std::ranges::find(world.servers, Phase::primary,

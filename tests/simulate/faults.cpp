@@ -190,10 +190,10 @@ Schedule draw_missed_failover(Random& random, int hosts, Time from) {
 Schedule draw_failover_of_a_living_primary(Random& random, int /*hosts*/, Time from) {
   Fault cut = drawn(random, "one link is cut", kPrimary, from);
   cut.lasts = kAllDay;
-  const Fault astray = drawn(random, "a standby is told to follow another one", kPrimary,
-                             from + random.between(kQuick, 2 * kClose));
-  const Time when = astray.when + random.between(Time{0}, kShortest);
-  return {cut, astray, drawn(random, "two run failover at once", kPrimary, when),
+  const Fault not_streaming = drawn(random, "a standby is told to follow another one", kPrimary,
+                                    from + random.between(kQuick, 2 * kClose));
+  const Time when = not_streaming.when + random.between(Time{0}, kShortest);
+  return {cut, not_streaming, drawn(random, "two run failover at once", kPrimary, when),
           lasting(drawn(random, "guard watch is killed", kPrimary, when + kShortest), kShortest,
                   kQuick, random)};
 }

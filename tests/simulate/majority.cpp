@@ -46,10 +46,10 @@ struct MajorityLeader {
   const Context& context;
   act::Stopwatch without_primary;
 
-  void look() {
+  void poll() {
     const auto call =
         decide::failover_to_retry({.seen = act::poll_servers(context), .self = context.self.id});
-    if (without_primary.look(call.has_value(), context.deadline.clock().now()) < kWithoutPrimary)
+    if (without_primary.poll(call.has_value(), context.deadline.clock().now()) < kWithoutPrimary)
       return;
     if (const auto view = count_hosts(context); !call || !view->quorum || !view->leader) return;
     const auto done = act::failover(within(context, kToReplacePrimary), *call);
@@ -58,12 +58,13 @@ struct MajorityLeader {
   }
 };
 
-Done watch_server(const Context& context, ports::Echo& /*echo*/, act::LastObservation& last_look) {
+Done watch_server(const Context& context, ports::Echo& /*echo*/,
+                  act::LastObservation& last_observation) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
-  act::CrashWatch crash(context, last_look);
-  act::ServerWatch server(context, *timers, last_look);
-  act::FreezeWatch freeze(context, last_look);
+  act::CrashWatch crash(context, last_observation);
+  act::ServerWatch server(context, *timers, last_observation);
+  act::FreezeWatch freeze(context, last_observation);
   context.runner.run(
       {[&] { act::poll_until_stopped(crash, context.deadline, ports::Duration{50}); },
        [&] { freeze.run(); }, [&] { server.run(); }});
@@ -71,8 +72,8 @@ Done watch_server(const Context& context, ports::Echo& /*echo*/, act::LastObserv
 }
 
 Done repair_and_lead(const Context& context, const act::NewShell& /*new_shell*/) {
-  act::ClusterPoller around(context);
-  act::NodeRoleRepair repair(context, around);
+  act::ClusterPoller poller(context);
+  act::NodeRoleRepair repair(context, poller);
   MajorityLeader leader{.context = context, .without_primary = {}};
   context.runner.run(
       {[&] { act::poll_until_stopped(repair, context.deadline, ports::Duration{1000}); },

@@ -200,7 +200,7 @@ std::optional<ports::PgpoolStatusFile> Ports::LocalPgpool::noted_nodes() {
   return owner_.own_pgpool().noted_nodes();
 }
 // The model has no PCP client that connects and then falls silent.
-int Ports::LocalPgpool::end_conversations() { return 0; }
+int Ports::LocalPgpool::end_pcp_sessions() { return 0; }
 int Ports::LocalPgpool::wake_idle_half() { return 0; }
 void Ports::LocalPgpool::check_health(int node) { owner_.own_pgpool().check_at_once(node); }
 

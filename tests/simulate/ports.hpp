@@ -86,7 +86,7 @@ struct Ports {
     bool runs() override;
     std::optional<ports::PgpoolStatusFile> noted_nodes() override;
     model::Result<void> end() override;
-    int end_conversations() override;
+    int end_pcp_sessions() override;
     int wake_idle_half() override;
     void check_health(int node) override;
     std::optional<int> free_sessions() override { return std::nullopt; }

@@ -11,18 +11,19 @@
 
 namespace pgmahout::simulate {
 
-void Rejoiner::look() {
+void Rejoiner::poll() {
   const auto fence = act::read_fence(context_);
   decide::RepairQuestion question{.seen = act::poll_servers(context_),
                                   .replication = context_.cluster.replication,
                                   .self = ports_.host,
                                   .fenced = !fence || fence->has_value()};
-  question.unheard = unheard_.look(question.seen, ports_.host, context_.deadline.clock().now());
+  question.unheard = unheard_.poll(question.seen, ports_.host, context_.deadline.clock().now());
   const auto decision = decide::decide_repair(question);
-  const bool at_home = decision.action == decide::RepairAction::lead ||
-                       decision.action == decide::RepairAction::follow;
+  const bool has_role = decision.action == decide::RepairAction::lead ||
+                        decision.action == decide::RepairAction::follow;
   question.not_streaming_ms =
-      astray_.look(!at_home && decision.primary >= 0, context_.deadline.clock().now()).count();
+      not_streaming_.poll(!has_role && decision.primary >= 0, context_.deadline.clock().now())
+          .count();
   const auto again = decide::decide_repair(question);
   if (again.action != decide::RepairAction::rejoin) return;
   const auto& primary = question.seen.nodes.at(static_cast<std::size_t>(again.primary));
@@ -39,7 +40,7 @@ void Rejoiner::rejoin(const decide::RepairDecision& mend, const model::ServerSta
                             .primary_host = node.address,
                             .primary_port = 5432,
                             .primary = state,
-                            .primary_keeps_its_standbys = mend.it_keeps_its_standbys};
+                            .primary_keeps_its_standbys = mend.primary_keeps_standbys};
   if (const auto history = model::parse_history(server.branch->number(), server.branch->history()))
     facts.history = *history;
   if (const auto own = observe::ask_server(context_.sql, act::local_superuser(context_),

@@ -14,7 +14,7 @@ class Rejoiner {
  public:
   Rejoiner(Ports& ports, const act::Context& context) : ports_(ports), context_(context) {}
 
-  void look();
+  void poll();
 
  private:
   void rejoin(const decide::RepairDecision& mend, const model::ServerState& state);
@@ -24,7 +24,7 @@ class Rejoiner {
 
   Ports& ports_;
   const act::Context& context_;
-  act::Stopwatch astray_;
+  act::Stopwatch not_streaming_;
   act::UnheardNodeTracker unheard_;
 };
 

@@ -16,7 +16,7 @@ std::shared_ptr<std::optional<std::string>> start_agent(World& world, int node,
   world.run(node, "agent", [answer, text](Ports& there) {
     const auto request = agent::Request::parse(text);
     if (!request) throw std::logic_error("the agent does not understand: " + text);
-    const auto operation = agent::find_operation(*request, agent::Asker::node);
+    const auto operation = agent::find_operation(*request, agent::Caller::node);
     if (!operation) throw std::logic_error(to_string(operation.error()));
     const auto context = there.context(request->deadline((*operation)->deadline));
     const auto result = (*operation)->run(*request, {context, [](const nlohmann::json&) {}});

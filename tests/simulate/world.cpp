@@ -160,8 +160,8 @@ void World::start_programs(int host) {
   if (!runs(host, "watch"))
     run(host, "watch", [this](Ports& ports) {
       const auto context = ports.context(kAlways);
-      act::LastObservation last_look;
-      const auto ended = manager.watch(context, ports.echo, last_look);
+      act::LastObservation last_observation;
+      const auto ended = manager.watch(context, ports.echo, last_observation);
       if (!ended) throw std::logic_error(to_string(ended.error()));
     });
   if (!runs(host, "heal"))

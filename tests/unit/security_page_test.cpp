@@ -102,7 +102,7 @@ TEST_CASE("the security page has every operation of the agent, and who may order
   std::map<std::string, std::string> taken;
   for (const auto& operation : agent::operations())
     taken[std::string(operation.name)] =
-        operation.asker == agent::Asker::node ? "nodes, controller" : "controller";
+        operation.caller == agent::Caller::node ? "nodes, controller" : "controller";
   CHECK(told == taken);
 }
 

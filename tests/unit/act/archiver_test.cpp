@@ -114,7 +114,7 @@ TEST_CASE("archived WAL is pushed to the repository in order and leaves the queu
   at.archive_files({"000000010000000000000005", "000000010000000000000004"});
   const auto context = at.node.context();
   act::Archiver archiver(context, at.backups);
-  archiver.look();
+  archiver.poll();
   CHECK(at.backups.came ==
         std::vector<std::string>{"000000010000000000000004", "000000010000000000000005"});
   CHECK(at.left() == Names{});
@@ -127,14 +127,14 @@ TEST_CASE("WAL that cannot be pushed stays queued, is recorded, and is pushed la
   at.backups.refuses = "the place is dark";
   const auto context = at.node.context();
   act::Archiver archiver(context, at.backups);
-  archiver.look();
+  archiver.poll();
   CHECK(at.left() == Names{"000000010000000000000004"});
   CHECK(act::noted_backups(context).why_it_waits == "the place is dark");
   at.backups.refuses.clear();
-  archiver.look();  // too soon after the failure
+  archiver.poll();  // too soon after the failure
   CHECK(at.backups.came.empty());
   at.node.clock.sleep_for(std::chrono::minutes(1));
-  archiver.look();
+  archiver.poll();
   CHECK(at.left() == Names{});
   CHECK(act::noted_backups(context).wal_waits_since.empty());
 }
@@ -147,7 +147,7 @@ TEST_CASE("a file that is dropped during a push does not count as pushed") {
     fs::rename(file, at.waiting() / act::kDroppedWal);
   };
   const auto context = at.node.context();
-  act::Archiver(context, at.backups).look();
+  act::Archiver(context, at.backups).poll();
   CHECK(act::noted_backups(context).why_it_waits == "the place is dark");
   CHECK(act::noted_backups(context).dropped);
 }
@@ -157,7 +157,7 @@ TEST_CASE("WAL of a server that does not answer stays queued, because its origin
   at.archive_files({"000000010000000000000004"});
   at.node.sql.silent = true;
   const auto context = at.node.context();
-  act::Archiver(context, at.backups).look();
+  act::Archiver(context, at.backups).poll();
   CHECK(at.left() == Names{"000000010000000000000004"});
   CHECK(at.backups.came.empty());
 }
@@ -167,7 +167,7 @@ TEST_CASE("WAL of a server that was promoted outside the cluster stays queued") 
   at.archive_files({"000000010000000000000004"});
   at.node.sql.elected = false;
   const auto context = at.node.context();
-  act::Archiver(context, at.backups).look();
+  act::Archiver(context, at.backups).poll();
   CHECK(at.left() == Names{"000000010000000000000004"});
   CHECK(at.backups.prepared == 0);
 }
@@ -176,7 +176,7 @@ TEST_CASE("WAL of an undone promotion is discarded") {
   Archiving at;
   at.archive_files({"000000070000000000000004", "00000007.history"});
   const auto context = at.node.context();
-  act::Archiver(context, at.backups).look();
+  act::Archiver(context, at.backups).poll();
   CHECK(at.left() == Names{});
   CHECK(at.backups.came.empty());
 }

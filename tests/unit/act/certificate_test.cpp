@@ -16,7 +16,7 @@ act::Certificate whole_certificate() {
           .to = "n2",
           .why = "n1 does not answer",
           .verdict = {model::Loss::none, "2 + 1 > 2"},
-          .way = model::TimelineHistory{{3}, {{{1}, {0x2000000}}, {{2}, {0x3000000}}}},
+          .history = model::TimelineHistory{{3}, {{{1}, {0x2000000}}, {{2}, {0x3000000}}}},
           .heard = kBegan - ports::Duration{1200},
           .began = kBegan,
           .ended = kBegan + ports::Duration{800}};
@@ -42,7 +42,7 @@ TEST_CASE("a certificate has the reason, the timeline fork and the length of the
 
 TEST_CASE("values that are unknown when a failover ends are left out of its certificate") {
   auto certificate = whole_certificate();
-  certificate.way.reset();
+  certificate.history.reset();
   certificate.heard.reset();
   const auto json = act::to_json(certificate);
   for (const char* field : {"timeline", "parent", "fork", "heard_ms_ago", "gap_ms"})

@@ -179,26 +179,26 @@ TEST_CASE("the arguments of a call from Pgpool-II are parsed") {
 }
 
 TEST_CASE("Pgpool-II's view of a node is read from pcp_node_info") {
-  const auto belief = [](const char* line) { return act::parse_node_info(1, line).value(); };
-  CHECK(belief("192.0.2.1 5432 2 0.333333 up up primary primary 0\n") ==
+  const auto view = [](const char* line) { return act::parse_node_info(1, line).value(); };
+  CHECK(view("192.0.2.1 5432 2 0.333333 up up primary primary 0\n") ==
         model::BackendView{.id = 1, .up = true, .primary = true});
-  CHECK(belief("192.0.2.1 5432 3 0.3 down up standby primary 0 none none") ==
+  CHECK(view("192.0.2.1 5432 3 0.3 down up standby primary 0 none none") ==
         model::BackendView{.id = 1, .up = false, .primary = false});
-  CHECK(belief("192.0.2.1 5432 1 0.3 waiting standby 0") ==
+  CHECK(view("192.0.2.1 5432 1 0.3 waiting standby 0") ==
         model::BackendView{.id = 1, .up = true, .primary = false});
   CHECK_FALSE(act::parse_node_info(1, "ERROR: connection").has_value());
   CHECK_FALSE(act::parse_node_info(1, "").has_value());
 }
 
 TEST_CASE("Pgpool-II's view of a node is read from pcp_health_check_stats") {
-  const auto belief = [](const char* line) { return act::parse_health_check_stats(1, line); };
-  CHECK(belief("1 192.0.2.1 5432 up primary 2026-01-02 03:04:05 9 9 0 0 0 0.000000 0 3 1 1.5\n") ==
+  const auto view = [](const char* line) { return act::parse_health_check_stats(1, line); };
+  CHECK(view("1 192.0.2.1 5432 up primary 2026-01-02 03:04:05 9 9 0 0 0 0.000000 0 3 1 1.5\n") ==
         model::BackendView{.id = 1, .up = true, .primary = true});
-  CHECK(belief("1 192.0.2.1 5432 waiting standby") == model::BackendView{.id = 1, .up = true});
-  CHECK(belief("1 192.0.2.1 5432 down standby") == model::BackendView{.id = 1});
-  CHECK(belief("1 192.0.2.1 5432 quarantine standby") == model::BackendView{.id = 1});
-  CHECK_FALSE(belief("2 192.0.2.1 5432 up primary").has_value());
-  CHECK_FALSE(belief("1 192.0.2.1 5432 up").has_value());
-  CHECK_FALSE(belief("ERROR: connection").has_value());
-  CHECK_FALSE(belief("").has_value());
+  CHECK(view("1 192.0.2.1 5432 waiting standby") == model::BackendView{.id = 1, .up = true});
+  CHECK(view("1 192.0.2.1 5432 down standby") == model::BackendView{.id = 1});
+  CHECK(view("1 192.0.2.1 5432 quarantine standby") == model::BackendView{.id = 1});
+  CHECK_FALSE(view("2 192.0.2.1 5432 up primary").has_value());
+  CHECK_FALSE(view("1 192.0.2.1 5432 up").has_value());
+  CHECK_FALSE(view("ERROR: connection").has_value());
+  CHECK_FALSE(view("").has_value());
 }

@@ -52,7 +52,7 @@ class FakeNode {
             .log = log};
   }
 
-  std::unique_ptr<pgmahout::act::LastObservation> last_look =
+  std::unique_ptr<pgmahout::act::LastObservation> last_observation =
       std::make_unique<pgmahout::act::LastObservation>();
 
   struct Server : pgmahout::ports::LocalServer {
@@ -218,7 +218,7 @@ class FakeNode {
         pgmahout::model::BackendViews beliefs;
         for (int id = 0; id < 3; ++id)
           beliefs.push_back({.id = id, .up = down_at[target.ssh->host] != std::to_string(id)});
-        const nlohmann::json answer{{"result", pgmahout::observe::beliefs_to_json(beliefs)}};
+        const nlohmann::json answer{{"result", pgmahout::observe::views_to_json(beliefs)}};
         command.on_output_line(answer.dump());
         return pgmahout::ports::ShellResult{};
       }

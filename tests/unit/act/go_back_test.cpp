@@ -74,7 +74,8 @@ struct Ready {
                                .manager = act::manager_of(fake.cluster),
                                .deadline = fake.deadline,
                                .log = fake.log};
-    return act::go_back::lead(context, &node.cluster.nodes[1], moment, [](const std::string&) {});
+    return act::cluster_restore::lead(context, &node.cluster.nodes[1], moment,
+                                      [](const std::string&) {});
   }
 };
 

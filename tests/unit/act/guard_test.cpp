@@ -41,7 +41,7 @@ template <typename Watcher>
 void look_for(Watcher& watcher, FakeNode& node, Duration time, Duration pause) {
   const auto until = node.clock.now() + time;
   while (node.clock.now() < until) {
-    watcher.look();
+    watcher.poll();
     node.clock.sleep_for(pause);
   }
 }
@@ -58,11 +58,11 @@ settings::Timers fast() { return settings::timers_of(model::FailoverProfile::fas
 TEST_CASE("a crashed server is started at the first check, a stopped server never") {
   FakeNode node;
   const auto context = node.context();
-  act::CrashWatch crash_watch(context, *node.last_look);
-  crash_watch.look();
+  act::CrashWatch crash_watch(context, *node.last_observation);
+  crash_watch.poll();
   CHECK(node.server.done.empty());
   crash(node);
-  crash_watch.look();
+  crash_watch.poll();
   CHECK(node.server.done == Done{"start"});
   node.server.runs = false;
   node.server.service = ServiceState::stopped;
@@ -73,7 +73,7 @@ TEST_CASE("a crashed server is started at the first check, a stopped server neve
 TEST_CASE("a server that does not come up is started again at growing intervals") {
   FakeNode node;
   const auto context = node.context();
-  act::CrashWatch crash_watch(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_observation);
   crash(node);
   node.server.starts = false;
   look_for(crash_watch, node, Duration{60000}, Duration{50});
@@ -85,7 +85,7 @@ TEST_CASE("a server that does not come up is started again at growing intervals"
 TEST_CASE("a fenced server stays down, a self-fenced server is started through the gate") {
   FakeNode node;
   const auto context = node.context();
-  act::CrashWatch crash_watch(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_observation);
   crash(node);
   node.store.records[model::kFenceRecord] = to_text(model::Fence{.reason = "replaced"});
   look_for(crash_watch, node, Duration{10000}, Duration{50});
@@ -101,7 +101,7 @@ TEST_CASE("a server that a failover has released is started through the gate, un
   for (const bool held : {false, true}) {
     FakeNode node;
     const auto context = node.context();
-    act::CrashWatch crash_watch(context, *node.last_look);
+    act::CrashWatch crash_watch(context, *node.last_observation);
     crash(node);
     node.server.service = ServiceState::stopped;
     node.store.records[model::kFenceRecord] =
@@ -116,7 +116,7 @@ TEST_CASE("a crashed primary that is to be replaced is handed over once, then st
   node.cluster.restart = model::Restart::never;
   make_primary(node);
   const auto context = node.context();
-  act::CrashWatch crash_watch(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_observation);
   crash(node);
   look_for(crash_watch, node, Duration{15000}, Duration{50});
   CHECK(node.shell.ran == Done{"pcp_detach_node 0"});
@@ -146,7 +146,7 @@ TEST_CASE("a primary with much WAL to replay is handed over, a primary with litt
     FakeNode node;
     crash_with_backlog(node, much ? 64 : 1);
     const auto context = node.context();
-    act::CrashWatch crash_watch(context, *node.last_look);
+    act::CrashWatch crash_watch(context, *node.last_observation);
     look_for(crash_watch, node, Duration{1000}, Duration{50});
     CHECK((node.shell.ran == Done{"pcp_detach_node 0"}) == much);
     CHECK((node.server.done == Done{"start"}) == !much);
@@ -162,13 +162,14 @@ TEST_CASE(
     node.server.took_to_start = Duration{4000};
     node.server.runs = true;
     const auto context = node.context();
-    act::CrashWatch crash_watch(context, *node.last_look);
-    crash_watch.look();
-    node.last_look->set({.is_primary = true, .standbys_heard = standbys, .when = node.clock.now()});
+    act::CrashWatch crash_watch(context, *node.last_observation);
+    crash_watch.poll();
+    node.last_observation->set(
+        {.is_primary = true, .standbys_heard = standbys, .when = node.clock.now()});
     crash(node);
     // No standby would answer now.
     node.sql.silent = true;
-    crash_watch.look();
+    crash_watch.poll();
     CHECK((node.shell.ran == Done{"pcp_detach_node 0"}) == (standbys == 2));
     CHECK((node.server.done == Done{"start"}) == (standbys == 1));
   }
@@ -179,8 +180,8 @@ TEST_CASE("a primary is handed over on a machine that takes long to start a serv
   crash_with_backlog(node, 1);
   node.server.took_to_start = Duration{2500};
   const auto context = node.context();
-  act::CrashWatch crash_watch(context, *node.last_look);
-  crash_watch.look();
+  act::CrashWatch crash_watch(context, *node.last_observation);
+  crash_watch.poll();
   CHECK(node.shell.ran == Done{"pcp_detach_node 0"});
 }
 
@@ -195,7 +196,7 @@ TEST_CASE("a primary is started, however much it replays, where a takeover could
     crash_with_backlog(node, 64);
     doubt(node);
     const auto context = node.context();
-    act::CrashWatch crash_watch(context, *node.last_look);
+    act::CrashWatch crash_watch(context, *node.last_observation);
     look_for(crash_watch, node, Duration{1000}, Duration{50});
     CHECK(node.server.done == Done{"start"});
   }
@@ -205,7 +206,7 @@ TEST_CASE("a primary that was handed over to save time is started soon if no sta
   FakeNode node;
   crash_with_backlog(node, 64);
   const auto context = node.context();
-  act::CrashWatch crash_watch(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_observation);
   look_for(crash_watch, node, Duration{4000}, Duration{50});
   CHECK(node.server.done.empty());
   look_for(crash_watch, node, Duration{2000}, Duration{50});
@@ -230,7 +231,7 @@ TEST_CASE("a crashed primary without room for a WAL segment is handed over") {
   FakeNode node;
   make_primary(node);
   const auto context = node.context();
-  act::CrashWatch crash_watch(context, *node.last_look);
+  act::CrashWatch crash_watch(context, *node.last_observation);
   crash(node);
   node.server.control.wal_segment_bytes = 16U << 20U;
   node.server.free = (16U << 20U) - 1;
@@ -244,7 +245,7 @@ TEST_CASE("a crashed primary with enough or unknown free space is started") {
     FakeNode node;
     make_primary(node);
     const auto context = node.context();
-    act::CrashWatch crash_watch(context, *node.last_look);
+    act::CrashWatch crash_watch(context, *node.last_observation);
     crash(node);
     node.server.control.wal_segment_bytes = 16U << 20U;
     node.server.free = free;
@@ -256,11 +257,11 @@ TEST_CASE("a crashed primary with enough or unknown free space is started") {
 TEST_CASE("a running primary records its role, and is left alone while a standby replies") {
   FakeNode node;
   const auto context = node.context();
-  act::ServerWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_observation);
   node.watchdog.quorum = "QUORUM ABSENT";
-  for (int look = 0; look < 40; ++look) {
+  for (int poll = 0; poll < 40; ++poll) {
     reply(node);
-    watch.look();
+    watch.poll();
     node.clock.sleep_for(Duration{250});
   }
   CHECK(node.server.done.empty());
@@ -273,39 +274,39 @@ TEST_CASE("a node reports its server's role from the guard's last check") {
   FakeNode node;
   const auto context = node.context();
   const auto told = [&](const char* path) {
-    return act::answer_health_check(context, *node.last_look, path, 0).value();
+    return act::answer_health_check(context, *node.last_observation, path, 0).value();
   };
   CHECK(told("/primary") == decide::Offer::unknown);
-  act::ServerWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_observation);
   node.sql.names = "ANY 1 (n1, n2)";
   node.sql.elected = false;
-  watch.look();
+  watch.poll();
   CHECK(told("/primary") == decide::Offer::no);  // it was promoted by hand
   reply(node);
-  watch.look();
+  watch.poll();
   CHECK(told("/primary") == decide::Offer::yes);
   node.clock.sleep_for(Duration{60000});
   CHECK(told("/primary") == decide::Offer::unknown);
   node.sql.in_recovery = true;
-  watch.look();
+  watch.poll();
   CHECK(told("/primary") == decide::Offer::no);
   node.server.runs = false;
   CHECK(told("/replica") == decide::Offer::no);
 }
 
 TEST_CASE("a held-back answer is released by the primary's acceptance, or after its time") {
-  act::LastObservation last_look;
+  act::LastObservation last_observation;
   const auto begun = std::chrono::steady_clock::now();
-  last_look.await_acceptance(Duration{20});
+  last_observation.await_acceptance(Duration{20});
   CHECK(std::chrono::steady_clock::now() - begun >= Duration{20});
   const std::jthread guard([&] {
-    last_look.set({.is_primary = true});
+    last_observation.set({.is_primary = true});
     std::this_thread::sleep_for(Duration{20});
-    last_look.set({.is_primary = true, .is_accepted = true});
+    last_observation.set({.is_primary = true, .is_accepted = true});
   });
   constexpr std::chrono::minutes kNever{2};
-  last_look.await_acceptance(kNever);
-  CHECK(last_look.get().is_accepted);
+  last_observation.await_acceptance(kNever);
+  CHECK(last_observation.get().is_accepted);
   CHECK(std::chrono::steady_clock::now() - begun < kNever);
 }
 
@@ -323,21 +324,21 @@ TEST_CASE("the guard polls closely from a promotion until the new primary is acc
     if (rests.size() == 2) node.sql.in_recovery = false;
     if (rests.size() == 3) reply(node);
   };
-  act::ServerWatch(context, fast(), *node.last_look).run();
+  act::ServerWatch(context, fast(), *node.last_observation).run();
   CHECK(rests == std::vector<Duration::rep>{250, 20, 20, 250, 250, 210});
-  CHECK(node.last_look->get().is_accepted);
+  CHECK(node.last_observation->get().is_accepted);
 }
 
 TEST_CASE("an accepted primary is asked for its whole state only after another promotion") {
   FakeNode node;
   const auto context = node.context();
-  act::ServerWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_observation);
   look_for(watch, node, Duration{2000}, Duration{250});
   const int settled = node.sql.states_asked;
   look_for(watch, node, Duration{2000}, Duration{250});
   CHECK(node.sql.states_asked == settled);
   node.server.standby_signal = false;
-  watch.look();
+  watch.poll();
   CHECK(node.sql.states_asked == settled + 1);
 }
 
@@ -353,7 +354,7 @@ TEST_CASE("a promotion is polled over the open session") {
 TEST_CASE("a primary without quorum and standbys fences itself, one with a quorum does not") {
   FakeNode node;
   const auto context = node.context();
-  act::ServerWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_observation);
   reply(node);
   look_for(watch, node, Duration{10000}, Duration{250});
   CHECK(node.server.done.empty());
@@ -366,16 +367,16 @@ TEST_CASE("a primary without quorum and standbys fences itself, one with a quoru
 TEST_CASE("a primary that waits for standbys gets a grace period until the first one connects") {
   FakeNode node;
   const auto context = node.context();
-  act::ServerWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_observation);
   node.sql.names = R"(ANY 1 ("postgres2", "postgres3"))";
   node.watchdog.quorum = "QUORUM ABSENT";
   node.server.runs = false;
-  watch.look();
+  watch.poll();
   node.server.runs = true;
   look_for(watch, node, Duration{15000}, Duration{250});
   CHECK(node.server.done.empty());
   reply(node);
-  watch.look();
+  watch.poll();
   node.sql.replies.clear();
   look_for(watch, node, Duration{1500}, Duration{250});
   CHECK(node.server.done == Done{"stop at once"});
@@ -384,7 +385,7 @@ TEST_CASE("a primary that waits for standbys gets a grace period until the first
 TEST_CASE("a restarted guard grants no grace period") {
   FakeNode node;
   const auto context = node.context();
-  act::ServerWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_observation);
   node.sql.names = R"(ANY 1 ("postgres2", "postgres3"))";
   node.watchdog.quorum = "QUORUM ABSENT";
   look_for(watch, node, Duration{1000}, Duration{250});
@@ -394,9 +395,9 @@ TEST_CASE("a restarted guard grants no grace period") {
 TEST_CASE("a primary that is cut off is stopped also when its disk is full") {
   FakeNode node;
   const auto context = node.context();
-  act::ServerWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_observation);
   node.watchdog.quorum = "QUORUM ABSENT";
-  watch.look();
+  watch.poll();
   node.store.full = true;
   look_for(watch, node, Duration{4000}, Duration{250});
   CHECK(node.server.done == Done{"stop at once"});
@@ -409,7 +410,7 @@ TEST_CASE("a starting primary is stopped when a failover freezes a standby of it
     node.sql.starting = {"n0"};
     node.sql.in_recovery = node.sql.frozen = node.sql.in_turn = true;
     const auto context = node.context();
-    act::FreezeWatch(context, *node.last_look).look();
+    act::FreezeWatch(context, *node.last_observation).poll();
     return node.server.done;
   };
   CHECK(done_on_timeline(1) == Done{"stop at once"});
@@ -503,9 +504,9 @@ TEST_CASE("a primary on a full disk is not shut down cleanly, because its fence 
 TEST_CASE("a hanging primary is stopped without a fence, a hanging standby is not stopped") {
   FakeNode node;
   const auto context = node.context();
-  act::ServerWatch watch(context, fast(), *node.last_look);
+  act::ServerWatch watch(context, fast(), *node.last_observation);
   reply(node);
-  watch.look();
+  watch.poll();
   // Its open session still works, but the kernel shows that the postmaster is blocked.
   node.sql.silent = node.server.held = true;
   look_for(watch, node, Duration{2900}, Duration{250});
@@ -516,9 +517,9 @@ TEST_CASE("a hanging primary is stopped without a fence, a hanging standby is no
 
   FakeNode standby;
   const auto there = standby.context();
-  act::ServerWatch other(there, fast(), *node.last_look);
+  act::ServerWatch other(there, fast(), *node.last_observation);
   standby.sql.in_recovery = true;
-  other.look();
+  other.poll();
   standby.sql.silent = true;
   look_for(other, standby, Duration{60000}, Duration{250});
   CHECK(standby.server.done.empty());
@@ -531,9 +532,9 @@ TEST_CASE("a calm cluster is polled half as often in the profile balanced") {
     make_primary(node);
     node.sql.standbys = {"n1", "n2"};
     const auto context = node.context();
-    act::ClusterPoller around(context);
+    act::ClusterPoller poller(context);
     int count = 0;
-    act::NodeRoleRepair repair(context, around, [&](Duration, int) { ++count; });
+    act::NodeRoleRepair repair(context, poller, [&](Duration, int) { ++count; });
     look_for(repair, node, calm_for, Duration{1000});
     count = 0;
     look_for(repair, node, Duration{10000}, Duration{1000});
@@ -548,16 +549,16 @@ TEST_CASE("a calm cluster is polled half as often in the profile balanced") {
 TEST_CASE("the poller rests only while every server answers, and shares that result") {
   FakeNode node;
   const auto context = node.context();
-  act::ClusterPoller around(context);
-  const auto begun = around.anew().begun;
-  around.rest();
-  CHECK(around.is_resting());
+  act::ClusterPoller poller(context);
+  const auto begun = poller.poll_now().begun;
+  poller.rest();
+  CHECK(poller.is_resting());
   node.clock.sleep_for(Duration{2000});
-  CHECK_FALSE(around.is_resting());
-  CHECK(around.recent().begun == begun);
+  CHECK_FALSE(poller.is_resting());
+  CHECK(poller.recent().begun == begun);
   node.sql.silent = true;
   act::ClusterPoller in_vain(context);
-  (void)in_vain.anew();
+  (void)in_vain.poll_now();
   in_vain.rest();
   CHECK_FALSE(in_vain.is_resting());
 }
@@ -569,8 +570,8 @@ TEST_CASE("a primary that runs outside of its service is brought back into it") 
   node.sql.standbys = {"n1", "n2"};
   node.sql.resume_refused = "recovery is not in progress";
   const auto context = node.context();
-  act::ClusterPoller around(context);
-  act::NodeRoleRepair node_role_repair(context, around);
+  act::ClusterPoller poller(context);
+  act::NodeRoleRepair node_role_repair(context, poller);
   look_for(node_role_repair, node, Duration{5000}, Duration{1000});
   CHECK(node.server.done.empty());
   look_for(node_role_repair, node, Duration{15000}, Duration{1000});
@@ -584,8 +585,8 @@ TEST_CASE(
   node.sql.in_recovery = true;
   node.sql.frozen = true;
   const auto context = node.context();
-  act::ClusterPoller around(context);
-  act::NodeRoleRepair node_role_repair(context, around);
+  act::ClusterPoller poller(context);
+  act::NodeRoleRepair node_role_repair(context, poller);
   // It is promoting itself, or has just done it: the promotion must end undisturbed.
   for (const auto* refused : {"standby promotion is ongoing", "recovery is not in progress"}) {
     node.sql.resume_refused = refused;
@@ -603,10 +604,10 @@ TEST_CASE(
   make_primary(node);
   node.sql.standbys = {"n1", "n2"};
   const auto context = node.context();
-  act::ClusterPoller around(context);
+  act::ClusterPoller poller(context);
   act::SelfAttach self_attach(context);
   act::NodeRoleRepair node_role_repair(
-      context, around, [&](Duration settled, int primary) { self_attach.look(settled, primary); });
+      context, poller, [&](Duration settled, int primary) { self_attach.poll(settled, primary); });
   const auto attached = [&] {
     return std::ranges::find(node.shell.ran, "pcp_attach_node 0") != node.shell.ran.end();
   };
@@ -627,8 +628,8 @@ TEST_CASE(
   };
   act::UnheardNodeTracker unheard;
   const ports::TimePoint begin{std::chrono::seconds{100}};
-  CHECK(unheard.look(seen("No route to host"), 0, begin) == "n1");
-  CHECK(unheard.look(seen("Connection refused"), 0, begin + Duration{1000}) == "n1");
-  CHECK(unheard.look(seen("Connection refused"), 0, begin + Duration{10999}) == "n1");
-  CHECK(unheard.look(seen("Connection refused"), 0, begin + Duration{11000}).empty());
+  CHECK(unheard.poll(seen("No route to host"), 0, begin) == "n1");
+  CHECK(unheard.poll(seen("Connection refused"), 0, begin + Duration{1000}) == "n1");
+  CHECK(unheard.poll(seen("Connection refused"), 0, begin + Duration{10999}) == "n1");
+  CHECK(unheard.poll(seen("Connection refused"), 0, begin + Duration{11000}).empty());
 }

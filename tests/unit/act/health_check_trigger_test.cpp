@@ -36,15 +36,15 @@ struct Checked {
                         .deadline = whole.deadline,
                         .log = whole.log};
   }();
-  act::ClusterPoller around{context};
-  act::HealthCheckTrigger health{context, around,
+  act::ClusterPoller poller{context};
+  act::HealthCheckTrigger health{context, poller,
                                  settings::timers_of(model::FailoverProfile::balanced)};
 
   std::vector<int> called_within(Duration time) {
     pgpool.called.clear();
     for (const auto until = node.clock.now() + time; node.clock.now() < until;
          node.clock.sleep_for(Duration{1000}))
-      health.look();
+      health.poll();
     return pgpool.called;
   }
 };

@@ -56,13 +56,13 @@ struct World {
   void look_for(Duration time) {
     const auto until = node.clock.now() + time;
     while (node.clock.now() < until) {
-      check.look();
+      check.poll();
       node.clock.sleep_for(Duration{100});
     }
   }
 };
 
-using Told = std::vector<std::string>;
+using ResolvedFacts = std::vector<std::string>;
 const char* const kFirst = "192.0.2.2";
 const char* const kSecond = "192.0.2.3";
 
@@ -77,16 +77,16 @@ TEST_CASE("a silent host is reported after the deadtime, and again when it is ba
   world.look_for(Duration{1900});
   CHECK(world.watchdog.told.empty());
   world.look_for(Duration{700});
-  CHECK(world.watchdog.told == Told{"1 lost"});
+  CHECK(world.watchdog.told == ResolvedFacts{"1 lost"});
   CHECK(world.check.silent_for(Duration{3000}).empty());
-  CHECK(world.node.shell.lines == Told{"sudo -n /bin/ss -K dst " + std::string(kFirst)});
+  CHECK(world.node.shell.lines == ResolvedFacts{"sudo -n /bin/ss -K dst " + std::string(kFirst)});
   world.look_for(Duration{60000});
   CHECK(world.node.shell.lines.size() == 6);  // and after 1, 3, 7, 15 and 31 s
-  CHECK(world.watchdog.told == Told{"1 lost"});
+  CHECK(world.watchdog.told == ResolvedFacts{"1 lost"});
   CHECK(world.check.silent_for(Duration{3000}) == std::set<int>{1});
   world.echo.dark.clear();
   world.look_for(Duration{200});
-  CHECK(world.watchdog.told == Told{"1 lost", "1 alive"});
+  CHECK(world.watchdog.told == ResolvedFacts{"1 lost", "1 alive"});
   world.look_for(Duration{120000});
   CHECK(world.node.shell.lines.size() == 6);
 }
@@ -111,7 +111,7 @@ TEST_CASE("an isolated node reports all other hosts as lost") {
   world.look_for(Duration{1000});
   world.echo.dark = {kFirst, kSecond};
   world.look_for(Duration{4000});
-  CHECK(world.watchdog.told == Told{"1 lost", "2 lost"});
+  CHECK(world.watchdog.told == ResolvedFacts{"1 lost", "2 lost"});
 }
 
 TEST_CASE(
@@ -131,7 +131,7 @@ TEST_CASE("a machine that was paused does not report answering hosts as lost") {
   world.look_for(Duration{1000});
   world.echo.deaf = {kFirst, kSecond};
   world.node.clock.sleep_for(Duration{60000});
-  world.check.look();
+  world.check.poll();
   world.echo.deaf.clear();
   world.look_for(Duration{10000});
   CHECK(world.watchdog.told.empty());
@@ -163,8 +163,8 @@ TEST_CASE("a restarted guard withdraws the reports of the previous guard") {
   REQUIRE(act::note_lost_hosts(world.context, {2}).has_value());
   act::HostWatch later(world.context, settings::timers_of(model::FailoverProfile::fast),
                        world.echo);
-  later.look();
-  CHECK(world.watchdog.told == Told{"2 alive"});
+  later.poll();
+  CHECK(world.watchdog.told == ResolvedFacts{"2 alive"});
   CHECK(act::lost_hosts(world.context).empty());
 }
 
@@ -176,7 +176,7 @@ TEST_CASE("only the leader's guard detaches silent nodes, and only once") {
   const auto look_at = [&](const std::set<int>& silent) {
     node.shell.ran.clear();
     for (int count = 0; count < 20; ++count) {
-      hand_over.look(silent);
+      hand_over.poll(silent);
       node.clock.sleep_for(Duration{100});
     }
     Ran detached;
@@ -204,9 +204,9 @@ TEST_CASE("detaching a silent node is repeated if Pgpool-II does not answer") {
   act::LostHostDetacher hand_over(context);
   node.watchdog.status = "LEADER";
   node.shell.hangs = true;
-  hand_over.look({0});
+  hand_over.poll({0});
   node.clock.sleep_for(Duration{1000});
   node.shell.hangs = false;
-  hand_over.look({0});
+  hand_over.poll({0});
   CHECK(node.shell.ran.back() == "pcp_detach_node 0");
 }

@@ -69,7 +69,7 @@ TEST_CASE("no silent host is detached during a pause") {
     node.watchdog.status = "LEADER";
     const auto context = node.context();
     if (paused) REQUIRE(act::pause(context, ""));
-    act::LostHostDetacher(context).look({1});
+    act::LostHostDetacher(context).poll({1});
     return std::ranges::any_of(
         node.shell.ran, [](const auto& line) { return line.starts_with("pcp_detach_node"); });
   };

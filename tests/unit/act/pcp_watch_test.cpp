@@ -66,9 +66,9 @@ class Pgpool {
   pid_t pid_ = -1;
 };
 
-void look(FakeNode& node, act::PcpWatch& watch, const std::vector<bool>& answers) {
+void poll(FakeNode& node, act::PcpWatch& watch, const std::vector<bool>& answers) {
   for (const bool answered : answers) {
-    watch.look(answered);
+    watch.poll(answered);
     node.clock.sleep_for(Duration{4000});
   }
 }
@@ -80,9 +80,9 @@ TEST_CASE("PCP sessions that block Pgpool-II are killed") {
   const auto context = node.context();
   Pgpool pgpool(node);
   act::PcpWatch watch(context);
-  look(node, watch, {true, false, false});
+  poll(node, watch, {true, false, false});
   CHECK(pgpool.waits());
-  look(node, watch, {false});
+  poll(node, watch, {false});
   CHECK(pgpool.goes_on());
   CHECK(node.store.records[act::kJournalRecord].contains("PCP conversations"));
 }
@@ -93,9 +93,9 @@ TEST_CASE("a Pgpool-II that answers now and then, or is not running, is left alo
   act::PcpWatch watch(context);
   {
     Pgpool pgpool(node);
-    look(node, watch, {false, false, true, false, false, true});
+    poll(node, watch, {false, false, true, false, false, true});
     CHECK(pgpool.waits());
   }
-  look(node, watch, {false, false, false, false});
+  poll(node, watch, {false, false, false, false});
   CHECK_FALSE(node.store.records.contains(act::kJournalRecord));
 }

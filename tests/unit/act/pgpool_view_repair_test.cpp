@@ -17,7 +17,7 @@ bool killed_within(FakeNode& node, Duration time) {
   act::PgpoolViewRepair resync(context);
   const auto until = node.clock.now() + time;
   while (node.clock.now() < until) {
-    resync.look();
+    resync.poll();
     node.clock.sleep_for(Duration{5000});
   }
   return node.store.records[act::kJournalRecord].contains("differs from the leader's");

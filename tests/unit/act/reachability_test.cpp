@@ -106,8 +106,8 @@ FakeNode a_node() {
   return node;
 }
 
-const model::Way& way_to(const std::vector<model::Way>& ways, const std::string& to) {
-  return *std::ranges::find_if(ways,
+const model::Link& way_to(const std::vector<model::Link>& links, const std::string& to) {
+  return *std::ranges::find_if(links,
                                [&](const auto& way) { return way.to == to && way.by == "ssh"; });
 }
 
@@ -163,13 +163,13 @@ TEST_CASE("a node can send orders to every node that accepts its login, even wit
   agents.refusals["192.0.2.3"] = {.kind = model::ErrorKind::invalid,
                                   .what = "this agent knows no operation \"rehearse\""};
   const auto context = with(node, node.store, agents);
-  const auto ways = act::test_reachability(context);
-  REQUIRE(ways.size() == 6);
-  CHECK(way_to(ways, "n0").is_open());
-  CHECK(way_to(ways, "n1").obstacle == kTurnedAway.what);
-  CHECK(way_to(ways, "n1").next.contains("AllowUsers"));
-  CHECK_FALSE(way_to(ways, "n1").silent);
-  CHECK(way_to(ways, "n2").is_open());
+  const auto links = act::test_reachability(context);
+  REQUIRE(links.size() == 6);
+  CHECK(way_to(links, "n0").is_open());
+  CHECK(way_to(links, "n1").obstacle == kTurnedAway.what);
+  CHECK(way_to(links, "n1").next.contains("AllowUsers"));
+  CHECK_FALSE(way_to(links, "n1").silent);
+  CHECK(way_to(links, "n2").is_open());
   const auto ready = act::check_agents_reachable(context);
   REQUIRE_FALSE(ready);
   CHECK(ready.error().kind == model::ErrorKind::refused);
@@ -193,11 +193,11 @@ TEST_CASE("with the profile balanced a node logs in to one node every three minu
   ReachableAgents agents;
   const auto context = with(node, node.store, agents);
   const act::ReachabilityWatch watch(context);
-  watch.look(agents);
+  watch.poll(agents);
   agents.asked = 0;
   for (int minute = 0; minute < 18; ++minute) {
     node.clock.sleep_for(Duration{60000});
-    watch.look(agents);
+    watch.poll(agents);
   }
   CHECK(agents.asked == 6);
 }
@@ -208,15 +208,15 @@ TEST_CASE("an obstacle is recorded with its time, and cleared when it is gone") 
   ReachableAgents agents;
   const auto context = with(node, node.store, agents);
   const act::ReachabilityWatch watch(context);
-  const auto noted = [&] { return act::report_self(node.context()).ways; };
+  const auto noted = [&] { return act::report_self(node.context()).links; };
   // Each of three is tried once in two minutes.
   const auto look_for = [&](int rounds) {
-    for (int look = 0; look < 3 * rounds; ++look) {
+    for (int poll = 0; poll < 3 * rounds; ++poll) {
       node.clock.sleep_for(Duration{40000});
-      watch.look(agents);
+      watch.poll(agents);
     }
   };
-  watch.look(agents);
+  watch.poll(agents);
   CHECK(way_to(noted(), "n1").is_open());
   const auto since = way_to(noted(), "n1").since;
   agents.asked = 0;
@@ -231,7 +231,7 @@ TEST_CASE("an obstacle is recorded with its time, and cleared when it is gone") 
   look_for(1);
   CHECK(way_to(noted(), "n1").since == closed.since);
   agents.refusals.clear();
-  watch.look(agents);
+  watch.poll(agents);
   // A rejected login is retried less often, because fail2ban counts the attempts.
   CHECK_FALSE(way_to(noted(), "n1").is_open());
   look_for(3);
@@ -248,6 +248,6 @@ TEST_CASE("a machine that is briefly busy is not reported") {
   const act::ReachabilityWatch watch(context);
   agents.refusals["192.0.2.2"] = {.kind = model::ErrorKind::no_answer, .what = "not in time"};
   agents.only_so_often["192.0.2.2"] = 3;
-  watch.look(agents);
-  CHECK(way_to(act::report_self(node.context()).ways, "n1").is_open());
+  watch.poll(agents);
+  CHECK(way_to(act::report_self(node.context()).links, "n1").is_open());
 }

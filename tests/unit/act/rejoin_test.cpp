@@ -83,7 +83,7 @@ struct AfterRestore {
   FakeNode node;
 
   bool gets_turn() {
-    return rejoin::await_turn_to_rewind(node.context(), node.cluster.nodes[1]).value() != nullptr;
+    return rejoin::await_rewind_lock(node.context(), node.cluster.nodes[1]).value() != nullptr;
   }
 };
 
@@ -109,7 +109,7 @@ TEST_CASE("a node that is stopped while it waits for its turn does not begin to 
   auto context = node.context();
   context.deadline = ports::Deadline(node.clock, std::chrono::hours(1), signal.get_token());
   signal.request_stop();
-  const auto turn = rejoin::await_turn_to_rewind(context, node.cluster.nodes[1]);
+  const auto turn = rejoin::await_rewind_lock(context, node.cluster.nodes[1]);
   REQUIRE(!turn.has_value());
   CHECK(turn.error().kind == model::ErrorKind::interrupted);
 }

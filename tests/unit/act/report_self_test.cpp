@@ -41,7 +41,7 @@ TEST_CASE("a node whose services do not answer still returns a report") {
 
 TEST_CASE("a report has Pgpool-II's view of each node") {
   FakeNode node;
-  node.shell.down_at[act::kHere] = "2";
+  node.shell.down_at[act::kLoopback] = "2";
   node.sql.silent = true;
   const auto report = act::report_self(node.context());
   REQUIRE(report.beliefs);

@@ -29,7 +29,7 @@ void look_for(FakeNode& node, Duration time) {
   act::SessionWatch watch(context);
   for (const auto until = node.clock.now() + time; node.clock.now() < until;
        node.clock.sleep_for(Duration{2000}))
-    watch.look();
+    watch.poll();
 }
 
 auto detached(const FakeNode& node) {

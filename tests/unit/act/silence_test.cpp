@@ -73,7 +73,7 @@ struct Orphans : FakeNode {
 
 act::Silence after(std::vector<model::NodeState> nodes) {
   act::Silence silence(kTimeout);
-  silence.take_in({std::move(nodes)}, kObservedAt);
+  silence.add_observation({std::move(nodes)}, kObservedAt);
   return silence;
 }
 
@@ -106,10 +106,10 @@ TEST_CASE("a standby that cannot tell yet is asked again") {
 }
 
 TEST_CASE("the time when the old primary was last heard is reported only if a standby knows it") {
-  CHECK(after({hearing(0, 1200), noted(1, 2500)}).told() == kObservedAt - Duration{1200});
-  CHECK(after({silent_standby(0), noted(1, 2500)}).told() == kObservedAt - Duration{2500});
-  CHECK_FALSE(after({silent_standby(0)}).told());
-  CHECK_FALSE(after({}).told());
+  CHECK(after({hearing(0, 1200), noted(1, 2500)}).last_heard() == kObservedAt - Duration{1200});
+  CHECK(after({silent_standby(0), noted(1, 2500)}).last_heard() == kObservedAt - Duration{2500});
+  CHECK_FALSE(after({silent_standby(0)}).last_heard());
+  CHECK_FALSE(after({}).last_heard());
 }
 
 TEST_CASE(

@@ -35,7 +35,7 @@ struct VipNode {
   void look_for(Duration time) {
     const auto until = node.clock.now() + time;
     while (node.clock.now() < until) {
-      watch.look();
+      watch.poll();
       node.clock.sleep_for(Duration{500});
     }
   }
@@ -70,7 +70,7 @@ class PgpoolHere {
 };
 
 const char* const kAway = "192.0.2.99";
-const char* const kHere = "127.0.0.1";
+const char* const kLoopback = "127.0.0.1";
 const char* const kDrop = "sudo -n /sbin/ip addr del 127.0.0.1/8 dev lo";
 const char* const kAnnounce = "sudo -n /sbin/arping -U 127.0.0.1 -w 1 -I lo";
 
@@ -83,7 +83,7 @@ TEST_CASE("an address that is not on this node is left alone") {
 }
 
 TEST_CASE("an address that a dead Pgpool-II left behind is removed after a moment") {
-  VipNode world(kHere);
+  VipNode world(kLoopback);
   world.look_for(Duration{2000});
   CHECK(world.count(kDrop) == 0);
   world.look_for(Duration{1000});
@@ -94,7 +94,7 @@ TEST_CASE("an address that a dead Pgpool-II left behind is removed after a momen
 TEST_CASE("a new address is announced exactly four times, a wrong address never") {
   VipNode wrong(kAway);
   wrong.look_for(Duration{1000});
-  wrong.node.cluster.vip = kHere;
+  wrong.node.cluster.vip = kLoopback;
   wrong.look_for(Duration{20000});
   CHECK(wrong.count(kAnnounce) == 0);
 
@@ -103,7 +103,7 @@ TEST_CASE("a new address is announced exactly four times, a wrong address never"
   world.node.layout.pgpool_pid_file = pgpool.pid_file();
   world.node.watchdog.status = "LEADER";
   world.look_for(Duration{1000});
-  world.node.cluster.vip = kHere;
+  world.node.cluster.vip = kLoopback;
   world.look_for(Duration{500});
   CHECK(world.count(kAnnounce) == 0);
   world.look_for(Duration{1500});

@@ -22,8 +22,8 @@ struct Broken {
 Broken breaking(Stage& world, DrillScenario scenario) {
   NoSql sql;
   Broken broken;
-  broken.result = agent::break_it(world.drill(sql), world.plan(scenario),
-                                  [&] { broken.before = world.shell.lines.size(); });
+  broken.result = agent::inject_fault(world.drill(sql), world.plan(scenario),
+                                      [&] { broken.before = world.shell.lines.size(); });
   return broken;
 }
 

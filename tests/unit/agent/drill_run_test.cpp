@@ -24,8 +24,8 @@ struct WellStage : test::DrillStage {
                         const ports::Deadline& deadline) -> test::ShellAnswer {
       const auto request = model::parse_json(command.input);
       if (!request.is_object()) return ports::ShellResult{};
-      const auto wish = model::field<std::string>(request, "operation", "");
-      if (wish == "watch") return watch(command, deadline);
+      const auto wanted = model::field<std::string>(request, "operation", "");
+      if (wanted == "watch") return watch(command, deadline);
       const auto& report = told.node(cluster.find(target.node)->id);
       command.on_output_line(model::to_line({{"result", observe::report_to_json(report)}}));
       return ports::ShellResult{};

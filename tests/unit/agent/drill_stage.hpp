@@ -64,7 +64,7 @@ struct DrillStage {
             .clock = its_clock,
             .runner = runner,
             .stop = stop.get_token(),
-            .tell = [](const std::string& /*line*/) {}};
+            .print = [](const std::string& /*line*/) {}};
   }
   [[nodiscard]] agent::Break plan(model::DrillScenario scenario) {
     return {.scenario = scenario,

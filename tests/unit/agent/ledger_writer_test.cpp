@@ -55,7 +55,7 @@ SqlAnswer failing(model::ErrorKind kind) { return std::unexpected(model::Error{.
 
 std::vector<model::LedgerEntry> written(ScriptedDoor& script) {
   FakeClock clock;
-  const agent::Stopclock stopclock(clock);
+  const agent::DrillClock stopclock(clock);
   agent::LedgerWriter writer(script, {}, stopclock);
   writer.write(script.stop.get_token());
   return writer.entries();

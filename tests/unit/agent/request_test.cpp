@@ -8,14 +8,14 @@
 #include "ports/agent/wire.hpp"
 
 using namespace pgmahout;
-using agent::Asker;
+using agent::Caller;
 using agent::Request;
 
 namespace {
 
 bool is_accepted(const std::string& text) {
   const auto request = Request::parse(text);
-  return request && agent::find_operation(*request, Asker::controller).has_value();
+  return request && agent::find_operation(*request, Caller::controller).has_value();
 }
 
 }  // namespace
@@ -86,64 +86,64 @@ TEST_CASE("every operation has a name of its own and a bounded time") {
 
 // Which caller may order which operation. A test compares docs/security.md with this table.
 TEST_CASE("a node's key may order only what nodes need of each other") {
-  const std::map<std::string_view, Asker> askers{{"attach", Asker::node},
-                                                 {"backup", Asker::node},
-                                                 {"backups", Asker::node},
-                                                 {"beliefs", Asker::node},
-                                                 {"clone", Asker::node},
-                                                 {"clusters", Asker::node},
-                                                 {"evidence", Asker::node},
-                                                 {"facts", Asker::controller},
-                                                 {"failover", Asker::node},
-                                                 {"fence", Asker::node},
-                                                 {"history", Asker::node},
-                                                 {"hold", Asker::node},
-                                                 {"inspect", Asker::controller},
-                                                 {"ledger", Asker::controller},
-                                                 {"last-wal", Asker::node},
-                                                 {"let-go", Asker::node},
-                                                 {"mark", Asker::node},
-                                                 {"marks", Asker::node},
-                                                 {"note-mark", Asker::controller},
-                                                 {"given-up", Asker::controller},
-                                                 {"observe", Asker::node},
-                                                 {"pause", Asker::node},
-                                                 {"probe-read", Asker::controller},
-                                                 {"probe-write", Asker::controller},
-                                                 {"rehearse", Asker::node},
-                                                 {"rejoin", Asker::node},
-                                                 {"release", Asker::node},
-                                                 {"reload", Asker::node},
-                                                 {"restart", Asker::node},
-                                                 {"restore-aside", Asker::controller},
-                                                 {"restore-dump", Asker::controller},
-                                                 {"restore-give-up", Asker::controller},
-                                                 {"restore-lead", Asker::controller},
-                                                 {"restore-plan", Asker::controller},
-                                                 {"restore-prepare", Asker::controller},
-                                                 {"restore-turn", Asker::controller},
-                                                 {"restore-try", Asker::node},
-                                                 {"resume", Asker::node},
-                                                 {"start", Asker::node},
-                                                 {"status", Asker::node},
-                                                 {"stop", Asker::node},
-                                                 {"switchover", Asker::node},
-                                                 {"timeline", Asker::node},
-                                                 {"unfence", Asker::node},
-                                                 {"vip-drop", Asker::node},
-                                                 {"vip-take", Asker::node},
-                                                 {"wal-so-far", Asker::node},
-                                                 {"watch", Asker::controller},
-                                                 {"ways", Asker::node}};
+  const std::map<std::string_view, Caller> askers{{"attach", Caller::node},
+                                                  {"backup", Caller::node},
+                                                  {"backups", Caller::node},
+                                                  {"beliefs", Caller::node},
+                                                  {"clone", Caller::node},
+                                                  {"clusters", Caller::node},
+                                                  {"evidence", Caller::node},
+                                                  {"facts", Caller::controller},
+                                                  {"failover", Caller::node},
+                                                  {"fence", Caller::node},
+                                                  {"history", Caller::node},
+                                                  {"hold", Caller::node},
+                                                  {"inspect", Caller::controller},
+                                                  {"ledger", Caller::controller},
+                                                  {"last-wal", Caller::node},
+                                                  {"let-go", Caller::node},
+                                                  {"mark", Caller::node},
+                                                  {"marks", Caller::node},
+                                                  {"note-mark", Caller::controller},
+                                                  {"given-up", Caller::controller},
+                                                  {"observe", Caller::node},
+                                                  {"pause", Caller::node},
+                                                  {"probe-read", Caller::controller},
+                                                  {"probe-write", Caller::controller},
+                                                  {"rehearse", Caller::node},
+                                                  {"rejoin", Caller::node},
+                                                  {"release", Caller::node},
+                                                  {"reload", Caller::node},
+                                                  {"restart", Caller::node},
+                                                  {"restore-aside", Caller::controller},
+                                                  {"restore-dump", Caller::controller},
+                                                  {"restore-give-up", Caller::controller},
+                                                  {"restore-lead", Caller::controller},
+                                                  {"restore-plan", Caller::controller},
+                                                  {"restore-prepare", Caller::controller},
+                                                  {"restore-turn", Caller::controller},
+                                                  {"restore-try", Caller::node},
+                                                  {"resume", Caller::node},
+                                                  {"start", Caller::node},
+                                                  {"status", Caller::node},
+                                                  {"stop", Caller::node},
+                                                  {"switchover", Caller::node},
+                                                  {"timeline", Caller::node},
+                                                  {"unfence", Caller::node},
+                                                  {"vip-drop", Caller::node},
+                                                  {"vip-take", Caller::node},
+                                                  {"wal-so-far", Caller::node},
+                                                  {"watch", Caller::controller},
+                                                  {"ways", Caller::node}};
   for (const auto& operation : agent::operations()) {
     CAPTURE(operation.name);
     REQUIRE(askers.contains(operation.name));
     const nlohmann::json json{{"version", 1}, {"operation", operation.name}};
     const auto request = Request::parse(json.dump());
     REQUIRE(request.has_value());
-    CHECK(agent::find_operation(*request, Asker::controller).has_value());
-    const auto by_key = agent::find_operation(*request, Asker::node);
-    CHECK(by_key.has_value() == (askers.at(operation.name) == Asker::node));
+    CHECK(agent::find_operation(*request, Caller::controller).has_value());
+    const auto by_key = agent::find_operation(*request, Caller::node);
+    CHECK(by_key.has_value() == (askers.at(operation.name) == Caller::node));
     if (!by_key) CHECK(by_key.error().kind == model::ErrorKind::refused);
   }
 }

@@ -7,12 +7,12 @@
 #include "text.hpp"
 
 using namespace pgmahout;
-using decide::AdoptionWish;
+using decide::AdoptionRequest;
 using model::FoundServer;
 
 namespace {
 
-const AdoptionWish kPlain{.node = "db1"};
+const AdoptionRequest kPlain{.node = "db1"};
 
 model::Secret md5() { return model::Secret("md5" + std::string(32, 'a')); }
 
@@ -43,10 +43,10 @@ FoundServer server() {
 }
 
 // The objection after `change` was applied to the server.
-std::string objection(void (*change)(FoundServer&), const AdoptionWish& wish = kPlain) {
+std::string objection(void (*change)(FoundServer&), const AdoptionRequest& request = kPlain) {
   FoundServer found = server();
   change(found);
-  const auto errors = decide::objections_to_adoption(found, wish);
+  const auto errors = decide::objections_to_adoption(found, request);
   return errors.empty() ? "" : errors.front().what + ": " + errors.front().hint;
 }
 
@@ -82,13 +82,13 @@ TEST_CASE("a server that cannot be adopted is refused with a remedy") {
 }
 
 TEST_CASE("an accepted risk is no longer an objection") {
-  const AdoptionWish wish{.node = "db1", .lost_slots = {"cdc"}, .keeps_trust = true};
+  const AdoptionRequest request{.node = "db1", .lost_slots = {"cdc"}, .keeps_trust = true};
   CHECK(objection(
             [](FoundServer& found) {
               found.logical_slots = {"cdc"};
               found.rules[1].method = "trust";
             },
-            wish)
+            request)
             .empty());
 }
 
@@ -100,15 +100,15 @@ TEST_CASE("an adopted server keeps its parameters") {
 }
 
 TEST_CASE("roles keep their passwords, and roles that Pgpool-II cannot authenticate are reported") {
-  AdoptionWish wish = kPlain;
-  const auto without = decide::adopt(server(), wish);
+  AdoptionRequest request = kPlain;
+  const auto without = decide::adopt(server(), request);
   REQUIRE(without.postgresql.users.size() == 1);
   CHECK(without.postgresql.users[0].password_hash == md5());
   REQUIRE(without.notes.size() == 1);
   CHECK(without.notes[0].starts_with("new: "));
   CHECK(decide::roles_without_hash(server()).size() == 1);
-  wish.passwords["new"] = model::Secret("right");
-  const auto with = decide::adopt(server(), wish);
+  request.passwords["new"] = model::Secret("right");
+  const auto with = decide::adopt(server(), request);
   REQUIRE(with.postgresql.users.size() == 2);
   CHECK(with.postgresql.users[1].password == model::Secret("right"));
   CHECK(with.notes.empty());

@@ -188,7 +188,7 @@ TEST_CASE("neither a restore nor a test restore targets a gap in the WAL") {
   model::BackupSurvey survey{
       .backups = {{.label = "first", .ended = at("2026-12-20 01:00Z"), .end = {{1}, {0x100}}},
                   {.label = "second", .ended = at("2026-12-21 01:00Z"), .end = {{2}, {0x900}}}},
-      .way = observed::history(2, {{1, 0x700}}),
+      .history = observed::history(2, {{1, 0x700}}),
       .holes = {{at("2026-12-20 12:00Z"), at("2026-12-21 01:00Z"), {0x500}, {0x900}}}};
   const auto source = [&](By by, const char* text = "") {
     return decide::choose_source(survey, {by, text});
@@ -218,11 +218,11 @@ TEST_CASE("a cluster that went back over a failover has left the backups between
 }
 
 TEST_CASE("a point in time is on the timeline that the cluster used then") {
-  const std::vector<decide::AbandonedTimeline> ways{
+  const std::vector<decide::AbandonedTimeline> links{
       {300, {5}, "7"}, {100, {1}, "8"}, {200, {2}, "7"}};
-  CHECK(decide::timeline_of(ways, "7", 50) == model::Timeline{2});
-  CHECK(decide::timeline_of(ways, "7", 250) == model::Timeline{5});
-  CHECK(decide::timeline_of(ways, "7", 350) == std::nullopt);
+  CHECK(decide::timeline_of(links, "7", 50) == model::Timeline{2});
+  CHECK(decide::timeline_of(links, "7", 250) == model::Timeline{5});
+  CHECK(decide::timeline_of(links, "7", 350) == std::nullopt);
 }
 
 TEST_CASE("a history lists each abandoned timeline once, and stays valid") {

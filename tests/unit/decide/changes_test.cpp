@@ -15,13 +15,17 @@ using namespace pgmahout;
 
 namespace {
 
-model::Proposal switchover_of(const Reported& told, const std::string& to = "") {
-  return decide::propose_switchover({.cluster = told.cluster, .reports = told.reports, .to = to});
+model::Proposal switchover_of(const Reported& reported, const std::string& to = "") {
+  return decide::propose_switchover(
+      {.cluster = reported.cluster, .reports = reported.reports, .to = to});
 }
 
-model::Proposal failover_of(const Reported& told, const std::string& to = "", bool lossy = false) {
-  return decide::propose_failover(
-      {.cluster = told.cluster, .reports = told.reports, .to = to, .allow_data_loss = lossy});
+model::Proposal failover_of(const Reported& reported, const std::string& to = "",
+                            bool lossy = false) {
+  return decide::propose_failover({.cluster = reported.cluster,
+                                   .reports = reported.reports,
+                                   .to = to,
+                                   .allow_data_loss = lossy});
 }
 
 // The failed preconditions. Each must have evidence and a next step.
@@ -47,10 +51,10 @@ std::string way_out(const model::Proposal& proposal, const std::string& what) {
 
 // The primary is gone, and its standbys report that they followed it.
 Reported without_primary() {
-  Reported told;
-  told.stop(0);
-  for (const int id : {1, 2}) told.server(id).state.receiving = false;
-  return told;
+  Reported reported;
+  reported.stop(0);
+  for (const int id : {1, 2}) reported.server(id).state.receiving = false;
+  return reported;
 }
 
 }  // namespace
@@ -65,29 +69,29 @@ TEST_CASE("a healthy cluster allows a switchover") {
 }
 
 TEST_CASE("the standby that a switchover promotes by default") {
-  Reported told;
-  told.server(0).standbys.front().sync_state = "async";
-  CHECK(switchover_of(told).to == "n2");
-  told.server(0).standbys.back().sync_state = "async";
-  told.server(0).standbys.front().lag_bytes = 10;
-  CHECK(switchover_of(told).to == "n1");
-  told.server(0).standbys.front().lag_bytes = 1 << 24;
-  CHECK(switchover_of(told).to == "n2");
-  told.server(0).standbys.back().state = "catchup";
-  CHECK(switchover_of(told).to == "n1");
+  Reported reported;
+  reported.server(0).standbys.front().sync_state = "async";
+  CHECK(switchover_of(reported).to == "n2");
+  reported.server(0).standbys.back().sync_state = "async";
+  reported.server(0).standbys.front().lag_bytes = 10;
+  CHECK(switchover_of(reported).to == "n1");
+  reported.server(0).standbys.front().lag_bytes = 1 << 24;
+  CHECK(switchover_of(reported).to == "n2");
+  reported.server(0).standbys.back().state = "catchup";
+  CHECK(switchover_of(reported).to == "n1");
 }
 
 TEST_CASE("no standby is named, and none can be promoted") {
-  Reported told;
-  for (const int id : {1, 2}) told.forget(id);
-  CHECK(is_missing(switchover_of(told), "a standby can be promoted"));
+  Reported reported;
+  for (const int id : {1, 2}) reported.forget(id);
+  CHECK(is_missing(switchover_of(reported), "a standby can be promoted"));
 }
 
 TEST_CASE("a node is away: neither command sends to the other") {
-  Reported told;
-  told.silence(2);
-  CHECK(way_out(switchover_of(told), "every node answers").contains("stop PostgreSQL there"));
-  CHECK(way_out(failover_of(told), "nobody is primary").contains("stop PostgreSQL on n0"));
+  Reported reported;
+  reported.silence(2);
+  CHECK(way_out(switchover_of(reported), "every node answers").contains("stop PostgreSQL there"));
+  CHECK(way_out(failover_of(reported), "nobody is primary").contains("stop PostgreSQL on n0"));
 }
 
 TEST_CASE("there is nothing to switch over") {
@@ -100,43 +104,44 @@ TEST_CASE("a switchover to a node that the cluster does not have") {
 }
 
 TEST_CASE("a node can be named with any Pgpool-II") {
-  Reported told;
-  told.cluster.pgpool.version = {4, 2, 9};
-  CHECK(switchover_of(told, "n2").allowed());
+  Reported reported;
+  reported.cluster.pgpool.version = {4, 2, 9};
+  CHECK(switchover_of(reported, "n2").allowed());
 }
 
 TEST_CASE("each failed precondition prevents a switchover") {
   const auto broken = [](auto&& breaking, const std::string& words) {
-    Reported told;
-    breaking(told);
-    CHECK_MESSAGE(is_missing(switchover_of(told, "n1"), words), words);
+    Reported reported;
+    breaking(reported);
+    CHECK_MESSAGE(is_missing(switchover_of(reported, "n1"), words), words);
   };
-  broken([](auto& told) { told.silence(2); }, "every node answers");
-  broken([](auto& told) { told.stop(0); }, "exactly one node is primary");
-  broken([](auto& told) { told.forget(2); }, "every other node streams");
-  broken([](auto& told) { told.node(2).fence = model::Fence{}; }, "fenced");
-  broken([](auto& told) { told.node(2).units.clear(); }, "run on every node");
-  broken([](auto& told) { told.node(0).watchdog->quorum = false; }, "with a quorum");
-  broken([](auto& told) { told.node(0).watchdog->leader = false; }, "with a quorum");
-  broken([](auto& told) { told.node(0).beliefs->at(2).up = false; },
+  broken([](auto& reported) { reported.silence(2); }, "every node answers");
+  broken([](auto& reported) { reported.stop(0); }, "exactly one node is primary");
+  broken([](auto& reported) { reported.forget(2); }, "every other node streams");
+  broken([](auto& reported) { reported.node(2).fence = model::Fence{}; }, "fenced");
+  broken([](auto& reported) { reported.node(2).units.clear(); }, "run on every node");
+  broken([](auto& reported) { reported.node(0).watchdog->quorum = false; }, "with a quorum");
+  broken([](auto& reported) { reported.node(0).watchdog->leader = false; }, "with a quorum");
+  broken([](auto& reported) { reported.node(0).beliefs->at(2).up = false; },
          "knows the role of every node");
-  broken([](auto& told) { told.node(0).beliefs->at(2).primary = true; },
+  broken([](auto& reported) { reported.node(0).beliefs->at(2).primary = true; },
          "knows the role of every node");
-  broken([](auto& told) { told.node(1).pause = model::Pause{}; }, "failover is on");
-  broken([](auto& told) { told.server(1).state.in_turn = true; }, "no failover");
-  broken([](auto& told) { told.server(1).state.promoting = true; }, "no failover");
-  broken([](auto& told) { told.server(1).state.frozen = true; }, "no failover");
-  broken([](auto& told) { told.node(0).beliefs = std::unexpected(model::Error{}); },
+  broken([](auto& reported) { reported.node(1).pause = model::Pause{}; }, "failover is on");
+  broken([](auto& reported) { reported.server(1).state.in_turn = true; }, "no failover");
+  broken([](auto& reported) { reported.server(1).state.promoting = true; }, "no failover");
+  broken([](auto& reported) { reported.server(1).state.frozen = true; }, "no failover");
+  broken([](auto& reported) { reported.node(0).beliefs = std::unexpected(model::Error{}); },
          "knows the role of every node");
-  broken([](auto& told) { told.server(0).standbys.front().lag_bytes = 1 << 30; }, "close behind");
-  broken([](auto& told) { told.server(1).replay_paused = true; }, "close behind");
+  broken([](auto& reported) { reported.server(0).standbys.front().lag_bytes = 1 << 30; },
+         "close behind");
+  broken([](auto& reported) { reported.server(1).replay_paused = true; }, "close behind");
 }
 
 TEST_CASE("only the confirmed switchover is made") {
-  const auto again = [](const Reported& told, const std::string& from, const std::string& to) {
+  const auto again = [](const Reported& reported, const std::string& from, const std::string& to) {
     const model::Proposal agreed{.from = from, .to = to};
     return decide::propose_switchover(
-        {.cluster = told.cluster, .reports = told.reports, .agreed = &agreed});
+        {.cluster = reported.cluster, .reports = reported.reports, .agreed = &agreed});
   };
   CHECK(missing(again({}, "n0", "n1")).empty());
   CHECK(again({}, "n0", "n2").to == "n2");
@@ -149,7 +154,7 @@ TEST_CASE("only the confirmed switchover is made") {
 TEST_CASE("the node that steps down must still be primary, with no failover in progress") {
   using namespace observed;
   const auto why_not = [](const std::string& from, const model::Observation& seen) {
-    const auto ready = decide::gives_up_its_place(from, seen, {});
+    const auto ready = decide::may_step_down(from, seen, {});
     if (!ready) CHECK(ready.error().kind == model::ErrorKind::refused);
     return ready ? "" : ready.error().what;
   };
@@ -180,90 +185,97 @@ TEST_CASE("a working primary is not failed over") {
 }
 
 TEST_CASE("a failover by hand that may lose something") {
-  auto told = without_primary();
-  told.silence(2);
-  CHECK(is_missing(failover_of(told), "can be proven"));
-  CHECK(failover_of(told, "", true).allowed());
-  told.cluster.replication.durability = model::Durability::preferred;
-  CHECK(failover_of(told).allowed());
+  auto reported = without_primary();
+  reported.silence(2);
+  CHECK(is_missing(failover_of(reported), "can be proven"));
+  CHECK(failover_of(reported, "", true).allowed());
+  reported.cluster.replication.durability = model::Durability::preferred;
+  CHECK(failover_of(reported).allowed());
 }
 
 TEST_CASE("no failover by hand in the smaller part of a network") {
-  auto told = without_primary();
-  told.silence(0);
-  told.silence(2);
-  CHECK(is_missing(failover_of(told, "", true), "smaller part"));
-  CHECK_FALSE(is_missing(failover_of(told), "smaller part"));
+  auto reported = without_primary();
+  reported.silence(0);
+  reported.silence(2);
+  CHECK(is_missing(failover_of(reported, "", true), "smaller part"));
+  CHECK_FALSE(is_missing(failover_of(reported), "smaller part"));
 }
 
 TEST_CASE("the lost primary is unknown") {
-  auto told = without_primary();
-  told.silence(2);
-  told.server(1).state.follows.clear();
-  CHECK(is_missing(failover_of(told, "", true), "the lost primary is known"));
+  auto reported = without_primary();
+  reported.silence(2);
+  reported.server(1).state.follows.clear();
+  CHECK(is_missing(failover_of(reported, "", true), "the lost primary is known"));
 }
 
 TEST_CASE("another failover is at work") {
-  auto told = without_primary();
-  told.server(2).state.in_turn = true;
-  CHECK(is_missing(failover_of(told), "no other failover"));
+  auto reported = without_primary();
+  reported.server(2).state.in_turn = true;
+  CHECK(is_missing(failover_of(reported), "no other failover"));
 }
 
 TEST_CASE("which nodes may rejoin") {
-  Reported told;
-  CHECK(decide::propose_rejoin(told.cluster, told.reports, "n1").nothing_to_do.contains("already"));
-  CHECK(decide::propose_rejoin(told.cluster, told.reports, "n0").nothing_to_do ==
+  Reported reported;
+  CHECK(decide::propose_rejoin(reported.cluster, reported.reports, "n1")
+            .nothing_to_do.contains("already"));
+  CHECK(decide::propose_rejoin(reported.cluster, reported.reports, "n0").nothing_to_do ==
         "n0 is the primary");
-  CHECK(is_missing(decide::propose_rejoin(told.cluster, told.reports, "n7"), "n7 is a node"));
-  told.stop(2);
-  told.forget(2);
-  const auto proposal = decide::propose_rejoin(told.cluster, told.reports, "n2");
+  CHECK(
+      is_missing(decide::propose_rejoin(reported.cluster, reported.reports, "n7"), "n7 is a node"));
+  reported.stop(2);
+  reported.forget(2);
+  const auto proposal = decide::propose_rejoin(reported.cluster, reported.reports, "n2");
   CHECK(proposal.allowed());
   CHECK(proposal.nothing_to_do.empty());
   CHECK(proposal.to == "n2");
-  told.silence(2);
-  CHECK(is_missing(decide::propose_rejoin(told.cluster, told.reports, "n2"), "and answers"));
-  told.stop(0);
-  CHECK(is_missing(decide::propose_rejoin(told.cluster, told.reports, "n1"), "exactly one node"));
+  reported.silence(2);
+  CHECK(
+      is_missing(decide::propose_rejoin(reported.cluster, reported.reports, "n2"), "and answers"));
+  reported.stop(0);
+  CHECK(is_missing(decide::propose_rejoin(reported.cluster, reported.reports, "n1"),
+                   "exactly one node"));
 }
 
 TEST_CASE("pause and resume change only the nodes that need it") {
-  Reported told;
-  CHECK(decide::propose_pause(told.cluster, told.reports, false).nothing_to_do ==
+  Reported reported;
+  CHECK(decide::propose_pause(reported.cluster, reported.reports, false).nothing_to_do ==
         "automatic failover is not paused");
-  for (int id = 0; id < 3; ++id) told.node(id).pause = model::Pause{.reason = "a new switch"};
-  CHECK_FALSE(decide::propose_pause(told.cluster, told.reports, true).nothing_to_do.empty());
-  told.node(1).pause.reset();
-  const auto proposal = decide::propose_pause(told.cluster, told.reports, true);
+  for (int id = 0; id < 3; ++id) reported.node(id).pause = model::Pause{.reason = "a new switch"};
+  CHECK_FALSE(
+      decide::propose_pause(reported.cluster, reported.reports, true).nothing_to_do.empty());
+  reported.node(1).pause.reset();
+  const auto proposal = decide::propose_pause(reported.cluster, reported.reports, true);
   CHECK(proposal.nothing_to_do.empty());
   CHECK(proposal.steps.front().ends_with(": n1"));
 }
 
 TEST_CASE("the evidence of a precondition is a whole sentence") {
-  Reported told;
+  Reported reported;
   const auto fenced = [&] {
-    return decide::nobody_is_fenced(decide::gather(told.cluster, told.reports)).evidence;
+    return decide::no_node_is_fenced(decide::gather(reported.cluster, reported.reports)).evidence;
   };
-  told.node(1).fence = model::Fence{};
+  reported.node(1).fence = model::Fence{};
   CHECK(fenced() == "n1 is fenced");
-  told.node(2).fence = model::Fence{};
+  reported.node(2).fence = model::Fence{};
   CHECK(fenced() == "n1 and n2 are fenced");
 }
 
 TEST_CASE("the leader must be able to stop and start every node") {
-  const Reported told;
-  const auto& leader = told.cluster.nodes.front();
-  using Ways = std::vector<model::Way>;
-  CHECK(decide::orders_all(leader, Ways{}).holds);
-  CHECK(decide::orders_all(leader, Ways{{.to = "n1", .by = "ssh"}}).holds);
+  const Reported reported;
+  const auto& leader = reported.cluster.nodes.front();
+  using Ways = std::vector<model::Link>;
+  CHECK(decide::controls_all_nodes(leader, Ways{}).holds);
+  CHECK(decide::controls_all_nodes(leader, Ways{{.to = "n1", .by = "ssh"}}).holds);
   // Nobody is stopped by SQL.
-  CHECK(decide::orders_all(leader, Ways{{.to = "n1", .by = "sql", .obstacle = "no"}}).holds);
-  const auto closed = decide::orders_all(
+  CHECK(
+      decide::controls_all_nodes(leader, Ways{{.to = "n1", .by = "sql", .obstacle = "no"}}).holds);
+  const auto closed = decide::controls_all_nodes(
       leader, Ways{{.to = "n0", .by = "ssh"}, {.to = "n1", .by = "ssh", .obstacle = "no key"}});
   CHECK_FALSE(closed.holds);
   CHECK(closed.evidence == "it fails on n1: no key");
   CHECK_FALSE(closed.next.empty());
-  CHECK_FALSE(decide::orders_all(leader, std::unexpected(model::Error{.what = "silent"})).holds);
+  CHECK_FALSE(
+      decide::controls_all_nodes(leader, std::unexpected(model::Error{.what = "silent"})).holds);
   CHECK(decide::holds_if<void>("node.controllable", {}).holds);
   const auto cannot =
       decide::holds_if<void>("node.controllable", std::unexpected(model::Error{.what = "no room"}));
@@ -293,9 +305,9 @@ TEST_CASE("an error without a text still fails its precondition") {
 }
 
 TEST_CASE("a standby without a position is not reported as 0 bytes behind") {
-  Reported told;
-  told.server(0).standbys.front().lag_bytes.reset();
-  const auto near = switchover_of(told, "n1").preconditions.back();
+  Reported reported;
+  reported.server(0).standbys.front().lag_bytes.reset();
+  const auto near = switchover_of(reported, "n1").preconditions.back();
   CHECK(near.id == "candidate.near");
   CHECK(near.evidence == "n1 has not reported its position yet");
 }

@@ -6,7 +6,7 @@
 
 using namespace pgmahout;
 using decide::CloneAction;
-using decide::InTheWay;
+using decide::ExistingData;
 
 namespace {
 
@@ -20,7 +20,7 @@ decide::CloneFacts facts() {
 
 decide::CloneFacts our_cluster() {
   auto ours = facts();
-  ours.in_the_way = InTheWay::cluster;
+  ours.existing_data = ExistingData::cluster;
   ours.identifier = kOurs;
   return ours;
 }
@@ -33,8 +33,8 @@ model::ServerState standby(const std::string& host) {
           .sender_port = 5432};
 }
 
-bool refused(const decide::CloneFacts& seen, const decide::CloneWish& wish) {
-  const auto decision = decide::decide_clone(seen, wish);
+bool refused(const decide::CloneFacts& seen, const decide::CloneRequest& request) {
+  const auto decision = decide::decide_clone(seen, request);
   return !decision && decision.error().kind == model::ErrorKind::refused &&
          !decision.error().hint.empty();
 }
@@ -53,7 +53,7 @@ TEST_CASE("never from a standby") {
 
 TEST_CASE("other files and other clusters stay, whatever is asked") {
   auto seen = facts();
-  seen.in_the_way = InTheWay::other_files;
+  seen.existing_data = ExistingData::other_files;
   CHECK(refused(seen, {.replace = true}));
   seen = our_cluster();
   seen.identifier = kForeign;

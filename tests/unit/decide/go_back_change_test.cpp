@@ -13,7 +13,7 @@ struct BackedUp : Reported {
   BackedUp() { cluster.backup.target = "/mnt/backups"; }
 
   [[nodiscard]] model::Proposal back(const std::string& named = "") const {
-    return decide::propose_to_go_back(cluster, reports, "yesterday", named);
+    return decide::propose_restore(cluster, reports, "yesterday", named);
   }
 };
 
@@ -26,87 +26,88 @@ std::string first_missing(const model::Proposal& proposal) {
 }  // namespace
 
 TEST_CASE("a standby prepares the data while the primary serves") {
-  const BackedUp told;
-  const auto proposal = told.back();
+  const BackedUp reported;
+  const auto proposal = reported.back();
   CHECK(proposal.allowed());
   CHECK(proposal.from == "n0");
   CHECK(proposal.to == "n2");
-  CHECK(told.back("n1").to == "n1");
+  CHECK(reported.back("n1").to == "n1");
 }
 
 TEST_CASE("a restore continues only on the node that started it") {
-  BackedUp told;
-  told.stop(1);
-  told.node(1).going_back = model::PendingRestore{.moment = "yesterday"};
-  CHECK(told.back().to == "n1");
-  CHECK(told.back().allowed());
-  CHECK(first_missing(told.back("n2")) == "no other node has started a restore");
+  BackedUp reported;
+  reported.stop(1);
+  reported.node(1).going_back = model::PendingRestore{.moment = "yesterday"};
+  CHECK(reported.back().to == "n1");
+  CHECK(reported.back().allowed());
+  CHECK(first_missing(reported.back("n2")) == "no other node has started a restore");
 }
 
 TEST_CASE("a cluster can be restored when all nodes report that there is no primary") {
-  BackedUp told;
-  told.stop(0);
-  CHECK(told.back().allowed());
-  CHECK(told.back().from.empty());
-  told.silence(0);
-  CHECK(first_missing(told.back()) == "the primary and most nodes answer, or all do");
+  BackedUp reported;
+  reported.stop(0);
+  CHECK(reported.back().allowed());
+  CHECK(reported.back().from.empty());
+  reported.silence(0);
+  CHECK(first_missing(reported.back()) == "the primary and most nodes answer, or all do");
 }
 
 TEST_CASE("an unreachable standby does not prevent a restore") {
-  BackedUp told;
-  told.silence(1);
-  const auto proposal = told.back();
+  BackedUp reported;
+  reported.silence(1);
+  const auto proposal = reported.back();
   CHECK(proposal.allowed());
   CHECK(proposal.to == "n2");
   CHECK(proposal.steps.back() ==
         "leave n1 out: a node that does not answer becomes a standby when it is back");
-  told.silence(2);
-  CHECK(first_missing(told.back("n0")) == "the primary and most nodes answer, or all do");
+  reported.silence(2);
+  CHECK(first_missing(reported.back("n0")) == "the primary and most nodes answer, or all do");
 }
 
 TEST_CASE("the last standby stays with its primary while the watchdog has no leader") {
-  BackedUp told;
-  for (const int id : {0, 1, 2}) told.node(id).watchdog = model::WatchdogView{};
-  CHECK(told.back().allowed());
-  told.silence(1);
-  CHECK(first_missing(told.back()) == "a Pgpool-II leads, with a quorum");
+  BackedUp reported;
+  for (const int id : {0, 1, 2}) reported.node(id).watchdog = model::WatchdogView{};
+  CHECK(reported.back().allowed());
+  reported.silence(1);
+  CHECK(first_missing(reported.back()) == "a Pgpool-II leads, with a quorum");
 }
 
 TEST_CASE("without a backup repository there is nothing to go back to") {
-  CHECK(first_missing(decide::propose_to_go_back(Reported().cluster, Reported().reports, "", "")) ==
+  CHECK(first_missing(decide::propose_restore(Reported().cluster, Reported().reports, "", "")) ==
         "the cluster has a backup repository");
 }
 
 TEST_CASE("the node of a cancelled restore is copied again") {
-  BackedUp told;
-  CHECK(!decide::propose_to_stay(told.cluster, told.reports).nothing_to_do.empty());
-  told.node(2).going_back = model::PendingRestore{.moment = "yesterday"};
-  CHECK(!decide::propose_to_stay(told.cluster, told.reports).nothing_to_do.empty());  // it serves
-  told.stop(2);
-  const auto proposal = decide::propose_to_stay(told.cluster, told.reports);
+  BackedUp reported;
+  CHECK(!decide::propose_restore_cancel(reported.cluster, reported.reports).nothing_to_do.empty());
+  reported.node(2).going_back = model::PendingRestore{.moment = "yesterday"};
+  CHECK(!decide::propose_restore_cancel(reported.cluster, reported.reports)
+             .nothing_to_do.empty());  // it serves
+  reported.stop(2);
+  const auto proposal = decide::propose_restore_cancel(reported.cluster, reported.reports);
   CHECK(proposal.to == "n2");
   CHECK(proposal.allowed());
-  told.stop(0);
-  CHECK(!decide::propose_to_stay(told.cluster, told.reports).allowed());
+  reported.stop(0);
+  CHECK(!decide::propose_restore_cancel(reported.cluster, reported.reports).allowed());
 }
 
 TEST_CASE("an interrupted restore continues at its step") {
-  using Stage = decide::GoingBackStage;
-  BackedUp told;
+  using Stage = decide::RestoreStage;
+  BackedUp reported;
   const auto stage = [&](const char* moment) {
-    return decide::left_to_do(told.cluster, told.reports, moment);
+    return decide::remaining_stage(reported.cluster, reported.reports, moment);
   };
   const model::PendingRestore data{.moment = "yesterday", .ready = true};
   SUBCASE("behind the promotion, where its node must not be thrown away") {
-    told.node(0).going_back = data;
+    reported.node(0).going_back = data;
     CHECK(stage("today") == Stage::tidy_up);
-    CHECK(!decide::propose_to_stay(told.cluster, told.reports).allowed());
+    CHECK(!decide::propose_restore_cancel(reported.cluster, reported.reports).allowed());
   }
   SUBCASE("before it") {
-    told.stop(2);
-    told.node(2).going_back = data;
+    reported.stop(2);
+    reported.node(2).going_back = data;
     CHECK(stage("yesterday") == Stage::prepare);
-    told.stop(0);
+    reported.stop(0);
     CHECK(stage("yesterday") == Stage::lead);
     CHECK(stage("today") == Stage::prepare);
   }

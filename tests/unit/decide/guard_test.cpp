@@ -114,7 +114,7 @@ TEST_CASE("with enough standbys the watchdog's quorum is not needed") {
 }
 
 TEST_CASE("an isolated primary is fenced, a hung one is stopped, a standby neither") {
-  const decide::Patience patience{.silence_ms = 3000, .isolation_ms = 500};
+  const decide::GuardLimits patience{.silence_ms = 3000, .isolation_ms = 500};
   const auto action = [&](std::int64_t silent, std::int64_t isolated, bool primary = true) {
     return decide::decide_vital(
                {.silent_ms = silent, .isolated_ms = isolated, .was_primary = primary}, patience)
@@ -129,7 +129,7 @@ TEST_CASE("an isolated primary is fenced, a hung one is stopped, a standby neith
 }
 
 TEST_CASE("a primary that no standby has found yet is given time, unless it commits alone") {
-  const decide::Patience patience{.isolation_ms = 500, .to_be_found_ms = 15500};
+  const decide::GuardLimits patience{.isolation_ms = 500, .to_be_found_ms = 15500};
   const auto action = [&](std::int64_t isolated, bool found) {
     return decide::decide_vital({.isolated_ms = isolated, .was_primary = true, .found = found},
                                 patience)
@@ -324,9 +324,12 @@ TEST_CASE(
   CHECK(neighbour_step({.heard = true, .silent_ms = 1999}, 2000) == Word::none);
   CHECK(neighbour_step({.heard = true, .silent_ms = 2000}, 2000) == Word::make_sure);
   CHECK(neighbour_step({.heard = false, .silent_ms = 9999}, 2000) == Word::none);
-  CHECK(neighbour_step({.heard = true, .silent_ms = 9999, .told_lost = true}, 2000) == Word::none);
-  CHECK(neighbour_step({.heard = true, .silent_ms = 0, .told_lost = true}, 2000) == Word::found);
-  CHECK(neighbour_step({.heard = false, .silent_ms = 9999, .told_lost = true}, 2000) == Word::none);
+  CHECK(neighbour_step({.heard = true, .silent_ms = 9999, .reported_lost = true}, 2000) ==
+        Word::none);
+  CHECK(neighbour_step({.heard = true, .silent_ms = 0, .reported_lost = true}, 2000) ==
+        Word::found);
+  CHECK(neighbour_step({.heard = false, .silent_ms = 9999, .reported_lost = true}, 2000) ==
+        Word::none);
 }
 
 TEST_CASE(

@@ -12,8 +12,8 @@ using model::Severity;
 
 namespace {
 
-model::ClusterStatus judged(const Reported& told) {
-  return decide::judge_status(told.cluster, told.reports);
+model::ClusterStatus judged(const Reported& reported) {
+  return decide::judge_status(reported.cluster, reported.reports);
 }
 
 // The finding's severity, if it exists. Its node must match too.
@@ -51,10 +51,10 @@ TEST_CASE("a healthy cluster is reported as healthy") {
 }
 
 TEST_CASE("a silent host does not hide the other nodes' answers") {
-  Reported told;
-  told.silence(2);
-  told.forget(2);
-  const auto status = judged(told);
+  Reported reported;
+  reported.silence(2);
+  reported.forget(2);
+  const auto status = judged(reported);
   CHECK(severity_of(status, "node.silent", "n2") == Severity::warning);
   CHECK(status.primary == "n0");
   CHECK(node_in(status, 2).state == "silent");
@@ -63,17 +63,17 @@ TEST_CASE("a silent host does not hide the other nodes' answers") {
 }
 
 TEST_CASE("the status is unknown when no node answers") {
-  Reported told;
-  for (int id = 0; id < 3; ++id) told.silence(id);
-  const auto status = judged(told);
+  Reported reported;
+  for (int id = 0; id < 3; ++id) reported.silence(id);
+  const auto status = judged(reported);
   CHECK(status.findings.size() == 3);
   CHECK(worst(status) == Severity::unknown);
 }
 
 TEST_CASE("a cluster without a primary is reported") {
-  Reported told;
-  told.stop(0);
-  const auto status = judged(told);
+  Reported reported;
+  reported.stop(0);
+  const auto status = judged(reported);
   CHECK(severity_of(status, "primary.none") == Severity::critical);
   CHECK(severity_of(status, "server.stopped", "n0") == Severity::warning);
   CHECK(status.findings.front().severity == Severity::critical);
@@ -81,14 +81,14 @@ TEST_CASE("a cluster without a primary is reported") {
 }
 
 TEST_CASE("an old primary is back beside the new one") {
-  Reported told;
-  auto& left = told.server(1).state;
+  Reported reported;
+  auto& left = reported.server(1).state;
   left = *observed::primary(1, observed::history(1)).server;
   for (const int id : {0, 2}) {
-    told.server(id).state.timeline = {2};
-    told.server(id).state.history = observed::history(2, {{1, 500}});
+    reported.server(id).state.timeline = {2};
+    reported.server(id).state.history = observed::history(2, {{1, 500}});
   }
-  const auto status = judged(told);
+  const auto status = judged(reported);
   CHECK(severity_of(status, "primary.two") == Severity::critical);
   CHECK(status.primary == "n0");
   CHECK(node_in(status, 1).role == model::Role::primary);
@@ -96,37 +96,38 @@ TEST_CASE("an old primary is back beside the new one") {
 }
 
 TEST_CASE("a fenced node reports the reason") {
-  Reported told;
-  told.stop(2);
-  told.forget(2);
-  told.node(2).fence = model::Fence{.reason = "replaced by n0", .since = "2026-03-01T12:00:00Z"};
-  const auto status = judged(told);
+  Reported reported;
+  reported.stop(2);
+  reported.forget(2);
+  reported.node(2).fence =
+      model::Fence{.reason = "replaced by n0", .since = "2026-03-01T12:00:00Z"};
+  const auto status = judged(reported);
   CHECK(severity_of(status, "node.fenced", "n2") == Severity::warning);
   CHECK_FALSE(severity_of(status, "server.stopped", "n2"));
   CHECK(node_in(status, 2).state == "fenced");
   CHECK(node_in(status, 2).fence == "replaced by n0");
-  told.node(2).fence->held = true;
-  CHECK(severity_of(judged(told), "node.held", "n2") == Severity::warning);
+  reported.node(2).fence->held = true;
+  CHECK(severity_of(judged(reported), "node.held", "n2") == Severity::warning);
 }
 
 TEST_CASE("a server that runs but does not answer is reported") {
-  Reported told;
-  told.stop(2);
-  told.node(2).postmaster = true;
-  told.node(2).server = std::unexpected(
+  Reported reported;
+  reported.stop(2);
+  reported.node(2).postmaster = true;
+  reported.node(2).server = std::unexpected(
       model::Error{.kind = model::ErrorKind::no_answer, .what = "no answer in time"});
-  const auto status = judged(told);
+  const auto status = judged(reported);
   CHECK(severity_of(status, "server.silent", "n2") == Severity::warning);
   CHECK(node_in(status, 2).state == "not answering");
 }
 
 TEST_CASE("why a standby does not stream") {
-  Reported told;
-  told.forget(2);
-  auto& standby = told.server(2).state;
+  Reported reported;
+  reported.forget(2);
+  auto& standby = reported.server(2).state;
   standby.receiving = false;
   const auto what = [&] {
-    const auto status = judged(told);
+    const auto status = judged(reported);
     CHECK(severity_of(status, "standby.not_streaming", "n2") == Severity::warning);
     return status.findings.front().what;
   };
@@ -136,8 +137,8 @@ TEST_CASE("why a standby does not stream") {
   standby.frozen = true;
   CHECK(what().find("it is frozen") != std::string::npos);
   standby.frozen = false;
-  told.server(0).state.timeline = {2};
-  told.server(0).state.history = observed::history(2, {{1, 500}});
+  reported.server(0).state.timeline = {2};
+  reported.server(0).state.history = observed::history(2, {{1, 500}});
   CHECK(what().find("must be rewound") != std::string::npos);
 }
 
@@ -153,170 +154,170 @@ TEST_CASE("commits that wait, and commits that no standby confirms") {
 }
 
 TEST_CASE("a standby that is behind") {
-  Reported told;
-  told.server(0).standbys.front().lag_bytes = std::int64_t{17} << 20U;
-  CHECK(severity_of(judged(told), "standby.behind", "n1") == Severity::warning);
+  Reported reported;
+  reported.server(0).standbys.front().lag_bytes = std::int64_t{17} << 20U;
+  CHECK(severity_of(judged(reported), "standby.behind", "n1") == Severity::warning);
   const decide::StatusLimits patient{.lag_bytes = std::int64_t{18} << 20U};
-  CHECK(decide::judge_status(told.cluster, told.reports, patient).findings.empty());
-  told.server(1).replay_paused = true;
-  CHECK(severity_of(judged(told), "standby.replay_paused", "n1") == Severity::warning);
+  CHECK(decide::judge_status(reported.cluster, reported.reports, patient).findings.empty());
+  reported.server(1).replay_paused = true;
+  CHECK(severity_of(judged(reported), "standby.replay_paused", "n1") == Severity::warning);
 }
 
 TEST_CASE("the lag of a standby that does not stream comes from the WAL positions") {
-  Reported told;
-  told.forget(2);
-  told.server(0).state.write = {5000};
-  told.server(2).state.receive = {1000};
-  told.server(2).state.replay = {900};
-  CHECK(node_in(judged(told), 2).lag_bytes == 4100);
-  CHECK_FALSE(node_in(judged(told), 2).lag_ms);
-  told.server(0).state.write = {800};  // asked a moment before
-  CHECK(node_in(judged(told), 2).lag_bytes == 0);
-  told.server(0).state.write = {5000};
-  told.server(0).state.timeline = {2};
-  told.server(0).state.history = observed::history(2, {{1, 999}});
-  CHECK_FALSE(node_in(judged(told), 2).lag_bytes);
-  told.server(0).state.history = observed::history(2, {{1, 1000}});
-  CHECK(node_in(judged(told), 2).lag_bytes == 4100);
-  told.server(2).state.system_identifier = {8};
-  CHECK_FALSE(node_in(judged(told), 2).lag_bytes);
+  Reported reported;
+  reported.forget(2);
+  reported.server(0).state.write = {5000};
+  reported.server(2).state.receive = {1000};
+  reported.server(2).state.replay = {900};
+  CHECK(node_in(judged(reported), 2).lag_bytes == 4100);
+  CHECK_FALSE(node_in(judged(reported), 2).lag_ms);
+  reported.server(0).state.write = {800};  // asked a moment before
+  CHECK(node_in(judged(reported), 2).lag_bytes == 0);
+  reported.server(0).state.write = {5000};
+  reported.server(0).state.timeline = {2};
+  reported.server(0).state.history = observed::history(2, {{1, 999}});
+  CHECK_FALSE(node_in(judged(reported), 2).lag_bytes);
+  reported.server(0).state.history = observed::history(2, {{1, 1000}});
+  CHECK(node_in(judged(reported), 2).lag_bytes == 4100);
+  reported.server(2).state.system_identifier = {8};
+  CHECK_FALSE(node_in(judged(reported), 2).lag_bytes);
 }
 
 TEST_CASE("the lag is split into sent, written and flushed WAL") {
-  Reported told;
-  auto& row = told.server(0).standbys.front();
+  Reported reported;
+  auto& row = reported.server(0).standbys.front();
   std::tie(row.sent_lag_bytes, row.write_lag_bytes, row.flush_lag_bytes) = std::tuple{1, 2, 3};
-  const auto status = judged(told);
+  const auto status = judged(reported);
   CHECK(node_in(status, 1).sent_lag_bytes == 1);
   CHECK(node_in(status, 1).write_lag_bytes == 2);
   CHECK(node_in(status, 1).flush_lag_bytes == 3);
 }
 
 TEST_CASE("slots") {
-  Reported told;
-  told.server(0).slots.front().active = false;
-  CHECK(severity_of(judged(told), "slot.inactive", "n1") == Severity::note);
-  told.server(0).slots.front().wal_status = "lost";
-  CHECK(severity_of(judged(told), "slot.lost", "n1") == Severity::warning);
-  told.server(0).slots.clear();
-  CHECK(severity_of(judged(told), "slot.missing", "n1") == Severity::warning);
-  CHECK(severity_of(judged(told), "slot.missing", "n2") == Severity::warning);
-  CHECK_FALSE(severity_of(judged(told), "slot.missing", "n0"));
+  Reported reported;
+  reported.server(0).slots.front().active = false;
+  CHECK(severity_of(judged(reported), "slot.inactive", "n1") == Severity::note);
+  reported.server(0).slots.front().wal_status = "lost";
+  CHECK(severity_of(judged(reported), "slot.lost", "n1") == Severity::warning);
+  reported.server(0).slots.clear();
+  CHECK(severity_of(judged(reported), "slot.missing", "n1") == Severity::warning);
+  CHECK(severity_of(judged(reported), "slot.missing", "n2") == Severity::warning);
+  CHECK_FALSE(severity_of(judged(reported), "slot.missing", "n0"));
 }
 
 TEST_CASE("Pgpool-II is wrong") {
-  Reported told;
-  told.node(1).beliefs->at(2).up = false;
-  CHECK(severity_of(judged(told), "pgpool.calls_down", "n2") == Severity::warning);
-  told.node(0).beliefs->at(0).up = false;
-  CHECK(severity_of(judged(told), "pgpool.calls_down", "n0") == Severity::critical);
-  told.node(2).beliefs->at(1).primary = true;
-  CHECK(severity_of(judged(told), "pgpool.wrong_primary", "n1") == Severity::warning);
-  told.node(0).beliefs->at(1).primary = true;
-  CHECK(severity_of(judged(told), "pgpool.wrong_primary", "n1") == Severity::critical);
+  Reported reported;
+  reported.node(1).beliefs->at(2).up = false;
+  CHECK(severity_of(judged(reported), "pgpool.calls_down", "n2") == Severity::warning);
+  reported.node(0).beliefs->at(0).up = false;
+  CHECK(severity_of(judged(reported), "pgpool.calls_down", "n0") == Severity::critical);
+  reported.node(2).beliefs->at(1).primary = true;
+  CHECK(severity_of(judged(reported), "pgpool.wrong_primary", "n1") == Severity::warning);
+  reported.node(0).beliefs->at(1).primary = true;
+  CHECK(severity_of(judged(reported), "pgpool.wrong_primary", "n1") == Severity::critical);
 }
 
 TEST_CASE("a node that is down may be called down") {
-  Reported told;
-  told.stop(2);
-  told.forget(2);
-  for (int id = 0; id < 3; ++id) told.node(id).beliefs->at(2).up = false;
-  CHECK_FALSE(severity_of(judged(told), "pgpool.calls_down", "n2"));
+  Reported reported;
+  reported.stop(2);
+  reported.forget(2);
+  for (int id = 0; id < 3; ++id) reported.node(id).beliefs->at(2).up = false;
+  CHECK_FALSE(severity_of(judged(reported), "pgpool.calls_down", "n2"));
 }
 
 TEST_CASE("watchdogs") {
-  Reported told;
-  told.node(2).watchdog = std::unexpected(model::Error{.what = "Connection refused"});
-  CHECK(severity_of(judged(told), "pgpool.silent", "n2") == Severity::warning);
-  told.node(1).watchdog->quorum = false;
-  CHECK(severity_of(judged(told), "watchdog.no_quorum") == Severity::critical);
-  told.node(1).watchdog->leader_host = "192.0.2.2";
-  CHECK(severity_of(judged(told), "watchdog.two_leaders") == Severity::critical);
+  Reported reported;
+  reported.node(2).watchdog = std::unexpected(model::Error{.what = "Connection refused"});
+  CHECK(severity_of(judged(reported), "pgpool.silent", "n2") == Severity::warning);
+  reported.node(1).watchdog->quorum = false;
+  CHECK(severity_of(judged(reported), "watchdog.no_quorum") == Severity::critical);
+  reported.node(1).watchdog->leader_host = "192.0.2.2";
+  CHECK(severity_of(judged(reported), "watchdog.two_leaders") == Severity::critical);
 }
 
 TEST_CASE("a node that etcd does not let in says why") {
-  Reported told;
-  told.cluster.stack = model::Stack::patroni;
-  told.node(2).watchdog = std::unexpected(model::Error{.what = "certificate has expired"});
-  const auto findings = judged(told).findings;
+  Reported reported;
+  reported.cluster.stack = model::Stack::patroni;
+  reported.node(2).watchdog = std::unexpected(model::Error{.what = "certificate has expired"});
+  const auto findings = judged(reported).findings;
   const auto found = std::ranges::find(findings, "etcd.no_quorum", &model::Finding::id);
   REQUIRE(found != findings.end());
   CHECK(found->what.ends_with("n2 reaches no member: certificate has expired"));
 }
 
 TEST_CASE("the virtual IP") {
-  Reported told;
-  told.node(1).holds_vip = true;
-  CHECK(severity_of(judged(told), "vip.twice") == Severity::critical);
-  told.node(0).holds_vip = false;
-  CHECK(severity_of(judged(told), "vip.elsewhere", "n1") == Severity::warning);
-  told.node(1).holds_vip = false;
-  CHECK(severity_of(judged(told), "vip.nowhere") == Severity::critical);
+  Reported reported;
+  reported.node(1).holds_vip = true;
+  CHECK(severity_of(judged(reported), "vip.twice") == Severity::critical);
+  reported.node(0).holds_vip = false;
+  CHECK(severity_of(judged(reported), "vip.elsewhere", "n1") == Severity::warning);
+  reported.node(1).holds_vip = false;
+  CHECK(severity_of(judged(reported), "vip.nowhere") == Severity::critical);
 }
 
 TEST_CASE("a node that is not guarded, and another version") {
-  Reported told;
-  told.node(1).units.front().active = "failed";
-  CHECK(severity_of(judged(told), "node.unguarded", "n1") == Severity::warning);
-  CHECK_FALSE(node_in(judged(told), 1).guarded);
-  told.node(2).agent_version = "2";
-  CHECK(severity_of(judged(told), "node.versions") == Severity::warning);
-  told.server(2).version = "15.10";
-  CHECK(severity_of(judged(told), "server.versions") == Severity::note);
+  Reported reported;
+  reported.node(1).units.front().active = "failed";
+  CHECK(severity_of(judged(reported), "node.unguarded", "n1") == Severity::warning);
+  CHECK_FALSE(node_in(judged(reported), 1).guarded);
+  reported.node(2).agent_version = "2";
+  CHECK(severity_of(judged(reported), "node.versions") == Severity::warning);
+  reported.server(2).version = "15.10";
+  CHECK(severity_of(judged(reported), "server.versions") == Severity::note);
 }
 
 TEST_CASE("the latest change of all journals is reported") {
-  Reported told;
-  told.node(1).last_change = model::ChangeNote{"2026-03-01T12:00:00.000Z", "n2", "n1", "none"};
-  told.node(2).last_change = model::ChangeNote{"2026-03-01T13:00:00.000Z", "n1", "n0", "none"};
-  REQUIRE(judged(told).last_change);
-  CHECK(judged(told).last_change->to == "n0");
+  Reported reported;
+  reported.node(1).last_change = model::ChangeNote{"2026-03-01T12:00:00.000Z", "n2", "n1", "none"};
+  reported.node(2).last_change = model::ChangeNote{"2026-03-01T13:00:00.000Z", "n1", "n0", "none"};
+  REQUIRE(judged(reported).last_change);
+  CHECK(judged(reported).last_change->to == "n0");
 }
 
 TEST_CASE("a node that others cannot reach over SSH is reported, with the nodes and the reason") {
-  const model::Way closed{.to = "n1",
-                          .by = "ssh",
-                          .obstacle = "the key is not accepted",
-                          .next = "look for AllowUsers",
-                          .since = "2026-03-01T12:00:00.000Z"};
-  Reported told;
-  told.node(0).ways = {{.to = "n0", .by = "ssh"}, closed};
-  told.node(2).ways = {closed};
-  const auto status = judged(told);
+  const model::Link closed{.to = "n1",
+                           .by = "ssh",
+                           .obstacle = "the key is not accepted",
+                           .next = "look for AllowUsers",
+                           .since = "2026-03-01T12:00:00.000Z"};
+  Reported reported;
+  reported.node(0).links = {{.to = "n0", .by = "ssh"}, closed};
+  reported.node(2).links = {closed};
+  const auto status = judged(reported);
   CHECK(severity_of(status, "way.orders", "n1") == Severity::warning);
   REQUIRE(status.findings.size() == 1);
   CHECK(status.findings.front().what.contains("n0 and n2"));
   CHECK(status.findings.front().what.contains("the key is not accepted"));
   CHECK(status.findings.front().next == "look for AllowUsers");
   // sshd's configuration matters only if it refused a login.
-  told.node(1).keeps_out = {"/etc/ssh/sshd_config:3: AllowUsers ann: add postgres"};
-  CHECK(judged(told).findings.front().next == "look for AllowUsers");
-  for (const int id : {0, 2}) told.node(id).ways.back().turned_away = true;
-  CHECK(judged(told).findings.front().next.contains("sshd_config:3: AllowUsers ann"));
+  reported.node(1).keeps_out = {"/etc/ssh/sshd_config:3: AllowUsers ann: add postgres"};
+  CHECK(judged(reported).findings.front().next == "look for AllowUsers");
+  for (const int id : {0, 2}) reported.node(id).links.back().turned_away = true;
+  CHECK(judged(reported).findings.front().next.contains("sshd_config:3: AllowUsers ann"));
 }
 
 TEST_CASE("an unreachable host or a stopped server causes no findings about routes") {
-  Reported told;
-  const model::Way dark{
+  Reported reported;
+  const model::Link dark{
       .to = "n1", .by = "ssh", .obstacle = "no answer", .next = "?", .silent = true};
-  model::Way question{
+  model::Link question{
       .to = "n1", .by = "sql", .obstacle = "no answer", .next = "?", .silent = true};
-  told.node(0).ways = {dark, question};
-  CHECK(judged(told).findings.empty());
+  reported.node(0).links = {dark, question};
+  CHECK(judged(reported).findings.empty());
   // Its port is closed to this node alone.
-  told.node(0).ways = {dark, {.to = "n1", .by = "sql"}};
-  CHECK(severity_of(judged(told), "way.orders", "n1"));
+  reported.node(0).links = {dark, {.to = "n1", .by = "sql"}};
+  CHECK(severity_of(judged(reported), "way.orders", "n1"));
   question.silent = false;
-  told.node(0).ways = {question};
-  CHECK(severity_of(judged(told), "way.questions", "n1"));
-  told.stop(1);
-  CHECK_FALSE(severity_of(judged(told), "way.questions", "n1"));
+  reported.node(0).links = {question};
+  CHECK(severity_of(judged(reported), "way.questions", "n1"));
+  reported.stop(1);
+  CHECK_FALSE(severity_of(judged(reported), "way.questions", "n1"));
 }
 
 TEST_CASE("a Pgpool-II without a free session is reported") {
-  Reported told;
-  told.node(1).pool_free = 1;
-  CHECK_FALSE(severity_of(judged(told), "pgpool.full", "n1"));
-  told.node(1).pool_free = 0;
-  CHECK(severity_of(judged(told), "pgpool.full", "n1") == Severity::warning);
+  Reported reported;
+  reported.node(1).pool_free = 1;
+  CHECK_FALSE(severity_of(judged(reported), "pgpool.full", "n1"));
+  reported.node(1).pool_free = 0;
+  CHECK(severity_of(judged(reported), "pgpool.full", "n1") == Severity::warning);
 }

@@ -14,14 +14,14 @@ constexpr const char* kNew = "15.20-0+deb12u1";
 
 /// A healthy cluster whose nodes have the latest packages of their sources.
 struct Sources {
-  Reported told;
-  model::PackageReports looks;
+  Reported reported;
+  model::PackageReports package_reports;
   model::NodePackage own{.version = "0.1.0-2", .sha256 = "ours"};
 
   Sources() {
-    for (const auto& node : told.cluster.nodes) looks.emplace(node.name, look());
+    for (const auto& node : reported.cluster.nodes) package_reports.emplace(node.name, report());
   }
-  model::PackageReport& at(const std::string& node) { return *looks.at(node); }
+  model::PackageReport& at(const std::string& node) { return *package_reports.at(node); }
   void offer(const std::string& node, const std::string& package, const std::string& version) {
     at(node).changes.push_back({package, at(node).installed[package], version, "Debian"});
   }
@@ -29,7 +29,7 @@ struct Sources {
     for (const char* node : {"n0", "n1", "n2"}) offer(node, package, version);
   }
   [[nodiscard]] model::Proposal propose() const {
-    return decide::propose_update({told.cluster, told.reports, looks, own});
+    return decide::propose_update({reported.cluster, reported.reports, package_reports, own});
   }
   [[nodiscard]] std::string why_not() const {
     const auto proposal = propose();
@@ -39,7 +39,7 @@ struct Sources {
   }
 
  private:
-  static model::PackageReport look() {
+  static model::PackageReport report() {
     return {.manager = "apt",
             .is_root = true,
             .installed = {{"postgresql-15", kOld},
@@ -108,7 +108,7 @@ TEST_CASE("only what was started from a package restarts for it") {
 TEST_CASE("a new Patroni restarts with its server, and a new etcd alone") {
   const auto offered = [](const std::string& package, const std::string& version) {
     Sources sources;
-    sources.told.cluster.stack = model::Stack::patroni;
+    sources.reported.cluster.stack = model::Stack::patroni;
     for (const char* node : {"n0", "n1", "n2"}) {
       sources.at(node).postgresql.packages.insert("patroni");
       sources.at(node).arbiter.packages = {"etcd-server"};
@@ -144,8 +144,8 @@ TEST_CASE("a service that was updated but not restarted is restarted") {
 TEST_CASE("a standby may be away when its update had begun") {
   Sources sources;
   sources.offer_all("postgresql-15", kNew);
-  sources.told.stop(2);
-  sources.told.forget(2);
+  sources.reported.stop(2);
+  sources.reported.forget(2);
   CHECK(sources.why_not() == "every other node streams from the primary: n2 does not stream");
   sources.at("n2").installed["postgresql-15"] = "15.19-0+deb12u1";
   CHECK(sources.why_not().empty());
@@ -176,10 +176,10 @@ TEST_CASE("an update is refused before anything is touched") {
     spoil(sources);
     return sources.why_not();
   };
-  CHECK(refused([](Sources& s) { s.told.forget(2); }).contains("streams"));
-  CHECK(refused([](Sources& s) { s.told.silence(2); }).contains("answers"));
+  CHECK(refused([](Sources& s) { s.reported.forget(2); }).contains("streams"));
+  CHECK(refused([](Sources& s) { s.reported.silence(2); }).contains("answers"));
   CHECK(refused([](Sources& s) {
-          s.told.server(0).standbys.at(1).lag_bytes = 1 << 30;
+          s.reported.server(0).standbys.at(1).lag_bytes = 1 << 30;
         }).contains("n2 is close behind"));
   CHECK(refused([](Sources& s) {
           s.at("n1").changes.clear();
@@ -204,6 +204,6 @@ TEST_CASE("an update is refused before anything is touched") {
           s.at("n1").installed["pgmahout-node"] = "0.10.0-1";
         }).contains("n1: it has 0.10.0-1, this machine has 0.1.0-2"));
   CHECK(refused([](Sources& s) {
-          s.looks.at("n1") = std::unexpected(model::Error{.what = "no route"});
+          s.package_reports.at("n1") = std::unexpected(model::Error{.what = "no route"});
         }).contains("n1: no route"));
 }

@@ -5,7 +5,7 @@
 using namespace pgmahout;
 
 TEST_CASE("a machine's report of its packages is parsed") {
-  const auto look = observe::read_package_look(
+  const auto report = observe::read_package_report(
       "user=debian\nprivilege=sudo\nmanager=apt\n"
       "installed=postgresql-15 15.18-0+deb12u1\ninstalled=libpgpool2 4.3.5-1\nheld=libpgpool2\n"
       "marker=abc\nruns=postgresql\nuses=postgresql postgresql-15\noutdated=postgresql\n"
@@ -14,37 +14,37 @@ TEST_CASE("a machine's report of its packages is parsed") {
       "Debian-Security:12/stable-security [amd64]) []\n"
       "change=Inst libnew1 (1.0 Debian:12.9/stable [amd64])\n"
       "change=Remv old [0.9]\nend=yes\n");
-  CHECK(look.manager == "apt");
-  CHECK(look.is_root);
-  CHECK(look.whole);
-  CHECK(!look.interrupted);
-  CHECK(look.installed.at("postgresql-15") == "15.18-0+deb12u1");
-  CHECK(look.held == std::vector<std::string>{"libpgpool2"});
-  CHECK(look.marker == "abc");
-  CHECK(look.postgresql.runs);
-  CHECK(look.postgresql.outdated);
-  CHECK(look.postgresql.packages.contains("postgresql-15"));
-  CHECK(look.arbiter.packages.contains("pgpool2"));
-  CHECK(!look.arbiter.outdated);
-  CHECK(!look.pgmahout.runs);
-  CHECK(look.needs_kb == 77);
-  CHECK(look.free_kb.at("/usr") == 2048);
-  CHECK(look.changes == std::vector<model::PackageChange>{
-                            {"postgresql-15", "15.18-0+deb12u1", "15.20-0+deb12u1",
-                             "Debian:12.9/stable, Debian-Security:12/stable-security"},
-                            {"libnew1", "", "1.0", "Debian:12.9/stable"},
-                            {"old", "0.9", "", ""}});
+  CHECK(report.manager == "apt");
+  CHECK(report.is_root);
+  CHECK(report.whole);
+  CHECK(!report.interrupted);
+  CHECK(report.installed.at("postgresql-15") == "15.18-0+deb12u1");
+  CHECK(report.held == std::vector<std::string>{"libpgpool2"});
+  CHECK(report.marker == "abc");
+  CHECK(report.postgresql.runs);
+  CHECK(report.postgresql.outdated);
+  CHECK(report.postgresql.packages.contains("postgresql-15"));
+  CHECK(report.arbiter.packages.contains("pgpool2"));
+  CHECK(!report.arbiter.outdated);
+  CHECK(!report.pgmahout.runs);
+  CHECK(report.needs_kb == 77);
+  CHECK(report.free_kb.at("/usr") == 2048);
+  CHECK(report.changes == std::vector<model::PackageChange>{
+                              {"postgresql-15", "15.18-0+deb12u1", "15.20-0+deb12u1",
+                               "Debian:12.9/stable, Debian-Security:12/stable-security"},
+                              {"libnew1", "", "1.0", "Debian:12.9/stable"},
+                              {"old", "0.9", "", ""}});
 }
 
 TEST_CASE("unparsable lines about packages are ignored") {
-  const auto look = observe::read_package_look(
+  const auto report = observe::read_package_report(
       "=\nno equals sign\nprivilege=refused\nchange=\nchange=Inst\nchange=Inst a\nchange=Inst a (\n"
       "uses=\nuses=ssh openssh\nruns=god\noutdated=\nfree_kb=\nfree_kb=many /a\nneeds_kb=-3\nend=");
-  CHECK(!look.is_root);
-  CHECK(look.changes.empty());
-  CHECK(look.free_kb.at("/a") == 0);
-  CHECK(look.needs_kb == 0);
-  CHECK(!look.whole);
+  CHECK(!report.is_root);
+  CHECK(report.changes.empty());
+  CHECK(report.free_kb.at("/a") == 0);
+  CHECK(report.needs_kb == 0);
+  CHECK(!report.whole);
 }
 
 TEST_CASE("a machine is asked about its own services") {

@@ -10,7 +10,7 @@ TEST_CASE("a node's status report survives a JSON round trip") {
   Reported told;
   told.node(1).fence = model::Fence{.reason = "replaced", .operation = "x", .released = true};
   told.node(1).last_change = model::ChangeNote{"2026-03-01T12:00:00.000Z", "n2", "n1", "none"};
-  told.node(1).ways = {{.to = "n0", .by = "ssh", .obstacle = "no key", .since = "yesterday"}};
+  told.node(1).links = {{.to = "n0", .by = "ssh", .obstacle = "no key", .since = "yesterday"}};
   told.server(1).state.history = observed::history(3, {{1, 500}, {2, 900}});
   told.node(2).server = std::unexpected(model::Error{
       .kind = model::ErrorKind::no_answer, .what = "silent", .node = "n2", .hint = "ask"});
@@ -23,7 +23,7 @@ TEST_CASE("a node's status report survives a JSON round trip") {
   const auto second = observe::report_from_json(observe::report_to_json(told.node(1)));
   CHECK(second->server->state.history == told.server(1).state.history);
   CHECK(second->fence->released);
-  CHECK(second->ways == told.node(1).ways);
+  CHECK(second->links == told.node(1).links);
 }
 
 TEST_CASE("a report of another version is an error, not a crash") {

@@ -33,22 +33,23 @@ TEST_CASE("the configuration file is found among ssh's other arguments") {
 }
 
 TEST_CASE("ssh is called with Ansible's arguments, in Ansible's order") {
-  const auto command = observe::ssh_way_command(kDatabase);
+  const auto command = observe::ssh_route_command(kDatabase);
   REQUIRE(command);
   CHECK(command->argv == Words{"ssh", "-G", "-T", "-C", "-o", "ControlMaster=auto", "-o",
                                "Port=2201", "-o", "User=\"ops\"", "-F", "/etc/my config", "-J",
                                "gate", "-o", "HostKeyAlias=the db", "--", "db1"});
-  const auto wrong = observe::ssh_way_command({.host = "db1", .words = {.common_args = "-o 'x"}});
+  const auto wrong = observe::ssh_route_command({.host = "db1", .words = {.common_args = "-o 'x"}});
   REQUIRE(!wrong);
   CHECK(wrong.error().what == "a quote is not closed in ansible_ssh_common_args");
 }
 
 TEST_CASE("the output of ssh -G becomes the route to a host") {
-  const auto way = observe::read_ssh_way({.host = "db1", .words = {}},
-                                         "host db1\nuser me\nhostname 10.0.0.1\nport "
-                                         "2222\nhostkeyalias pg one\nidentityfile /keys/%n %r%%\n"
-                                         "identityfile ~/.ssh/id_rsa\nidentityfile "
-                                         "/keys/b\nidentityagent /run/agent\nproxyusefdpass no\n");
+  const auto way =
+      observe::read_ssh_route({.host = "db1", .words = {}},
+                              "host db1\nuser me\nhostname 10.0.0.1\nport "
+                              "2222\nhostkeyalias pg one\nidentityfile /keys/%n %r%%\n"
+                              "identityfile ~/.ssh/id_rsa\nidentityfile "
+                              "/keys/b\nidentityagent /run/agent\nproxyusefdpass no\n");
   CHECK(way.host == "10.0.0.1");
   CHECK(way.port == 2222);
   CHECK(way.user == "me");
@@ -59,7 +60,7 @@ TEST_CASE("the output of ssh -G becomes the route to a host") {
 }
 
 TEST_CASE("the last jump host opens the connection, by way of the others") {
-  const auto way = observe::read_ssh_way(
+  const auto way = observe::read_ssh_route(
       kDatabase, "user ops\nhostname fd00::1\nport 2201\nproxyjump a,me@[10.0.0.9]:23\n");
   const auto& argv = way.carrier.argv;
   CHECK(Words(argv.begin(), argv.begin() + 7) ==
@@ -71,7 +72,7 @@ TEST_CASE("the last jump host opens the connection, by way of the others") {
 }
 
 TEST_CASE("the tokens of a ProxyCommand are expanded, and the command appears in no message") {
-  const auto way = observe::read_ssh_way(
+  const auto way = observe::read_ssh_route(
       {.host = "db1", .words = {}},
       "user me\nhostname 10.0.0.1\nport 22\nproxycommand sshpass -p x nc %h %p %n %r %%\n");
   CHECK(way.carrier.argv.back() == "exec sshpass -p x nc 10.0.0.1 22 db1 me %");

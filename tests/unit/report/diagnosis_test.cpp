@@ -50,6 +50,6 @@ TEST_CASE("the text has the problem, its evidence, effect, consequences and next
 
 TEST_CASE("nothing is wrong, and nothing is known") {
   CHECK(report::diagnosis_text({.cluster = "zoo"}, {}) == "cluster zoo: nothing is wrong\n");
-  CHECK(contains(report::diagnosis_text({.cluster = "zoo", .nobody_answers = true}, {}),
+  CHECK(contains(report::diagnosis_text({.cluster = "zoo", .all_silent = true}, {}),
                  "no node answers"));
 }

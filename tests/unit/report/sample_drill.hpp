@@ -53,7 +53,7 @@ inline model::DrillRound sample_bad_round() {
   round.number = 2;
   round.primary_after = "";
   round.gap = {.from_ms = 3990, .to_ms = 12000, .open = true};
-  round.mended_ms = 9000;
+  round.fault_removed_ms = 9000;
   round.lost = {{"postgres2", {117}}, {"postgres3", {117, 118}}};
   round.doubled = {90};
   round.two_writers = 5;

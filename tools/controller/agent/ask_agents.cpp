@@ -71,11 +71,11 @@ model::NodeHistories ask_history(const Reach& reach, ports::TaskRunner& runner,
   });
 }
 
-model::Result<std::vector<model::Way>> ask_ways(const Reach& reach, const model::Node& node,
-                                                const ports::Deadline& deadline) {
+model::Result<std::vector<model::Link>> ask_links(const Reach& reach, const model::Node& node,
+                                                  const ports::Deadline& deadline) {
   const auto answer = call(reach, node, {{"operation", "ways"}}, deadline);
-  if (answer) return observe::ways_from_json(answer->value("ways", nlohmann::json::array()));
-  if (is_unknown_operation(answer.error())) return std::vector<model::Way>{};
+  if (answer) return observe::links_from_json(answer->value("ways", nlohmann::json::array()));
+  if (is_unknown_operation(answer.error())) return std::vector<model::Link>{};
   return std::unexpected(answer.error());
 }
 

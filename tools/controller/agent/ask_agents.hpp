@@ -39,9 +39,9 @@ namespace pgmahout::agent {
 
 /// Has one node test now whether it can send requests and queries to every node. An older agent
 /// lacks this operation, which gives an empty list.
-[[nodiscard]] model::Result<std::vector<model::Way>> ask_ways(const Reach& reach,
-                                                              const model::Node& node,
-                                                              const ports::Deadline& deadline);
+[[nodiscard]] model::Result<std::vector<model::Link>> ask_links(const Reach& reach,
+                                                                const model::Node& node,
+                                                                const ports::Deadline& deadline);
 
 /// Has one node check that it could be stopped and started. An older agent counts as passing.
 [[nodiscard]] model::Result<void> ask_to_rehearse(const Reach& reach, const model::Node& node,

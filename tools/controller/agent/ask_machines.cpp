@@ -20,7 +20,7 @@ model::Result<model::PackageReport> ask_one_machine(ports::Shell& shell,
                                                     const ports::Command& question,
                                                     const ports::Deadline& deadline) {
   const auto answer = ports::run_checked(shell, target, question, deadline);
-  if (answer) return observe::read_package_look(answer->output);
+  if (answer) return observe::read_package_report(answer->output);
   auto error = answer.error();
   error.command.clear();  // the whole script would be unreadable in a message
   return std::unexpected(std::move(error));
@@ -49,20 +49,20 @@ model::PackageReports ask_packages(ports::Shell& shell, ports::TaskRunner& runne
   });
 }
 
-model::Result<void> ask_ssh_ways(ports::Shell& shell, ports::TaskRunner& runner,
-                                 model::Cluster& cluster, const ports::Deadline& deadline) {
+model::Result<void> ask_ssh_routes(ports::Shell& shell, ports::TaskRunner& runner,
+                                   model::Cluster& cluster, const ports::Deadline& deadline) {
   auto answers = ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
-    return observe::ask_ssh_way(shell,
-                                {.node = node.name,
-                                 .host = node.ssh_host,
-                                 .port = node.controller_port,
-                                 .user = node.ssh_user,
-                                 .words = node.ssh_words},
-                                deadline);
+    return observe::ask_ssh_route(shell,
+                                  {.node = node.name,
+                                   .host = node.ssh_host,
+                                   .port = node.controller_port,
+                                   .user = node.ssh_user,
+                                   .words = node.ssh_words},
+                                  deadline);
   });
   for (std::size_t index = 0; index < answers.size(); ++index) {
     if (!answers[index]) return std::unexpected(answers[index].error());
-    cluster.nodes[index].ssh_way = std::move(*answers[index]);
+    cluster.nodes[index].ssh_route = std::move(*answers[index]);
   }
   return {};
 }

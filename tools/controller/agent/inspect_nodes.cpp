@@ -94,7 +94,7 @@ model::Result<model::NodeInspection> inspect_one(const Inspector& inspector, con
     (*answer)["report"] = *std::move(report);
   }
   auto inspection = observe::inspection_from_json(*answer);
-  if (inspection) inspection->ways = ask_ways(reach, node, deadline);
+  if (inspection) inspection->links = ask_links(reach, node, deadline);
   return inspection;
 }
 

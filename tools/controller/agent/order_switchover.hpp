@@ -9,7 +9,7 @@ namespace pgmahout::agent {
 
 /// The time limit for a switchover, until the old primary is a standby. It includes up to ten
 /// minutes for the old primary to flush its buffers, during which clients keep writing.
-inline constexpr ports::Duration kToSwitchOver{750000};
+inline constexpr ports::Duration kSwitchoverTimeout{750000};
 
 /// The watchdog leader that runs the switchover, the old primary and the new one.
 struct SwitchoverOrder {

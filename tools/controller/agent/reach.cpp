@@ -7,14 +7,15 @@ namespace pgmahout::agent {
 
 ports::Target controller_target(const model::Cluster& cluster, const model::Node& node) {
   constexpr std::uint16_t kUsualPort = 22;
-  const ports::SshEndpoint said{
+  const ports::SshEndpoint configured{
       .host = node.ssh_host,
       .port = node.controller_port == 0 ? kUsualPort : node.controller_port,
       .user = node.ssh_user,
       .private_key_file = node.ssh_private_key_file,
       .password = node.ssh_password,
       .known_hosts_file = cluster.known_hosts_file};
-  return {.node = node.name, .ssh = node.ssh_way ? observe::by_way(said, *node.ssh_way) : said};
+  return {.node = node.name,
+          .ssh = node.ssh_route ? observe::with_route(configured, *node.ssh_route) : configured};
 }
 
 Reach from_controller(ports::Shell& shell, const model::Cluster& cluster) {
@@ -25,11 +26,11 @@ Reach from_controller(ports::Shell& shell, const model::Cluster& cluster) {
 }
 
 Reach impatient(const Reach& reach) {
-  constexpr ports::Duration kToConnect{1000};
+  constexpr ports::Duration kConnectTimeout{1000};
   Reach quick = reach;
-  quick.target_of = [target_of = reach.target_of, kToConnect](const model::Node& node) {
+  quick.target_of = [target_of = reach.target_of, kConnectTimeout](const model::Node& node) {
     auto target = target_of(node);
-    if (target.ssh) target.ssh->connect_within = kToConnect;
+    if (target.ssh) target.ssh->connect_within = kConnectTimeout;
     return target;
   };
   return quick;

@@ -11,13 +11,13 @@ model::Result<std::jthread> take_restore_lock(const Reach& reach, const model::N
   auto taken = promise.get_future();
   std::jthread holder([reach, &node, &clock = deadline.clock(),
                        promise = std::move(promise)](const std::stop_token& stop) mutable {
-    bool is_told = false;
+    bool is_reported = false;
     const auto ended = call(reach, node, {{"operation", "restore-turn"}},
                             ports::Deadline(clock, std::chrono::days{1}, stop),
                             [&](const nlohmann::json& /*progress*/) {
-                              if (!std::exchange(is_told, true)) promise.set_value({});
+                              if (!std::exchange(is_reported, true)) promise.set_value({});
                             });
-    if (!is_told)
+    if (!is_reported)
       promise.set_value(std::unexpected(
           ended ? model::Error{.what = "its agent has exited", .node = node.name} : ended.error()));
   });

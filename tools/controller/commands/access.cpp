@@ -60,7 +60,7 @@ model::Result<void> Access::open_here() {
   return {};
 }
 
-model::Reports Access::look(std::stop_token stop, ports::Duration patience) {
+model::Reports Access::poll(std::stop_token stop, ports::Duration patience) {
   auto reports = agent::ask_status(reach(), runner_, cluster_,
                                    ports::Deadline(clock_, patience, std::move(stop)));
   std::call_once(settled_, [&] {

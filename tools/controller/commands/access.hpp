@@ -36,7 +36,7 @@ class Access {
   [[nodiscard]] agent::Reach reach();
   /// Polls every node; a node that does not answer within `patience` counts as silent. The first
   /// call updates cluster() with the settings that the nodes actually run with.
-  [[nodiscard]] model::Reports look(std::stop_token stop,
+  [[nodiscard]] model::Reports poll(std::stop_token stop,
                                     ports::Duration patience = ports::Duration{5000});
   [[nodiscard]] ports::Clock& clock() { return clock_; }
   [[nodiscard]] ports::TaskRunner& runner() { return runner_; }

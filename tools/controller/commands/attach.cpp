@@ -11,16 +11,16 @@ namespace pgmahout::cli {
 
 namespace {
 
-constexpr ports::Duration kToAttach{25000};
+constexpr ports::Duration kAttachTimeout{25000};
 
 struct AttachOptions {
   ChangeOptions change;
   std::string node;
 };
 
-model::Result<model::ChangeResult> attach_it(const AttachOptions& options, Access& access,
-                                             const model::Node& leader,
-                                             const ports::Deadline& deadline) {
+model::Result<model::ChangeResult> attach_node(const AttachOptions& options, Access& access,
+                                               const model::Node& leader,
+                                               const ports::Deadline& deadline) {
   const auto answer = agent::call(access.reach(), leader,
                                   {{"operation", "attach"}, {"node", options.node}}, deadline);
   if (!answer) return std::unexpected(answer.error());
@@ -33,15 +33,15 @@ model::ExitCode attach(const AttachOptions& options) {
   if (!access) return refuse(access.error());
   const ports::SignalStop stop;
   const auto& cluster = (*access)->cluster();
-  const auto reports = (*access)->look(stop.token());
+  const auto reports = (*access)->poll(stop.token());
   const auto* leader = decide::gather(cluster, reports).leader;
   const Change change{
       .proposal = decide::propose_attach(cluster, reports, options.node),
       .question = "Attach " + options.node + " to " + model::traits_of(cluster).manager + " again?",
       .make =
           [&] {
-            return attach_it(options, **access, *leader,
-                             ports::Deadline((*access)->clock(), kToAttach, stop.token()));
+            return attach_node(options, **access, *leader,
+                               ports::Deadline((*access)->clock(), kAttachTimeout, stop.token()));
           },
       .stop = stop.token()};
   return confirm_and_apply(options.change, change);

@@ -19,9 +19,9 @@ namespace pgmahout::cli {
 
 namespace {
 
-constexpr ports::Duration kToFindOut{15000};
-constexpr std::chrono::hours kToBackUp{24};
-constexpr ports::Duration kToTellBackups{60000};
+constexpr ports::Duration kServerPollTimeout{15000};
+constexpr std::chrono::hours kBackupTimeout{24};
+constexpr ports::Duration kBackupListTimeout{60000};
 
 struct BackupOptions {
   AccessOptions access;
@@ -41,7 +41,8 @@ struct BackupClient {
   }
   [[nodiscard]] model::Result<decide::BackupPair> pair() const {
     return decide::choose_for_backup(
-        agent::ask_servers(access.reach(), access.runner(), access.cluster(), within(kToFindOut)),
+        agent::ask_servers(access.reach(), access.runner(), access.cluster(),
+                           within(kServerPollTimeout)),
         access.cluster().replication);
   }
   [[nodiscard]] model::Result<nlohmann::json> order(
@@ -62,7 +63,7 @@ model::Result<model::StoredBackups> make(const BackupOptions& options, const Bac
       {{"operation", "backup"},
        {"kind", options.full ? "full" : "diff"},
        {"primary", pair->primary}},
-      kToBackUp, [&](const nlohmann::json& progress) {
+      kBackupTimeout, [&](const nlohmann::json& progress) {
         line.emplace(fmt::format("{}: {} %", work, model::field(progress, "percent", 0)));
       });
   if (!answer) return std::unexpected(answer.error());
@@ -75,7 +76,7 @@ model::Result<model::StoredBackups> make(const BackupOptions& options, const Bac
 model::ExitCode list(const BackupOptions& options, const BackupClient& asked) {
   model::Result<nlohmann::json> answer;
   for (const auto& node : asked.access.cluster().nodes) {
-    answer = asked.order(node.name, {{"operation", "backups"}}, kToTellBackups);
+    answer = asked.order(node.name, {{"operation", "backups"}}, kBackupListTimeout);
     if (answer || answer.error().kind != model::ErrorKind::no_answer) break;
   }
   if (!answer) return refuse({answer.error()});
@@ -94,7 +95,7 @@ void share_mark(const BackupClient& asked, nlohmann::json request, const std::st
   request["operation"] = "note-mark";
   for (const auto& node : asked.access.cluster().nodes) {
     if (node.name == primary) continue;
-    if (const auto done = asked.order(node.name, request, kToFindOut); !done)
+    if (const auto done = asked.order(node.name, request, kServerPollTimeout); !done)
       std::cerr << "warning: " << node.name << " could not record the mark: " << done.error().what
                 << "\n";
   }
@@ -103,8 +104,8 @@ void share_mark(const BackupClient& asked, nlohmann::json request, const std::st
 model::ExitCode mark(const BackupOptions& options, const BackupClient& asked) {
   const auto pair = asked.pair();
   if (!pair) return refuse({pair.error()});
-  const auto answer =
-      asked.order(pair->primary, {{"operation", "mark"}, {"name", options.name}}, kToFindOut);
+  const auto answer = asked.order(pair->primary, {{"operation", "mark"}, {"name", options.name}},
+                                  kServerPollTimeout);
   if (!answer) return refuse({answer.error()});
   share_mark(asked, *answer, pair->primary);
   std::cout << "created the restore point \"" << options.name << "\" at "
@@ -119,7 +120,7 @@ model::ExitCode prove(const BackupClient& asked) {
   RestoreSteps steps(pair->maker, false);
   const auto answer =
       asked.order(pair->maker, {{"operation", "restore-try"}, {"primary", pair->primary}},
-                  kToBackUp, [&](const nlohmann::json& progress) { steps.tell(progress); });
+                  kBackupTimeout, [&](const nlohmann::json& progress) { steps.print(progress); });
   if (!answer) return refuse({answer.error()});
   const auto moment = model::field<std::string>(*answer, "moment", "");
   const auto wrong = model::field<std::string>(*answer, "wrong", "");

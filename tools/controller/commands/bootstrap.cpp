@@ -38,8 +38,8 @@ using model::ErrorKind;
 using model::ExitCode;
 
 // More than the slowest machines and mirrors need; a longer run is stuck.
-constexpr ports::Duration kForThePlaybook = std::chrono::hours(3);
-constexpr int kToSettleSeconds = 60;
+constexpr ports::Duration kPlaybookTimeout = std::chrono::hours(3);
+constexpr int kSettleSeconds = 60;
 
 bool was_stopped(BootstrapWork& work) {
   if (!work.stop.stop_requested()) return false;
@@ -55,8 +55,8 @@ void print_table(const BootstrapWork& work, const model::Verification& verificat
 }
 
 // Step 3.
-bool look_at_machines(BootstrapWork& work) {
-  work.tell("running the preflight checks (about half a minute)");
+bool check_machines(BootstrapWork& work) {
+  work.print("running the preflight checks (about half a minute)");
   work.result.preflight = run_preflight(
       work.cluster, {work.shell, work.runner, work.clock, work.stop}, kPreflightSeconds);
   if (was_stopped(work)) return false;
@@ -66,7 +66,7 @@ bool look_at_machines(BootstrapWork& work) {
   if (!plain) print_table(work, *work.result.preflight);
   work.result.exit_code = code;
   if (code == ExitCode::ok) return true;
-  work.tell("the machines did not pass the preflight checks; the cluster was not set up");
+  work.print("the machines did not pass the preflight checks; the cluster was not set up");
   return false;
 }
 
@@ -102,7 +102,7 @@ bool play(BootstrapWork& work, const std::filesystem::path& playbook) {
       .may_restart_adopted = !work.cluster.adopt.empty(),
       .words = ansible_arguments(work.options.load)};
   const auto run = act::run_playbook(
-      work.shell, task, ports::Deadline(work.clock, kForThePlaybook, work.stop),
+      work.shell, task, ports::Deadline(work.clock, kPlaybookTimeout, work.stop),
       [&](const auto& progress, auto took, auto left) { display.show(progress, took, left); });
   display.finish();
   if (!run) return work.give_up({run.error()});
@@ -110,14 +110,13 @@ bool play(BootstrapWork& work, const std::filesystem::path& playbook) {
   if (!work.options.json)
     std::cout << report::playbook_text(*run, work.options.check) << std::flush;
   if (run->exit_status == 0 && !run->interrupted) return true;
-  return work.give_up({why_it_ended("site.yml", *run, work.options.check)});
+  return work.give_up({exit_reason("site.yml", *run, work.options.check)});
 }
 
 // Step 5.
 bool prove(BootstrapWork& work) {
-  const auto verification =
-      verify_cluster(work.cluster, false, {.settle_seconds = kToSettleSeconds},
-                     {work.shell, work.clock, work.stop});
+  const auto verification = verify_cluster(work.cluster, false, {.settle_seconds = kSettleSeconds},
+                                           {work.shell, work.clock, work.stop});
   if (!verification) return work.give_up({verification.error()});
   if (was_stopped(work)) return false;
   work.result.verification = *verification;
@@ -146,7 +145,7 @@ ExitCode restore_lost_cluster(const BootstrapWork& work) {
 }
 
 void carry_out(BootstrapWork& work, const std::filesystem::path& playbook) {
-  if (!trust_hosts(work) || !ensure_ansible_login(work) || !look_at_machines(work)) return;
+  if (!trust_hosts(work) || !ensure_ansible_login(work) || !check_machines(work)) return;
   if (!ask_to_begin(work) || !play(work, playbook) || work.options.check) return;
   if (!prove(work) || !work.options.from_backups) return;
   work.result.exit_code = restore_lost_cluster(work);
@@ -200,9 +199,9 @@ void add_host_key_options(CLI::App& command, BootstrapOptions& options) {
 }
 
 constexpr ports::Duration kPreflightTimeout{30000};
-constexpr ports::Duration kToLogIn{120000};
+constexpr ports::Duration kLoginTimeout{120000};
 
-std::string who_runs_this() {
+std::string current_user() {
   std::array<char, 4096> buffer{};
   struct passwd entry {};
   struct passwd* found = nullptr;
@@ -278,7 +277,7 @@ bool pin(BootstrapWork& work, decide::HostKeyChoice choice) {
   if (const auto done = act::pin_host_keys(work.cluster.known_hosts_file, choice.to_pin); !done)
     return work.give_up({done.error()});
   for (const auto& key : choice.to_pin)
-    work.tell(key.node + ": pinned " + key.fingerprint + " in " + work.cluster.known_hosts_file);
+    work.print(key.node + ": pinned " + key.fingerprint + " in " + work.cluster.known_hosts_file);
   return true;
 }
 
@@ -307,9 +306,9 @@ model::Result<model::Secret> password_for(BootstrapWork& work) {
   const auto& options = work.options;
   if (options.password_file) return act::read_password_file(*options.password_file);
   const auto& nodes = work.cluster.nodes;
-  const auto told = std::ranges::find_if(
+  const auto failed = std::ranges::find_if(
       nodes, [](const model::Node& node) { return !node.ssh_password.empty(); });
-  if (told != nodes.end() && options.login.empty()) return told->ssh_password;
+  if (failed != nodes.end() && options.login.empty()) return failed->ssh_password;
   if (!work.terminal.is_terminal()) return model::Secret();
   const std::string user = options.login.empty() ? work.targets.front().ssh->user : options.login;
   return work.terminal.ask_secret("Password of " + user + " on the machines: ");
@@ -339,7 +338,7 @@ model::Result<PublicKeys> public_keys(BootstrapWork& work) {
   return keys;
 }
 
-std::string what_was_set_up(const model::LoginOutcome& login) {
+std::string setup_summary(const model::LoginOutcome& login) {
   std::string text;
   if (login.key_added) text = "the user " + login.user + " accepts your SSH key now";
   if (login.sudo_added)
@@ -348,7 +347,7 @@ std::string what_was_set_up(const model::LoginOutcome& login) {
 }
 
 bool set_up(BootstrapWork& work, const model::Secret& password, const PublicKeys& keys) {
-  const act::LoginContext means{work.door, work.shell, {work.clock, kToLogIn, work.stop}};
+  const act::LoginContext context{work.door, work.shell, {work.clock, kLoginTimeout, work.stop}};
   std::vector<std::size_t> places(work.targets.size());
   for (std::size_t index = 0; index < places.size(); ++index) places[index] = index;
   auto answers = ports::at_once(work.runner, places, [&](std::size_t index) {
@@ -356,7 +355,7 @@ bool set_up(BootstrapWork& work, const model::Secret& password, const PublicKeys
     if (is_ready(found)) return model::Result<model::LoginOutcome>(found);
     const auto& target = work.targets[index];
     const auto key = keys.find(key_file_of(target));
-    return act::set_up_login(means,
+    return act::set_up_login(context,
                              {.target = target,
                               .first_user = work.options.login,
                               .password = password,
@@ -366,8 +365,7 @@ bool set_up(BootstrapWork& work, const model::Secret& password, const PublicKeys
   model::Errors errors;
   auto done = parted(std::move(answers), errors);
   for (const auto& login : done)
-    if (const auto text = what_was_set_up(login); !text.empty())
-      work.tell(login.node + ": " + text);
+    if (const auto text = setup_summary(login); !text.empty()) work.print(login.node + ": " + text);
   if (!errors.empty()) return work.give_up(std::move(errors));
   work.result.logins = std::move(done);
   return true;
@@ -384,7 +382,7 @@ bool BootstrapWork::give_up(model::Errors errors) {
   return false;
 }
 
-void BootstrapWork::tell(const std::string& text) const {
+void BootstrapWork::print(const std::string& text) const {
   if (!options.json) std::cerr << text << "\n" << std::flush;
 }
 
@@ -418,7 +416,7 @@ std::vector<ports::Target> login_targets(const model::Cluster& cluster) {
   for (const auto& node : cluster.nodes) {
     auto target = agent::controller_target(cluster, node);
     target.ssh->password = model::Secret();
-    if (target.ssh->user.empty()) target.ssh->user = who_runs_this();
+    if (target.ssh->user.empty()) target.ssh->user = current_user();
     targets.push_back(std::move(target));
   }
   return targets;
@@ -430,7 +428,7 @@ bool trust_hosts(BootstrapWork& work) {
   const ports::Deadline deadline(work.clock, kPreflightTimeout, work.stop);
   model::Errors errors;
   work.result.host_keys =
-      parted(act::look_at_host_keys(work.door, work.runner, work.targets, deadline), errors);
+      parted(act::scan_host_keys(work.door, work.runner, work.targets, deadline), errors);
   if (!errors.empty()) return work.give_up(std::move(errors));
   auto choice =
       decide::choose_host_keys(work.result.host_keys, *trust, work.cluster.known_hosts_file);
@@ -441,11 +439,12 @@ bool trust_hosts(BootstrapWork& work) {
 }
 
 bool ensure_ansible_login(BootstrapWork& work) {
-  const act::LoginContext means{work.door, work.shell, {work.clock, kPreflightTimeout, work.stop}};
+  const act::LoginContext context{
+      work.door, work.shell, {work.clock, kPreflightTimeout, work.stop}};
   model::Errors errors;
   work.result.logins = parted(ports::at_once(work.runner, work.targets,
                                              [&](const ports::Target& target) {
-                                               return act::look_at_login(means, target);
+                                               return act::check_login(context, target);
                                              }),
                               errors);
   if (!errors.empty()) return work.give_up(std::move(errors));

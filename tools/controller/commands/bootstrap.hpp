@@ -46,7 +46,7 @@ struct BootstrapWork {
   /// Records the errors and the exit code of the first one. Returns false, for the step to return.
   bool give_up(model::Errors errors);
   /// Prints a progress message, except with --json.
-  void tell(const std::string& text) const;
+  void print(const std::string& text) const;
 };
 
 /// The key-based SSH login that Ansible uses for each machine, according to the inventory.

@@ -14,7 +14,7 @@ namespace {
 
 using model::ExitCode;
 
-constexpr ports::Duration kToRehearse{10000};
+constexpr ports::Duration kRehearsalTimeout{10000};
 
 model::Error not_allowed(const model::Proposal& proposal) {
   return {
@@ -34,8 +34,8 @@ ExitCode end_with(const ChangeOptions& options, const Change& change, const mode
   return code;
 }
 
-ExitCode end_well(const ChangeOptions& options, const Change& change,
-                  const std::optional<model::ChangeResult>& result) {
+ExitCode end_successfully(const ChangeOptions& options, const Change& change,
+                          const std::optional<model::ChangeResult>& result) {
   if (options.json)
     std::cout << report::change_json(
         {.proposal = change.proposal, .dry_run = options.dry_run, .result = result});
@@ -74,15 +74,15 @@ void add_change_options(CLI::App& command, ChangeOptions& options) {
 void rehearse_from(Access& access, const model::Node& node, const std::stop_token& stop,
                    model::Proposal& proposal) {
   if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;
-  const ports::Deadline deadline(access.clock(), kToRehearse, stop);
+  const ports::Deadline deadline(access.clock(), kRehearsalTimeout, stop);
   proposal.preconditions.push_back(
-      decide::orders_all(node, agent::ask_ways(access.reach(), node, deadline)));
+      decide::controls_all_nodes(node, agent::ask_links(access.reach(), node, deadline)));
 }
 
 void rehearse_at(Access& access, const model::Node& node, const std::stop_token& stop,
                  model::Proposal& proposal) {
   if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;
-  const ports::Deadline deadline(access.clock(), kToRehearse, stop);
+  const ports::Deadline deadline(access.clock(), kRehearsalTimeout, stop);
   proposal.preconditions.push_back(
       decide::holds_if("node.controllable", agent::ask_to_rehearse(access.reach(), node, deadline),
                        {.node = node.name}));
@@ -101,15 +101,16 @@ model::Result<void> show_proposal(const ChangeOptions& options, const model::Pro
 
 ExitCode confirm_and_apply(const ChangeOptions& options, const Change& change) {
   const auto allowed = show_proposal(options, change.proposal);
-  if (!change.proposal.nothing_to_do.empty()) return end_well(options, change, std::nullopt);
+  if (!change.proposal.nothing_to_do.empty())
+    return end_successfully(options, change, std::nullopt);
   if (!allowed) return end_with(options, change, allowed.error());
-  if (options.dry_run) return end_well(options, change, std::nullopt);
+  if (options.dry_run) return end_successfully(options, change, std::nullopt);
   if (!options.yes)
     if (const auto wanted = ask(change.question, change.stop, change.word); !wanted)
       return end_with(options, change, wanted.error());
   const auto result = change.make();
   if (!result) return end_with(options, change, result.error());
-  return end_well(options, change, *result);
+  return end_successfully(options, change, *result);
 }
 
 }  // namespace pgmahout::cli

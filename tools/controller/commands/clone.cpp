@@ -16,7 +16,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-constexpr ports::Duration kToAsk{30000};
+constexpr ports::Duration kClonePlanTimeout{30000};
 
 struct CloneOptions {
   ChangeOptions change;
@@ -86,10 +86,10 @@ class Clone {
         deadline_(access.clock(), std::chrono::seconds(options.deadline_seconds), stop_.token()) {}
 
   [[nodiscard]] model::ExitCode run() {
-    const auto primary =
-        decide::sole_primary(agent::ask_servers(access_.reach(), access_.runner(),
-                                                access_.cluster(), deadline_.within(kToAsk)),
-                             access_.cluster().replication, options_.from);
+    const auto primary = decide::sole_primary(
+        agent::ask_servers(access_.reach(), access_.runner(), access_.cluster(),
+                           deadline_.within(kClonePlanTimeout)),
+        access_.cluster().replication, options_.from);
     const auto forecasts = primary ? foresee(*primary) : std::vector<decide::CloneForecast>{};
     if (deadline_.stopped()) return model::ExitCode::interrupted;
     const Change change{.proposal = decide::propose_clone(access_.cluster(), primary, forecasts,
@@ -106,7 +106,7 @@ class Clone {
     request["dry_run"] = true;
     return ports::at_once(access_.runner(), options_.nodes, [&](const std::string& name) {
       const auto answer = agent::call(access_.reach(), *access_.cluster().find(name), request,
-                                      deadline_.within(kToAsk));
+                                      deadline_.within(kClonePlanTimeout));
       return decide::CloneForecast{name, decision_in(answer)};
     });
   }

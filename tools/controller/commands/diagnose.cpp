@@ -26,7 +26,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-constexpr ports::Duration kToShowEvidence{10000};
+constexpr ports::Duration kEvidenceTimeout{10000};
 
 struct DiagnoseOptions {
   AccessOptions access;
@@ -63,17 +63,17 @@ std::optional<model::Verification> verification_of(const model::Cluster& cluster
   return std::nullopt;
 }
 
-bool anybody_answers(const model::Reports& reports) {
+bool any_node_reports(const model::Reports& reports) {
   return std::ranges::any_of(reports.nodes, [](const auto& each) { return each.has_value(); });
 }
 
-Seen look_at(const DiagnoseOptions& options, Access& access, const std::stop_token& stop) {
+Seen collect_symptoms(const DiagnoseOptions& options, Access& access, const std::stop_token& stop) {
   const ports::Deadline deadline(access.clock(), std::chrono::seconds(options.deadline_seconds),
                                  stop);
-  Seen seen{.reports = access.look(stop)};
+  Seen seen{.reports = access.poll(stop)};
   seen.evidences = agent::ask_evidence(access.reach(), access.runner(), access.cluster(),
-                                       !options.bundle.empty(), deadline.within(kToShowEvidence));
-  if (!options.access.load.inventory.empty() && anybody_answers(seen.reports))
+                                       !options.bundle.empty(), deadline.within(kEvidenceTimeout));
+  if (!options.access.load.inventory.empty() && any_node_reports(seen.reports))
     seen.verification = verification_of(access.cluster(), deadline);
   return seen;
 }
@@ -83,7 +83,7 @@ model::ExitCode diagnose_cluster(const DiagnoseOptions& options) {
   if (!access) return refuse(access.error());
   if (const auto wrong = objection(options, **access)) return refuse({*wrong});
   const ports::SignalStop stop;
-  const auto seen = look_at(options, **access, stop.token());
+  const auto seen = collect_symptoms(options, **access, stop.token());
   if (stop.token().stop_requested()) return model::ExitCode::interrupted;
   const auto diagnoses =
       decide::diagnose({.cluster = (*access)->cluster(),
@@ -106,8 +106,8 @@ model::ExitCode diagnose(const DiagnoseOptions& options) {
   return model::ExitCode::ok;
 }
 
-constexpr ports::Duration kToTellHistory{15000};
-constexpr ports::Duration kToPack{30000};
+constexpr ports::Duration kHistoryTimeout{15000};
+constexpr ports::Duration kBundleTimeout{30000};
 
 std::string joined(const std::vector<std::string>& lines) {
   std::string text;
@@ -142,7 +142,7 @@ void add_node(const model::Node& node, const model::Result<model::NodeEvidence>&
 }
 
 std::string history_of(Access& access, const std::stop_token& stop) {
-  const ports::Deadline deadline(access.clock(), kToTellHistory, stop);
+  const ports::Deadline deadline(access.clock(), kHistoryTimeout, stop);
   const auto histories =
       agent::ask_history(access.reach(), access.runner(), access.cluster(), deadline);
   return report::history_json(decide::merge_history(access.cluster().name, histories));
@@ -202,7 +202,7 @@ model::Result<void> write_diagnosis(const std::string& file, Access& access, con
   for (const auto& node : cluster.nodes)
     add_node(node, seen.evidences.nodes.at(static_cast<std::size_t>(node.id)), files);
   ports::MachineShell shell;
-  const ports::Deadline deadline(access.clock(), kToPack, stop);
+  const ports::Deadline deadline(access.clock(), kBundleTimeout, stop);
   return act::write_bundle(shell, file, files, model::secrets_of(cluster), deadline);
 }
 

@@ -109,7 +109,7 @@ class DrillCommand {
     if (const auto named = check_name(); !named)
       return end_without({.command = "drill", .cluster = access_.cluster().name}, named.error());
     const auto order = options_.order();
-    const auto reports = access_.look(stop_.token());
+    const auto reports = access_.poll(stop_.token());
     if (stop_.token().stop_requested()) return ExitCode::interrupted;
     auto proposal = decide::propose_drill(
         {.cluster = access_.cluster(),
@@ -120,15 +120,15 @@ class DrillCommand {
     for (const auto& node : access_.cluster().nodes)
       rehearse_from(access_, node, stop_.token(), proposal);
     if (!options_.json) std::cout << report::proposal_text(proposal, report::stdout_style());
-    if (!proposal.allowed()) return end_without(proposal, not_well(proposal));
+    if (!proposal.allowed()) return end_without(proposal, unhealthy(proposal));
     if (options_.dry_run) return end_without(proposal, std::nullopt);
     std::cout << std::flush;
     if (const auto wanted = confirm(); !wanted) return end_without(proposal, wanted.error());
-    return break_and_tell(order, proposal);
+    return run_and_print(order, proposal);
   }
 
  private:
-  [[nodiscard]] static model::Error not_well(const model::Proposal& proposal) {
+  [[nodiscard]] static model::Error unhealthy(const model::Proposal& proposal) {
     return {.kind = ErrorKind::refused,
             .what = "drill refused, nothing was broken: " + report::failed_checks(proposal),
             .hint = "each failed check above says what to do"};
@@ -176,37 +176,37 @@ class DrillCommand {
     return code;
   }
 
-  [[nodiscard]] ExitCode break_and_tell(const agent::DrillOrder& order,
-                                        const model::Proposal& proposal) {
+  [[nodiscard]] ExitCode run_and_print(const agent::DrillOrder& order,
+                                       const model::Proposal& proposal) {
     ports::postgres::LibpqSql sql;
-    const agent::DrillContext world{.cluster = access_.cluster(),
-                                    .reach = access_.reach(),
-                                    .sql = sql,
-                                    .clock = access_.clock(),
-                                    .runner = access_.runner(),
-                                    .stop = stop_.token(),
-                                    .tell = [](const std::string& line) {
-                                      std::cerr << line << "\n" << std::flush;
-                                    }};
+    const agent::DrillContext context{.cluster = access_.cluster(),
+                                      .reach = access_.reach(),
+                                      .sql = sql,
+                                      .clock = access_.clock(),
+                                      .runner = access_.runner(),
+                                      .stop = stop_.token(),
+                                      .print = [](const std::string& line) {
+                                        std::cerr << line << "\n" << std::flush;
+                                      }};
     const auto at = ports::timestamp(access_.clock());
-    auto drilled = agent::drill(world, order);
+    auto drilled = agent::drill(context, order);
     drilled.at = at;
     if (exit_code(drilled) == ExitCode::refused) return end_without(proposal, drilled.error);
-    return tell(drilled);
+    return print(drilled);
   }
 
-  [[nodiscard]] ExitCode tell(const model::DrillReport& drilled) {
+  [[nodiscard]] ExitCode print(const model::DrillReport& drilled) {
     const auto style = report::stdout_style();
     std::cout << (options_.json ? report::drill_json(drilled) : report::drill_text(drilled, style));
     if (!options_.html.empty() && !(std::ofstream(options_.html) << report::drill_html(drilled)))
       std::cerr << "cannot write the HTML report to " << options_.html << "\n";
-    if (!options_.compare.empty()) tell_difference(drilled);
-    if (drilled.error) tell_state();
+    if (!options_.compare.empty()) print_comparison(drilled);
+    if (drilled.error) print_state();
     return exit_code(drilled);
   }
 
   // With --json the comparison goes to standard error, so that standard output stays valid JSON.
-  void tell_difference(const model::DrillReport& drilled) const {
+  void print_comparison(const model::DrillReport& drilled) const {
     const auto before = observe::read_figures(options_.compare.front());
     if (!before) return;
     (options_.json ? std::cerr : std::cout)
@@ -214,8 +214,8 @@ class DrillCommand {
   }
 
   // After a drill that ended early, the user needs to know what state the cluster is in.
-  void tell_state() {
-    const auto complaints = decide::complaints_of(access_.cluster(), access_.look({}));
+  void print_state() {
+    const auto complaints = decide::complaints_of(access_.cluster(), access_.poll({}));
     std::cerr << (complaints.empty() ? "the cluster is healthy now\n"
                                      : "the cluster is not healthy now:\n");
     for (const auto& complaint : complaints) std::cerr << "  " << complaint << "\n";

@@ -12,7 +12,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-constexpr ports::Duration kToFailOver{75000};
+constexpr ports::Duration kFailoverTimeout{75000};
 
 struct FailoverOptions {
   ChangeOptions change;
@@ -30,7 +30,7 @@ const model::Node* executor(const decide::Evidence& evidence) {
   return nullptr;
 }
 
-model::ChangeResult told(const nlohmann::json& answer, std::int64_t took_ms) {
+model::ChangeResult failover_result(const nlohmann::json& answer, std::int64_t took_ms) {
   const auto primary = model::field<std::string>(answer, "primary", "");
   const auto loss = model::field<std::string>(answer, "loss", "");
   return {.what = primary + " is primary" + (loss.empty() ? "" : "; lost: " + loss),
@@ -48,9 +48,9 @@ model::Result<model::ChangeResult> fail_over(const FailoverOptions& options, Acc
                                {"allow_data_loss", options.allow_data_loss}};
   print_step(options.change, "running the failover on " + where.name);
   const auto answer = agent::call(access.reach(), where, request,
-                                  ports::Deadline(access.clock(), kToFailOver, change.stop));
+                                  ports::Deadline(access.clock(), kFailoverTimeout, change.stop));
   if (!answer) return std::unexpected(answer.error());
-  return told(*answer, access.clock().since(begun).count());
+  return failover_result(*answer, access.clock().since(begun).count());
 }
 
 model::ExitCode failover(const FailoverOptions& options) {
@@ -58,7 +58,7 @@ model::ExitCode failover(const FailoverOptions& options) {
   if (!access) return refuse(access.error());
   const auto& cluster = (*access)->cluster();
   const ports::SignalStop stop;
-  const auto reports = (*access)->look(stop.token());
+  const auto reports = (*access)->poll(stop.token());
   const auto evidence = decide::gather(cluster, reports);
   Change change{.proposal = decide::propose_failover({.cluster = cluster,
                                                       .reports = reports,

@@ -10,8 +10,8 @@ namespace pgmahout::cli {
 namespace {
 
 // A clean shutdown may take half a minute.
-constexpr ports::Duration kToHold{70000};
-constexpr ports::Duration kToLetGo{5000};
+constexpr ports::Duration kFenceTimeout{70000};
+constexpr ports::Duration kUnfenceTimeout{5000};
 
 struct FenceOptions {
   ChangeOptions change;
@@ -19,10 +19,10 @@ struct FenceOptions {
   std::string reason = "by hand";
 };
 
-model::Result<model::ChangeResult> tell_node(const FenceOptions& options, Access& access,
-                                             const nlohmann::json& request,
-                                             const ports::Deadline& deadline,
-                                             const std::string& done) {
+model::Result<model::ChangeResult> send_to_node(const FenceOptions& options, Access& access,
+                                                const nlohmann::json& request,
+                                                const ports::Deadline& deadline,
+                                                const std::string& done) {
   const auto& node = *access.cluster().find(options.node);
   const auto answer = agent::call(access.reach(), node, request, deadline);
   if (!answer) return std::unexpected(answer.error());
@@ -47,18 +47,18 @@ model::ExitCode fence(const FenceOptions& options) {
   const auto access = Access::open(options.change.access);
   if (!access) return refuse(access.error());
   const ports::SignalStop stop;
-  const auto reports = (*access)->look(stop.token());
+  const auto reports = (*access)->poll(stop.token());
   const auto* beside = decide::primary_beside((*access)->cluster(), reports, options.node);
-  const Change change{.proposal = decide::propose_hold((*access)->cluster(), reports, options.node),
-                      .question = question_of(options.node, beside),
-                      .make =
-                          [&] {
-                            return tell_node(
-                                options, **access, request_to_hold(options.reason, beside),
-                                ports::Deadline((*access)->clock(), kToHold, stop.token()),
+  const Change change{
+      .proposal = decide::propose_fence((*access)->cluster(), reports, options.node),
+      .question = question_of(options.node, beside),
+      .make =
+          [&] {
+            return send_to_node(options, **access, request_to_hold(options.reason, beside),
+                                ports::Deadline((*access)->clock(), kFenceTimeout, stop.token()),
                                 options.node + " is down until pgmahout unfence " + options.node);
-                          },
-                      .stop = stop.token()};
+          },
+      .stop = stop.token()};
   return confirm_and_apply(options.change, change);
 }
 
@@ -66,15 +66,15 @@ model::ExitCode unfence(const FenceOptions& options) {
   const auto access = Access::open(options.change.access);
   if (!access) return refuse(access.error());
   const ports::SignalStop stop;
-  const auto reports = (*access)->look(stop.token());
+  const auto reports = (*access)->poll(stop.token());
   const Change change{
-      .proposal = decide::propose_let_go((*access)->cluster(), reports, options.node),
+      .proposal = decide::propose_unfence((*access)->cluster(), reports, options.node),
       .question = "Let " + options.node + " become a standby again?",
       .make =
           [&] {
-            return tell_node(options, **access, {{"operation", "let-go"}},
-                             ports::Deadline((*access)->clock(), kToLetGo, stop.token()),
-                             options.node + " may rejoin now: see pgmahout status --watch");
+            return send_to_node(options, **access, {{"operation", "let-go"}},
+                                ports::Deadline((*access)->clock(), kUnfenceTimeout, stop.token()),
+                                options.node + " may rejoin now: see pgmahout status --watch");
           },
       .stop = stop.token()};
   return confirm_and_apply(options.change, change);

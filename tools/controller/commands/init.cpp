@@ -17,7 +17,7 @@ namespace {
 
 struct InitOptions {
   std::string directory;
-  inventory::InitInput said;
+  inventory::InitInput input;
   std::optional<std::filesystem::path> vault_password_file;
   act::AdoptServer adopt;
   bool json = false;
@@ -26,7 +26,7 @@ struct InitOptions {
 // Placeholder until the adopted server reports its real version.
 constexpr const char* kAnyVersion = "17";
 // Long enough for a slow machine; nothing is copied.
-constexpr std::chrono::seconds kToLook{60};
+constexpr std::chrono::seconds kServerProbeTimeout{60};
 
 // Takes the settings of the adopted server, including its version, from the server itself.
 std::expected<void, model::Errors> describe_adopted(const InitOptions& options,
@@ -35,9 +35,10 @@ std::expected<void, model::Errors> describe_adopted(const InitOptions& options,
   if (options.adopt.host.empty()) return {};
   ports::SystemClock clock;
   ports::MachineShell shell;
-  const auto done = act::describe_server(inventory, options.adopt, shell, terminal,
-                                         ports::Deadline(clock, kToLook, std::move(stop)));
-  const auto& wanted = options.said.postgresql_version;
+  const auto done =
+      act::describe_server(inventory, options.adopt, shell, terminal,
+                           ports::Deadline(clock, kServerProbeTimeout, std::move(stop)));
+  const auto& wanted = options.input.postgresql_version;
   if (!done || wanted.empty() || wanted == inventory.postgresql_version) return done;
   return std::unexpected(model::Errors{
       {.kind = model::ErrorKind::refused,
@@ -63,12 +64,12 @@ model::ExitCode init(const InitOptions& options) {
   auto key = act::vault_key(options.vault_password_file);
   if (!key) return refuse({key.error()});
   ports::StandardTerminal terminal(stop.token());
-  inventory::InitInput begun = options.said;
+  inventory::InitInput begun = options.input;
   if (!options.adopt.host.empty() && begun.postgresql_version.empty())
     begun.postgresql_version = kAnyVersion;
-  const auto said = act::complete(begun, terminal);
-  if (!said) return refuse(said.error());
-  auto inventory = inventory::new_inventory(*said);
+  const auto input = act::complete(begun, terminal);
+  if (!input) return refuse(input.error());
+  auto inventory = inventory::new_inventory(*input);
   const auto described = describe_adopted(options, terminal, stop.token(), inventory);
   if (!described) return refuse(described.error());
   const auto made = act::make_inventory({.inventory = std::move(inventory),
@@ -91,29 +92,29 @@ void add_init(CLI::App& app, Action& action) {
       "unattended: pgmahout init inventories/mine --vip 10.0.0.180 "
       "--nodes postgres1=10.0.0.181,postgres2=10.0.0.182,postgres3=10.0.0.183");
   const auto options = std::make_shared<InitOptions>();
-  auto& said = options->said;
+  auto& input = options->input;
   command->add_option("directory", options->directory, "Directory to create; never overwritten")
       ->required();
-  command->add_option("--nodes", said.nodes,
+  command->add_option("--nodes", input.nodes,
                       "Hosts as NAME=ADDRESS,...; the first is the initial primary");
-  command->add_option("--vip", said.vip, "Virtual IP: an unused address in the nodes' network");
-  command->add_option("--network", said.network,
+  command->add_option("--vip", input.vip, "Virtual IP: an unused address in the nodes' network");
+  command->add_option("--network", input.network,
                       "Network of the nodes (default: the virtual IP's /24, or /64 for IPv6)");
-  command->add_option("--cluster-name", said.cluster_name,
+  command->add_option("--cluster-name", input.cluster_name,
                       "Name of the cluster (default: pgmahout)");
-  command->add_option("--pg-version", said.postgresql_version,
+  command->add_option("--pg-version", input.postgresql_version,
                       "Major version of PostgreSQL (default: 17)");
-  command->add_option("--profile", said.profile,
+  command->add_option("--profile", input.profile,
                       "How soon a node counts as failed: fast, balanced (default) or safe");
-  command->add_option("--synchronous", said.synchronous,
+  command->add_option("--synchronous", input.synchronous,
                       "Synchronous replication: quorum (default), priority or off");
-  command->add_option("--ssh-user", said.ssh_user, "SSH user on the hosts (default: root)");
+  command->add_option("--ssh-user", input.ssh_user, "SSH user on the hosts (default: root)");
   command->add_option("--vault-password-file", options->vault_password_file,
                       "File with the vault's password (default: generate a new one)");
   auto& adopt = options->adopt;
   command->add_option("--adopt", adopt.host,
                       "Node whose running PostgreSQL becomes the cluster's primary");
-  command->add_option("--stack", said.stack, "Cluster manager: pgpool (default) or patroni")
+  command->add_option("--stack", input.stack, "Cluster manager: pgpool (default) or patroni")
       ->excludes("--adopt");
   command
       ->add_option("--instance", adopt.instance,

@@ -72,7 +72,7 @@ std::unexpected<model::Error> no_answer(const std::string& why) {
   return std::unexpected(model::Error{.kind = model::ErrorKind::invalid, .what = why});
 }
 
-constexpr ports::Duration kToResolve = std::chrono::minutes(2);
+constexpr ports::Duration kResolveTimeout = std::chrono::minutes(2);
 
 // Reads the inventory as site.yml would: with the group_vars beside the playbook, and through
 // Ansible where our own reader is not enough.
@@ -83,7 +83,7 @@ void use_ansible(inventory::LoadOptions& load) {
     const StatusLine asking("running Ansible to resolve this inventory");
     ports::SystemClock clock;
     ports::local::LocalShell shell;
-    return ask_ansible(shell, question, ports::Deadline(clock, kToResolve));
+    return ask_ansible(shell, question, ports::Deadline(clock, kResolveTimeout));
   };
 }
 
@@ -95,7 +95,7 @@ void name_inventory(inventory::LoadOptions& load, const std::string& name) {
 }
 
 // It takes milliseconds, unless ssh's configuration runs a command of the user's (Match exec).
-constexpr ports::Duration kToAskSsh = std::chrono::seconds(20);
+constexpr ports::Duration kSshConfigTimeout = std::chrono::seconds(20);
 
 }  // namespace
 
@@ -151,8 +151,8 @@ std::expected<inventory::Loaded, model::Errors> load_reachable(inventory::LoadOp
   ports::SystemClock clock;
   ports::local::LocalShell shell;
   ports::ThreadRunner runner;
-  const auto asked =
-      agent::ask_ssh_ways(shell, runner, loaded->cluster, ports::Deadline(clock, kToAskSsh));
+  const auto asked = agent::ask_ssh_routes(shell, runner, loaded->cluster,
+                                           ports::Deadline(clock, kSshConfigTimeout));
   if (!asked) return std::unexpected(model::Errors{asked.error()});
   return loaded;
 }

@@ -27,7 +27,7 @@ struct MonitoringOptions {
 };
 
 // The files hold no secrets, and Prometheus runs as a different user.
-void let_everybody_read(const fs::path& directory, const std::vector<act::OutputFile>& files) {
+void make_world_readable(const fs::path& directory, const std::vector<act::OutputFile>& files) {
   constexpr auto kFile = static_cast<fs::perms>(0644);
   constexpr auto kDirectory = static_cast<fs::perms>(0755);
   std::error_code not_ours;  // files of another owner keep their mode
@@ -47,7 +47,7 @@ model::ExitCode write_files(const MonitoringOptions& options, const model::Clust
     files.push_back({.path = file.name, .content = file.content});
   const auto written = act::write_output(options.out, files);
   if (!written) return refuse({written.error()});
-  let_everybody_read(options.out, files);
+  make_world_readable(options.out, files);
   for (const auto& path : *written) std::cout << "wrote " << path.string() << "\n";
   std::cout << written->size() << " of " << files.size() << " files written to " << options.out
             << "\n"

@@ -19,16 +19,16 @@ struct PauseOptions {
 };
 
 model::Error not_everywhere(const std::vector<std::string>& missed, std::size_t nodes) {
-  const bool nobody = missed.size() == nodes;
+  const bool all_missed = missed.size() == nodes;
   return {
-      .kind = nobody ? model::ErrorKind::no_answer : model::ErrorKind::incomplete,
-      .what = (nobody ? "" : "done, but not on ") + decide::listed(missed) +
-              (nobody ? " did not answer" : ""),
+      .kind = all_missed ? model::ErrorKind::no_answer : model::ErrorKind::incomplete,
+      .what = (all_missed ? "" : "done, but not on ") + decide::listed(missed) +
+              (all_missed ? " did not answer" : ""),
       .hint = "run it again when those nodes answer; until then they keep their previous state"};
 }
 
-model::Result<model::ChangeResult> tell_all(const PauseOptions& options, Access& access,
-                                            const ports::Deadline& deadline) {
+model::Result<model::ChangeResult> send_to_all(const PauseOptions& options, Access& access,
+                                               const ports::Deadline& deadline) {
   nlohmann::json request{{"operation", options.pause ? "pause" : "resume"}};
   if (options.pause) request["reason"] = options.reason;
   const auto& nodes = access.cluster().nodes;
@@ -51,15 +51,15 @@ model::ExitCode pause(const PauseOptions& options) {
   if (!access) return refuse(access.error());
   const ports::SignalStop stop;
   const auto& cluster = (*access)->cluster();
-  const auto reports = (*access)->look(stop.token());
+  const auto reports = (*access)->poll(stop.token());
   const Change change{
       .proposal = decide::propose_pause(cluster, reports, options.pause),
       .question = options.pause ? "Pause automatic failover? A failed primary will not be replaced."
                                 : "Resume automatic failover?",
       .make =
           [&] {
-            return tell_all(options, **access,
-                            ports::Deadline((*access)->clock(), kPauseTimeout, stop.token()));
+            return send_to_all(options, **access,
+                               ports::Deadline((*access)->clock(), kPauseTimeout, stop.token()));
           },
       .stop = stop.token()};
   return confirm_and_apply(options.change, change);

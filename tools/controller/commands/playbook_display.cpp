@@ -28,10 +28,10 @@ void PlaybookDisplay::show(const model::PlaybookProgress& progress, std::int64_t
     std::cerr << report::kClearLine << report::progress_line(progress, took_ms, left_ms, width)
               << std::flush;
     drawn_ = true;
-  } else if (progress.begun != plays_told_) {
+  } else if (progress.begun != plays_printed_) {
     std::cerr << report::play_line(progress, took_ms, left_ms) << "\n" << std::flush;
   }
-  plays_told_ = progress.begun;
+  plays_printed_ = progress.begun;
 }
 
 void PlaybookDisplay::finish() {
@@ -39,7 +39,7 @@ void PlaybookDisplay::finish() {
   drawn_ = false;
 }
 
-model::Error why_it_ended(const std::string& playbook, const model::PlaybookRun& run, bool check) {
+model::Error exit_reason(const std::string& playbook, const model::PlaybookRun& run, bool check) {
   const bool changed = !check && changes_of(run) > 0;
   model::Error error{.kind = changed ? model::ErrorKind::incomplete : model::ErrorKind::failed,
                      .what = playbook + " ended with status " + std::to_string(run.exit_status),

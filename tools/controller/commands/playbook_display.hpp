@@ -24,11 +24,11 @@ class PlaybookDisplay {
   bool quiet_;
   bool terminal_;
   bool drawn_ = false;
-  std::size_t plays_told_ = 0;
+  std::size_t plays_printed_ = 0;
 };
 
 /// The error for a failed or interrupted playbook run. With `check` the run has changed nothing.
-[[nodiscard]] model::Error why_it_ended(const std::string& playbook, const model::PlaybookRun& run,
-                                        bool check);
+[[nodiscard]] model::Error exit_reason(const std::string& playbook, const model::PlaybookRun& run,
+                                       bool check);
 
 }  // namespace pgmahout::cli

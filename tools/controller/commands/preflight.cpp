@@ -23,10 +23,10 @@ struct PreflightOptions {
   int deadline_seconds = kPreflightSeconds;
 };
 
-model::Verification look_and_say_so(const model::Cluster& cluster, const Tools& tools,
-                                    int deadline_seconds) {
-  const StatusLine looking("checking every machine and its package sources, up to " +
-                           std::to_string(deadline_seconds) + " s");
+model::Verification preflight_with_progress(const model::Cluster& cluster, const Tools& tools,
+                                            int deadline_seconds) {
+  const StatusLine status_line("checking every machine and its package sources, up to " +
+                               std::to_string(deadline_seconds) + " s");
   return run_preflight(cluster, tools, deadline_seconds);
 }
 
@@ -38,8 +38,8 @@ model::ExitCode preflight(const PreflightOptions& options) {
   ports::SystemClock clock;
   ports::MachineShell shell;
   ports::ThreadRunner runner;
-  const auto verification = look_and_say_so(loaded->cluster, {shell, runner, clock, stop.token()},
-                                            options.deadline_seconds);
+  const auto verification = preflight_with_progress(
+      loaded->cluster, {shell, runner, clock, stop.token()}, options.deadline_seconds);
   if (stop.token().stop_requested()) return model::ExitCode::interrupted;
   std::cout << (options.json ? report::verification_json(verification)
                              : report::verification_text(verification, report::stdout_style(),

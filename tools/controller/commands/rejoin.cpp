@@ -13,9 +13,9 @@ namespace pgmahout::cli {
 
 namespace {
 
-constexpr ports::Duration kToPreview{15000};
+constexpr ports::Duration kPreviewTimeout{15000};
 // A rejoin may need a full copy.
-constexpr std::chrono::hours kToRejoin{24};
+constexpr std::chrono::hours kRejoinTimeout{24};
 
 struct RejoinOptions {
   ChangeOptions change;
@@ -30,7 +30,7 @@ nlohmann::json request_to_follow(const std::string& primary, bool dry_run) {
 void ask_for_steps(Access& access, const model::Node& node, const std::string& primary,
                    model::Proposal& proposal) {
   const auto answer = agent::call(access.reach(), node, request_to_follow(primary, true),
-                                  ports::Deadline(access.clock(), kToPreview));
+                                  ports::Deadline(access.clock(), kPreviewTimeout));
   proposal.preconditions.push_back(
       decide::holds_if("rejoin.possible", answer, {.node = node.name, .other = primary}));
   if (answer)
@@ -38,14 +38,14 @@ void ask_for_steps(Access& access, const model::Node& node, const std::string& p
                       model::field<std::string>(*answer, "reason", "")};
 }
 
-model::Result<model::ChangeResult> rejoin_it(const RejoinOptions& options, Access& access,
-                                             const std::string& primary, const Change& change) {
+model::Result<model::ChangeResult> rejoin_node(const RejoinOptions& options, Access& access,
+                                               const std::string& primary, const Change& change) {
   const auto begun = access.clock().now();
   CloneDisplay display({options.node}, options.change.json);
   const auto answer = agent::call(
       access.reach(), *access.cluster().find(options.node), request_to_follow(primary, false),
-      ports::Deadline(access.clock(), kToRejoin, change.stop),
-      [&](const nlohmann::json& said) { display.progress(options.node, said); });
+      ports::Deadline(access.clock(), kRejoinTimeout, change.stop),
+      [&](const nlohmann::json& message) { display.progress(options.node, message); });
   if (!answer) return std::unexpected(answer.error());
   const auto took = access.clock().since(begun);
   return model::ChangeResult{.what = options.node + " streams from " + primary + " (" +
@@ -59,7 +59,7 @@ model::ExitCode rejoin(const RejoinOptions& options) {
   if (!access) return refuse(access.error());
   const auto& cluster = (*access)->cluster();
   const ports::SignalStop stop;
-  const auto reports = (*access)->look(stop.token());
+  const auto reports = (*access)->poll(stop.token());
   const auto* leads = decide::gather(cluster, reports).primary;
   const std::string primary = leads == nullptr ? "" : leads->name;
   Change change{.proposal = decide::propose_rejoin(cluster, reports, options.node)};
@@ -70,7 +70,7 @@ model::ExitCode rejoin(const RejoinOptions& options) {
     ask_for_steps(**access, *cluster.find(options.node), primary, proposal);
   change.question = "Make " + options.node + " a standby of " + primary +
                     "? Any data that the primary lacks is set aside.";
-  change.make = [&] { return rejoin_it(options, **access, primary, change); };
+  change.make = [&] { return rejoin_node(options, **access, primary, change); };
   change.stop = stop.token();
   return confirm_and_apply(options.change, change);
 }

@@ -14,7 +14,7 @@ namespace pgmahout::cli {
 
 namespace {
 
-constexpr ports::Duration kToReload{20000};
+constexpr ports::Duration kReloadTimeout{20000};
 
 struct ReloadOptions {
   ChangeOptions change;
@@ -26,8 +26,8 @@ struct ReloadOptions {
 };
 
 // The parameters that need a restart are usually the same on all nodes, so they are listed once.
-model::ChangeResult told(const std::vector<std::string>& names,
-                         const std::set<std::string>& pending) {
+model::ChangeResult reload_result(const std::vector<std::string>& names,
+                                  const std::set<std::string>& pending) {
   std::string what = "reloaded: " + decide::listed(names);
   if (!pending.empty())
     what += "; " + decide::listed({pending.begin(), pending.end()}) +
@@ -65,21 +65,21 @@ model::Result<model::ChangeResult> reload_all(const ReloadOptions& options, Acce
       if (const auto text = model::exactly<std::string>(name)) pending.insert(*text);
   }
   if (failure) return std::unexpected(not_everywhere(names, *failure));
-  return told(names, pending);
+  return reload_result(names, pending);
 }
 
 model::ExitCode reload(const ReloadOptions& options) {
   const auto access = Access::open(options.change.access);
   if (!access) return refuse(access.error());
   const ports::SignalStop stop;
-  const auto reports = (*access)->look(stop.token());
+  const auto reports = (*access)->poll(stop.token());
   const Change change{
       .proposal = decide::propose_reload((*access)->cluster(), reports, options.nodes),
       .question = "Reload the configuration on these nodes?",
       .make =
           [&] {
             return reload_all(options, **access,
-                              ports::Deadline((*access)->clock(), kToReload, stop.token()));
+                              ports::Deadline((*access)->clock(), kReloadTimeout, stop.token()));
           },
       .stop = stop.token()};
   return confirm_and_apply(options.change, change);

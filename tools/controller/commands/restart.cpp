@@ -13,9 +13,9 @@ namespace pgmahout::cli {
 
 namespace {
 
-constexpr ports::Duration kToRestart{250000};
-constexpr ports::Duration kToBeUsed{90000};
-constexpr ports::Duration kBetweenLooks{500};
+constexpr ports::Duration kRestartTimeout{250000};
+constexpr ports::Duration kReattachTimeout{90000};
+constexpr ports::Duration kReattachPoll{500};
 
 struct RestartOptions {
   ChangeOptions change;
@@ -37,12 +37,12 @@ class Restart {
   Restart(const RestartOptions& options, Access& access) : options_(options), access_(access) {}
 
   [[nodiscard]] model::ExitCode run() {
-    const auto reports = access_.look(stop_.token());
+    const auto reports = access_.poll(stop_.token());
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
-    const decide::RestartWish wish{access_.cluster(), reports, options_.nodes};
-    const Change change{.proposal = propose(wish),
+    const decide::RestartRequest request{access_.cluster(), reports, options_.nodes};
+    const Change change{.proposal = propose(request),
                         .question = "Restart PostgreSQL on these nodes, one at a time?",
-                        .make = [&] { return make(decide::restart_order(wish), reports); },
+                        .make = [&] { return make(decide::restart_order(request), reports); },
                         .stop = stop_.token()};
     return confirm_and_apply(options_.change, change);
   }
@@ -51,11 +51,11 @@ class Restart {
   [[nodiscard]] std::string manager() const { return model::traits_of(access_.cluster()).manager; }
 
   // Rehearses on every node first, so that a problem does not surface halfway through.
-  [[nodiscard]] model::Proposal propose(const decide::RestartWish& wish) {
-    auto proposal = decide::propose_restart(wish);
-    const auto order = decide::restart_order(wish);
+  [[nodiscard]] model::Proposal propose(const decide::RestartRequest& request) {
+    auto proposal = decide::propose_restart(request);
+    const auto order = decide::restart_order(request);
     for (const auto* node : order.standbys) rehearse_at(access_, *node, stop_.token(), proposal);
-    const auto* leader = decide::gather(wish.cluster, wish.reports).leader;
+    const auto* leader = decide::gather(request.cluster, request.reports).leader;
     if (order.primary != nullptr && leader != nullptr)
       rehearse_from(access_, *leader, stop_.token(), proposal);
     return proposal;
@@ -81,16 +81,16 @@ class Restart {
     print_step(options_.change, "restarting " + node.name);
     const auto answer =
         agent::call(access_.reach(), node, {{"operation", "restart"}, {"primary", primary.name}},
-                    ports::Deadline(access_.clock(), kToRestart, stop_.token()));
+                    ports::Deadline(access_.clock(), kRestartTimeout, stop_.token()));
     if (!answer) return std::unexpected(answer.error());
     return wait_until_used(node);
   }
 
   // The next node is stopped only after this one is back in service.
   [[nodiscard]] model::Result<void> wait_until_used(const model::Node& node) {
-    const ports::Deadline deadline(access_.clock(), kToBeUsed, stop_.token());
+    const ports::Deadline deadline(access_.clock(), kReattachTimeout, stop_.token());
     const auto used = [&] { return stop_.token().stop_requested() || is_used(node); };
-    if (ports::wait_until(used, deadline, kBetweenLooks) && !deadline.stopped()) {
+    if (ports::wait_until(used, deadline, kReattachPoll) && !deadline.stopped()) {
       print_step(options_.change, node.name + " streams, and " + manager() + " uses it");
       return {};
     }
@@ -103,12 +103,12 @@ class Restart {
   }
 
   [[nodiscard]] bool is_used(const model::Node& node) {
-    const auto reports = access_.look(stop_.token());
+    const auto reports = access_.poll(stop_.token());
     const auto evidence = decide::gather(access_.cluster(), reports);
-    const auto* beliefs = decide::leading_beliefs(evidence);
+    const auto* beliefs = decide::leading_views(evidence);
     return beliefs != nullptr && evidence.streams(node) &&
-           std::ranges::any_of(
-               *beliefs, [&](const auto& belief) { return belief.id == node.id && belief.up; });
+           std::ranges::any_of(*beliefs,
+                               [&](const auto& view) { return view.id == node.id && view.up; });
   }
 
   // Restarts the primary by a switchover. The leader is looked up again, because the standbys have
@@ -122,7 +122,7 @@ class Restart {
                                        order.primary->name, begun));
     print_step(options_.change, "restarting " + order.primary->name + ": " + order.successor->name +
                                     " takes over as primary");
-    const auto reports = access_.look(stop_.token());
+    const auto reports = access_.poll(stop_.token());
     const auto* leader = decide::gather(access_.cluster(), reports).leader;
     if (leader == nullptr)
       return std::unexpected(
@@ -131,7 +131,7 @@ class Restart {
                     order.primary->name, begun));
     const auto primary = agent::order_switchover(
         access_.reach(), {*leader, order.primary->name, order.successor->name},
-        ports::Deadline(access_.clock(), agent::kToSwitchOver, stop_.token()),
+        ports::Deadline(access_.clock(), agent::kSwitchoverTimeout, stop_.token()),
         [&](const std::string& step) { print_step(options_.change, step); });
     if (!primary) return std::unexpected(with_rest(primary.error(), order.primary->name, begun));
     return model::ChangeResult{.what = "restarted; " + *primary + " is primary now",

@@ -96,10 +96,10 @@ model::ExitCode restore(const RestoreOptions& options) {
 
 // Returns the newest mark of that name on any node, or an empty object.
 nlohmann::json mark_named(const std::string& name, Access& access) {
-  constexpr ports::Duration kToAskForMarks{10000};
+  constexpr ports::Duration kMarksTimeout{10000};
   std::string last;
   auto found = nlohmann::json::object();
-  const ports::Deadline deadline(access.clock(), kToAskForMarks);
+  const ports::Deadline deadline(access.clock(), kMarksTimeout);
   const auto answers =
       ports::at_once(access.runner(), access.cluster().nodes, [&](const model::Node& node) {
         return agent::call(access.reach(), node, {{"operation", "marks"}}, deadline);
@@ -114,10 +114,10 @@ nlohmann::json mark_named(const std::string& name, Access& access) {
   return found;
 }
 
-constexpr ports::Duration kToLookAround{15000};
-constexpr std::chrono::hours kToRestore{24};
+constexpr ports::Duration kNodeChoiceTimeout{15000};
+constexpr std::chrono::hours kAsideRestoreTimeout{24};
 
-void tell_aside(const std::string& node, const nlohmann::json& answer) {
+void print_aside(const std::string& node, const nlohmann::json& answer) {
   const auto directory = model::field<std::string>(answer, "directory", "");
   const auto last = model::field<std::string>(answer, "last_commit", "");
   std::cout << "on " << node << " a server is running with the restored data"
@@ -140,7 +140,7 @@ class AsideRestore {
   AsideRestore(const RestoreOptions& options, Access& access) : options_(options), access_(access) {
     const auto pair =
         decide::choose_for_backup(agent::ask_servers(access.reach(), access.runner(),
-                                                     access.cluster(), within(kToLookAround)),
+                                                     access.cluster(), within(kNodeChoiceTimeout)),
                                   access.cluster().replication);
     if (pair) primary_ = pair->primary;
     node_ = options.node;
@@ -158,11 +158,11 @@ class AsideRestore {
     request["primary"] = primary_;
     request["lost"] = options_.lost;
     RestoreSteps steps(node_, false);
-    return agent::call(access_.reach(), node, request, within(kToRestore),
+    return agent::call(access_.reach(), node, request, within(kAsideRestoreTimeout),
                        [&](const nlohmann::json& progress) {
                          if (on_line && progress.contains("line"))
                            return on_line(model::field<std::string>(progress, "line", ""));
-                         steps.tell(progress);
+                         steps.print(progress);
                        });
   }
 
@@ -221,11 +221,11 @@ class DumpOutput {
 };
 
 // A restore may need a full copy.
-constexpr std::chrono::hours kToBringBack{24};
-constexpr ports::Duration kToLead{600000};
-constexpr ports::Duration kToTakeTurn{20000};
-constexpr ports::Duration kToAskForClusters{60000};
-constexpr ports::Duration kBetweenLooksForStandbys{300};
+constexpr std::chrono::hours kClusterRestoreTimeout{24};
+constexpr ports::Duration kRestorePromotionTimeout{600000};
+constexpr ports::Duration kRestoreLockTimeout{20000};
+constexpr ports::Duration kClusterListTimeout{60000};
+constexpr ports::Duration kStandbyPoll{300};
 
 std::vector<std::string> clusters_in(const nlohmann::json& answer) {
   std::vector<std::string> clusters;
@@ -251,15 +251,15 @@ std::string words_of(const RestoreOptions& options) {
 
 // Takes the restore lock on the first node that answers, so that two users who reach the same nodes
 // compete for the same lock.
-std::jthread take_turn(const RestoreOptions& options, Access& access, const model::Reports& reports,
+std::jthread take_lock(const RestoreOptions& options, Access& access, const model::Reports& reports,
                        const std::stop_token& stop, model::Proposal& proposal) {
   if (options.change.dry_run || !proposal.allowed()) return {};
   for (const auto& node : access.cluster().nodes) {
     if (!reports.at(node.id)) continue;
-    auto turn = agent::take_restore_lock(access.reach(), node,
-                                         ports::Deadline(access.clock(), kToTakeTurn, stop));
-    proposal.preconditions.push_back(decide::holds_if("restore.alone", turn));
-    return turn ? *std::move(turn) : std::jthread();
+    auto lock = agent::take_restore_lock(
+        access.reach(), node, ports::Deadline(access.clock(), kRestoreLockTimeout, stop));
+    proposal.preconditions.push_back(decide::holds_if("restore.alone", lock));
+    return lock ? *std::move(lock) : std::jthread();
   }
   return {};
 }
@@ -270,7 +270,7 @@ model::Result<nlohmann::json> ask_for_restore(const RestoreOptions& options, Acc
                                               const ports::Deadline& deadline) {
   RestoreSteps steps(node.name, options.change.json);
   return agent::call(access.reach(), node, request, deadline,
-                     [&](const nlohmann::json& progress) { steps.tell(progress); });
+                     [&](const nlohmann::json& progress) { steps.print(progress); });
 }
 
 model::Result<void> give_up(const RestoreOptions& options, Access& access, const model::Node& node,
@@ -278,7 +278,7 @@ model::Result<void> give_up(const RestoreOptions& options, Access& access, const
   print_step(options.change, "copying the data of " + primary + " to " + node.name);
   return model::without_value(ask_for_restore(
       options, access, node, {{"operation", "restore-give-up"}, {"primary", primary}},
-      ports::Deadline(access.clock(), kToBringBack, stop)));
+      ports::Deadline(access.clock(), kClusterRestoreTimeout, stop)));
 }
 
 /// One restore of the whole cluster.
@@ -288,19 +288,19 @@ class WholeRestore {
       : options_(options), access_(access), moment_(words_of(options)) {}
 
   [[nodiscard]] model::ExitCode run() {
-    const auto reports = access_.look(stop_.token());
+    const auto reports = access_.poll(stop_.token());
     const auto& cluster = access_.cluster();
     if (const auto known = find_cluster(identifier_in(reports)); !known)
       return refuse({known.error()});
-    stage_ = decide::left_to_do(cluster, reports, moment_);
-    Change change{.proposal = decide::propose_to_go_back(cluster, reports, moment_, options_.node),
+    stage_ = decide::remaining_stage(cluster, reports, moment_);
+    Change change{.proposal = decide::propose_restore(cluster, reports, moment_, options_.node),
                   .question = "Restore " + cluster.name + " to " + moment_ + "?",
                   .make = [&] { return make(); },
                   .stop = stop_.token(),
                   .word = cluster.name};
     from_ = change.proposal.from;
     to_ = cluster.find(change.proposal.to);
-    const auto turn = take_turn(options_, access_, reports, stop_.token(), change.proposal);
+    const auto lock = take_lock(options_, access_, reports, stop_.token(), change.proposal);
     if (change.proposal.allowed() && stage_ == Stage::prepare) add_plan(reports, change.proposal);
     if (change.proposal.allowed() && stage_ == Stage::tidy_up)
       moment_ = reports.at(to_->id)->going_back->moment;
@@ -308,11 +308,12 @@ class WholeRestore {
   }
 
  private:
-  using Stage = decide::GoingBackStage;
+  using Stage = decide::RestoreStage;
 
   [[nodiscard]] model::Result<nlohmann::json> ask_for_plan() {
     if (options_.undo)
-      if (const auto found = find_what_was_left(); !found) return std::unexpected(found.error());
+      if (const auto found = find_abandoned_timeline(); !found)
+        return std::unexpected(found.error());
     auto target = target_of(options_, access_, *to_, cluster_, stop_.token());
     if (!target) return target;
     request_ = *target;
@@ -321,7 +322,7 @@ class WholeRestore {
     request_["primary"] = options_.lost.empty() ? from_ : "";
     request_["moment"] = moment_;
     if (options_.undo) request_["timeline"] = timeline_;
-    return order(request_, kToLead);
+    return order(request_, kRestorePromotionTimeout);
   }
 
   void add_plan(const model::Reports& reports, model::Proposal& proposal) {
@@ -345,7 +346,7 @@ class WholeRestore {
     model::Result<nlohmann::json> answer;
     for (const auto& node : access_.cluster().nodes) {
       answer = agent::call(access_.reach(), node, {{"operation", "clusters"}},
-                           ports::Deadline(access_.clock(), kToAskForClusters, stop_.token()));
+                           ports::Deadline(access_.clock(), kClusterListTimeout, stop_.token()));
       if (answer) break;
     }
     if (!answer) return std::unexpected(answer.error());
@@ -364,11 +365,11 @@ class WholeRestore {
                      .hint = "to replace it anyway: pgmahout restore --latest --of last"});
   }
 
-  [[nodiscard]] model::Result<void> find_what_was_left() {
+  [[nodiscard]] model::Result<void> find_abandoned_timeline() {
     const auto restores = ask_abandoned_timelines(access_, *to_, cluster_, stop_.token());
     if (!restores) return std::unexpected(restores.error());
-    if (const auto& ways = restores->ways; !ways.empty()) {
-      const auto last = std::ranges::max(ways, {}, &decide::AbandonedTimeline::at);
+    if (const auto& links = restores->links; !links.empty()) {
+      const auto last = std::ranges::max(links, {}, &decide::AbandonedTimeline::at);
       timeline_ = std::to_string(last.timeline.number);
       cluster_ = last.cluster;
       return {};
@@ -387,7 +388,7 @@ class WholeRestore {
 
   [[nodiscard]] model::Result<void> prepare() {
     request_["operation"] = "restore-prepare";
-    auto answer = order(request_, kToBringBack);
+    auto answer = order(request_, kClusterRestoreTimeout);
     if (answer) return ask_once_more(model::field<std::string>(*answer, "last_commit", ""));
     if (answer.error().hint.empty())
       answer.error().hint = "run it again, or cancel it: pgmahout restore --cancel";
@@ -418,8 +419,8 @@ class WholeRestore {
     const auto begun = access_.clock().now();
     if (stage_ == Stage::prepare)
       if (auto done = prepare(); !done) return std::unexpected(done.error());
-    auto led =
-        order({{"operation", "restore-lead"}, {"from", from_}, {"moment", moment_}}, kToLead);
+    auto led = order({{"operation", "restore-lead"}, {"from", from_}, {"moment", moment_}},
+                     kRestorePromotionTimeout);
     if (!led && led.error().hint.empty())
       led.error().hint = "see pgmahout status; run it again to continue";
     if (!led) return std::unexpected(led.error());
@@ -442,14 +443,15 @@ class WholeRestore {
         replication.synchronous == model::Synchronous::off ? 0 : replication.confirmations;
     print_step(options_.change, "waiting for the other nodes to follow the new primary");
     const auto enough = [&] {
-      const auto reports = access_.look(stop_.token());
+      const auto reports = access_.poll(stop_.token());
       const auto evidence = decide::gather(access_.cluster(), reports);
       return std::ranges::count_if(access_.cluster().nodes, [&](const model::Node& node) {
                return evidence.streams(node);
              }) >= needed;
     };
-    if (ports::wait_until(enough, ports::Deadline(access_.clock(), kToBringBack, stop_.token()),
-                          kBetweenLooksForStandbys))
+    if (ports::wait_until(enough,
+                          ports::Deadline(access_.clock(), kClusterRestoreTimeout, stop_.token()),
+                          kStandbyPoll))
       return {};
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::incomplete,
@@ -471,11 +473,11 @@ class WholeRestore {
 
 model::ExitCode cancel(const RestoreOptions& options, Access& access) {
   const ports::SignalStop stop;
-  const auto reports = access.look(stop.token());
+  const auto reports = access.poll(stop.token());
   const auto* node = decide::node_with_pending_restore(access.cluster(), reports);
   const auto* primary = decide::gather(access.cluster(), reports).primary;
   const std::string follows = primary == nullptr ? "" : primary->name;
-  Change change{.proposal = decide::propose_to_stay(access.cluster(), reports),
+  Change change{.proposal = decide::propose_restore_cancel(access.cluster(), reports),
                 .question = "Copy the data of " + follows + " to " +
                             (node == nullptr ? "" : node->name) + "?",
                 .make = [&]() -> model::Result<model::ChangeResult> {
@@ -485,7 +487,7 @@ model::ExitCode cancel(const RestoreOptions& options, Access& access) {
                                              .primary = follows};
                 },
                 .stop = stop.token()};
-  const auto turn = take_turn(options, access, reports, stop.token(), change.proposal);
+  const auto lock = take_lock(options, access, reports, stop.token(), change.proposal);
   return confirm_and_apply(options.change, change);
 }
 
@@ -494,26 +496,26 @@ model::ExitCode cancel(const RestoreOptions& options, Access& access) {
 model::Result<Restores> ask_abandoned_timelines(Access& access, const model::Node& node,
                                                 const std::string& cluster,
                                                 const std::stop_token& stop) {
-  constexpr ports::Duration kToAskBackups{400000};
-  constexpr ports::Duration kToAskHistory{15000};
+  constexpr ports::Duration kRestorePlanTimeout{400000};
+  constexpr ports::Duration kAbandonedTimelinesTimeout{15000};
   const auto kept =
       agent::call(access.reach(), node, {{"operation", "given-up"}, {"cluster", cluster}},
-                  ports::Deadline(access.clock(), kToAskBackups, stop));
+                  ports::Deadline(access.clock(), kRestorePlanTimeout, stop));
   if (!kept) return std::unexpected(kept.error());
-  auto ways = decide::given_up_in(model::field<std::string>(*kept, "history", ""));
+  auto links = decide::given_up_in(model::field<std::string>(*kept, "history", ""));
   // The backups show a restore only once its first WAL file is archived, so the journals are read
   // too.
   for (const auto& [name, history] :
        agent::ask_history(access.reach(), access.runner(), access.cluster(),
-                          ports::Deadline(access.clock(), kToAskHistory, stop))) {
+                          ports::Deadline(access.clock(), kAbandonedTimelinesTimeout, stop))) {
     if (!history) continue;
     for (const auto& failover : history->failovers)
       if (failover.gave_up)
-        ways.push_back({.at = model::parse_moment(failover.place.at).value_or(0),
-                        .timeline = *failover.gave_up,
-                        .cluster = failover.gave_up_of});
+        links.push_back({.at = model::parse_moment(failover.place.at).value_or(0),
+                         .timeline = *failover.gave_up,
+                         .cluster = failover.gave_up_of});
   }
-  return Restores{model::field<std::string>(*kept, "cluster", ""), std::move(ways)};
+  return Restores{model::field<std::string>(*kept, "cluster", ""), std::move(links)};
 }
 
 model::Result<nlohmann::json> target_of(const RestoreOptions& options, Access& access,
@@ -536,7 +538,7 @@ model::Result<nlohmann::json> target_of(const RestoreOptions& options, Access& a
   if (!moment) return target;
   const auto restores = ask_abandoned_timelines(access, node, cluster, stop);
   if (!restores) return std::unexpected(restores.error());
-  if (const auto timeline = decide::timeline_of(restores->ways, restores->cluster, *moment))
+  if (const auto timeline = decide::timeline_of(restores->links, restores->cluster, *moment))
     target["timeline"] = std::to_string(timeline->number);
   return target;
 }
@@ -588,7 +590,7 @@ model::ExitCode restore_aside(const RestoreOptions& options, Access& access) {
   const auto answer =
       beside.order({{"operation", "restore-aside"}, {"directory", options.directory}});
   if (!answer) return refuse({answer.error()});
-  tell_aside(beside.node(), *answer);
+  print_aside(beside.node(), *answer);
   return model::ExitCode::ok;
 }
 

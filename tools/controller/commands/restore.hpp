@@ -49,7 +49,7 @@ class RestoreSteps {
  public:
   RestoreSteps(std::string node, bool silent) : node_(std::move(node)), silent_(silent) {}
 
-  void tell(const nlohmann::json& progress) {
+  void print(const nlohmann::json& progress) {
     if (silent_) return;
     const auto step = model::field<std::string>(progress, "step", "");
     line_.reset();
@@ -81,7 +81,7 @@ class RestoreSteps {
 /// The timelines that a cluster has abandoned through restores.
 struct Restores {
   std::string cluster;  ///< its system identifier
-  std::vector<decide::AbandonedTimeline> ways;
+  std::vector<decide::AbandonedTimeline> links;
 };
 
 /// Collects them from the backups, which `node` reads, and from the journals of all nodes.

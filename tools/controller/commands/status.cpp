@@ -98,7 +98,7 @@ model::ExitCode give_up(const model::Errors& errors, Form form) {
 }
 
 model::ClusterStatus ask(const StatusOptions& options, Access& access, std::stop_token stop) {
-  const auto reports = access.look(std::move(stop), std::chrono::seconds(options.deadline_seconds));
+  const auto reports = access.poll(std::move(stop), std::chrono::seconds(options.deadline_seconds));
   return decide::judge_status(access.cluster(), reports, options.limits);
 }
 
@@ -110,7 +110,7 @@ bool write_page(const StatusOptions& options, const model::ClusterStatus& status
   return file.good();
 }
 
-model::ExitCode say_page_is_missing(const StatusOptions& options) {
+model::ExitCode warn_of_missing_page(const StatusOptions& options) {
   return refuse({{.what = "cannot write the HTML page to " + options.page,
                   .hint = "check that the directory exists, is writable and has free space"}});
 }
@@ -137,12 +137,12 @@ model::ExitCode status(const StatusOptions& options) {
   auto seen = ask(options, **access, stop.token());
   if (options.watch_seconds <= 0 && !stop.token().stop_requested()) {
     std::cout << render_status(seen, form);
-    return write_page(options, seen) ? exit_code_of(seen, form) : say_page_is_missing(options);
+    return write_page(options, seen) ? exit_code_of(seen, form) : warn_of_missing_page(options);
   }
   const ports::Duration pause(static_cast<std::int64_t>(options.watch_seconds * 1000));
   while (!stop.token().stop_requested()) {
     show_again(render_status(seen, form));
-    if (!write_page(options, seen)) return say_page_is_missing(options);
+    if (!write_page(options, seen)) return warn_of_missing_page(options);
     const ports::Deadline wait((*access)->clock(), pause, stop.token());
     (void)ports::wait_until([] { return false; }, wait, ports::Duration{100});
     seen = ask(options, **access, stop.token());

@@ -30,7 +30,7 @@ class Switchover {
       if (!named) return refuse({named.error()});
       moment_ = *named;
     }
-    look(nullptr);
+    poll(nullptr);
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
     change_.question = "Make " + change_.proposal.to + " the primary of " + access_.cluster().name +
                        (moment_ ? " at " + ports::in_words(*moment_) : "") +
@@ -41,9 +41,9 @@ class Switchover {
   }
 
  private:
-  void look(const model::Proposal* agreed) {
+  void poll(const model::Proposal* agreed) {
     const auto& cluster = access_.cluster();
-    const auto reports = access_.look(stop_.token());
+    const auto reports = access_.poll(stop_.token());
     auto proposal = decide::propose_switchover({.cluster = cluster,
                                                 .reports = reports,
                                                 .to = options_.to,
@@ -60,12 +60,12 @@ class Switchover {
   }
 
   // The user confirmed earlier; since then the primary may have changed or a node may have failed.
-  [[nodiscard]] model::Result<void> wait_and_look_again() {
+  [[nodiscard]] model::Result<void> wait_and_check_again() {
     print_step(options_.change, "waiting until " + ports::in_words(*moment_));
     if (auto waited = ports::wait_for(*moment_, access_.clock(), stop_.token()); !waited)
       return waited;
     const auto agreed = change_.proposal;
-    look(&agreed);
+    poll(&agreed);
     if (stop_.token().stop_requested())
       return std::unexpected(model::Error{.kind = model::ErrorKind::interrupted,
                                           .what = "interrupted before it began; nothing was done"});
@@ -76,9 +76,9 @@ class Switchover {
   // Requests exactly the nodes that the proposal showed, whether or not --to was given.
   [[nodiscard]] model::Result<model::ChangeResult> make() {
     if (moment_)
-      if (const auto ready = wait_and_look_again(); !ready) return std::unexpected(ready.error());
+      if (const auto ready = wait_and_check_again(); !ready) return std::unexpected(ready.error());
     const auto begun = access_.clock().now();
-    const ports::Deadline deadline(access_.clock(), agent::kToSwitchOver, stop_.token());
+    const ports::Deadline deadline(access_.clock(), agent::kSwitchoverTimeout, stop_.token());
     const auto& proposal = change_.proposal;
     const auto primary = agent::order_switchover(
         access_.reach(), {*leader_, proposal.from, proposal.to}, deadline,

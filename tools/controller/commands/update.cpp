@@ -19,9 +19,9 @@ namespace {
 
 constexpr const char* kUpdatePlaybook = "playbooks/rolling_update.yml";
 // Allows a slow mirror one minute for its package lists.
-constexpr ports::Duration kToLookAtPackages = std::chrono::seconds(120);
+constexpr ports::Duration kPackageReportTimeout = std::chrono::seconds(120);
 // More than the slowest machines and mirrors need; a longer run is stuck.
-constexpr ports::Duration kToUpdate = std::chrono::hours(3);
+constexpr ports::Duration kUpdateTimeout = std::chrono::hours(3);
 
 struct UpdateOptions {
   ChangeOptions change;
@@ -45,11 +45,11 @@ class UpdateCommand {
       : options_(options), access_(access), site_(std::move(site)) {}
 
   [[nodiscard]] model::ExitCode run(const model::NodePackage& own) {
-    const auto looks = look_at_packages();
-    const auto reports = access_.look(stop_.token());
+    const auto package_reports = ask_all_packages();
+    const auto reports = access_.poll(stop_.token());
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
     const Change change{
-        .proposal = decide::propose_update({access_.cluster(), reports, looks, own}),
+        .proposal = decide::propose_update({access_.cluster(), reports, package_reports, own}),
         .question = "Update these nodes, one at a time?",
         .make = [&] { return make(); },
         .stop = stop_.token()};
@@ -57,10 +57,11 @@ class UpdateCommand {
   }
 
  private:
-  [[nodiscard]] model::PackageReports look_at_packages() {
-    const StatusLine looking("checking every node and its package sources");
-    return agent::ask_packages(shell_, access_.runner(), access_.cluster(),
-                               ports::Deadline(access_.clock(), kToLookAtPackages, stop_.token()));
+  [[nodiscard]] model::PackageReports ask_all_packages() {
+    const StatusLine status_line("checking every node and its package sources");
+    return agent::ask_packages(
+        shell_, access_.runner(), access_.cluster(),
+        ports::Deadline(access_.clock(), kPackageReportTimeout, stop_.token()));
   }
 
   [[nodiscard]] model::Result<model::ChangeResult> make() {
@@ -74,13 +75,13 @@ class UpdateCommand {
                                  .words = words_of(options_)};
     PlaybookDisplay display(options_.change.json);
     const auto run = act::run_playbook(
-        shell_, task, ports::Deadline(access_.clock(), kToUpdate, stop_.token()),
+        shell_, task, ports::Deadline(access_.clock(), kUpdateTimeout, stop_.token()),
         [&](const auto& progress, auto took, auto left) { display.show(progress, took, left); });
     display.finish();
     if (!run) return std::unexpected(run.error());
     if (run->exit_status != 0 || run->interrupted)
-      return std::unexpected(why_it_ended("the update", *run, false));
-    const auto reports = access_.look(stop_.token());
+      return std::unexpected(exit_reason("the update", *run, false));
+    const auto reports = access_.poll(stop_.token());
     const auto* primary = decide::gather(access_.cluster(), reports).primary;
     return model::ChangeResult{.what = "all nodes are up to date",
                                .primary = primary == nullptr ? "" : primary->name,

@@ -28,18 +28,18 @@ model::Verification inspect_and_judge(const model::Cluster& cluster,
 }
 
 // One verification pass; each call of now() gets a fresh deadline.
-struct Look {
+struct VerifyPass {
   const VerifySettings& patience;
   const model::Cluster& cluster;
   const model::Expectation& expectation;
-  const VerifyPorts& means;
+  const VerifyPorts& io;
 
   [[nodiscard]] model::Verification now() const {
     const StatusLine asking("checking every node against the inventory, up to " +
                             std::to_string(patience.deadline_seconds) + " s");
-    const ports::Deadline deadline(means.clock, std::chrono::seconds(patience.deadline_seconds),
-                                   means.stop);
-    return inspect_and_judge(cluster, expectation, patience.limits, means.shell, deadline);
+    const ports::Deadline deadline(io.clock, std::chrono::seconds(patience.deadline_seconds),
+                                   io.stop);
+    return inspect_and_judge(cluster, expectation, patience.limits, io.shell, deadline);
   }
 };
 
@@ -65,17 +65,17 @@ void print_failing_checks(const model::Verification& verification) {
 }
 
 // A cluster needs time to settle after a change: a vote may come late, or a standby is attaching.
-model::Verification look_until_well(const Look& look) {
+model::Verification verify_until_ok(const VerifyPass& pass) {
   constexpr ports::Duration kPause{2000};
-  const ports::Deadline settled(
-      look.means.clock, std::chrono::seconds(look.patience.settle_seconds), look.means.stop);
+  const ports::Deadline settled(pass.io.clock, std::chrono::seconds(pass.patience.settle_seconds),
+                                pass.io.stop);
   for (;;) {
-    model::Verification verification = look.now();
+    model::Verification verification = pass.now();
     if (exit_code(verification) == model::ExitCode::ok || settled.remaining() <= kPause ||
         settled.stopped())
       return verification;
     print_failing_checks(verification);
-    look.means.clock.sleep_for(kPause);
+    pass.io.clock.sleep_for(kPause);
   }
 }
 
@@ -111,13 +111,13 @@ model::ExitCode verify(const VerifyOptions& options) {
 
 model::Result<model::Verification> verify_cluster(model::Cluster cluster, bool has_facts,
                                                   const VerifySettings& patience,
-                                                  const VerifyPorts& means) {
-  const ports::Deadline first(means.clock, std::chrono::seconds(patience.deadline_seconds) / 4,
-                              means.stop);
-  const bool complete = has_facts || complete_facts(cluster, means.shell, first);
+                                                  const VerifyPorts& io) {
+  const ports::Deadline first(io.clock, std::chrono::seconds(patience.deadline_seconds) / 4,
+                              io.stop);
+  const bool complete = has_facts || complete_facts(cluster, io.shell, first);
   const auto expectation = observe::expect(cluster, complete);
   if (!expectation) return std::unexpected(expectation.error());
-  return look_until_well({patience, cluster, *expectation, means});
+  return verify_until_ok({patience, cluster, *expectation, io});
 }
 
 model::Result<model::Verification> verify_once(model::Cluster cluster,

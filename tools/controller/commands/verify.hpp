@@ -27,7 +27,7 @@ struct VerifyPorts {
 [[nodiscard]] model::Result<model::Verification> verify_cluster(model::Cluster cluster,
                                                                 bool has_facts,
                                                                 const VerifySettings& patience,
-                                                                const VerifyPorts& means);
+                                                                const VerifyPorts& io);
 
 /// The same without retries. Gathering the facts and the checks share the one deadline.
 [[nodiscard]] model::Result<model::Verification> verify_once(model::Cluster cluster,

@@ -58,34 +58,36 @@ Error nothing_known(const FoundServer& found, const std::string& node) {
                 "choose one, for example with --instance " + running.front());
 }
 
-void about_slots(const FoundServer& found, const AdoptionWish& wish, model::Errors& errors) {
+void about_slots(const FoundServer& found, const AdoptionRequest& request, model::Errors& errors) {
   for (const auto& slot : found.logical_slots)
-    if (!wish.lost_slots.contains(slot))
+    if (!request.lost_slots.contains(slot))
       errors.push_back(
-          cannot(wish.node + " has the logical slot " + slot + ", which a failover loses",
+          cannot(request.node + " has the logical slot " + slot + ", which a failover loses",
                  "accept it with --lose-slots " + slot));
 }
 
-void about_rules(const FoundServer& found, const AdoptionWish& wish, model::Errors& errors) {
+void about_rules(const FoundServer& found, const AdoptionRequest& request, model::Errors& errors) {
   for (const auto& rule : found.rules) {
     const std::string who = rule.type + " " + rule.database + " " + rule.user + " " + rule.address;
-    if (rule.method == "trust" && !wish.keeps_trust)
-      errors.push_back(cannot(
-          "the pg_hba.conf of " + wish.node + " has a trust rule, which needs no password: " + who,
-          "accept it with --keep-trust, or first change the rule to require a password"));
+    if (rule.method == "trust" && !request.keeps_trust)
+      errors.push_back(
+          cannot("the pg_hba.conf of " + request.node +
+                     " has a trust rule, which needs no password: " + who,
+                 "accept it with --keep-trust, or first change the rule to require a password"));
     if (rule.options.contains("map="))
       errors.push_back(cannot(
-          "the pg_hba.conf of " + wish.node + " uses a map of pg_ident.conf: " + who,
+          "the pg_hba.conf of " + request.node + " uses a map of pg_ident.conf: " + who,
           "the cluster replaces pg_ident.conf; first change the rule so that it needs no map"));
   }
 }
 
 // Applications find it by the path.
-void about_sockets(const FoundServer& found, const AdoptionWish& wish, model::Errors& errors) {
+void about_sockets(const FoundServer& found, const AdoptionRequest& request,
+                   model::Errors& errors) {
   const std::string sockets = value_of(found, "unix_socket_directories");
   if (sockets == "/var/run/postgresql" || sockets == "/run/postgresql") return;
   errors.push_back(cannot(
-      wish.node + " has sockets in " + sockets +
+      request.node + " has sockets in " + sockets +
           ", and the cluster's servers have theirs in /var/run/postgresql only",
       "have applications connect there, set unix_socket_directories to it and restart the server"));
 }
@@ -104,13 +106,14 @@ bool is_client(const model::FoundRole& role) {
   return !role.stored.empty() && (role.superuser || !role.replication) && !role.name.contains(':');
 }
 
-void add_users(const FoundServer& found, const AdoptionWish& wish, model::AdoptedServer& adopted) {
+void add_users(const FoundServer& found, const AdoptionRequest& request,
+               model::AdoptedServer& adopted) {
   std::vector<std::string> left_out;
   for (const auto& role : found.roles) {
     if (!is_client(role)) continue;
-    const auto password = wish.passwords.find(role.name);
+    const auto password = request.passwords.find(role.name);
     model::DatabaseUser user{.name = role.name};
-    if (password != wish.passwords.end())
+    if (password != request.passwords.end())
       user.password = password->second;
     else if (is_hash(role.stored))
       user.password_hash = role.stored;
@@ -286,16 +289,16 @@ bool is_numeric(const std::string& address) {
 
 }  // namespace
 
-model::Errors objections_to_adoption(const FoundServer& found, const AdoptionWish& wish) {
-  if (found.data_directory.empty()) return {nothing_known(found, wish.node)};
+model::Errors objections_to_adoption(const FoundServer& found, const AdoptionRequest& request) {
+  if (found.data_directory.empty()) return {nothing_known(found, request.node)};
   if (found.in_recovery)
-    return {cannot("PostgreSQL " + found.instance.title() + " on " + wish.node + " is a standby" +
-                       (found.follows.empty() ? "" : " of " + found.follows),
+    return {cannot("PostgreSQL " + found.instance.title() + " on " + request.node +
+                       " is a standby" + (found.follows.empty() ? "" : " of " + found.follows),
                    "adopt its primary instead")};
   model::Errors errors;
-  about_slots(found, wish, errors);
-  about_rules(found, wish, errors);
-  about_sockets(found, wish, errors);
+  about_slots(found, request, errors);
+  about_rules(found, request, errors);
+  about_sockets(found, request, errors);
   return errors;
 }
 
@@ -306,9 +309,9 @@ std::vector<model::FoundRole> roles_without_hash(const FoundServer& found) {
   return roles;
 }
 
-model::AdoptedServer adopt(const FoundServer& found, const AdoptionWish& wish) {
+model::AdoptedServer adopt(const FoundServer& found, const AdoptionRequest& request) {
   const bool from_pgdg = found.package.contains("pgdg");
-  model::AdoptedServer adopted{.node = wish.node,
+  model::AdoptedServer adopted{.node = request.node,
                                .repository = from_pgdg ? "pgdg" : "distribution",
                                .pgpool_version = pgpool_branch(found.pgpool_package),
                                .pgpool_user = free_name("pgpool", found.taken_names)};
@@ -324,7 +327,7 @@ model::AdoptedServer adopt(const FoundServer& found, const AdoptionWish& wish) {
   postgresql.settings = kept_parameters(found);
   adopted.packages = {found.extension_packages.begin(), found.extension_packages.end()};
   add_limits(found, adopted);
-  add_users(found, wish, adopted);
+  add_users(found, request, adopted);
   add_rules(found, adopted);
   add_changes(found, adopted);
   add_notes(found, adopted);

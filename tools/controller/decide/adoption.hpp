@@ -12,7 +12,7 @@
 namespace pgmahout::decide {
 
 /// The user's choices for adopting an existing server.
-struct AdoptionWish {
+struct AdoptionRequest {
   std::string node;                                ///< its host
   std::set<std::string> lost_slots;                ///< logical ones that a failover may lose
   bool keeps_trust = false;                        ///< keep its rules that ask for no password
@@ -21,13 +21,14 @@ struct AdoptionWish {
 
 /// Why the server cannot be adopted, each with a remedy; empty if it can.
 [[nodiscard]] model::Errors objections_to_adoption(const model::FoundServer& found,
-                                                   const AdoptionWish& wish);
+                                                   const AdoptionRequest& request);
 
 /// The roles whose password Pgpool-II must be given: it cannot log in with what SCRAM stores.
 [[nodiscard]] std::vector<model::FoundRole> roles_without_hash(const model::FoundServer& found);
 
 /// The server as the inventory describes it. Only for a server without objections.
-[[nodiscard]] model::AdoptedServer adopt(const model::FoundServer& found, const AdoptionWish& wish);
+[[nodiscard]] model::AdoptedServer adopt(const model::FoundServer& found,
+                                         const AdoptionRequest& request);
 
 /// The parameters to carry over so that applications see no change: the server's own settings that
 /// pgmahout does not control, and those that pgmahout would set differently.

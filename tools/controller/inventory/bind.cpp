@@ -60,24 +60,24 @@ class Binder {
       if (!name.starts_with(settings::kPrefix) || settings::find_setting(name)) continue;
       if (diagnostics_->errors.size() >= kMostUnknown) return;
       const std::string near = settings::nearest_setting(name);
-      const std::string told = tellable_part(name);
-      report(host.name, variable.place, "unknown setting " + told, hint_for(name, told, near));
+      const std::string shown = printable_part(name);
+      report(host.name, variable.place, "unknown setting " + shown, hint_for(name, shown, near));
     }
   }
 
-  static std::string hint_for(const std::string& name, const std::string& told,
+  static std::string hint_for(const std::string& name, const std::string& shown,
                               const std::string& near) {
     const std::string lookalike = lookalike_in(name);
     if (!lookalike.empty()) return "retype it: there is " + lookalike + " in its name";
     if (near.empty()) return "pgmahout settings lists the known ones";
-    return near == told ? fmt::format("put a colon and a space after the name: \"{}: \"", near)
-                        : fmt::format("did you mean {}?", near);
+    return near == shown ? fmt::format("put a colon and a space after the name: \"{}: \"", near)
+                         : fmt::format("did you mean {}?", near);
   }
 
   // Cuts the name where a value may begin: "pgmahout_x_password=secret" lacks its colon.
-  [[nodiscard]] std::string tellable_part(const std::string& name) const {
-    const std::string told = diagnostics_->concealed.taken_out_of(name);
-    return told.substr(0, told.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_"));
+  [[nodiscard]] std::string printable_part(const std::string& name) const {
+    const std::string shown = diagnostics_->concealed.taken_out_of(name);
+    return shown.substr(0, shown.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_"));
   }
 
   void add_nodes() {

@@ -37,7 +37,7 @@ bool ValueBuilder::expects_key() const {
 
 bool ValueBuilder::inside_unsafe() const { return !frames_.empty() && frames_.back().unsafe; }
 
-void ValueBuilder::look_for_secrets(const ScalarEvent& event) {
+void ValueBuilder::collect_secrets(const ScalarEvent& event) {
   const std::string* text = event.value.text();
   if (text && expects_key())
     diagnostics_->concealed.see_key(*text, event.value.place, event.bare);
@@ -46,7 +46,7 @@ void ValueBuilder::look_for_secrets(const ScalarEvent& event) {
 }
 
 void ValueBuilder::scalar(ScalarEvent event) {
-  look_for_secrets(event);
+  collect_secrets(event);
   const auto value = std::make_shared<const Value>(std::move(event.value));
   if (event.anchor != 0) anchors_[event.anchor] = value;
   deliver(value, event.merge_key);
@@ -133,10 +133,10 @@ void ValueBuilder::add_entry(Frame& frame, Entry entry) {
     frame.entries.push_back(std::move(entry));
     return;
   }
-  const bool tellable = settings::find_setting(entry.key) || settings::is_harmless(entry.key);
+  const bool printable = settings::find_setting(entry.key) || settings::is_harmless(entry.key);
   diagnostics_->warn(entry.place,
                      fmt::format("{} is defined twice; the last value is used",
-                                 tellable ? "the key " + entry.key : std::string("this key")));
+                                 printable ? "the key " + entry.key : std::string("this key")));
   frame.entries.at(known->second) = std::move(entry);
 }
 

@@ -69,7 +69,7 @@ class ValueBuilder {
     settings::Entry key;
   };
 
-  void look_for_secrets(const ScalarEvent& event);
+  void collect_secrets(const ScalarEvent& event);
   void start(const settings::Place& place, std::size_t anchor, bool is_map, bool unsafe);
   void deliver(const settings::ValuePtr& value, bool merge_key);
   void deliver_to_map(Frame& frame, const settings::ValuePtr& value, bool merge_key);

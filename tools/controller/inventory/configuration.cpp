@@ -73,9 +73,9 @@ fs::path configured_path(const char* variable, std::string_view key) {
   const std::string named = environment(variable);
   if (!named.empty()) return expand_home(named);
   const fs::path file = configuration_file();
-  const std::string told = from_configuration(file, key);
-  const fs::path path = expand_home(told);
-  return told.empty() || path.is_absolute() ? path : file.parent_path() / path;
+  const std::string in_file = from_configuration(file, key);
+  const fs::path path = expand_home(in_file);
+  return in_file.empty() || path.is_absolute() ? path : file.parent_path() / path;
 }
 
 std::filesystem::path expand_home(const std::string& path) {

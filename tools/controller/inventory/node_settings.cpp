@@ -91,14 +91,15 @@ bool may_say(const std::string& line, std::size_t column, const Value& value) {
 }
 
 // Finds the variable in an INI-style file: on the host's own line, or at the start of a line.
-Place place_in_text(const fs::path& path, const std::string& host, const settings::Entry& said) {
+Place place_in_text(const fs::path& path, const std::string& host,
+                    const settings::Entry& resolved) {
   std::istringstream lines(read_file(path).value_or(""));
   int number = 0;
   for (std::string line; std::getline(lines, line);) {
     ++number;
     const bool own = line.starts_with(host + " ");
-    const auto at = own ? line.find(" " + said.key + "=") + 1 : line.find(said.key);
-    if ((own ? at != 0 : at == 0) && may_say(line, at, *said.value))
+    const auto at = own ? line.find(" " + resolved.key + "=") + 1 : line.find(resolved.key);
+    if ((own ? at != 0 : at == 0) && may_say(line, at, *resolved.value))
       return {std::make_shared<const std::string>(path.string()), number, static_cast<int>(at) + 1};
   }
   return {};
@@ -106,21 +107,22 @@ Place place_in_text(const fs::path& path, const std::string& host, const setting
 
 // Adds a source position to Ansible's value. An equal value from a file is preferred, because its
 // nested values have positions too.
-Variable placed(const settings::Entry& said, const std::string& host, const HostVariables* written,
-                const HostSettings* read, const std::vector<fs::path>& inventories) {
+Variable placed(const settings::Entry& resolved, const std::string& host,
+                const HostVariables* written, const HostSettings* read,
+                const std::vector<fs::path>& inventories) {
   if (read != nullptr)
-    if (const auto same = read->variables.find(said.key);
-        same != read->variables.end() && settings::equal(*same->second.value, *said.value))
+    if (const auto same = read->variables.find(resolved.key);
+        same != read->variables.end() && settings::equal(*same->second.value, *resolved.value))
       return same->second;
   Place place;
   for (const auto& inventory : inventories)
-    if (!place.file && !is_yaml(inventory)) place = place_in_text(inventory, host, said);
+    if (!place.file && !is_yaml(inventory)) place = place_in_text(inventory, host, resolved);
   if (!place.file) place.file = std::make_shared<const std::string>(kAnsiblePlace);
   if (written != nullptr)
-    if (const auto raw = written->variables.find(said.key);
+    if (const auto raw = written->variables.find(resolved.key);
         raw != written->variables.end() && has_template_or_vault(*raw->second.value))
       place = raw->second.value->place;
-  return {place, at_place(*said.value, place)};
+  return {place, at_place(*resolved.value, place)};
 }
 
 HostSettings settings_in(const Answer& answer, const Files& files,
@@ -133,10 +135,11 @@ HostSettings settings_in(const Answer& answer, const Files& files,
                    ? written->place
                    : Place{std::make_shared<const std::string>(
                          inventories.empty() ? kAnsiblePlace : inventories.front().string())}};
-  for (const settings::Entry& said : answer.settings)
+  for (const settings::Entry& resolved : answer.settings)
     // Ansible reports the host name as ansible_host when the inventory sets none.
-    if (said.key != "ansible_host" || !said.value->text() || *said.value->text() != answer.host)
-      host.variables[said.key] = placed(said, answer.host, written, read, inventories);
+    if (resolved.key != "ansible_host" || !resolved.value->text() ||
+        *resolved.value->text() != answer.host)
+      host.variables[resolved.key] = placed(resolved, answer.host, written, read, inventories);
   normalize_connection_variables(host.variables);
   return host;
 }
@@ -173,23 +176,24 @@ std::vector<HostSettings> settings_in(const std::vector<std::string>& texts, Fil
 }
 
 // Ansible's answers found in the facts, and a host whose settings Ansible could not resolve.
-struct Told {
+struct ResolvedFacts {
   std::vector<std::string> answers;
   std::string unresolved;
 };
 
-Told told_by(const settings::ValuePtr& facts) {
-  Told told;
-  if (!facts || !facts->map()) return told;
+ResolvedFacts resolved_facts(const settings::ValuePtr& facts) {
+  ResolvedFacts known;
+  if (!facts || !facts->map()) return known;
   for (const settings::Entry& host : *facts->map()) {
-    const auto said = host.value->map() ? settings::find(*host.value->map(), "settings") : nullptr;
-    if (!said) continue;
-    if (said->text() && !said->text()->empty())
-      told.answers.push_back(*said->text());
+    const auto resolved =
+        host.value->map() ? settings::find(*host.value->map(), "settings") : nullptr;
+    if (!resolved) continue;
+    if (resolved->text() && !resolved->text()->empty())
+      known.answers.push_back(*resolved->text());
     else
-      told.unresolved = host.key;
+      known.unresolved = host.key;
   }
-  return told;
+  return known;
 }
 
 void refuse_unresolved(const std::string& host, const LoadOptions& options,
@@ -230,10 +234,10 @@ void add_reason(const std::string& reason, model::Errors& errors) {
 
 std::vector<HostSettings> settings_from_ansible(const settings::ValuePtr& facts,
                                                 Diagnostics& diagnostics) {
-  const Told told = told_by(facts);
-  if (!told.unresolved.empty()) return {};
+  const ResolvedFacts known = resolved_facts(facts);
+  if (!known.unresolved.empty()) return {};
   std::vector<HostSettings> hosts;
-  for (const Answer& answer : read_answers(told.answers, diagnostics))
+  for (const Answer& answer : read_answers(known.answers, diagnostics))
     hosts.push_back(settings_in(answer, {}, {}));
   return hosts;
 }
@@ -244,14 +248,14 @@ std::vector<HostSettings> settings_of_nodes(const LoadOptions& options,
   const Vault vault =
       options.vault_password ? Vault(*options.vault_password) : Vault(vault_password_file(options));
   Files files = read_files(options, vault, diagnostics);
-  const Told told = told_by(facts);
-  if (!told.unresolved.empty()) {
+  const ResolvedFacts known = resolved_facts(facts);
+  if (!known.unresolved.empty()) {
     if (files.written.empty()) diagnostics.errors.clear();  // Ansible has read these files
-    refuse_unresolved(told.unresolved, options, diagnostics);
+    refuse_unresolved(known.unresolved, options, diagnostics);
     return std::move(files.settings);
   }
-  if (!told.answers.empty())
-    return settings_in(told.answers, std::move(files), options, vault, diagnostics);
+  if (!known.answers.empty())
+    return settings_in(known.answers, std::move(files), options, vault, diagnostics);
   if (diagnostics.errors.empty() || !is_worth_asking(options)) return std::move(files.settings);
   const auto answers = ask(options);
   if (answers) return settings_in(*answers, std::move(files), options, vault, diagnostics);

@@ -66,24 +66,24 @@ class Resolver {
     if (!error.where) error.where = variable.value->place.position();
     const auto where = error.where.value_or(model::SourcePosition{});
     // Report a mistake in a group variable once, not once per host.
-    if (told_.insert({where.file, where.line, where.column, error.what}).second)
+    if (reported_.insert({where.file, where.line, where.column, error.what}).second)
       diagnostics_->errors.push_back(std::move(error));
   }
 
   const Vault* vault_;
   Diagnostics* diagnostics_;
-  std::set<std::tuple<std::string, int, int, std::string>> told_;
+  std::set<std::tuple<std::string, int, int, std::string>> reported_;
 };
 
-struct Way {
+struct ConnectionSetting {
   std::string name;                       // in the settings table
   std::array<std::string_view, 3> names;  // highest precedence first
   const char* variable;                   // Ansible's environment variable; null: none
   std::string_view key;
 };
 
-const std::array<Way, 8>& ways() {
-  static const std::array<Way, 8> kWays{{
+const std::array<ConnectionSetting, 8>& connection_settings() {
+  static const std::array<ConnectionSetting, 8> kWays{{
       {"ansible_host", {"ansible_ssh_host", "ansible_host"}, nullptr, ""},
       {"ansible_port", {"ansible_ssh_port", "ansible_port"}, "ANSIBLE_REMOTE_PORT", "remote_port"},
       {"ansible_user", {"ansible_ssh_user", "ansible_user"}, "ANSIBLE_REMOTE_USER", "remote_user"},
@@ -108,11 +108,12 @@ const std::array<Way, 8>& ways() {
   return kWays;
 }
 
-std::string ansible_setting_of(const Way& way) {
-  if (way.variable == nullptr) return {};
-  if (way.key == "private_key_file") return configured_path(way.variable, way.key).string();
-  return configured(way.variable, way.key,
-                    way.key.starts_with("ssh_") ? "[ssh_connection]" : "[defaults]");
+std::string ansible_setting_of(const ConnectionSetting& connection) {
+  if (connection.variable == nullptr) return {};
+  if (connection.key == "private_key_file")
+    return configured_path(connection.variable, connection.key).string();
+  return configured(connection.variable, connection.key,
+                    connection.key.starts_with("ssh_") ? "[ssh_connection]" : "[defaults]");
 }
 
 }  // namespace
@@ -127,19 +128,21 @@ std::vector<HostSettings> resolve(const std::vector<HostVariables>& hosts, const
 }
 
 void normalize_connection_variables(settings::Variables& variables) {
-  for (const Way& way : ways()) {
+  for (const ConnectionSetting& connection : connection_settings()) {
     auto found = variables.end();
-    for (const auto name : way.names)
+    for (const auto name : connection.names)
       if (found == variables.end()) found = variables.find(std::string(name));
     const bool says_nothing = found != variables.end() && found->second.value->is_null();
-    if (says_nothing && way.key.starts_with("ssh_")) {
+    if (says_nothing && connection.key.starts_with("ssh_")) {
       variables.erase(found);  // Ansible takes null as "no options"
     } else if (found != variables.end()) {
-      variables[way.name] = found->second;
-    } else if (const std::string told = ansible_setting_of(way); !told.empty()) {
+      variables[connection.name] = found->second;
+    } else if (const std::string configured_value = ansible_setting_of(connection);
+               !configured_value.empty()) {
       const settings::Place place{std::make_shared<const std::string>("ansible.cfg")};
-      variables[way.name] = {place, std::make_shared<const settings::Value>(settings::Value{
-                                        .data = told, .place = place, .unsafe = true})};
+      variables[connection.name] = {
+          place, std::make_shared<const settings::Value>(
+                     settings::Value{.data = configured_value, .place = place, .unsafe = true})};
     }
   }
 }

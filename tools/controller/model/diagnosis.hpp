@@ -33,7 +33,7 @@ struct Diagnoses {
   std::string about;                ///< the one node that was asked about; empty: all
   std::vector<std::string> silent;  ///< nodes that gave no evidence
   std::vector<std::string> unseen;  ///< what could not be checked, and why
-  bool nobody_answers = false;      ///< the cluster's state is unknown
+  bool all_silent = false;          ///< the cluster's state is unknown
   std::vector<Diagnosis> found;     ///< the worst first
 };
 

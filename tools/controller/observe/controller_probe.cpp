@@ -6,13 +6,13 @@ namespace pgmahout::observe {
 
 namespace {
 
-constexpr ports::Duration kForAnsible{20000};
+constexpr ports::Duration kAnsibleTimeout{20000};
 
 model::Result<ports::ShellResult> run_here(ports::Shell& shell, std::vector<std::string> argv,
                                            const ports::Deadline& deadline) {
   const ports::Target here{};
   const ports::Command command{.argv = std::move(argv), .environment = {{"LC_ALL", "C.UTF-8"}}};
-  return ports::run_checked(shell, here, command, deadline.within(kForAnsible));
+  return ports::run_checked(shell, here, command, deadline.within(kAnsibleTimeout));
 }
 
 void add_collections(const nlohmann::ordered_json& folder,

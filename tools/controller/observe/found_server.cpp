@@ -22,7 +22,7 @@ printf 'sudo_error=%s\n' "$(printf %s "$error" | tr '\n' ' ')"
 
 // A value set for a role or a database is not part of the server's configuration, so the value from
 // the files is reported instead. psql never waits for a password (-w).
-constexpr std::string_view kLookAtServer = R"sh(
+constexpr std::string_view kDescribeServer = R"sh(
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin PGCONNECT_TIMEOUT=10
 export LC_ALL PATH PGCONNECT_TIMEOUT
 cd /
@@ -75,9 +75,9 @@ SQL
 ) && printf '%s\n' "$answer" || printf 'error=%s\n' "$(printf %s "$answer" | tr '\n' ' ')"
 )sh";
 
-// Runs after kLookAtServer. Prints each file that an extension, a C function or a preloaded library
-// of any database needs, preceded by the package that owns it.
-constexpr std::string_view kLookAtExtensions = R"sh(
+// Runs after kDescribeServer. Prints each file that an extension, a C function or a preloaded
+// library of any database needs, preceded by the package that owns it.
+constexpr std::string_view kListExtensions = R"sh(
 needed=$(cat <<'SQL'
 select :'share' || extname || '.control' from pg_extension
 union select regexp_replace(name, '^([$]libdir/|(?!/))', :'lib') from (
@@ -219,7 +219,7 @@ void read_addition(const std::string& line, model::FoundServer& found) {
 
 ports::Command server_question(const std::string& instance) {
   return {.argv = {"sh", "-c", std::string(kBecomeRoot), "look", instance},
-          .input = std::string(kLookAtServer).append(kLookAtExtensions)};
+          .input = std::string(kDescribeServer).append(kListExtensions)};
 }
 
 model::FoundServer read_found_server(std::string_view output) {

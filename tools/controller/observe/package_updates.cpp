@@ -14,7 +14,7 @@ namespace pgmahout::observe {
 namespace {
 
 using model::PackageReport;
-using LookText = std::string_view;
+using PackageText = std::string_view;
 
 // Arguments: PostgreSQL's major version, then the units of PostgreSQL, the arbiter, the guard and
 // the repair service, then the manager's package. It prints one "key=value" per line.
@@ -130,22 +130,22 @@ main "$@" </dev/null 2>/dev/null
 constexpr std::size_t kMostPackages = 1000;
 
 // Splits the text at the first separator.
-std::pair<LookText, LookText> halves(LookText text, LookText separator) {
+std::pair<PackageText, PackageText> halves(PackageText text, PackageText separator) {
   const auto found = text.find(separator);
-  if (found == LookText::npos) return {text, {}};
+  if (found == PackageText::npos) return {text, {}};
   return {text.substr(0, found), text.substr(found + separator.size())};
 }
 
-std::int64_t kb_of(LookText text) {
+std::int64_t kb_of(PackageText text) {
   return std::max<std::int64_t>(model::leading_number<std::int64_t>(text).value_or(0), 0);
 }
 
 // apt-get(8) prints "Inst NAME [INSTALLED] (CANDIDATE ORIGIN, ORIGIN [ARCHITECTURE]) []" or "Remv
 // NAME [INSTALLED]". A new package has no [INSTALLED].
-void read_change(PackageReport& look, LookText line) {
+void read_change(PackageReport& packages, PackageText line) {
   const auto [action, rest] = halves(line, " ");
   const auto [name, versions] = halves(rest, " ");
-  if (name.empty() || look.changes.size() >= kMostPackages) return;
+  if (name.empty() || packages.changes.size() >= kMostPackages) return;
   model::PackageChange change{.name = std::string(name)};
   const auto [before, after] = halves(versions, "(");
   if (before.starts_with('[')) change.installed = halves(before.substr(1), "]").first;
@@ -155,64 +155,69 @@ void read_change(PackageReport& look, LookText line) {
     change.origin = origin;
     if (candidate.empty()) return;
   }
-  look.changes.push_back(std::move(change));
+  packages.changes.push_back(std::move(change));
 }
 
-model::ServicePackages* service_of(PackageReport& look, LookText name) {
-  if (name == "postgresql") return &look.postgresql;
-  if (name == "arbiter") return &look.arbiter;
-  return name == "pgmahout" ? &look.pgmahout : nullptr;
+model::ServicePackages* service_of(PackageReport& packages, PackageText name) {
+  if (name == "postgresql") return &packages.postgresql;
+  if (name == "arbiter") return &packages.arbiter;
+  return name == "pgmahout" ? &packages.pgmahout : nullptr;
 }
 
-void read_runs(PackageReport& look, LookText value) {
-  if (auto* service = service_of(look, value)) service->runs = true;
+void read_runs(PackageReport& packages, PackageText value) {
+  if (auto* service = service_of(packages, value)) service->runs = true;
 }
 
-void read_outdated(PackageReport& look, LookText value) {
-  if (auto* service = service_of(look, value)) service->outdated = true;
+void read_outdated(PackageReport& packages, PackageText value) {
+  if (auto* service = service_of(packages, value)) service->outdated = true;
 }
 
-void read_uses(PackageReport& look, LookText value) {
+void read_uses(PackageReport& packages, PackageText value) {
   const auto [name, package] = halves(value, " ");
-  auto* service = service_of(look, name);
+  auto* service = service_of(packages, name);
   if (service != nullptr && service->packages.size() < kMostPackages)
     service->packages.emplace(package);
 }
 
-void read_package(PackageReport& look, LookText value) {
+void read_package(PackageReport& packages, PackageText value) {
   const auto [name, version] = halves(value, " ");
-  if (look.installed.size() < kMostPackages) look.installed.emplace(name, version);
+  if (packages.installed.size() < kMostPackages) packages.installed.emplace(name, version);
 }
 
-void read_free_kb(PackageReport& look, LookText value) {
+void read_free_kb(PackageReport& packages, PackageText value) {
   const auto [size, path] = halves(value, " ");
-  if (!path.empty() && look.free_kb.size() < kMostPackages) look.free_kb.emplace(path, kb_of(size));
+  if (!path.empty() && packages.free_kb.size() < kMostPackages)
+    packages.free_kb.emplace(path, kb_of(size));
 }
 
-struct LookKey {
-  LookText name;
-  void (*read)(PackageReport&, LookText);
+struct PackageKey {
+  PackageText name;
+  void (*read)(PackageReport&, PackageText);
 };
 
-constexpr std::array kLookKeys{
-    LookKey{"privilege", [](PackageReport& look, LookText v) { look.is_root = v != "refused"; }},
-    LookKey{"manager", [](PackageReport& look, LookText v) { look.manager = v; }},
-    LookKey{"interrupted", [](PackageReport& look, LookText v) { look.interrupted = v == "yes"; }},
-    LookKey{"installed", &read_package},
-    LookKey{"held",
-            [](PackageReport& look, LookText v) {
-              if (look.held.size() < kMostPackages) look.held.emplace_back(v);
-            }},
-    LookKey{"change", &read_change},
-    LookKey{"source_error", [](PackageReport& look, LookText v) { look.source_error = v; }},
-    LookKey{"apt_error", [](PackageReport& look, LookText v) { look.apt_error = v; }},
-    LookKey{"needs_kb", [](PackageReport& look, LookText v) { look.needs_kb = kb_of(v); }},
-    LookKey{"free_kb", &read_free_kb},
-    LookKey{"marker", [](PackageReport& look, LookText v) { look.marker = v; }},
-    LookKey{"runs", &read_runs},
-    LookKey{"uses", &read_uses},
-    LookKey{"outdated", &read_outdated},
-    LookKey{"end", [](PackageReport& look, LookText v) { look.whole = v == "yes"; }},
+constexpr std::array kPackageKeys{
+    PackageKey{"privilege",
+               [](PackageReport& packages, PackageText v) { packages.is_root = v != "refused"; }},
+    PackageKey{"manager", [](PackageReport& packages, PackageText v) { packages.manager = v; }},
+    PackageKey{"interrupted",
+               [](PackageReport& packages, PackageText v) { packages.interrupted = v == "yes"; }},
+    PackageKey{"installed", &read_package},
+    PackageKey{"held",
+               [](PackageReport& packages, PackageText v) {
+                 if (packages.held.size() < kMostPackages) packages.held.emplace_back(v);
+               }},
+    PackageKey{"change", &read_change},
+    PackageKey{"source_error",
+               [](PackageReport& packages, PackageText v) { packages.source_error = v; }},
+    PackageKey{"apt_error", [](PackageReport& packages, PackageText v) { packages.apt_error = v; }},
+    PackageKey{"needs_kb",
+               [](PackageReport& packages, PackageText v) { packages.needs_kb = kb_of(v); }},
+    PackageKey{"free_kb", &read_free_kb},
+    PackageKey{"marker", [](PackageReport& packages, PackageText v) { packages.marker = v; }},
+    PackageKey{"runs", &read_runs},
+    PackageKey{"uses", &read_uses},
+    PackageKey{"outdated", &read_outdated},
+    PackageKey{"end", [](PackageReport& packages, PackageText v) { packages.whole = v == "yes"; }},
 };
 
 }  // namespace
@@ -225,16 +230,16 @@ ports::Command package_question(const model::Cluster& cluster, const model::Node
                       layout.heal_service, model::traits_of(cluster).package});
 }
 
-PackageReport read_package_look(std::string_view output) {
-  PackageReport look;
+PackageReport read_package_report(std::string_view output) {
+  PackageReport packages;
   while (!output.empty()) {
     const auto end = std::min(output.find('\n'), output.size());
     const auto [key, value] = halves(output.substr(0, end), "=");
-    const auto found = std::ranges::find(kLookKeys, key, &LookKey::name);
-    if (found != kLookKeys.end()) found->read(look, value);
+    const auto found = std::ranges::find(kPackageKeys, key, &PackageKey::name);
+    if (found != kPackageKeys.end()) found->read(packages, value);
     output.remove_prefix(std::min(end + 1, output.size()));
   }
-  return look;
+  return packages;
 }
 
 }  // namespace pgmahout::observe

@@ -15,6 +15,6 @@ namespace pgmahout::observe {
                                               const model::Node& node);
 
 /// Parses the command's output. Accepts any input and ignores unknown lines.
-[[nodiscard]] model::PackageReport read_package_look(std::string_view output);
+[[nodiscard]] model::PackageReport read_package_report(std::string_view output);
 
 }  // namespace pgmahout::observe

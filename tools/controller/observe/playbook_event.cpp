@@ -89,12 +89,12 @@ void on_end(const nlohmann::json& event, PlaybookProgress& progress) {
   if (!event.contains("hosts") || !event["hosts"].is_object()) return;
   progress.running.clear();
   progress.recap.clear();
-  for (const auto& [host, told] : event["hosts"].items())
-    if (told.is_object() && progress.recap.size() < kMostEntries)
-      progress.recap[host] = {.ok = model::field(told, "ok", 0),
-                              .changed = model::field(told, "changed", 0),
-                              .failed = model::field(told, "failed", 0),
-                              .unreachable = model::field(told, "unreachable", 0)};
+  for (const auto& [host, counts] : event["hosts"].items())
+    if (counts.is_object() && progress.recap.size() < kMostEntries)
+      progress.recap[host] = {.ok = model::field(counts, "ok", 0),
+                              .changed = model::field(counts, "changed", 0),
+                              .failed = model::field(counts, "failed", 0),
+                              .unreachable = model::field(counts, "unreachable", 0)};
 }
 
 struct EventReader {

@@ -121,7 +121,7 @@ std::vector<std::string> key_files(const Options& options, const Tokens& tokens)
 // Follows jump hosts as ssh does: the last one opens the connection and is reached through the
 // others. The command must not prompt or leave a control master behind, and must notice a dead
 // link.
-model::SshProxyCommand through_jump_host(const std::string& jump, const model::SshRoute& way,
+model::SshProxyCommand through_jump_host(const std::string& jump, const model::SshRoute& route,
                                          const std::string& configuration) {
   const auto comma = jump.rfind(',');
   const std::string last = comma == std::string::npos ? jump : jump.substr(comma + 1);
@@ -134,7 +134,7 @@ model::SshProxyCommand through_jump_host(const std::string& jump, const model::S
   for (const char* option : {"BatchMode=yes", "ControlMaster=no", "ConnectTimeout=10",
                              "ServerAliveInterval=5", "ServerAliveCountMax=3"})
     reach.insert(reach.end(), {"-o", option});
-  reach.insert(reach.end(), {"-W", "[" + way.host + "]:" + std::to_string(way.port), place});
+  reach.insert(reach.end(), {"-W", "[" + route.host + "]:" + std::to_string(route.port), place});
   return {
       .argv = std::move(reach),
       .name = "the jump host " + jump,
@@ -151,15 +151,15 @@ model::SshProxyCommand by_proxy_command(const std::string& command) {
 }
 
 model::SshProxyCommand carrier_of(const SshQuestion& question, const Options& options,
-                                  const model::SshRoute& way) {
+                                  const model::SshRoute& route) {
   const Tokens tokens{{'%', "%"},
-                      {'h', way.host},
+                      {'h', route.host},
                       {'n', question.host},
-                      {'p', std::to_string(way.port)},
-                      {'r', way.user}};
+                      {'p', std::to_string(route.port)},
+                      {'r', route.user}};
   if (const std::string jump = value_of(options, "proxyjump"); !jump.empty()) {
-    const auto command = ssh_way_command(question);
-    return through_jump_host(expanded(jump, tokens), way,
+    const auto command = ssh_route_command(question);
+    return through_jump_host(expanded(jump, tokens), route,
                              command ? configuration_in(command->argv) : "");
   }
   const std::string command = value_of(options, "proxycommand");
@@ -201,7 +201,7 @@ std::string configuration_in(const std::vector<std::string>& words) {
 }
 
 // The arguments are in Ansible's order, because ssh uses the first value given for an option.
-model::Result<ports::Command> ssh_way_command(const SshQuestion& question) {
+model::Result<ports::Command> ssh_route_command(const SshQuestion& question) {
   ports::Command command{.argv = {"ssh", "-G", "-T"}};
   const auto add = [&](const std::string& name, const std::string& text) -> model::Result<void> {
     const auto words = split_words(text);
@@ -223,51 +223,52 @@ model::Result<ports::Command> ssh_way_command(const SshQuestion& question) {
   return command;
 }
 
-model::SshRoute read_ssh_way(const SshQuestion& question, const std::string& output) {
+model::SshRoute read_ssh_route(const SshQuestion& question, const std::string& output) {
   const Options options = options_in(output);
-  model::SshRoute way{.host = value_of(options, "hostname"),
-                      .user = value_of(options, "user"),
-                      .key_alias = value_of(options, "hostkeyalias")};
-  if (way.host.empty()) way.host = question.host;
-  way.port = model::leading_number<std::uint16_t>(value_of(options, "port")).value_or(way.port);
-  way.key_files = key_files(options, {{'%', "%"},
-                                      {'d', inventory::expand_home("~").string()},
-                                      {'h', way.host},
-                                      {'n', question.host},
-                                      {'p', std::to_string(way.port)},
-                                      {'r', way.user}});
+  model::SshRoute route{.host = value_of(options, "hostname"),
+                        .user = value_of(options, "user"),
+                        .key_alias = value_of(options, "hostkeyalias")};
+  if (route.host.empty()) route.host = question.host;
+  route.port = model::leading_number<std::uint16_t>(value_of(options, "port")).value_or(route.port);
+  route.key_files = key_files(options, {{'%', "%"},
+                                        {'d', inventory::expand_home("~").string()},
+                                        {'h', route.host},
+                                        {'n', question.host},
+                                        {'p', std::to_string(route.port)},
+                                        {'r', route.user}});
   const auto agent = inventory::expand_home(value_of(options, "identityagent"));
-  if (agent.is_absolute()) way.agent = agent.string();
-  way.carrier = carrier_of(question, options, way);
-  return way;
+  if (agent.is_absolute()) route.agent = agent.string();
+  route.carrier = carrier_of(question, options, route);
+  return route;
 }
 
-model::Result<std::optional<model::SshRoute>> ask_ssh_way(ports::Shell& shell,
-                                                          const SshQuestion& question,
-                                                          const ports::Deadline& deadline) {
-  const auto command = ssh_way_command(question);
+model::Result<std::optional<model::SshRoute>> ask_ssh_route(ports::Shell& shell,
+                                                            const SshQuestion& question,
+                                                            const ports::Deadline& deadline) {
+  const auto command = ssh_route_command(question);
   if (!command) return std::unexpected(command.error());
-  const auto said = shell.run({.node = question.node, .ssh = {}}, *command, deadline);
+  const auto printed = shell.run({.node = question.node, .ssh = {}}, *command, deadline);
   const bool needs_ssh = !question.words.common_args.empty() || !question.words.extra_args.empty();
-  if (!said && said.error().kind == model::ErrorKind::failed && !needs_ssh) return std::nullopt;
-  if (!said) {
-    auto error = said.error();
+  if (!printed && printed.error().kind == model::ErrorKind::failed && !needs_ssh)
+    return std::nullopt;
+  if (!printed) {
+    auto error = printed.error();
     error.command = "ssh -G";  // the rest may hold a password
     return std::unexpected(std::move(error));
   }
-  if (said->exit_status == 0) return read_ssh_way(question, said->output);
-  return std::unexpected(wrong(
-      question, "ssh rejects the options for " + question.host + ": " + last_line(said->errors)));
+  if (printed->exit_status == 0) return read_ssh_route(question, printed->output);
+  return std::unexpected(wrong(question, "ssh rejects the options for " + question.host + ": " +
+                                             last_line(printed->errors)));
 }
 
-ports::SshEndpoint by_way(ports::SshEndpoint endpoint, const model::SshRoute& way) {
-  endpoint.host = way.host;
-  endpoint.port = way.port;
-  endpoint.user = way.user;
-  endpoint.key_alias = way.key_alias;
-  endpoint.key_files = way.key_files;
-  endpoint.agent = way.agent;
-  endpoint.carrier = way.carrier;
+ports::SshEndpoint with_route(ports::SshEndpoint endpoint, const model::SshRoute& route) {
+  endpoint.host = route.host;
+  endpoint.port = route.port;
+  endpoint.user = route.user;
+  endpoint.key_alias = route.key_alias;
+  endpoint.key_files = route.key_files;
+  endpoint.agent = route.agent;
+  endpoint.carrier = route.carrier;
   return endpoint;
 }
 

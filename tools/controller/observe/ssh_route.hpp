@@ -32,16 +32,18 @@ struct SshQuestion {
 /// connecting. Jump hosts and ~/.ssh/config thus apply as they do for ansible-playbook. Returns an
 /// empty optional if ssh is not installed and no setting needs it. Errors: invalid, if the
 /// arguments or ssh's configuration are wrong.
-[[nodiscard]] model::Result<std::optional<model::SshRoute>> ask_ssh_way(
+[[nodiscard]] model::Result<std::optional<model::SshRoute>> ask_ssh_route(
     ports::Shell& shell, const SshQuestion& question, const ports::Deadline& deadline);
 
 /// The `ssh -G` command for a host; an error if a quote is not closed.
-[[nodiscard]] model::Result<ports::Command> ssh_way_command(const SshQuestion& question);
+[[nodiscard]] model::Result<ports::Command> ssh_route_command(const SshQuestion& question);
 
 /// Parses the output of `ssh -G`: one key and its value per line.
-[[nodiscard]] model::SshRoute read_ssh_way(const SshQuestion& question, const std::string& output);
+[[nodiscard]] model::SshRoute read_ssh_route(const SshQuestion& question,
+                                             const std::string& output);
 
 /// The endpoint with that route applied.
-[[nodiscard]] ports::SshEndpoint by_way(ports::SshEndpoint endpoint, const model::SshRoute& way);
+[[nodiscard]] ports::SshEndpoint with_route(ports::SshEndpoint endpoint,
+                                            const model::SshRoute& route);
 
 }  // namespace pgmahout::observe

@@ -39,14 +39,14 @@ std::string name_of_node(const model::Cluster& cluster, int id) {
 }  // namespace
 
 std::vector<std::string> sentences(const Plan& plan, const model::Cluster& cluster) {
-  std::vector<std::string> told;
+  std::vector<std::string> lines;
   for (const auto& stage : stages(plan)) {
     std::string sentence = action_of(stage.front().kind);
     for (const Step& step : stage)
       sentence += (&step == &stage.front() ? "" : ", ") + name_of_node(cluster, step.node);
-    told.push_back(sentence);
+    lines.push_back(sentence);
   }
-  return told;
+  return lines;
 }
 
 std::vector<std::string> switchover_steps(const model::Cluster& cluster,

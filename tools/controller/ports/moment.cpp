@@ -30,9 +30,9 @@ system_clock::time_point as_time(std::tm parts) {
 }
 
 bool is_a_day(const std::tm& parts) {
-  std::tm mended = parts;
-  mended.tm_isdst = -1;
-  return std::mktime(&mended) != -1 && mended.tm_mday == parts.tm_mday;
+  std::tm normalized = parts;
+  normalized.tm_isdst = -1;
+  return std::mktime(&normalized) != -1 && normalized.tm_mday == parts.tm_mday;
 }
 
 }  // namespace

@@ -29,9 +29,9 @@ std::string_view to_string(model::HostKeyState state) {
 // A host's last failure is the most informative one: it is the final message of a rescue block.
 std::vector<model::TaskFailure> last_failures(const model::PlaybookRun& run) {
   std::vector<model::TaskFailure> last;
-  std::set<std::string> told;
+  std::set<std::string> reported;
   for (auto each = run.failures.rbegin(); each != run.failures.rend(); ++each)
-    if (told.insert(each->host).second) last.insert(last.begin(), *each);
+    if (reported.insert(each->host).second) last.insert(last.begin(), *each);
   return last;
 }
 

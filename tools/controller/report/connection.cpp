@@ -73,25 +73,26 @@ std::string npgsql_value(const std::string& text) {
 constexpr int kStatementSeconds = 60;
 
 /// Where clients connect, and as whom.
-struct Door {
+struct ClientEndpoint {
   std::string user;
   std::string database;
   int port = 0;
   std::string place;  ///< host, port and database, as in a URL
 };
 
-Door door_of(const model::Cluster& cluster) {
+ClientEndpoint endpoint_of(const model::Cluster& cluster) {
   const auto& server = cluster.postgresql;
   const std::string without_users = server.superuser_from_network ? server.superuser : "USER";
-  Door door{.user = server.users.empty() ? without_users : server.users.front().name,
-            .database = server.databases.empty() ? "postgres" : server.databases.front().name,
-            .port = cluster.proxy.wanted ? cluster.proxy.write_port : cluster.pgpool.port,
-            .place = cluster.vip.contains(':') ? "[" + cluster.vip + "]" : cluster.vip};
+  ClientEndpoint door{
+      .user = server.users.empty() ? without_users : server.users.front().name,
+      .database = server.databases.empty() ? "postgres" : server.databases.front().name,
+      .port = cluster.proxy.wanted ? cluster.proxy.write_port : cluster.pgpool.port,
+      .place = cluster.vip.contains(':') ? "[" + cluster.vip + "]" : cluster.vip};
   door.place += fmt::format(":{}/{}", door.port, uri_part(door.database));
   return door;
 }
 
-void add_drivers_without_libpq(const model::Cluster& cluster, const Door& door,
+void add_drivers_without_libpq(const model::Cluster& cluster, const ClientEndpoint& door,
                                std::int64_t connect_seconds, model::ConnectionText& text) {
   const bool proxied = cluster.proxy.wanted;
   const std::string verified = encryption_words(cluster, '&');
@@ -121,7 +122,7 @@ void add_drivers_without_libpq(const model::Cluster& cluster, const Door& door,
 // through the virtual IP only with HAProxy.
 model::ConnectionText connection_text(const model::Cluster& cluster,
                                       const model::ClientTimers& timers) {
-  const Door door = door_of(cluster);
+  const ClientEndpoint door = endpoint_of(cluster);
   const bool proxied = cluster.proxy.wanted;
   const std::string who =
       fmt::format("dbname={} user={} {}", keyword_value(door.database), keyword_value(door.user),

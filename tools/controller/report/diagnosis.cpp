@@ -26,7 +26,7 @@ std::string diagnosis_paragraph(const Diagnosis& diagnosis, const TextStyle& sty
 std::string last_line(const model::Diagnoses& diagnoses) {
   const std::string of = diagnoses.about.empty() ? "cluster " + diagnoses.cluster
                                                  : diagnoses.about + " of " + diagnoses.cluster;
-  if (diagnoses.nobody_answers) return of + ": no node answers, so nothing is known\n";
+  if (diagnoses.all_silent) return of + ": no node answers, so nothing is known\n";
   if (diagnoses.found.empty()) return of + ": nothing is wrong\n";
   return of + ": " + std::to_string(diagnoses.found.size()) +
          (diagnoses.found.size() == 1 ? " diagnosis\n" : " diagnoses\n");

@@ -64,7 +64,7 @@ class Plot {
     for (std::size_t index = 0; index < round_.lanes.size(); ++index) lane(index);
     vip_lane();
     writes(bars);
-    if (round_.mended_ms) mark(*round_.mended_ms, "mend", "fault removed");
+    if (round_.fault_removed_ms) mark(*round_.fault_removed_ms, "mend", "fault removed");
     if (const auto healthy = healthy_ms()) mark(*healthy, "heal", "healthy");
     mark(round_.broke_ms, "break", "break");
     return out_ + "</svg>\n";
@@ -218,9 +218,9 @@ constexpr const char* kLegend =
     "<li><i class=\"standby\"></i>standby</li><li><i class=\"down\"></i>down</li>"
     "<li><i class=\"unknown\"></i>not seen</li></ul>\n";
 
-std::string tile(const std::string& figure, const std::string& words, bool well = true) {
+std::string tile(const std::string& figure, const std::string& words, bool passed = true) {
   return fmt::format("<li><strong{}>{}</strong><span class=\"faint\">{}</span></li>\n",
-                     well ? "" : " class=\"bad\"", escaped(figure), escaped(words));
+                     passed ? "" : " class=\"bad\"", escaped(figure), escaped(words));
 }
 
 std::string gap_tile(const DrillReport& report) {
@@ -235,16 +235,16 @@ std::string tiles(const DrillReport& report) {
   std::int64_t lost = 0;
   std::int64_t doubled = 0;
   std::int64_t beside = 0;
-  std::int64_t well = 0;
+  std::int64_t passed = 0;
   for (const auto& round : report.rounds) {
     lost += model::lost_numbers(round);
     doubled += static_cast<std::int64_t>(round.doubled.size());
     beside += round.two_writers;
-    well += round.is_well() ? 1 : 0;
+    passed += round.has_passed() ? 1 : 0;
   }
-  const bool all = !report.error && well == static_cast<std::int64_t>(report.rounds.size());
+  const bool all = !report.error && passed == static_cast<std::int64_t>(report.rounds.size());
   return "<ul class=\"tiles\">\n" +
-         tile(fmt::format("{} of {}", well, report.wanted), "rounds passed", all) +
+         tile(fmt::format("{} of {}", passed, report.wanted), "rounds passed", all) +
          gap_tile(report) + tile(std::to_string(lost), "acknowledged writes lost", lost == 0) +
          tile(std::to_string(doubled), "duplicated writes", doubled == 0) +
          tile(std::to_string(beside), "commits with two writable nodes", beside == 0) + "</ul>\n";
@@ -274,8 +274,9 @@ std::string section_of(const DrillRound& round) {
   return fmt::format(
              "<section>\n<h2>Round {} <span class=\"{}\">{}</span></h2>\n"
              "<p class=\"faint\">{}: fault on {}; primary {}, then {}; {}.</p>\n",
-             round.number, round.is_well() ? "good" : "bad", round.is_well() ? "passed" : "failed",
-             escaped(round.broke_at), escaped(round.broken), escaped(round.primary_before),
+             round.number, round.has_passed() ? "good" : "bad",
+             round.has_passed() ? "passed" : "failed", escaped(round.broke_at),
+             escaped(round.broken), escaped(round.primary_before),
              round.primary_after.empty() ? "none" : escaped(round.primary_after),
              escaped(sentence_of(round))) +
          drill_plot(round) + kLegend + paragraphs(round) +

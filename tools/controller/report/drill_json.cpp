@@ -24,7 +24,7 @@ ordered_json list_of_lost(const std::vector<model::LostOnNode>& lost) {
 
 ordered_json round_json(const model::DrillRound& round) {
   return {{"number", round.number},
-          {"well", round.is_well()},
+          {"well", round.has_passed()},
           {"healthy", round.healthy},
           {"broken", round.broken},
           {"broke_at", round.broke_at},

@@ -9,9 +9,9 @@ namespace pgmahout::report {
 namespace {
 
 std::string verdict(const model::DrillRound& round, const TextStyle& style) {
-  std::string word = round.is_well() ? "passed" : "FAILED";
+  std::string word = round.has_passed() ? "passed" : "FAILED";
   if (!style.colour) return word;
-  return (round.is_well() ? "\033[32m" : "\033[1;31m") + word + "\033[0m";
+  return (round.has_passed() ? "\033[32m" : "\033[1;31m") + word + "\033[0m";
 }
 
 std::string head_of(const model::DrillRound& round, const TextStyle& style) {

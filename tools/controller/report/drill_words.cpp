@@ -59,11 +59,11 @@ std::string conclusion_of(const model::DrillReport& report) {
   if (report.error)
     return "ended early: " + report.error->what +
            (report.error->hint.empty() ? "" : "; " + report.error->hint);
-  const auto well = std::ranges::count_if(report.rounds, &model::DrillRound::is_well);
-  if (static_cast<std::size_t>(well) == report.rounds.size())
+  const auto passed = std::ranges::count_if(report.rounds, &model::DrillRound::has_passed);
+  if (static_cast<std::size_t>(passed) == report.rounds.size())
     return "all rounds passed: nothing was lost or duplicated, and there was no split brain";
   return fmt::format("{} of {} rounds failed",
-                     report.rounds.size() - static_cast<std::size_t>(well), report.rounds.size());
+                     report.rounds.size() - static_cast<std::size_t>(passed), report.rounds.size());
 }
 
 }  // namespace pgmahout::report

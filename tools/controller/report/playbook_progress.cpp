@@ -22,7 +22,7 @@ std::string times(std::int64_t took_ms, std::optional<std::int64_t> left_ms) {
   return duration(took_ms) + (left_ms ? ", about " + duration(*left_ms) + " left" : "");
 }
 
-std::string who_runs(const model::PlaybookProgress& progress) {
+std::string running_hosts(const model::PlaybookProgress& progress) {
   std::string names;
   for (const auto& [host, task] : progress.running) names += (names.empty() ? "" : " ") + host;
   return names.empty() ? "" : " [" + names + "]";
@@ -34,7 +34,7 @@ std::string progress_line(const model::PlaybookProgress& progress, std::int64_t 
                           std::optional<std::int64_t> left_ms, int width) {
   const std::string task = progress.task.empty() ? "" : " - " + progress.task;
   std::string line =
-      "(" + times(took_ms, left_ms) + ") " + step_of(progress) + task + who_runs(progress);
+      "(" + times(took_ms, left_ms) + ") " + step_of(progress) + task + running_hosts(progress);
   std::ranges::replace_if(
       line, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, ' ');
   if (const auto most = static_cast<std::size_t>(std::max(width, 1)); line.size() > most)

@@ -9,15 +9,15 @@ namespace {
 
 using nlohmann::ordered_json;
 
-ordered_json ways_of(const model::NodeStatus& node) {
-  ordered_json ways = ordered_json::array();
-  for (const auto& way : node.ways)
-    ways.push_back({{"to", way.to},
-                    {"by", way.by},
-                    {"open", way.is_open()},
-                    {"since", way.since},
-                    {"obstacle", or_null(way.obstacle)}});
-  return ways;
+ordered_json links_of(const model::NodeStatus& node) {
+  ordered_json links = ordered_json::array();
+  for (const auto& link : node.links)
+    links.push_back({{"to", link.to},
+                     {"by", link.by},
+                     {"open", link.is_open()},
+                     {"since", link.since},
+                     {"obstacle", or_null(link.obstacle)}});
+  return links;
 }
 
 ordered_json status_of_node(const model::NodeStatus& node) {
@@ -42,7 +42,7 @@ ordered_json status_of_node(const model::NodeStatus& node) {
           {"guarded", node.guarded},
           {"paused", node.paused},
           {"fence", or_null(node.fence)},
-          {"ways", ways_of(node)},
+          {"ways", links_of(node)},
           {"certificate_days", or_null(node.certificate_days)}};
 }
 

@@ -14,7 +14,7 @@ namespace {
 using model::ClusterStatus;
 using model::NodeStatus;
 
-const std::string& or_nobody(const std::string& name) {
+const std::string& or_none(const std::string& name) {
   static const std::string kNobody = "nobody";
   return name.empty() ? kNobody : name;
 }
@@ -30,8 +30,8 @@ std::string pause_line(const ClusterStatus& status, const TextStyle& style) {
 std::string head(const ClusterStatus& status) {
   std::string text =
       fmt::format("cluster {}: primary {}, virtual IP {} on {}, {}\n", status.cluster,
-                  or_nobody(status.primary), status.vip, or_nobody(status.vip_holder),
-                  status.quorum ? or_nobody(status.leader) + " leads a quorum" : "no quorum");
+                  or_none(status.primary), status.vip, or_none(status.vip_holder),
+                  status.quorum ? or_none(status.leader) + " leads a quorum" : "no quorum");
   if (status.last_change)
     text += fmt::format("last change: {} from {} to {}, lost: {}\n", status.last_change->at,
                         status.last_change->from, status.last_change->to, status.last_change->loss);

@@ -13,26 +13,27 @@ namespace {
 // In the order of CloneAction.
 constexpr std::array<const char*, 4> kActions{"nothing", "start", "copy", "stop and copy"};
 
-model::Result<CloneDecision> about_running(const CloneFacts& facts, const CloneWish& wish) {
+model::Result<CloneDecision> about_running(const CloneFacts& facts, const CloneRequest& request) {
   if (streams_from_primary(facts))
     return CloneDecision{CloneAction::nothing, "it is a standby that streams from this primary"};
   if (facts.server && !facts.server->in_recovery)
     return refuse("PostgreSQL runs here and accepts writes: it is a primary, not a stale standby",
                   "find out which of the two is right; stop this one before it is replaced");
-  if (!wish.replace)
+  if (!request.replace)
     return refuse("a standby of this cluster runs here and does not stream from the primary",
                   "see its log; to throw it away and copy afresh: --replace");
   return CloneDecision{CloneAction::stop_and_copy, "the standby does not stream; replace it"};
 }
 
-model::Result<CloneDecision> about_stopped(const CloneFacts& facts, const CloneWish& wish) {
-  if (wish.replace)
+model::Result<CloneDecision> about_stopped(const CloneFacts& facts, const CloneRequest& request) {
+  if (request.replace)
     return CloneDecision{CloneAction::copy, "replace the stopped data directory, as asked"};
   if (!facts.standby_signal)
     return refuse("a data directory of this cluster lies here that is not a standby's",
                   "it may be a former primary with data of its own; to throw it away and copy "
                   "afresh: --replace");
-  if (wish.start) return CloneDecision{CloneAction::start, "a stopped standby lies here; start it"};
+  if (request.start)
+    return CloneDecision{CloneAction::start, "a stopped standby lies here; start it"};
   return CloneDecision{CloneAction::nothing, "a stopped standby of this cluster lies here"};
 }
 
@@ -52,14 +53,14 @@ bool streams_from_primary(const CloneFacts& facts) {
          facts.server->sender_port == facts.primary_port;
 }
 
-model::Result<CloneDecision> decide_clone(const CloneFacts& facts, const CloneWish& wish) {
+model::Result<CloneDecision> decide_clone(const CloneFacts& facts, const CloneRequest& request) {
   if (facts.primary.in_recovery)
     return refuse("the node to copy from is in recovery: it is no primary",
                   "name the primary, or leave the choice to the command");
-  if (facts.in_the_way == InTheWay::other_files)
+  if (facts.existing_data == ExistingData::other_files)
     return refuse("the data directory holds files, but no database cluster",
                   "look at them, and move them away by hand");
-  if (facts.in_the_way == InTheWay::cluster && !facts.gives_way &&
+  if (facts.existing_data == ExistingData::cluster && !facts.gives_way &&
       facts.identifier != facts.primary.system_identifier)
     return refuse("the data directory belongs to another cluster (its system identifier is " +
                       model::to_string(facts.identifier.value_or(model::SystemIdentifier{})) +
@@ -67,9 +68,9 @@ model::Result<CloneDecision> decide_clone(const CloneFacts& facts, const CloneWi
                       ")",
                   "if its data are not needed, move the directory away by hand; --replace does "
                   "not throw away another cluster");
-  if (facts.postmaster_runs) return about_running(facts, wish);
+  if (facts.postmaster_runs) return about_running(facts, request);
   model::Result<CloneDecision> decision = CloneDecision{CloneAction::copy, "nothing is in the way"};
-  if (facts.in_the_way == InTheWay::cluster) decision = about_stopped(facts, wish);
+  if (facts.existing_data == ExistingData::cluster) decision = about_stopped(facts, request);
   if (decision && decision->action == CloneAction::copy && facts.is_mount_point)
     return refuse("the data directory is a mount point, so a finished copy cannot be renamed in",
                   "use a directory below the mount point as data directory, as PostgreSQL's own "

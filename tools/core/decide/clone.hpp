@@ -11,11 +11,11 @@
 namespace pgmahout::decide {
 
 /// The content of the data directory that a clone would replace.
-enum class InTheWay : std::uint8_t { nothing, other_files, cluster };
+enum class ExistingData : std::uint8_t { nothing, other_files, cluster };
 
 /// The observed state of the standby and of the primary.
 struct CloneFacts {
-  InTheWay in_the_way = InTheWay::nothing;
+  ExistingData existing_data = ExistingData::nothing;
   bool is_mount_point = false;
   bool standby_signal = false;
   bool postmaster_runs = false;
@@ -27,7 +27,7 @@ struct CloneFacts {
   int primary_port = 0;
 };
 
-struct CloneWish {
+struct CloneRequest {
   bool replace = false;  ///< a data directory of the same cluster may be thrown away
   bool start = false;    ///< PostgreSQL is to run and stream afterwards
 };
@@ -52,7 +52,7 @@ struct CloneDecision {
 /// The next step, or an error of kind refused with a way out. It never replaces another cluster's
 /// data or a server that accepts writes.
 [[nodiscard]] model::Result<CloneDecision> decide_clone(const CloneFacts& facts,
-                                                        const CloneWish& wish);
+                                                        const CloneRequest& request);
 
 /// Accepts "100", "100k" or "10M" within pg_basebackup's range (32 kB/s to 1 GB/s).
 [[nodiscard]] bool is_valid_rate(const std::string& rate);

@@ -69,7 +69,7 @@ const model::NodeState* silent_and_followed(const model::Observation& observatio
   return followed;
 }
 
-const model::NodeState* told_to_promote(const model::Observation& observation, int lost_id) {
+const model::NodeState* being_promoted(const model::Observation& observation, int lost_id) {
   const auto found = std::ranges::find_if(observation.nodes, [&](const model::NodeState& node) {
     return node.id != lost_id && node.is_standby() && node.server->promoting;
   });
@@ -144,7 +144,7 @@ FailoverDecision decide_failover(const PgpoolCall& call, const model::Observatio
   if (followed != nullptr && followed->id != lost->id && !lost->server)
     return nothing(lost->name + " was not the primary: " + followed->name +
                    ", which does not answer either, was followed last");
-  if (const auto* next = told_to_promote(observation, lost->id))
+  if (const auto* next = being_promoted(observation, lost->id))
     return {.action = FailoverAction::wait,
             .reason = next->name + " has been told to promote itself already"};
   if (const auto* writer = writer_beside(observation, lost->id); writer && lost->accepts_writes())
@@ -166,8 +166,8 @@ bool is_part_of_failover(const model::ServerState& server) {
   return server.in_turn || server.promoting || server.frozen;
 }
 
-model::Result<void> gives_up_its_place(const std::string& from, const model::Observation& seen,
-                                       const model::Replication& replication) {
+model::Result<void> may_step_down(const std::string& from, const model::Observation& seen,
+                                  const model::Replication& replication) {
   const auto* primary = present_primary(seen, replication);
   if (primary == nullptr || primary->name != from)
     return refuse(from + " is not primary any more, " +

@@ -75,8 +75,8 @@ struct HeardElsewhere {
 
 /// A standby whose promotion is under way, or null. A promotion cannot be taken back, so a second
 /// one would make two primaries.
-[[nodiscard]] const model::NodeState* told_to_promote(const model::Observation& observation,
-                                                      int lost_id);
+[[nodiscard]] const model::NodeState* being_promoted(const model::Observation& observation,
+                                                     int lost_id);
 
 /// A writer, other than the lost node, that is on no older timeline than any standby; or null.
 /// Unless it is the rightful primary it was promoted by hand, and the next promotion would take its
@@ -89,8 +89,8 @@ struct HeardElsewhere {
 
 /// Refuses unless `from` is still the primary and no failover is in progress. The primary may have
 /// changed since the caller checked.
-[[nodiscard]] model::Result<void> gives_up_its_place(const std::string& from,
-                                                     const model::Observation& seen,
-                                                     const model::Replication& replication);
+[[nodiscard]] model::Result<void> may_step_down(const std::string& from,
+                                                const model::Observation& seen,
+                                                const model::Replication& replication);
 
 }  // namespace pgmahout::decide

@@ -82,7 +82,7 @@ using BackupHoles = std::vector<BackupHole>;
 /// The backups and WAL gaps of one cluster along one timeline history.
 struct BackupSurvey {
   StoredBackups backups;  ///< including those on other branches
-  TimelineHistory way;
+  TimelineHistory history;
   Timeline newest;  ///< the highest timeline in the archive
   BackupHoles holes;
 };

@@ -85,7 +85,7 @@ struct Node {
   std::string ssh_private_key_file;   ///< empty: the agent and the default keys
   Secret ssh_password;                ///< ansible_password; empty: keys only
   SshArguments ssh_words;             ///< extra ssh arguments from the inventory
-  std::optional<SshRoute> ssh_way;    ///< resolved by the controller's ssh; empty: TCP to ssh_host
+  std::optional<SshRoute> ssh_route;  ///< resolved by the controller's ssh; empty: TCP to ssh_host
   std::string given_certificate;      ///< PEM with its chain; empty: the cluster's CA signs one
   Secret given_key;
 

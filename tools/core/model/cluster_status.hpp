@@ -61,7 +61,7 @@ struct NodeStatus {
   bool paused = false;                           ///< automatic failover is paused
   std::string fence;                             ///< why it is fenced
   std::optional<std::int64_t> certificate_days;  ///< until its server certificate expires
-  std::vector<Way> ways;                         ///< its SSH and SQL checks of the nodes
+  std::vector<Link> links;                       ///< its SSH and SQL checks of the nodes
 };
 
 /// A snapshot of the cluster's state.

@@ -21,8 +21,8 @@ ExitCode exit_code(const DrillReport& report) {
   const auto ended_by = [&](ErrorKind kind) { return report.error && report.error->kind == kind; };
   if (ended_by(ErrorKind::interrupted)) return ExitCode::interrupted;
   if (ended_by(ErrorKind::refused) && report.rounds.empty()) return ExitCode::refused;
-  const bool well = !report.error && std::ranges::all_of(report.rounds, &DrillRound::is_well);
-  return well ? ExitCode::ok : ExitCode::not_as_it_should_be;
+  const bool passed = !report.error && std::ranges::all_of(report.rounds, &DrillRound::has_passed);
+  return passed ? ExitCode::ok : ExitCode::not_as_it_should_be;
 }
 
 std::int64_t lost_numbers(const DrillRound& round) {

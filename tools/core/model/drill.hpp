@@ -69,7 +69,8 @@ struct DrillRecord {
   int primary = 0;                 ///< the primary before the fault
   int vip_holder = -1;             ///< holder of the virtual IP before the fault; -1: none
   std::int64_t broke_ms = 0;
-  std::optional<std::int64_t> mended_ms;   ///< when the fault was removed; nullopt: not needed
+  std::optional<std::int64_t>
+      fault_removed_ms;                    ///< when the fault was removed; nullopt: not needed
   std::optional<std::int64_t> healthy_ms;  ///< when the cluster was healthy again; nullopt: never
   std::int64_t ended_ms = 0;
   std::vector<LedgerEntry> ledger;
@@ -144,7 +145,7 @@ struct DrillRound {
   std::string primary_before;
   std::string primary_after;  ///< empty: none or unknown
   std::int64_t broke_ms = 0;
-  std::optional<std::int64_t> mended_ms;
+  std::optional<std::int64_t> fault_removed_ms;
   std::int64_t ended_ms = 0;
   DrillGap gap;
   std::int64_t acknowledged = 0;
@@ -160,7 +161,7 @@ struct DrillRound {
   std::vector<std::int64_t> writes;  ///< acknowledged in each tenth of a second
 
   /// No write was lost or duplicated, only one node wrote at a time, and the cluster recovered.
-  [[nodiscard]] bool is_well() const {
+  [[nodiscard]] bool has_passed() const {
     return healthy && !gap.open && lost.empty() && doubled.empty() && two_writers == 0;
   }
 };

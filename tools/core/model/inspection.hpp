@@ -163,7 +163,7 @@ struct NodeInspection {
   Result<WatchdogState> watchdog = std::unexpected(not_asked());
   Result<PatroniState> patroni = std::unexpected(not_asked());
   Result<EtcdState> etcd = std::unexpected(not_asked());
-  Result<std::vector<Way>> ways = std::unexpected(not_asked());  ///< queried separately
+  Result<std::vector<Link>> links = std::unexpected(not_asked());  ///< queried separately
 };
 
 /// A transaction written through the virtual IP, and which standbys have replayed it.

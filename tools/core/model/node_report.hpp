@@ -116,7 +116,7 @@ struct NodeReport {
   Result<WatchdogView> watchdog = std::unexpected(not_asked());
   Result<BackendViews> beliefs = std::unexpected(not_asked());  ///< the local Pgpool-II's view
   std::optional<ChangeNote> last_change;
-  std::vector<Way> ways;                         ///< to every node; empty: not checked recently
+  std::vector<Link> links;                       ///< to every node; empty: not checked recently
   std::optional<std::int64_t> certificate_days;  ///< until PostgreSQL's expires; none: it has none
   std::optional<BackupNote> backup;              ///< none: the cluster has no repository
   std::optional<TestRestoreNote> trial;          ///< none: no test restore yet

@@ -37,17 +37,17 @@ std::string wal_name(const WalFile& file, std::uint64_t segment_bytes) {
                      file.number % in_one);
 }
 
-Timeline timeline_at(const TimelineHistory& way, Lsn position) {
-  Timeline timeline = way.timeline;
-  for (const auto& [from, at] : std::views::reverse(way.ancestors)) {
+Timeline timeline_at(const TimelineHistory& history, Lsn position) {
+  Timeline timeline = history.timeline;
+  for (const auto& [from, at] : std::views::reverse(history.ancestors)) {
     if (at <= position) break;
     timeline = from;
   }
   return timeline;
 }
 
-WalFile file_on(const TimelineHistory& way, std::uint64_t number, std::uint64_t segment_bytes) {
-  return {timeline_at(way, {((number + 1) * segment_bytes) - 1}), number};
+WalFile file_on(const TimelineHistory& history, std::uint64_t number, std::uint64_t segment_bytes) {
+  return {timeline_at(history, {((number + 1) * segment_bytes) - 1}), number};
 }
 
 std::int64_t wal_kilobytes(const std::string& size) {

@@ -32,11 +32,11 @@ struct WalFile {
 
 /// The timeline of that history that wrote that position. After a restore a history may list
 /// timelines that began later than their successor. Those wrote none of its WAL.
-[[nodiscard]] Timeline timeline_at(const TimelineHistory& way, Lsn position);
+[[nodiscard]] Timeline timeline_at(const TimelineHistory& history, Lsn position);
 
 /// The file with that segment number in that history. A segment with a timeline switch is complete
 /// only on the new timeline.
-[[nodiscard]] WalFile file_on(const TimelineHistory& way, std::uint64_t number,
+[[nodiscard]] WalFile file_on(const TimelineHistory& history, std::uint64_t number,
                               std::uint64_t segment_bytes);
 
 /// Parses a WAL size as PostgreSQL does, where a bare number means megabytes. -1 stays -1.

@@ -7,10 +7,10 @@ namespace pgmahout::model {
 
 /// The record of a node's connectivity checks. It is stored next to the server's socket, where it
 /// causes no disk I/O and a reboot removes it.
-inline constexpr const char* kWaysRecord = ".pgmahout-ways";
+inline constexpr const char* kLinksRecord = ".pgmahout-ways";
 
 /// The check of a connection that a failover depends on, from one node to another or to itself.
-struct Way {
+struct Link {
   std::string to;            ///< the target node
   std::string by;            ///< "ssh": to its agent; "sql": to its PostgreSQL
   std::string obstacle;      ///< why the connection fails; empty: it works
@@ -21,7 +21,7 @@ struct Way {
   std::int64_t tried = 0;    ///< uptime of the checking node, in milliseconds
 
   [[nodiscard]] bool is_open() const { return obstacle.empty(); }
-  bool operator==(const Way&) const = default;
+  bool operator==(const Link&) const = default;
 };
 
 }  // namespace pgmahout::model

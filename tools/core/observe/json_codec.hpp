@@ -38,7 +38,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TimelineSwitch, from, at)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TimelineHistory, timeline, ancestors)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ArchiverState, mode, archived, failed, failing, last_failed_wal)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(UnitState, name, active, enabled, before_start)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Way, to, by, obstacle, next, silent, turned_away, since, tried)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Link, to, by, obstacle, next, silent, turned_away, since, tried)
 
 }  // namespace pgmahout::model
 

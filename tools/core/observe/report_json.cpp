@@ -41,7 +41,7 @@ namespace {
 // directions use this list, so a new part is one line here.
 template <typename Report, typename Visit>
 void each_later_part(Report& report, const Visit& visit) {
-  visit("ways", report.ways);
+  visit("ways", report.links);
   visit("keeps_out", report.keeps_out);
   visit("settings", report.settings);
   visit("certificate_days", report.certificate_days);
@@ -162,11 +162,9 @@ model::Result<model::NodeReport> report_from_json(const nlohmann::json& document
   return std::move(answer->report);
 }
 
-nlohmann::json beliefs_to_json(const model::BackendViews& beliefs) {
-  return {{"beliefs", beliefs}};
-}
+nlohmann::json views_to_json(const model::BackendViews& beliefs) { return {{"beliefs", beliefs}}; }
 
-model::Result<model::BackendViews> beliefs_from_json(const nlohmann::json& document) {
+model::Result<model::BackendViews> views_from_json(const nlohmann::json& document) {
   return read_part<model::BackendViews>(document.value("beliefs", nlohmann::json()));
 }
 

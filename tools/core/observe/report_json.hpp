@@ -21,7 +21,7 @@ namespace pgmahout::observe {
 [[nodiscard]] model::Result<model::NodeReport> report_from_json(const nlohmann::json& document);
 
 /// Pgpool-II's view of the nodes, to and from the JSON that an agent sends.
-[[nodiscard]] nlohmann::json beliefs_to_json(const model::BackendViews& beliefs);
-[[nodiscard]] model::Result<model::BackendViews> beliefs_from_json(const nlohmann::json& document);
+[[nodiscard]] nlohmann::json views_to_json(const model::BackendViews& beliefs);
+[[nodiscard]] model::Result<model::BackendViews> views_from_json(const nlohmann::json& document);
 
 }  // namespace pgmahout::observe

@@ -17,8 +17,8 @@ void SystemClock::sleep_for(Duration duration) { std::this_thread::sleep_for(dur
 void SystemClock::sleep_unless_stopped(Duration duration, const std::stop_token& stop) {
   std::mutex mutex;
   std::unique_lock lock(mutex);
-  std::condition_variable_any nobody;
-  (void)nobody.wait_for(lock, stop, duration, [] { return false; });
+  std::condition_variable_any never_notified;
+  (void)never_notified.wait_for(lock, stop, duration, [] { return false; });
 }
 
 Duration SystemClock::uptime() const {
@@ -57,8 +57,8 @@ void Deadline::sleep(Duration longest) const {
 }
 
 int Deadline::poll_timeout() const {
-  constexpr Duration kNoticeStop{100};
-  return static_cast<int>(std::min(remaining(), kNoticeStop).count());
+  constexpr Duration kStopPoll{100};
+  return static_cast<int>(std::min(remaining(), kStopPoll).count());
 }
 
 std::string timestamp(std::chrono::system_clock::time_point time) {

@@ -27,10 +27,10 @@ std::string quote_one(const std::string& argument) {
 }
 
 std::string last_words(const ShellResult& result) {
-  constexpr std::size_t kEnough = 500;
+  constexpr std::size_t kLongestErrorOutput = 500;
   std::string text = result.errors.empty() ? result.output : result.errors;
   while (!text.empty() && (text.back() == '\n' || text.back() == ' ')) text.pop_back();
-  if (text.size() > kEnough) text.erase(0, text.size() - kEnough);
+  if (text.size() > kLongestErrorOutput) text.erase(0, text.size() - kLongestErrorOutput);
   std::ranges::replace(text, '\n', ' ');
   return text;
 }

@@ -16,7 +16,7 @@ std::string_view without_number(std::string_view name) {
 
 std::string window(const ParameterTable& table, const ParameterRow& row) {
   std::string text = std::string(table.product) + " " + to_string(row.since);
-  if (row.before == kStillThere) return text + " and later";
+  if (row.before == kNeverRemoved) return text + " and later";
   return text + " up to, but not including, " + to_string(row.before);
 }
 

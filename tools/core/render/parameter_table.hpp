@@ -34,7 +34,7 @@ enum class Context : std::uint8_t {
 enum class Shape : std::uint8_t { single, per_node, both };
 
 /// The `before` of a parameter that the newest known version still has.
-inline constexpr model::Version kStillThere{1000, 0, 0};
+inline constexpr model::Version kNeverRemoved{1000, 0, 0};
 
 /// Parameters that share everything but their names.
 struct ParameterRow {

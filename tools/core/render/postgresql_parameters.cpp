@@ -8,11 +8,11 @@ namespace {
 
 // clang-format off
 constexpr ParameterRow kPostgresqlRows[] = {
-    {{13, 0, 0}, kStillThere, Context::internal, Shape::single,
+    {{13, 0, 0}, kNeverRemoved, Context::internal, Shape::single,
      "block_size data_checksums data_directory_mode debug_assertions integer_datetimes "
      "max_function_args max_identifier_length max_index_keys segment_size server_encoding "
      "server_version server_version_num ssl_library wal_block_size wal_segment_size"},
-    {{13, 0, 0}, kStillThere, Context::postmaster, Shape::single,
+    {{13, 0, 0}, kNeverRemoved, Context::postmaster, Shape::single,
      "archive_mode autovacuum_freeze_max_age autovacuum_multixact_freeze_max_age bonjour "
      "bonjour_name cluster_name config_file data_directory data_sync_retry "
      "dynamic_shared_memory_type event_source external_pid_file hba_file hot_standby huge_pages "
@@ -25,7 +25,7 @@ constexpr ParameterRow kPostgresqlRows[] = {
      "shared_memory_type shared_preload_libraries superuser_reserved_connections "
      "track_activity_query_size track_commit_timestamp unix_socket_directories "
      "unix_socket_group unix_socket_permissions wal_buffers wal_level wal_log_hints"},
-    {{13, 0, 0}, kStillThere, Context::sighup, Shape::single,
+    {{13, 0, 0}, kNeverRemoved, Context::sighup, Shape::single,
      "archive_cleanup_command archive_command archive_timeout authentication_timeout autovacuum "
      "autovacuum_analyze_scale_factor autovacuum_analyze_threshold autovacuum_naptime "
      "autovacuum_vacuum_cost_delay autovacuum_vacuum_cost_limit "
@@ -47,11 +47,11 @@ constexpr ParameterRow kPostgresqlRows[] = {
      "syslog_split_messages wal_keep_size wal_receiver_create_temp_slot "
      "wal_receiver_status_interval wal_receiver_timeout wal_retrieve_retry_interval "
      "wal_sync_method wal_writer_delay wal_writer_flush_after"},
-    {{13, 0, 0}, kStillThere, Context::backend, Shape::single,
+    {{13, 0, 0}, kNeverRemoved, Context::backend, Shape::single,
      "ignore_system_indexes post_auth_delay"},
-    {{13, 0, 0}, kStillThere, Context::superuser_backend, Shape::single,
+    {{13, 0, 0}, kNeverRemoved, Context::superuser_backend, Shape::single,
      "jit_debugging_support jit_profiling_support log_connections log_disconnections"},
-    {{13, 0, 0}, kStillThere, Context::superuser, Shape::single,
+    {{13, 0, 0}, kNeverRemoved, Context::superuser, Shape::single,
      "allow_in_place_tablespaces allow_system_table_mods backtrace_functions commit_delay "
      "deadlock_timeout dynamic_library_path ignore_checksum_failure jit_dump_bitcode "
      "lc_messages lo_compat_privileges log_duration log_error_verbosity log_executor_stats "
@@ -62,7 +62,7 @@ constexpr ParameterRow kPostgresqlRows[] = {
      "session_replication_role temp_file_limit track_activities track_counts track_functions "
      "track_io_timing update_process_title wal_compression wal_consistency_checking "
      "wal_init_zero wal_recycle zero_damaged_pages"},
-    {{13, 0, 0}, kStillThere, Context::user, Shape::single,
+    {{13, 0, 0}, kNeverRemoved, Context::user, Shape::single,
      "application_name array_nulls backend_flush_after backslash_quote bytea_output "
      "check_function_bodies client_encoding client_min_messages commit_siblings "
      "constraint_exclusion cpu_index_tuple_cost cpu_operator_cost cpu_tuple_cost "
@@ -115,63 +115,63 @@ constexpr ParameterRow kPostgresqlRows[] = {
      "restore_command"},
     {{13, 0, 0}, {14, 0, 0}, Context::user, Shape::single,
      "operator_precedence_warning vacuum_cleanup_index_scale_factor"},
-    {{14, 0, 0}, kStillThere, Context::internal, Shape::single,
+    {{14, 0, 0}, kNeverRemoved, Context::internal, Shape::single,
      "in_hot_standby"},
-    {{14, 0, 0}, kStillThere, Context::postmaster, Shape::single,
+    {{14, 0, 0}, kNeverRemoved, Context::postmaster, Shape::single,
      "huge_page_size min_dynamic_shared_memory"},
-    {{14, 0, 0}, kStillThere, Context::sighup, Shape::single,
+    {{14, 0, 0}, kNeverRemoved, Context::sighup, Shape::single,
      "log_recovery_conflict_waits recovery_init_sync_method remove_temp_files_after_crash "
      "restore_command ssl_crl_dir"},
-    {{14, 0, 0}, kStillThere, Context::superuser, Shape::single,
+    {{14, 0, 0}, kNeverRemoved, Context::superuser, Shape::single,
      "compute_query_id debug_discard_caches track_wal_io_timing"},
-    {{14, 0, 0}, kStillThere, Context::user, Shape::single,
+    {{14, 0, 0}, kNeverRemoved, Context::user, Shape::single,
      "client_connection_check_interval default_toast_compression enable_async_append "
      "enable_memoize idle_session_timeout vacuum_failsafe_age vacuum_multixact_failsafe_age"},
-    {{15, 0, 0}, kStillThere, Context::internal, Shape::single,
+    {{15, 0, 0}, kNeverRemoved, Context::internal, Shape::single,
      "shared_memory_size shared_memory_size_in_huge_pages"},
-    {{15, 0, 0}, kStillThere, Context::postmaster, Shape::single,
+    {{15, 0, 0}, kNeverRemoved, Context::postmaster, Shape::single,
      "wal_decode_buffer_size"},
-    {{15, 0, 0}, kStillThere, Context::sighup, Shape::single,
+    {{15, 0, 0}, kNeverRemoved, Context::sighup, Shape::single,
      "archive_library log_startup_progress_interval recovery_prefetch"},
-    {{15, 0, 0}, kStillThere, Context::user, Shape::single,
+    {{15, 0, 0}, kNeverRemoved, Context::user, Shape::single,
      "recursive_worktable_factor stats_fetch_consistency"},
-    {{16, 0, 0}, kStillThere, Context::postmaster, Shape::single,
+    {{16, 0, 0}, kNeverRemoved, Context::postmaster, Shape::single,
      "debug_io_direct reserved_connections"},
-    {{16, 0, 0}, kStillThere, Context::sighup, Shape::single,
+    {{16, 0, 0}, kNeverRemoved, Context::sighup, Shape::single,
      "file_extend_method gss_accept_delegation max_parallel_apply_workers_per_subscription "
      "send_abort_for_crash send_abort_for_kill"},
-    {{16, 0, 0}, kStillThere, Context::user, Shape::single,
+    {{16, 0, 0}, kNeverRemoved, Context::user, Shape::single,
      "createrole_self_grant debug_logical_replication_streaming debug_parallel_query "
      "enable_presorted_aggregate icu_validation_level scram_iterations "
      "vacuum_buffer_usage_limit"},
-    {{17, 0, 0}, kStillThere, Context::internal, Shape::single,
+    {{17, 0, 0}, kNeverRemoved, Context::internal, Shape::single,
      "huge_pages_status"},
-    {{17, 0, 0}, kStillThere, Context::postmaster, Shape::single,
+    {{17, 0, 0}, kNeverRemoved, Context::postmaster, Shape::single,
      "commit_timestamp_buffers max_notify_queue_pages multixact_member_buffers "
      "multixact_offset_buffers notify_buffers serializable_buffers subtransaction_buffers "
      "trace_connection_negotiation transaction_buffers"},
-    {{17, 0, 0}, kStillThere, Context::sighup, Shape::single,
+    {{17, 0, 0}, kNeverRemoved, Context::sighup, Shape::single,
      "allow_alter_system summarize_wal sync_replication_slots synchronized_standby_slots "
      "wal_summary_keep_time"},
-    {{17, 0, 0}, kStillThere, Context::superuser, Shape::single,
+    {{17, 0, 0}, kNeverRemoved, Context::superuser, Shape::single,
      "event_triggers"},
-    {{17, 0, 0}, kStillThere, Context::user, Shape::single,
+    {{17, 0, 0}, kNeverRemoved, Context::user, Shape::single,
      "enable_group_by_reordering io_combine_limit transaction_timeout"},
-    {{18, 0, 0}, kStillThere, Context::internal, Shape::single,
+    {{18, 0, 0}, kNeverRemoved, Context::internal, Shape::single,
      "num_os_semaphores"},
-    {{18, 0, 0}, kStillThere, Context::postmaster, Shape::single,
+    {{18, 0, 0}, kNeverRemoved, Context::postmaster, Shape::single,
      "autovacuum_worker_slots io_max_combine_limit io_max_concurrency io_method "
      "max_active_replication_origins"},
-    {{18, 0, 0}, kStillThere, Context::sighup, Shape::single,
+    {{18, 0, 0}, kNeverRemoved, Context::sighup, Shape::single,
      "autovacuum_max_workers autovacuum_vacuum_max_threshold idle_replication_slot_timeout "
      "io_workers oauth_validator_libraries ssl_groups ssl_tls13_ciphers"},
-    {{18, 0, 0}, kStillThere, Context::superuser, Shape::single,
+    {{18, 0, 0}, kNeverRemoved, Context::superuser, Shape::single,
      "extension_control_path log_lock_failures track_cost_delay_timing"},
-    {{18, 0, 0}, kStillThere, Context::user, Shape::single,
+    {{18, 0, 0}, kNeverRemoved, Context::user, Shape::single,
      "enable_distinct_reordering enable_self_join_elimination file_copy_method "
      "md5_password_warnings vacuum_max_eager_freeze_failure_rate vacuum_truncate"},
     // Added to all supported branches in the point releases of August to November 2026.
-    {{14, 0, 0}, kStillThere, Context::superuser, Shape::single,
+    {{14, 0, 0}, kNeverRemoved, Context::superuser, Shape::single,
      "composite_type_mismatch output_plugin_libraries"},
 };
 // clang-format on

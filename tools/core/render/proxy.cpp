@@ -20,7 +20,7 @@ std::chrono::milliseconds between_checks(const settings::Timers& timers) {
 
 // The number of unanswered checks that covers the pause that a failover tolerates. Each takes two
 // intervals.
-int checks_in_vain(const settings::Timers& timers, std::chrono::milliseconds between) {
+int failed_checks_allowed(const settings::Timers& timers, std::chrono::milliseconds between) {
   return static_cast<int>(settings::tolerated_pause(timers) / (2 * between)) + 2;
 }
 
@@ -38,8 +38,9 @@ std::string server_line(const Subject& subject, const model::Node& node) {
 // HAProxy retries for the pause that the profile tolerates, plus the time until a new primary is
 // ready.
 std::chrono::seconds time_of_retries(const settings::Timers& timers) {
-  constexpr std::chrono::seconds kUntilTheNext{2};
-  return std::chrono::ceil<std::chrono::seconds>(settings::tolerated_pause(timers)) + kUntilTheNext;
+  constexpr std::chrono::seconds kSuccessorMargin{2};
+  return std::chrono::ceil<std::chrono::seconds>(settings::tolerated_pause(timers)) +
+         kSuccessorMargin;
 }
 
 std::string sources(const model::Cluster& cluster) {
@@ -87,10 +88,10 @@ model::Result<std::string> configuration(const Subject& subject) {
   data.set("longest_wait", number((3 * between / 4).count()));
   data.set("tries", number(time_of_retries(*timers).count()));
   data.set("tries_at_primary", number(time_of_retries(*timers) / between));
-  data.set("checks_in_vain", number(checks_in_vain(*timers, between)));
+  data.set("checks_in_vain", number(failed_checks_allowed(*timers, between)));
   // Readers lose nothing if a standby is detected a little later.
   data.set("between_checks_of_standbys", number((4 * between).count()));
-  data.set("checks_of_standbys_in_vain", number(checks_in_vain(*timers, 4 * between)));
+  data.set("checks_of_standbys_in_vain", number(failed_checks_allowed(*timers, 4 * between)));
   data.set("keepalive_idle", number(timers->keepalives_idle.count()));
   data.set("keepalive_interval", number(timers->keepalives_interval.count()));
   data.set("keepalive_count", number(timers->keepalives_count));

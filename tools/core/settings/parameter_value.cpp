@@ -104,12 +104,12 @@ bool among(std::string_view words, const std::string& value) {
 
 std::string_view unit_meant(std::string_view unit, const std::string& written) {
   const std::string word = " " + model::lower_case(written) + " ";
-  const auto look = [&word](const auto& aliases) -> std::string_view {
+  const auto find_alias = [&word](const auto& aliases) -> std::string_view {
     for (const Alias& alias : aliases)
       if (alias.written.find(word) != std::string_view::npos) return alias.unit;
     return "";
   };
-  return is_size(unit) ? look(kSizeAliases) : look(kTimeAliases);
+  return is_size(unit) ? find_alias(kSizeAliases) : find_alias(kTimeAliases);
 }
 
 // Replaces a decimal comma by a point, unless it may be a thousands separator (1,000).

@@ -4,7 +4,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToCheckpoint{600000};
+constexpr ports::Duration kCheckpointTimeout{600000};
 
 model::Result<bool> checkpoint_is_done(const Context& context, const ports::SqlTarget& primary) {
   const auto rows = ports::query(
@@ -23,7 +23,7 @@ model::Result<bool> checkpoint_is_done(const Context& context, const ports::SqlT
 model::Result<void> await_checkpoint(const Context& context, const model::Node& primary) {
   const auto target = superuser_at(context, primary);
   Context patient = context;
-  patient.deadline = context.deadline.within(kToCheckpoint);
+  patient.deadline = context.deadline.within(kCheckpointTimeout);
   auto known = checkpoint_is_done(patient, target);
   if (known && !*known) {
     const auto done = ports::query(patient.sql, target, {"CHECKPOINT", {}}, patient.deadline);

@@ -17,7 +17,7 @@ namespace pgmahout::act {
 namespace {
 
 // Leaves time for the answer to reach the caller.
-constexpr ports::Duration kToGather{3000};
+constexpr ports::Duration kEvidenceCommandTimeout{3000};
 
 model::Result<model::LogTail> postgresql_tail(const Context& context) {
   const auto& postgresql = context.cluster.postgresql;
@@ -39,14 +39,16 @@ std::vector<std::string> config_errors(const Context& context) {
                "config_file=" + context.layout.postgresql_conf + "/postgresql.conf", "-C",
                "data_directory"},
       .environment = {{"LC_ALL", "C"}}};
-  const auto ran = context.shell.run({}, command, within(context, kToGather).deadline);
+  const auto ran =
+      context.shell.run({}, command, within(context, kEvidenceCommandTimeout).deadline);
   if (!ran || ran->exit_status == 0) return {};
   return observe::last_lines(ran->errors, false);
 }
 
 std::string control_words(const Context& context) {
   if (context.server.postmaster()) return "";
-  const auto control = context.server.control_data(within(context, kToGather).deadline);
+  const auto control =
+      context.server.control_data(within(context, kEvidenceCommandTimeout).deadline);
   if (!control) return control.error().what;
   const std::string was = control->was_standby ? "a standby" : "a primary";
   return (control->consistent ? "was shut down cleanly as " : "was not shut down cleanly as ") +
@@ -157,7 +159,7 @@ std::vector<model::Secret> passwords_in(const std::string& passfile) {
 }
 
 model::NodeEvidence gather_evidence(const Context& context, bool files) {
-  const Context bounded = within(context, kToGather);
+  const Context bounded = within(context, kEvidenceCommandTimeout);
   auto evidence = of_machine(context);
   if (files) evidence.files = configuration(context);
   const std::vector<std::function<void()>> parts{

@@ -9,7 +9,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToAskServer{3000};
+constexpr ports::Duration kWriterQueryTimeout{3000};
 
 bool is_kept_down(const std::optional<std::string>& record) {
   return record && model::parse_fence(*record).keeps_down();
@@ -72,7 +72,7 @@ void note_former_primary(const Context& context, const model::ControlData& contr
 
 bool accepts_writes(const Context& context, const ports::SqlTarget& target) {
   const auto server =
-      observe::ask_server(context.sql, target, context.deadline.within(kToAskServer));
+      observe::ask_server(context.sql, target, context.deadline.within(kWriterQueryTimeout));
   return server && !server->in_recovery;
 }
 

@@ -27,7 +27,7 @@ struct Manager {
   model::Result<model::BackendViews> (*members)(const Context&);
   /// Replaces a healthy primary with `to` (null: the best standby). Runs on the leader.
   Done (*hand_over)(const Context&, const model::Node& from, const model::Node* to, const OnStep&);
-  model::Result<ByHandOutcome> (*fail_over)(const Context&, const ByHand&);
+  model::Result<ManualFailoverOutcome> (*fail_over)(const Context&, const ManualFailover&);
   /// Returns once the manager uses that node again.
   Done (*attach)(const Context&, const model::Node&);
   /// Reports that the node's server is down, so that it is replaced without waiting for checks.

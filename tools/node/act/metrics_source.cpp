@@ -17,9 +17,9 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kBetweenReports{15000};
-constexpr ports::Duration kForOwnNode{2000};
-constexpr ports::Duration kForAllNodes{5000};
+constexpr ports::Duration kReportInterval{15000};
+constexpr ports::Duration kOwnReportTimeout{2000};
+constexpr ports::Duration kPeerReportTimeout{5000};
 
 bool is_running(const model::NodeReport& report, const std::string& name) {
   const auto found = std::ranges::find(report.units, name, &model::UnitState::name);
@@ -37,7 +37,7 @@ model::Result<model::NodeReport> ask_report(const Context& context, const model:
 
 void MetricsSource::refresh(const Context& context) {
   const auto now = context.deadline.clock().now();
-  if (reported_ && now - *reported_ < kBetweenReports) return renew_report(context, report_);
+  if (reported_ && now - *reported_ < kReportInterval) return renew_report(context, report_);
   // Log in again: an open session keeps working when the server rejects new connections.
   sessions_.end();
   report_ = report_own_side(context);
@@ -45,30 +45,30 @@ void MetricsSource::refresh(const Context& context) {
 }
 
 model::NodeMetrics MetricsSource::gather() {
-  const Context context = within(asking_, kForOwnNode);
+  const Context context = within(asking_, kOwnReportTimeout);
   refresh(context);
   const auto& [cluster, layout] = std::tie(context.cluster, context.layout);
   const bool confirms = cluster.replication.synchronous != model::Synchronous::off;
-  model::NodeMetrics told{.cluster = cluster.name,
-                          .node = context.self.name,
-                          .report = report_,
-                          .guarded = is_running(report_, layout.guard_service) &&
-                                     is_running(report_, layout.heal_service),
-                          .synchronous_needed = confirms ? cluster.replication.confirmations : 0,
-                          .pool_size = settings::pool_size(cluster),
-                          .disks = disks_of(context)};
+  model::NodeMetrics values{.cluster = cluster.name,
+                            .node = context.self.name,
+                            .report = report_,
+                            .guarded = is_running(report_, layout.guard_service) &&
+                                       is_running(report_, layout.heal_service),
+                            .synchronous_needed = confirms ? cluster.replication.confirmations : 0,
+                            .pool_size = settings::pool_size(cluster),
+                            .disks = disks_of(context)};
   if (report_.server) {
-    told.vitals = observe::ask_vitals(context.sql, local_superuser(context), context.deadline);
+    values.vitals = observe::ask_vitals(context.sql, local_superuser(context), context.deadline);
     if (!report_.server->state.in_recovery)
-      told.failover = decide::failover_now(cluster, *report_.server);
+      values.failover = decide::failover_now(cluster, *report_.server);
   }
   const std::lock_guard lock(mutex_);
-  told.all = all_;
-  return told;
+  values.all = all_;
+  return values;
 }
 
-void MetricsSource::look_at_all() {
-  const Context context = within(asking_, kForAllNodes);
+void MetricsSource::poll_all_nodes() {
+  const Context context = within(asking_, kPeerReportTimeout);
   const auto watchdog = context.manager.leadership(context);
   std::optional<model::ClusterStatus> status;
   if (watchdog && watchdog->leader) {

@@ -20,7 +20,7 @@ class MetricsSource {
   [[nodiscard]] model::NodeMetrics gather();
   /// On the leader, polls the status of all nodes; later calls of gather() include it. Takes
   /// several seconds if a host is unreachable, so it runs concurrently with gather().
-  void look_at_all();
+  void poll_all_nodes();
 
  private:
   void refresh(const Context& context);

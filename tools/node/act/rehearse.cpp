@@ -19,7 +19,7 @@ using Words = std::vector<std::string>;
 // The test record is as large as a real fence record. Several nodes may rehearse at once, so each
 // process uses its own name. The leftover of a killed process is removed at the next boot
 // (tmpfiles.conf).
-model::Result<void> keep_a_record(const Context& context) {
+model::Result<void> write_test_record(const Context& context) {
   const std::string name = "rehearsal." + std::to_string(getpid());
   const model::Fence fence{.reason = "none: this only tests that a fence record can be written",
                            .operation = name,
@@ -84,7 +84,7 @@ model::Result<void> may_act_as_root(const Context& context) {
 }
 
 // A switchover needs the end of this node's WAL to prove that nothing is lost.
-model::Result<void> read_its_end(const Context& context) {
+model::Result<void> read_control_file(const Context& context) {
   if (!context.server.postmaster()) return {};
   return model::without_value(context.server.control_data(context.deadline));
 }
@@ -93,7 +93,7 @@ model::Result<void> read_its_end(const Context& context) {
 
 model::Result<void> rehearse(const Context& context) {
   model::Error all;
-  for (const auto& part : {keep_a_record, may_act_as_root, read_its_end}) {
+  for (const auto& part : {write_test_record, may_act_as_root, read_control_file}) {
     const auto done = part(context);
     if (done) continue;
     all.what += (all.what.empty() ? "" : "; ") + done.error().what;

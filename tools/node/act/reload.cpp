@@ -9,7 +9,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToTakeEffect{3000};
+constexpr ports::Duration kReloadWait{3000};
 
 using Texts = std::vector<std::string>;
 
@@ -43,7 +43,7 @@ model::Result<void> reload_postgresql(const Context& context) {
     const auto now = first_column(context, "SELECT pg_conf_load_time()");
     return now && *now != *loaded;
   };
-  if (ports::wait_until(has_read, context.deadline.within(kToTakeEffect), ports::Duration{50}))
+  if (ports::wait_until(has_read, context.deadline.within(kReloadWait), ports::Duration{50}))
     return {};
   return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
                                       .what = "PostgreSQL has not reloaded its configuration yet",
@@ -57,11 +57,11 @@ model::Result<Texts> reload(const Context& context) {
   constexpr const char* kUntouched = "nothing was reloaded there; fix the errors, or run site.yml";
   constexpr const char* kAtRestart =
       "the configuration was reloaded, but PostgreSQL would not restart with it";
-  if (auto well = check_files(context, observe::kErrorsBeforeReload, kUntouched); !well)
-    return std::unexpected(well.error());
+  if (auto checked = check_files(context, observe::kErrorsBeforeReload, kUntouched); !checked)
+    return std::unexpected(checked.error());
   if (auto done = reload_postgresql(context); !done) return std::unexpected(done.error());
-  if (auto well = check_files(context, observe::kConfigErrors, kAtRestart); !well)
-    return std::unexpected(well.error());
+  if (auto checked = check_files(context, observe::kConfigErrors, kAtRestart); !checked)
+    return std::unexpected(checked.error());
   if (auto done = context.manager.reload(context); !done) return std::unexpected(done.error());
   return first_column(context, observe::kPendingRestart);
 }

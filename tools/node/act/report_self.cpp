@@ -113,10 +113,10 @@ model::NodeReport report_own_side(const Context& context, observe::Units units,
   model::NodeReport report{
       .agent_version = PGMAHOUT_VERSION,
       .last_change = last_change(context),
-      .ways = noted_ways(context),
+      .links = recorded_links(context),
       .backup = backup_if_wanted(context),
       .trial = noted_trial(context),
-      .going_back = go_back::prepared(context),
+      .going_back = cluster_restore::prepared(context),
       .keeps_out = observe::sshd_login_obstacles(observe::this_user(), kSshdConfig),
       .settings = model::deployed_settings(context.cluster)};
   context.runner.run({[&] { renew_report(context, report, patience); },
@@ -129,7 +129,7 @@ model::NodeReport report_own_side(const Context& context, observe::Units units,
 }
 
 model::NodeReport report_self(const Context& context) {
-  const Context bounded = within(context, kToReport);
+  const Context bounded = within(context, kReportTimeout);
   model::NodeReport report;
   model::Result<model::BackendViews> beliefs = std::unexpected(model::not_asked());
   context.runner.run({[&] { report = report_own_side(context); },

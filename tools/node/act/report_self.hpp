@@ -7,7 +7,7 @@
 namespace pgmahout::act {
 
 /// A user waits for the whole table of `status`, so slower parts count as not answering.
-inline constexpr ports::Duration kToReport{1500};
+inline constexpr ports::Duration kReportTimeout{1500};
 
 /// The status of this node: server, fence, services and Pgpool-II's view. The parts are queried in
 /// parallel and nothing is changed. A part that does not answer in time holds the error, so there
@@ -17,12 +17,12 @@ inline constexpr ports::Duration kToReport{1500};
 /// The same without Pgpool-II's view, which costs a process per node.
 [[nodiscard]] model::NodeReport report_own_side(const Context& context,
                                                 observe::Units units = observe::Units::of_failover,
-                                                ports::Duration patience = kToReport);
+                                                ports::Duration patience = kReportTimeout);
 
 /// Refreshes the parts that change quickly and cost no process: the server, the fence, the virtual
 /// IP, the watchdog.
 void renew_report(const Context& context, model::NodeReport& report,
-                  ports::Duration patience = kToReport);
+                  ports::Duration patience = kReportTimeout);
 
 /// The last change of primary that this node certified, or nothing.
 [[nodiscard]] std::optional<model::ChangeNote> last_change(const Context& context);

@@ -18,7 +18,7 @@ constexpr ports::Duration kRestartStartTimeout{120000};
 
 // The key is "restart" in ASCII: unique, and distinct from the failover lock.
 constexpr const char* kTryRestartLock = "SELECT pg_try_advisory_lock(x'72657374617274'::bigint)";
-constexpr const char* kWhoStreams =
+constexpr const char* kStreamingStandbys =
     "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'";
 
 model::Result<void> check_not_fenced(const Context& context) {
@@ -46,7 +46,7 @@ model::Result<void> check_is_standby(const Context& context) {
 
 // A standby with lower limits than its primary's would stay down until the primary's are lowered
 // too.
-model::Result<void> check_it_would_start(const Context& context, const model::Node& primary) {
+model::Result<void> check_configuration_starts(const Context& context, const model::Node& primary) {
   if (!context.server.postmaster()) return {};
   const auto lower = observe::lower_than_the_primarys(
       context.sql, local_superuser(context), superuser_at(context, primary),
@@ -63,7 +63,7 @@ model::Result<void> check_it_would_start(const Context& context, const model::No
 
 // Keeps two users from restarting different standbys at once. The lock is on the primary and lasts
 // as long as the session.
-model::Result<std::unique_ptr<ports::SqlSession>> take_turn(const Context& context,
+model::Result<std::unique_ptr<ports::SqlSession>> take_lock(const Context& context,
                                                             const model::Node& primary) {
   const auto deadline = context.deadline.within(kRestartQueryTimeout);
   auto session = context.sql.connect(superuser_at(context, primary), deadline);
@@ -80,7 +80,8 @@ model::Result<std::unique_ptr<ports::SqlSession>> take_turn(const Context& conte
 // Another standby may have failed since the user checked. The only standby of a two-node cluster is
 // restarted regardless, and so is a standby that is not streaming: it confirms no commits.
 model::Result<void> check_others_stream(const Context& context, ports::SqlSession& primary) {
-  const auto rows = primary.run({kWhoStreams, {}}, context.deadline.within(kRestartQueryTimeout));
+  const auto rows =
+      primary.run({kStreamingStandbys, {}}, context.deadline.within(kRestartQueryTimeout));
   if (!rows) return std::unexpected(rows.error());
   const auto streams = [&](const model::Node& node) {
     return std::ranges::any_of(rows->rows,
@@ -108,10 +109,10 @@ model::Result<void> start_and_follow(const Context& context, const model::Node& 
 model::Result<void> restart_standby(const Context& context, const model::Node& primary) {
   if (auto may = check_not_fenced(context); !may) return may;
   if (auto may = check_is_standby(context); !may) return may;
-  if (auto may = check_it_would_start(context, primary); !may) return may;
-  const auto turn = take_turn(context, primary);
-  if (!turn) return std::unexpected(turn.error());
-  if (auto may = check_others_stream(context, **turn); !may) return may;
+  if (auto may = check_configuration_starts(context, primary); !may) return may;
+  const auto lock = take_lock(context, primary);
+  if (!lock) return std::unexpected(lock.error());
+  if (auto may = check_others_stream(context, **lock); !may) return may;
   Journal(context, "restart").note({{"primary", primary.name}});
   Context steady = context;
   steady.deadline =

@@ -37,14 +37,14 @@ model::Error in_use(const SlotState& slot, const ports::SqlTarget& primary) {
 model::Result<std::optional<SlotState>> wait_until_free(const Context& context,
                                                         const ports::SqlTarget& primary,
                                                         const model::Node& owner) {
-  constexpr ports::Duration kPatience{3000};
-  constexpr ports::Duration kToEnd{10000};
+  constexpr ports::Duration kSlotSettleWait{3000};
+  constexpr ports::Duration kSlotReleaseWait{10000};
   model::Result<std::optional<SlotState>> slot;
   const auto settled = [&] {
     slot = find_slot(context, primary, owner.slot_name);
     return !slot || !*slot || (*slot)->active_pid == 0;
   };
-  if (ports::wait_until(settled, context.deadline.within(kPatience), ports::Duration{200}))
+  if (ports::wait_until(settled, context.deadline.within(kSlotSettleWait), ports::Duration{200}))
     return slot;
   if ((*slot)->client_address != owner.address) return std::unexpected(in_use(**slot, primary));
   const std::string pid = std::to_string((*slot)->active_pid);
@@ -52,7 +52,7 @@ model::Result<std::optional<SlotState>> wait_until_free(const Context& context,
                    pid);
   if (auto done = run(context, primary, {"SELECT pg_terminate_backend($1::int)", {pid}}); !done)
     return std::unexpected(done.error());
-  if (ports::wait_until(settled, context.deadline.within(kToEnd), ports::Duration{100}))
+  if (ports::wait_until(settled, context.deadline.within(kSlotReleaseWait), ports::Duration{100}))
     return slot;
   return std::unexpected(in_use(**slot, primary));
 }

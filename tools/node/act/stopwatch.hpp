@@ -10,7 +10,7 @@ namespace pgmahout::act {
 class Stopwatch {
  public:
   /// Call at every poll. Returns how long the condition has held; zero if it does not hold.
-  ports::Duration look(bool is_so, ports::TimePoint now) {
+  ports::Duration poll(bool is_so, ports::TimePoint now) {
     if (!is_so) since_.reset();
     if (is_so && !since_) since_ = now;
     return since_ ? std::chrono::duration_cast<ports::Duration>(now - *since_)

@@ -19,10 +19,10 @@ namespace {
 constexpr ports::Duration kSwitchoverQueryTimeout{1000};
 // Each poll costs every server a session, just when clients are reconnecting.
 constexpr ports::Duration kSwitchoverPoll{500};
-constexpr ports::Duration kToWriteOut{600000};
-constexpr ports::Duration kSoon{1000};
+constexpr ports::Duration kCheckpointsTimeout{600000};
+constexpr ports::Duration kQuickCheckpoint{1000};
 constexpr int kMostCheckpoints = 3;
-constexpr ports::Duration kToReplace{60000};
+constexpr ports::Duration kHandOverTimeout{60000};
 // For the old primary to start as a standby and be attached.
 constexpr ports::Duration kOldPrimaryRejoinTimeout{90000};
 
@@ -34,14 +34,14 @@ class Switchover {
 
   [[nodiscard]] model::Result<void> shorten_stop() const;
   [[nodiscard]] model::Result<const model::Node*> replace(const model::Node* to) const;
-  [[nodiscard]] model::Result<void> wait_until_home(const model::Node& primary) const;
+  [[nodiscard]] model::Result<void> wait_until_all_stream(const model::Node& primary) const;
 
  private:
-  [[nodiscard]] bool is_home(const model::Node& node, const model::Node& primary,
-                             const model::Observation& seen,
-                             const model::BackendViews& beliefs) const;
-  [[nodiscard]] std::string who_is_missing(const model::Node& primary) const;
-  void tell(const std::string& step) const {
+  [[nodiscard]] bool is_streaming(const model::Node& node, const model::Node& primary,
+                                  const model::Observation& seen,
+                                  const model::BackendViews& beliefs) const;
+  [[nodiscard]] std::string missing_standbys(const model::Node& primary) const;
+  void report_step(const std::string& step) const {
     context_.log.info("{}", step);
     on_step_(step);
   }
@@ -55,7 +55,7 @@ class Switchover {
 // Clients cannot write during the shutdown checkpoint, so checkpoint beforehand while they still
 // can. A long checkpoint leaves enough dirty pages to be worth another.
 model::Result<void> Switchover::shorten_stop() const {
-  const auto deadline = context_.deadline.within(kToWriteOut);
+  const auto deadline = context_.deadline.within(kCheckpointsTimeout);
   for (int round = 0; round < kMostCheckpoints; ++round) {
     const auto begun = deadline.clock().now();
     const auto done =
@@ -67,15 +67,15 @@ model::Result<void> Switchover::shorten_stop() const {
           .node = from_.name,
           .hint = "nothing was changed; its shutdown would block writes for just as long: try "
                   "again under a lighter write load, and check its disk"});
-    if (deadline.clock().now() - begun < kSoon) break;
+    if (deadline.clock().now() - begun < kQuickCheckpoint) break;
   }
-  tell(from_.name + " has completed a checkpoint");
+  report_step(from_.name + " has completed a checkpoint");
   return {};
 }
 
 model::Result<const model::Node*> Switchover::replace(const model::Node* to) const {
-  const auto done = context_.manager.hand_over(within(context_, kToReplace), from_, to,
-                                               [&](const std::string& step) { tell(step); });
+  const auto done = context_.manager.hand_over(within(context_, kHandOverTimeout), from_, to,
+                                               [&](const std::string& step) { report_step(step); });
   if (!done) return std::unexpected(done.error());
   const auto seen = poll_servers(context_, kSwitchoverQueryTimeout);
   const auto* found = decide::present_primary(seen, context_.cluster.replication, from_.id);
@@ -83,34 +83,35 @@ model::Result<const model::Node*> Switchover::replace(const model::Node* to) con
     return std::unexpected(model::Error{.kind = model::ErrorKind::failed,
                                         .what = "no node replaced " + from_.name,
                                         .hint = "see pgmahout status"});
-  tell(found->name + " is primary");
+  report_step(found->name + " is primary");
   return context_.cluster.find(found->name);
 }
 
-bool Switchover::is_home(const model::Node& node, const model::Node& primary,
-                         const model::Observation& seen, const model::BackendViews& beliefs) const {
+bool Switchover::is_streaming(const model::Node& node, const model::Node& primary,
+                              const model::Observation& seen,
+                              const model::BackendViews& beliefs) const {
   const auto& server = seen.at(node.id).server;
-  const auto belief = std::ranges::find(beliefs, node.id, &model::BackendView::id);
-  if (belief == beliefs.end() || !belief->up) return false;
-  if (node.id == primary.id) return belief->primary;
+  const auto backend = std::ranges::find(beliefs, node.id, &model::BackendView::id);
+  if (backend == beliefs.end() || !backend->up) return false;
+  if (node.id == primary.id) return backend->primary;
   return server && server->receiving && server->sender == primary.name;
 }
 
-std::string Switchover::who_is_missing(const model::Node& primary) const {
+std::string Switchover::missing_standbys(const model::Node& primary) const {
   const auto seen = poll_servers(context_, kSwitchoverQueryTimeout);
   const auto beliefs = context_.manager.members(context_);
   if (!beliefs) return manager_;
   for (const auto& node : context_.cluster.nodes)
-    if (!is_home(node, primary, seen, *beliefs)) return node.name;
+    if (!is_streaming(node, primary, seen, *beliefs)) return node.name;
   return "";
 }
 
-model::Result<void> Switchover::wait_until_home(const model::Node& primary) const {
+model::Result<void> Switchover::wait_until_all_stream(const model::Node& primary) const {
   std::string missing;
-  const auto all_home = [&] { return (missing = who_is_missing(primary)).empty(); };
-  if (ports::wait_until(all_home, context_.deadline.within(kOldPrimaryRejoinTimeout),
+  const auto all_stream = [&] { return (missing = missing_standbys(primary)).empty(); };
+  if (ports::wait_until(all_stream, context_.deadline.within(kOldPrimaryRejoinTimeout),
                         kSwitchoverPoll)) {
-    tell("all nodes stream from " + primary.name + ", and " + manager_ + " knows it");
+    report_step("all nodes stream from " + primary.name + ", and " + manager_ + " knows it");
     return {};
   }
   return std::unexpected(model::Error{
@@ -130,7 +131,7 @@ model::Result<void> may_begin(const Context& context, const model::Node& from) {
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "automatic failover is paused",
                                         .hint = "run pgmahout resume first"});
-  return decide::gives_up_its_place(from.name, poll_servers(context), context.cluster.replication);
+  return decide::may_step_down(from.name, poll_servers(context), context.cluster.replication);
 }
 
 }  // namespace
@@ -151,7 +152,7 @@ model::Result<const model::Node*> switch_over(const Context& context, const mode
   journal.note({{"from", from.name}, {"to", to == nullptr ? "" : to->name}});
   const auto primary = switchover.replace(to);
   if (!primary) return primary;
-  if (auto done = switchover.wait_until_home(**primary); !done)
+  if (auto done = switchover.wait_until_all_stream(**primary); !done)
     return std::unexpected(done.error());
   return primary;
 }

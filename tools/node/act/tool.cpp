@@ -14,7 +14,7 @@ namespace pgmahout::act {
 
 namespace {
 
-model::Result<ports::FileDescriptor> take_turn(const Tool& tool, const Context& context) {
+model::Result<ports::FileDescriptor> take_lock(const Tool& tool, const Context& context) {
   model::Result<ports::FileDescriptor> lock;
   if (!tool.locked) return lock;
   const std::string path =
@@ -41,7 +41,7 @@ model::Result<void> run(const Tool& tool, std::vector<std::string> arguments, sp
   if (!here) return std::unexpected(here.error());
   auto context = (*here)->context(ports::Deadline((*here)->clock(), tool.deadline, stop.token()));
   context.on_primary = let_go;
-  const auto lock = take_turn(tool, context);
+  const auto lock = take_lock(tool, context);
   if (!lock) return std::unexpected(lock.error());
   return tool.body(context, arguments);
 }

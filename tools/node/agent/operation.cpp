@@ -58,67 +58,67 @@ constexpr std::chrono::seconds kVipTime{3};
 constexpr std::chrono::seconds kFailoverTime{60};
 constexpr std::chrono::seconds kSwitchoverTime{150};
 constexpr std::chrono::seconds kWatchTime{60};
-constexpr std::chrono::seconds kWaysTime{7};
+constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
 constexpr std::array<Operation, 49> kOperations{{
-    {"attach", Asker::node, kAttachFields, kAttachTime, attach},
-    {"backup", Asker::node, kBackupFields, kBackupTime, backup},
-    {"backups", Asker::node, {}, kBackupsTime, backups},
-    {"beliefs", Asker::node, {}, kProbeTime, beliefs},
-    {"clone", Asker::node, kCloneFields, kCloneTime, clone},
-    {"clusters", Asker::node, {}, kBackupsTime, clusters},
-    {"evidence", Asker::node, kEvidenceFields, kEvidenceTime, evidence},
-    {"facts", Asker::controller, kFactsFields, kProbeTime, facts},
-    {"failover", Asker::node, kFailoverFields, kFailoverTime, failover},
-    {"fence", Asker::node, kFenceFields, kFenceTime, fence},
-    {"given-up", Asker::controller, kGivenUpFields, kBackupsTime, given_up},
-    {"history", Asker::node, {}, kHistoryTime, history},
-    {"hold", Asker::node, kHoldFields, kHoldTime, hold},
-    {"inspect", Asker::controller, kInspectFields, kInspectTime, inspect},
-    {"ledger", Asker::controller, {}, kProbeTime, ledger},
-    {"last-wal", Asker::node, {}, kLastWalTime, last_wal},
-    {"let-go", Asker::node, {}, kProbeTime, let_go},
-    {"mark", Asker::node, kMarkFields, kProbeTime, mark},
-    {"marks", Asker::node, {}, kProbeTime, marks},
-    {"note-mark", Asker::controller, kNoteMarkFields, kProbeTime, note_mark},
-    {"observe", Asker::node, {}, kObserveTime, observe_node},
-    {"pause", Asker::node, kPauseFields, kProbeTime, pause},
-    {"probe-read", Asker::controller, kProbeReadFields, kProbeTime, probe_read},
-    {"probe-write", Asker::controller, kProbeWriteFields, kProbeTime, probe_write},
-    {"rehearse", Asker::node, {}, kProbeTime, rehearse},
-    {"rejoin", Asker::node, kRejoinFields, kRejoinTime, rejoin},
-    {"release", Asker::node, kUnfenceFields, kFenceTime, release},
-    {"reload", Asker::node, {}, kReloadTime, reload},
-    {"restart", Asker::node, kRestartFields, kRestartTime, restart},
-    {"restore-aside", Asker::controller, kRestoreFields, kBackupTime, restore_aside},
-    {"restore-dump", Asker::controller, kDumpFields, kBackupTime, restore_dump},
-    {"restore-give-up", Asker::controller, kRestartFields, kBackupTime, restore_give_up},
-    {"restore-lead", Asker::controller, kLeadFields, kLeadTime, restore_lead},
-    {"restore-plan", Asker::controller, kPrepareFields, kLeadTime, restore_plan},
-    {"restore-prepare", Asker::controller, kPrepareFields, kBackupTime, restore_prepare},
-    {"restore-try", Asker::node, kRestartFields, kBackupTime, restore_try},
-    {"restore-turn", Asker::controller, {}, kBackupTime, restore_turn},
-    {"resume", Asker::node, {}, kProbeTime, resume},
-    {"start", Asker::node, {}, kServiceTime, start},
-    {"status", Asker::node, {}, kObserveTime, status},
-    {"stop", Asker::node, {}, kServiceTime, stop},
-    {"switchover", Asker::node, kSwitchoverFields, kSwitchoverTime, switchover},
-    {"timeline", Asker::node, {}, kObserveTime, timeline},
-    {"unfence", Asker::node, kUnfenceFields, kFenceTime, unfence},
-    {"vip-drop", Asker::node, {}, kVipTime, vip_drop},
-    {"vip-take", Asker::node, kVipFields, kVipTime, vip_take},
-    {"wal-so-far", Asker::node, {}, kLastWalTime, wal_so_far},
-    {"watch", Asker::controller, {}, kWatchTime, watch},
-    {"ways", Asker::node, {}, kWaysTime, ways},
+    {"attach", Caller::node, kAttachFields, kAttachTime, attach},
+    {"backup", Caller::node, kBackupFields, kBackupTime, backup},
+    {"backups", Caller::node, {}, kBackupsTime, backups},
+    {"beliefs", Caller::node, {}, kProbeTime, beliefs},
+    {"clone", Caller::node, kCloneFields, kCloneTime, clone},
+    {"clusters", Caller::node, {}, kBackupsTime, clusters},
+    {"evidence", Caller::node, kEvidenceFields, kEvidenceTime, evidence},
+    {"facts", Caller::controller, kFactsFields, kProbeTime, facts},
+    {"failover", Caller::node, kFailoverFields, kFailoverTime, failover},
+    {"fence", Caller::node, kFenceFields, kFenceTime, fence},
+    {"given-up", Caller::controller, kGivenUpFields, kBackupsTime, given_up},
+    {"history", Caller::node, {}, kHistoryTime, history},
+    {"hold", Caller::node, kHoldFields, kHoldTime, hold},
+    {"inspect", Caller::controller, kInspectFields, kInspectTime, inspect},
+    {"ledger", Caller::controller, {}, kProbeTime, ledger},
+    {"last-wal", Caller::node, {}, kLastWalTime, last_wal},
+    {"let-go", Caller::node, {}, kProbeTime, let_go},
+    {"mark", Caller::node, kMarkFields, kProbeTime, mark},
+    {"marks", Caller::node, {}, kProbeTime, marks},
+    {"note-mark", Caller::controller, kNoteMarkFields, kProbeTime, note_mark},
+    {"observe", Caller::node, {}, kObserveTime, observe_node},
+    {"pause", Caller::node, kPauseFields, kProbeTime, pause},
+    {"probe-read", Caller::controller, kProbeReadFields, kProbeTime, probe_read},
+    {"probe-write", Caller::controller, kProbeWriteFields, kProbeTime, probe_write},
+    {"rehearse", Caller::node, {}, kProbeTime, rehearse},
+    {"rejoin", Caller::node, kRejoinFields, kRejoinTime, rejoin},
+    {"release", Caller::node, kUnfenceFields, kFenceTime, release},
+    {"reload", Caller::node, {}, kReloadTime, reload},
+    {"restart", Caller::node, kRestartFields, kRestartTime, restart},
+    {"restore-aside", Caller::controller, kRestoreFields, kBackupTime, restore_aside},
+    {"restore-dump", Caller::controller, kDumpFields, kBackupTime, restore_dump},
+    {"restore-give-up", Caller::controller, kRestartFields, kBackupTime, restore_give_up},
+    {"restore-lead", Caller::controller, kLeadFields, kLeadTime, restore_lead},
+    {"restore-plan", Caller::controller, kPrepareFields, kLeadTime, restore_plan},
+    {"restore-prepare", Caller::controller, kPrepareFields, kBackupTime, restore_prepare},
+    {"restore-try", Caller::node, kRestartFields, kBackupTime, restore_try},
+    {"restore-turn", Caller::controller, {}, kBackupTime, restore_lock},
+    {"resume", Caller::node, {}, kProbeTime, resume},
+    {"start", Caller::node, {}, kServiceTime, start},
+    {"status", Caller::node, {}, kObserveTime, status},
+    {"stop", Caller::node, {}, kServiceTime, stop},
+    {"switchover", Caller::node, kSwitchoverFields, kSwitchoverTime, switchover},
+    {"timeline", Caller::node, {}, kObserveTime, timeline},
+    {"unfence", Caller::node, kUnfenceFields, kFenceTime, unfence},
+    {"vip-drop", Caller::node, {}, kVipTime, vip_drop},
+    {"vip-take", Caller::node, kVipFields, kVipTime, vip_take},
+    {"wal-so-far", Caller::node, {}, kLastWalTime, wal_so_far},
+    {"watch", Caller::controller, {}, kWatchTime, watch},
+    {"ways", Caller::node, {}, kLinksTime, links},
 }};
 
 }  // namespace
 
 std::span<const Operation> operations() { return kOperations; }
 
-model::Result<const Operation*> find_operation(const Request& request, Asker asker) {
+model::Result<const Operation*> find_operation(const Request& request, Caller caller) {
   const auto all = operations();
   const auto found = std::ranges::find(all, request.operation(), &Operation::name);
   if (found == all.end())
@@ -126,7 +126,7 @@ model::Result<const Operation*> find_operation(const Request& request, Asker ask
         model::Error{.kind = model::ErrorKind::invalid,
                      .what = "this agent knows no operation \"" + request.operation() + "\"",
                      .hint = "is the same version of pgmahout installed on every node?"});
-  if (asker == Asker::node && found->asker == Asker::controller)
+  if (caller == Caller::node && found->caller == Caller::controller)
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::refused,
                      .what = "a node's key may not order \"" + request.operation() + "\"",

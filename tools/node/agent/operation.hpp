@@ -19,14 +19,14 @@ struct Session {
 
 /// The sender of a request. The controller logs in with its own account and runs the agent by sudo.
 /// `node` is a login with another node's key, which commands also use when they run on a node.
-enum class Asker : std::uint8_t { controller, node };
+enum class Caller : std::uint8_t { controller, node };
 
-/// An operation of the agent. `asker` is the least trusted sender that may request it. `fields`
+/// An operation of the agent. `caller` is the least trusted sender that may request it. `fields`
 /// lists the allowed request fields besides version, operation and deadline. `deadline` applies if
 /// the request has none.
 struct Operation {
   std::string_view name;
-  Asker asker;
+  Caller caller;
   std::span<const std::string_view> fields;
   ports::Duration deadline;
   model::Result<nlohmann::json> (*run)(const Request& request, const Session& session);
@@ -37,6 +37,6 @@ struct Operation {
 
 /// Looks up the request's operation. Rejects an unknown operation, an unknown field, and an
 /// operation that this asker may not request.
-[[nodiscard]] model::Result<const Operation*> find_operation(const Request& request, Asker asker);
+[[nodiscard]] model::Result<const Operation*> find_operation(const Request& request, Caller caller);
 
 }  // namespace pgmahout::agent

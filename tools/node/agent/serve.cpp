@@ -19,7 +19,7 @@ namespace pgmahout::agent {
 namespace {
 
 constexpr std::size_t kRequestLimit = std::size_t{1} << 20U;
-constexpr ports::Duration kTimeToAsk{30000};
+constexpr ports::Duration kRequestTimeout{30000};
 
 bool wait_for(int descriptor, short events, const ports::Deadline& deadline) {
   while (!deadline.over()) {
@@ -74,14 +74,14 @@ std::jthread watch_reader(ports::SignalStop& stop) {
   });
 }
 
-model::Result<nlohmann::json> answer(const act::LocalNodeOptions& options, Asker asker,
+model::Result<nlohmann::json> answer(const act::LocalNodeOptions& options, Caller caller,
                                      spdlog::logger& log, ports::SignalStop& stop) {
   ports::SystemClock clock;
-  const auto text = read_request(ports::Deadline(clock, kTimeToAsk, stop.token()));
+  const auto text = read_request(ports::Deadline(clock, kRequestTimeout, stop.token()));
   if (!text) return std::unexpected(text.error());
   const auto request = Request::parse(*text);
   if (!request) return std::unexpected(request.error());
-  const auto operation = find_operation(*request, asker);
+  const auto operation = find_operation(*request, caller);
   if (!operation) return std::unexpected(operation.error());
   const auto here = act::LocalNode::open(options, log);
   if (!here) return std::unexpected(here.error());
@@ -98,14 +98,14 @@ model::Result<nlohmann::json> answer(const act::LocalNodeOptions& options, Asker
 
 }  // namespace
 
-int serve(const act::LocalNodeOptions& options, Asker asker, spdlog::logger& log) {
+int serve(const act::LocalNodeOptions& options, Caller caller, spdlog::logger& log) {
   ports::SignalStop stop;
-  const auto result = answer(options, asker, log, stop);
+  const auto result = answer(options, caller, log, stop);
   ports::SystemClock clock;
   const ports::Deadline to_write(clock, ports::Duration{10000});
   if (result) {
-    const bool told = write_line({{"result", *result}}, to_write);
-    return to_int(told ? model::ExitCode::ok : model::ExitCode::incomplete);
+    const bool sent = write_line({{"result", *result}}, to_write);
+    return to_int(sent ? model::ExitCode::ok : model::ExitCode::incomplete);
   }
   if (!write_line({{"error", to_json(result.error())}}, to_write))
     log.error("{}", to_string(result.error()));

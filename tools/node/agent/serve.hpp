@@ -11,6 +11,6 @@ namespace pgmahout::agent {
 /// lines to standard output: any number of {"progress":...}, then one {"result":...} or
 /// {"error":...}. If the caller closes standard output, the operation stops and cleans up. Returns
 /// the process's exit code.
-[[nodiscard]] int serve(const act::LocalNodeOptions& options, Asker asker, spdlog::logger& log);
+[[nodiscard]] int serve(const act::LocalNodeOptions& options, Caller caller, spdlog::logger& log);
 
 }  // namespace pgmahout::agent

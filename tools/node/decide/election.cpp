@@ -43,7 +43,7 @@ const NodeState* rival_of(const NodeState& newest, const ElectionQuestion& quest
   return found == nodes.end() ? nullptr : &*found;
 }
 
-const NodeState* stranger_to(const NodeState& newest, const Standbys& standbys) {
+const NodeState* unrelated_standby(const NodeState& newest, const Standbys& standbys) {
   const auto found = std::ranges::find_if(standbys, [&](const NodeState* node) {
     return node->server->system_identifier != newest.server->system_identifier;
   });
@@ -173,10 +173,10 @@ Election elect(const ElectionQuestion& question) {
   if (const auto* primary =
           present_primary(question.frozen, question.replication, question.lost_id))
     return without_promotion(election, primary->name + " is primary already");
-  if (const auto* next = told_to_promote(question.frozen, question.lost_id))
+  if (const auto* next = being_promoted(question.frozen, question.lost_id))
     return without_promotion(election, next->name + " has been told to promote itself already");
   const NodeState& newest = *on_newest_timeline(standbys);
-  if (const auto* stranger = stranger_to(newest, standbys))
+  if (const auto* stranger = unrelated_standby(newest, standbys))
     return without_promotion(election, "one of " + newest.name + " and " + stranger->name +
                                            " is a server of another cluster");
   if (const auto* rival = rival_of(newest, question))

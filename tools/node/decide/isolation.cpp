@@ -46,7 +46,7 @@ std::string failover_against(const std::string& primary, const model::Observatio
   return "";
 }
 
-VitalDecision decide_vital(const VitalSigns& signs, const Patience& patience) {
+VitalDecision decide_vital(const VitalSigns& signs, const GuardLimits& patience) {
   if (!signs.was_primary) return {};
   if (signs.isolated_ms > (signs.found ? patience.isolation_ms : patience.to_be_found_ms))
     return {VitalAction::fence,

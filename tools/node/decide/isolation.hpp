@@ -43,7 +43,7 @@ struct VitalSigns {
 };
 
 /// How long the guard waits before it acts.
-struct Patience {
+struct GuardLimits {
   std::int64_t silence_ms = 0;      ///< for a server that takes connections and does not answer
   std::int64_t isolation_ms = 0;    ///< for a primary that may be replaced
   std::int64_t to_be_found_ms = 0;  ///< the same, before any standby has connected
@@ -65,6 +65,6 @@ struct VitalDecision {
 /// Whether the guard must stop a running primary. A standby that hangs does no harm. A synchronous
 /// primary gets more time until its first standby connects: it acknowledges nothing before that,
 /// and after a power cut it would otherwise stop itself again and again.
-[[nodiscard]] VitalDecision decide_vital(const VitalSigns& signs, const Patience& patience);
+[[nodiscard]] VitalDecision decide_vital(const VitalSigns& signs, const GuardLimits& patience);
 
 }  // namespace pgmahout::decide

@@ -8,7 +8,7 @@ namespace pgmahout::decide {
 struct Neighbour {
   bool heard = false;          ///< this guard has heard it at least once
   std::int64_t silent_ms = 0;  ///< since it was heard last
-  bool told_lost = false;      ///< the guard's last report to the watchdog
+  bool reported_lost = false;  ///< the guard's last report to the watchdog
 };
 
 enum class NeighbourStep : std::uint8_t {

@@ -9,10 +9,10 @@ namespace pgmahout::decide {
 namespace {
 
 // A WAL receiver reconnects every wal_retrieve_retry_interval, which is one second.
-constexpr std::int64_t kToFindItAgainMs = 5000;
+constexpr std::int64_t kReconnectGraceMs = 5000;
 
 // Longer than a failover keeps standbys frozen.
-constexpr std::int64_t kToBeReplacedMs = 10000;
+constexpr std::int64_t kReplacementWaitMs = 10000;
 
 // Leaves time to an administrator who has just started the server by hand.
 constexpr std::int64_t kOutsideUnitMs = 10000;
@@ -58,7 +58,7 @@ RepairDecision decide_running(const model::ServerState& self, const model::NodeS
     return {RepairAction::follow, "it streams from " + primary.name, primary.id};
   if (self.in_turn && self.frozen)
     return {RepairAction::nothing, "it is frozen: a failover is at work", primary.id};
-  if (question.not_streaming_ms < kToFindItAgainMs)
+  if (question.not_streaming_ms < kReconnectGraceMs)
     return {RepairAction::nothing, "it may find " + primary.name + " by itself", primary.id};
   return rejoin(primary, question, "it does not stream");
 }
@@ -66,8 +66,8 @@ RepairDecision decide_running(const model::ServerState& self, const model::NodeS
 // A primary that is started outside systemd comes up in recovery, because the guard keeps a
 // standby.signal in its directory. Only its own guard can notice that.
 RepairDecision decide_leaderless(const model::NodeState& self, const RepairQuestion& question) {
-  const bool waits_for_nobody = self.server && self.server->frozen && !self.server->promoting;
-  if (waits_for_nobody && question.led && question.leaderless_ms >= kToBeReplacedMs)
+  const bool follows_no_node = self.server && self.server->frozen && !self.server->promoting;
+  if (follows_no_node && question.led && question.leaderless_ms >= kReplacementWaitMs)
     return {RepairAction::restart,
             "it was primary, runs in recovery and follows nobody, and no node is primary", -1};
   // While this node accepts writes, the rightful primary's gate stays shut.
@@ -109,9 +109,9 @@ RepairDecision decide_place(const RepairQuestion& question) {
 // the unit fail.
 RepairDecision decide_repair(const RepairQuestion& question) {
   auto decision = decide_place(question);
-  const bool at_home =
+  const bool has_role =
       decision.action == RepairAction::lead || decision.action == RepairAction::follow;
-  if (!at_home || question.outside_ms < kOutsideUnitMs) return decision;
+  if (!has_role || question.outside_ms < kOutsideUnitMs) return decision;
   return {RepairAction::restart, "it was started outside its systemd unit", decision.primary};
 }
 

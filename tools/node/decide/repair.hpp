@@ -35,8 +35,8 @@ enum class RepairAction : std::uint8_t {
 struct RepairDecision {
   RepairAction action = RepairAction::nothing;
   std::string reason;
-  int primary = -1;                    ///< the present primary, or -1
-  bool it_keeps_its_standbys = false;  ///< as keeps_its_standbys() says of that primary
+  int primary = -1;                     ///< the present primary, or -1
+  bool primary_keeps_standbys = false;  ///< as keeps_its_standbys() says of that primary
 
   bool operator==(const RepairDecision&) const = default;
 };

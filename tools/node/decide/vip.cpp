@@ -6,9 +6,9 @@ namespace pgmahout::decide {
 
 namespace {
 
-constexpr std::int64_t kToTidyUp = 2000;
+constexpr std::int64_t kVipDropGraceMs = 2000;
 // Three times the length of an election.
-constexpr std::int64_t kToElect = 20000;
+constexpr std::int64_t kElectionGraceMs = 20000;
 
 }  // namespace
 
@@ -18,7 +18,8 @@ bool vip_was_left_behind(const VipQuestion& question) {
 
 bool vip_is_taken_away(const VipQuestion& question) {
   const bool may_be_elected = question.pgpool_runs && !question.is_led;
-  return vip_was_left_behind(question) && question.ms > (may_be_elected ? kToElect : kToTidyUp);
+  return vip_was_left_behind(question) &&
+         question.ms > (may_be_elected ? kElectionGraceMs : kVipDropGraceMs);
 }
 
 // Among equal priorities the oldest watchdog wins. The guard does not know their ages.

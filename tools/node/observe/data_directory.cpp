@@ -67,7 +67,7 @@ model::Timeline newest_timeline_in(const std::string& directory) {
   return newest;
 }
 
-model::Result<DataDirectory> look_at_directory(ports::Shell& shell, const std::string& directory,
+model::Result<DataDirectory> inspect_directory(ports::Shell& shell, const std::string& directory,
                                                const std::string& binaries,
                                                const ports::Deadline& deadline) {
   DataDirectory seen;

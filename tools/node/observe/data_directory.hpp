@@ -29,7 +29,7 @@ struct DataDirectory {
 };
 
 /// Inspects the directory. pg_controldata from `binaries` reads the control file.
-[[nodiscard]] model::Result<DataDirectory> look_at_directory(ports::Shell& shell,
+[[nodiscard]] model::Result<DataDirectory> inspect_directory(ports::Shell& shell,
                                                              const std::string& directory,
                                                              const std::string& binaries,
                                                              const ports::Deadline& deadline);

@@ -10,7 +10,7 @@ namespace {
 // target that drops packets does not use up the whole deadline.
 constexpr std::chrono::seconds kCap{4};
 
-constexpr const char* kWho =
+constexpr const char* kIdentifyServer =
     "SELECT coalesce(current_setting('pgmahout.node', true), current_setting('cluster_name')), "
     "pg_is_in_recovery()";
 
@@ -51,7 +51,7 @@ std::vector<model::LoginState> inspect_logins(const InspectRequest& request, por
 // The certificate is not verified, because the server behind a port may be another node's.
 std::vector<model::PortState> inspect_ports(const InspectRequest& request, ports::Sql& sql,
                                             const ports::Deadline& deadline) {
-  constexpr ports::Duration kToAnswer{4000};
+  constexpr ports::Duration kPortQueryTimeout{4000};
   std::vector<model::PortState> states;
   for (const std::uint16_t port : request.proxy_ports) {
     const ports::SqlTarget target{.node = request.node,
@@ -60,7 +60,8 @@ std::vector<model::PortState> inspect_ports(const InspectRequest& request, ports
                                   .user = request.pgpool_user,
                                   .passfile = "/dev/null",
                                   .password = request.pgpool_password};
-    const auto rows = ports::query(sql, target, {.text = kWho}, deadline.within(kToAnswer));
+    const auto rows =
+        ports::query(sql, target, {.text = kIdentifyServer}, deadline.within(kPortQueryTimeout));
     model::PortState state{.port = port};
     if (!rows)
       state.failure = rows.error().what;

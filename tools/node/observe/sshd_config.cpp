@@ -94,7 +94,7 @@ class SshdReader {
   }
 
   /// The lines with this keyword from applicable Match blocks, or else the global ones.
-  [[nodiscard]] std::vector<SshdLine> said(std::string_view keyword) const {
+  [[nodiscard]] std::vector<SshdLine> lines_with(std::string_view keyword) const {
     for (const bool in_match : {true, false}) {
       std::vector<SshdLine> found;
       for (const auto& line : lines_)
@@ -180,7 +180,7 @@ const SshdLine* culprit(const SshdRule& rule, const std::vector<SshdLine>& lines
 }
 
 // sshd ignores keys that other users could have written (StrictModes).
-void look_at_keys(const SshdUser& user, std::vector<std::string>& found) {
+void check_keys(const SshdUser& user, std::vector<std::string>& found) {
   const fs::path keys = fs::path(user.home) / kKeys;
   if (std::error_code failure; !fs::exists(keys, failure))
     found.push_back(keys.string() + " is missing: site.yml writes it");
@@ -210,7 +210,7 @@ std::vector<std::string> sshd_login_obstacles(const SshdUser& user, const fs::pa
   reader.read(config, false, 0);
   std::vector<std::string> found;
   for (const auto& rule : kSshdRules) {
-    auto lines = reader.said(rule.keyword);
+    auto lines = reader.lines_with(rule.keyword);
     // Allow and Deny lists accumulate; for every other keyword the first line wins.
     const bool grows = rule.keyword.starts_with("allow") || rule.keyword.starts_with("deny");
     if (!grows && lines.size() > 1) lines.erase(lines.begin() + 1, lines.end());
@@ -218,7 +218,7 @@ std::vector<std::string> sshd_login_obstacles(const SshdUser& user, const fs::pa
       found.push_back(fmt::format("{}: {}: {}", line->place, line->text,
                                   fmt::format(fmt::runtime(rule.next), user.name)));
   }
-  look_at_keys(user, found);
+  check_keys(user, found);
   for (const auto& file : reader.unread())
     found.push_back(file + " cannot be read by " + user.name +
                     ": check it as root for AllowUsers, DenyUsers, AllowGroups and DenyGroups");

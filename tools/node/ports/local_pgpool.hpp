@@ -27,7 +27,7 @@ class LocalPgpool {
   /// ignores an orderly stop. Errors: it is not running.
   [[nodiscard]] virtual model::Result<void> end() = 0;
   /// Stops the processes that serve PCP clients, which get no answer. Returns their number.
-  virtual int end_conversations() = 0;
+  virtual int end_pcp_sessions() = 0;
   /// Wakes the older half of the idle child processes, so that they restart if they need to. The
   /// other half and those with a session are not affected. Returns the number woken.
   virtual int wake_idle_half() = 0;

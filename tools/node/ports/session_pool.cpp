@@ -12,15 +12,15 @@ std::string key_of(const SqlTarget& target) {
 }  // namespace
 
 /// A session in use. It returns to the pool on destruction.
-class SessionPool::Lent : public SqlSession {
+class SessionPool::BorrowedSession : public SqlSession {
  public:
-  Lent(SessionPool& owner, SqlTarget target, Session session, bool is_old)
+  BorrowedSession(SessionPool& owner, SqlTarget target, Session session, bool is_old)
       : owner_(owner), target_(std::move(target)), session_(std::move(session)), is_old_(is_old) {}
-  ~Lent() override {
+  ~BorrowedSession() override {
     if (session_) owner_.keep(target_, std::move(session_));
   }
-  Lent(const Lent&) = delete;
-  Lent& operator=(const Lent&) = delete;
+  BorrowedSession(const BorrowedSession&) = delete;
+  BorrowedSession& operator=(const BorrowedSession&) = delete;
 
   [[nodiscard]] model::Result<Rows> run(const Query& query, const Deadline& deadline) override {
     auto repeated = query;
@@ -54,10 +54,11 @@ class SessionPool::Lent : public SqlSession {
 
 model::Result<std::unique_ptr<SqlSession>> SessionPool::connect(const SqlTarget& target,
                                                                 const Deadline& deadline) {
-  if (auto kept = take(target)) return std::make_unique<Lent>(*this, target, std::move(kept), true);
+  if (auto kept = take(target))
+    return std::make_unique<BorrowedSession>(*this, target, std::move(kept), true);
   auto opened = sql_.connect(target, deadline);
   if (!opened) return opened;
-  return std::make_unique<Lent>(*this, target, std::move(*opened), false);
+  return std::make_unique<BorrowedSession>(*this, target, std::move(*opened), false);
 }
 
 void SessionPool::end() {

@@ -27,7 +27,7 @@ class SessionPool : public Sql {
   void end();
 
  private:
-  class Lent;
+  class BorrowedSession;
   using Session = std::unique_ptr<SqlSession>;
 
   [[nodiscard]] Session take(const SqlTarget& target);

@@ -26,13 +26,13 @@ model::Error cannot(const std::string& what, const std::filesystem::path& path) 
 // Locks the directory itself, which works on a full disk. A holder only writes one small file, so
 // the wait is short.
 model::Result<FileDescriptor> lock(const std::filesystem::path& directory) {
-  constexpr Duration kPatience{1000};
+  constexpr Duration kStoreLockTimeout{1000};
   constexpr Duration kPause{10};
   FileDescriptor handle(open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (!handle.is_open()) return std::unexpected(cannot("open", directory));
   SystemClock clock;
   const auto locked = [&] { return flock(handle.get(), LOCK_EX | LOCK_NB) == 0; };
-  if (!wait_until(locked, Deadline(clock, kPatience), kPause))
+  if (!wait_until(locked, Deadline(clock, kStoreLockTimeout), kPause))
     return std::unexpected(cannot("lock", directory));
   return handle;
 }

@@ -17,14 +17,14 @@ namespace pgmahout {
 
 namespace {
 
-constexpr ports::Duration kBetweenLooksForWal{250};
-constexpr ports::Duration kBetweenLedgerRows{60000};
-constexpr ports::Duration kToPrepare{60000};
+constexpr ports::Duration kArchiverInterval{250};
+constexpr ports::Duration kLedgerInterval{60000};
+constexpr ports::Duration kRepositorySetupTimeout{60000};
 
 struct LedgerKeeper {
   const act::Context& context;
 
-  void look() const {
+  void poll() const {
     if (!context.server.postmaster()) return;
     if (const auto done = act::write_ledger(context); !done)
       context.log.warn("cannot write a ledger row: {}", to_string(done.error()));
@@ -36,15 +36,15 @@ model::Result<void> archive(const act::Context& context) {
   act::Archiver archiver(context, backups);
   LedgerKeeper keeper{context};
   context.runner.run(
-      {[&] { act::poll_until_stopped(archiver, context.deadline, kBetweenLooksForWal); },
-       [&] { act::poll_until_stopped(keeper, context.deadline, kBetweenLedgerRows); }});
+      {[&] { act::poll_until_stopped(archiver, context.deadline, kArchiverInterval); },
+       [&] { act::poll_until_stopped(keeper, context.deadline, kLedgerInterval); }});
   return {};
 }
 
 // Run by site.yml: checks that the repository is usable before anything relies on it. A standby
 // only lists what the primary has created there.
 model::Result<void> prepare(const act::Context& context) {
-  const auto bounded = act::within(context, kToPrepare);
+  const auto bounded = act::within(context, kRepositorySetupTimeout);
   auto backups = act::backups_of(context);
   const auto server =
       observe::ask_server(context.sql, act::local_superuser(context), bounded.deadline);

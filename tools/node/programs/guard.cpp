@@ -16,22 +16,22 @@ namespace pgmahout {
 namespace {
 
 constexpr ports::Duration kGate{20000};
-constexpr ports::Duration kBetweenTries{1000};
+constexpr ports::Duration kHealthPortInterval{1000};
 
 model::Result<void> watch(const act::Context& context) {
   ports::local::IcmpEcho echo;
-  act::LastObservation last_look;
-  HealthPort health(context, last_look);
+  act::LastObservation last_observation;
+  HealthPort health(context, last_observation);
   model::Result<void> ended;
   std::atomic<bool> over = !context.cluster.proxy.wanted;
   context.runner.run({[&] {
-                        ended = context.manager.watch(context, echo, last_look);
+                        ended = context.manager.watch(context, echo, last_observation);
                         over = true;
                       },
                       [&] {
                         for (; !over && !context.deadline.over();
-                             context.deadline.sleep(kBetweenTries))
-                          health.look();
+                             context.deadline.sleep(kHealthPortInterval))
+                          health.poll();
                       }});
   return ended;
 }

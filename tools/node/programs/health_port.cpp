@@ -53,7 +53,7 @@ unsigned status_of(decide::Offer offer) {
 
 }  // namespace
 
-void HealthPort::look() {
+void HealthPort::poll() {
   if (daemon_) return;
   const auto address = settings::parse_address(context_.self.address);
   const unsigned families = address && address->v6 ? MHD_USE_DUAL_STACK : MHD_NO_FLAG;
@@ -63,12 +63,12 @@ void HealthPort::look() {
   daemon_.reset(MHD_start_daemon(threads | families, port, nullptr, nullptr, answer, this,
                                  MHD_OPTION_CONNECTION_TIMEOUT, kSecondsOfSilence,
                                  MHD_OPTION_CONNECTION_LIMIT, kConnections, MHD_OPTION_END));
-  if (!daemon_ && !was_told_)
+  if (!daemon_ && !was_logged_)
     context_.log.error(
         "cannot open port {}, so HAProxy sends no clients to this node: another program uses it "
         "(ss -ltnp); set pgmahout_health_port to a free port",
         port);
-  was_told_ = !daemon_;
+  was_logged_ = !daemon_;
 }
 
 // libmicrohttpd calls this once for the request's headers and again when the request is complete.
@@ -93,11 +93,11 @@ MHD_Result HealthPort::answer(void* self, MHD_Connection* connection, const char
 
 unsigned HealthPort::status_of(MHD_Connection* connection, const char* path) const {
   const auto ask = [&] {
-    return act::answer_health_check(context_, last_look_, path, most_behind(connection));
+    return act::answer_health_check(context_, last_observation_, path, most_behind(connection));
   };
   auto offer = ask();
   if (offer == decide::Offer::no) {
-    last_look_.await_acceptance(longest_wait(connection));
+    last_observation_.await_acceptance(longest_wait(connection));
     offer = ask();
   }
   return offer ? pgmahout::status_of(*offer) : MHD_HTTP_BAD_REQUEST;

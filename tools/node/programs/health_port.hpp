@@ -13,11 +13,11 @@ namespace pgmahout {
 /// unknown. HAProxy on every node polls it.
 class HealthPort {
  public:
-  HealthPort(const act::Context& context, const act::LastObservation& last_look)
-      : context_(context), last_look_(last_look) {}
+  HealthPort(const act::Context& context, const act::LastObservation& last_observation)
+      : context_(context), last_observation_(last_observation) {}
 
   /// Opens the port if it is not open yet. Call it repeatedly: another program may hold the port.
-  void look();
+  void poll();
 
  private:
   struct Close {
@@ -29,8 +29,8 @@ class HealthPort {
   [[nodiscard]] unsigned status_of(MHD_Connection* connection, const char* path) const;
 
   const act::Context& context_;
-  const act::LastObservation& last_look_;
-  bool was_told_ = false;
+  const act::LastObservation& last_observation_;
+  bool was_logged_ = false;
   std::unique_ptr<MHD_Daemon, Close> daemon_;
 };
 

@@ -15,9 +15,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr ports::Duration kBetweenWrites{5000};
+constexpr ports::Duration kWriteInterval{5000};
 // Each poll costs every node an SSH login.
-constexpr ports::Duration kBetweenLooksAtAll{60000};
+constexpr ports::Duration kClusterStatusInterval{60000};
 
 // node_exporter reads only *.prom, so it never sees the half-written file.
 bool replace(const fs::path& path, const std::string& text) {
@@ -33,32 +33,33 @@ bool replace(const fs::path& path, const std::string& text) {
 struct Writer {
   act::MetricsSource& source;
   const act::Context& context;
-  bool was_told = false;
+  bool was_logged = false;
 
-  void look() {
+  void poll() {
     const fs::path path = context.layout.metrics_directory + "/pgmahout.prom";
-    auto told = source.gather();
-    told.at = std::time(nullptr);
-    const bool is_written = replace(path, report::node_metrics(told));
-    if (!is_written && !was_told)
+    auto values = source.gather();
+    values.at = std::time(nullptr);
+    const bool is_written = replace(path, report::node_metrics(values));
+    if (!is_written && !was_logged)
       context.log.error("cannot write {}: Prometheus gets no metrics from this node",
                         path.string());
-    was_told = !is_written;
+    was_logged = !is_written;
   }
 };
 
-struct LookAtAll {
+struct ClusterStatusPoll {
   act::MetricsSource& source;
-  void look() { source.look_at_all(); }
+  void poll() { source.poll_all_nodes(); }
 };
 
 model::Result<void> write_metrics(const act::Context& context,
                                   const std::vector<std::string>& /*arguments*/) {
   act::MetricsSource source(context);
   Writer writer{source, context};
-  LookAtAll all{source};
-  context.runner.run({[&] { act::poll_until_stopped(writer, context.deadline, kBetweenWrites); },
-                      [&] { act::poll_until_stopped(all, context.deadline, kBetweenLooksAtAll); }});
+  ClusterStatusPoll all{source};
+  context.runner.run(
+      {[&] { act::poll_until_stopped(writer, context.deadline, kWriteInterval); },
+       [&] { act::poll_until_stopped(all, context.deadline, kClusterStatusInterval); }});
   return {};
 }
 

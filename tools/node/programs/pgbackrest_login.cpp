@@ -26,10 +26,10 @@ model::Result<void> answer_pgbackrest(const act::LocalNodeOptions& options, spdl
   if (!question)
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "this key may only be used for backups"});
-  constexpr ports::Duration kToFindOut{10000};
+  constexpr ports::Duration kLoginCheckTimeout{10000};
   const auto here = act::LocalNode::open(options, log);
   if (!here) return std::unexpected(here.error());
-  const auto context = (*here)->context(ports::Deadline((*here)->clock(), kToFindOut));
+  const auto context = (*here)->context(ports::Deadline((*here)->clock(), kLoginCheckTimeout));
   if (!context.cluster.backup.wanted())
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::refused,

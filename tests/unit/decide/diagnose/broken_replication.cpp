@@ -6,10 +6,10 @@ namespace {
 
 // Reasons in a standby's log why it receives no WAL.
 Broken stream_broken(const std::string& id, const std::string& line) {
-  return {id, "n1", [line](Diagnosed& told) {
-            told.cut(1);
-            told.log(1, "2026-03-01 11:00:00 UTC [5] LOG:  started streaming WAL from primary");
-            told.log(1, "2026-03-01 11:59:00 UTC [7] FATAL:  " + line);
+  return {id, "n1", [line](Diagnosed& reported) {
+            reported.cut(1);
+            reported.log(1, "2026-03-01 11:00:00 UTC [5] LOG:  started streaming WAL from primary");
+            reported.log(1, "2026-03-01 11:59:00 UTC [7] FATAL:  " + line);
           }};
 }
 
@@ -18,27 +18,31 @@ Broken stream_broken(const std::string& id, const std::string& line) {
 std::vector<Broken> broken_replication() {
   return {
       {"slot.missing", "n1",
-       [](Diagnosed& told) { told.server(0).slots.erase(told.server(0).slots.begin()); }},
-      {"slot.lost", "n1", [](Diagnosed& told) { told.server(0).slots[0].wal_status = "lost"; }},
+       [](Diagnosed& reported) {
+         reported.server(0).slots.erase(reported.server(0).slots.begin());
+       }},
+      {"slot.lost", "n1",
+       [](Diagnosed& reported) { reported.server(0).slots[0].wal_status = "lost"; }},
       {"slot.at_risk", "n1",
-       [](Diagnosed& told) { told.server(0).slots[0].wal_status = "unreserved"; }},
+       [](Diagnosed& reported) { reported.server(0).slots[0].wal_status = "unreserved"; }},
       {"slot.at_risk",
        "n1",
-       [](Diagnosed& told) {
-         told.server(0).slots[0].retained_bytes = std::int64_t{9} << 30U;
-         told.server(0).slots[0].active = false;
+       [](Diagnosed& reported) {
+         reported.server(0).slots[0].retained_bytes = std::int64_t{9} << 30U;
+         reported.server(0).slots[0].active = false;
        },
        {"slot.inactive"}},
-      {"slot.inactive", "n1", [](Diagnosed& told) { told.server(0).slots[0].active = false; }},
+      {"slot.inactive", "n1",
+       [](Diagnosed& reported) { reported.server(0).slots[0].active = false; }},
       {"replication.frozen", "n1",
-       [](Diagnosed& told) {
-         told.cut(1);
-         told.server(1).state.frozen = true;
+       [](Diagnosed& reported) {
+         reported.cut(1);
+         reported.server(1).state.frozen = true;
        }},
       {"replication.follows_other", "n1",
-       [](Diagnosed& told) {
-         told.cut(1);
-         told.server(1).state.follows = "n2";
+       [](Diagnosed& reported) {
+         reported.cut(1);
+         reported.server(1).state.follows = "n2";
        }},
       stream_broken("replication.diverged",
                     "highest timeline 1 of the primary is behind recovery timeline 2"),
@@ -61,34 +65,39 @@ std::vector<Broken> broken_replication() {
                     "could not connect to the primary server: No route to host"),
       stream_broken("replication.network", "08006 konnte nicht mit dem Primaerserver verbinden"),
       {"replication.no_receiver", "n1",
-       [](Diagnosed& told) {
-         told.cut(1);
-         told.known(1).server->receiver.clear();
+       [](Diagnosed& reported) {
+         reported.cut(1);
+         reported.known(1).server->receiver.clear();
        }},
-      {"replication.stopped", "n1", [](Diagnosed& told) { told.cut(1); }},
-      {"replication.paused", "n1", [](Diagnosed& told) { told.server(1).replay_paused = true; }},
+      {"replication.stopped", "n1", [](Diagnosed& reported) { reported.cut(1); }},
+      {"replication.paused", "n1",
+       [](Diagnosed& reported) { reported.server(1).replay_paused = true; }},
       {"replication.behind", "n1",
-       [](Diagnosed& told) { told.server(0).standbys[0].lag_bytes = std::int64_t{1} << 30U; }},
+       [](Diagnosed& reported) {
+         reported.server(0).standbys[0].lag_bytes = std::int64_t{1} << 30U;
+       }},
       {"replication.conflict",
        "n1",
-       [](Diagnosed& told) {
-         told.server(0).standbys[0].lag_bytes = std::int64_t{1} << 30U;
-         told.log(1, "LOG:  recovery still waiting after 1000 ms: recovery conflict on snapshot");
+       [](Diagnosed& reported) {
+         reported.server(0).standbys[0].lag_bytes = std::int64_t{1} << 30U;
+         reported.log(1,
+                      "LOG:  recovery still waiting after 1000 ms: recovery conflict on snapshot");
        },
        {"replication.behind"}},
       {"commits.no_such_standby", "n0",
-       [](Diagnosed& told) {
-         told.server(0).synchronous_names = "ANY 1 (x, y)";
-         for (auto& row : told.server(0).standbys) row.sync_state = "async";
+       [](Diagnosed& reported) {
+         reported.server(0).synchronous_names = "ANY 1 (x, y)";
+         for (auto& row : reported.server(0).standbys) row.sync_state = "async";
        }},
       {"commits.too_few_standbys", "n0",
-       [](Diagnosed& told) {
-         for (auto& row : told.server(0).standbys) row.sync_state = "async";
+       [](Diagnosed& reported) {
+         for (auto& row : reported.server(0).standbys) row.sync_state = "async";
        }},
-      {"synchronous.off", "n0", [](Diagnosed& told) { told.server(0).synchronous_names.clear(); }},
+      {"synchronous.off", "n0",
+       [](Diagnosed& reported) { reported.server(0).synchronous_names.clear(); }},
       {"archive.failing", "n0",
-       [](Diagnosed& told) {
-         told.known(0).server->archiver = {
+       [](Diagnosed& reported) {
+         reported.known(0).server->archiver = {
              .mode = "on", .failed = 3, .failing = true, .last_failed_wal = "0001"};
        }},
   };

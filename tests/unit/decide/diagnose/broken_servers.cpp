@@ -14,12 +14,12 @@ model::Error no_answer_in_time() {
 Broken start_broken(const std::string& id, const std::string& line) {
   return {id,
           "n1",
-          [line](Diagnosed& told) {
-            told.end(1);
-            told.log(1,
-                     "2026-03-01 11:00:00.000 UTC [1] LOG:  database system is ready to accept "
-                     "read-only connections");
-            told.log(1, "2026-03-01 11:59:00.000 UTC [7] " + line);
+          [line](Diagnosed& reported) {
+            reported.end(1);
+            reported.log(1,
+                         "2026-03-01 11:00:00.000 UTC [1] LOG:  database system is ready to accept "
+                         "read-only connections");
+            reported.log(1, "2026-03-01 11:59:00.000 UTC [7] " + line);
           },
           {"server.stopped"}};
 }
@@ -29,47 +29,47 @@ Broken start_broken(const std::string& id, const std::string& line) {
 std::vector<Broken> broken_servers() {
   return {
       {"disk.full", "n0",
-       [](Diagnosed& told) {
-         told.known(0).disks = {{"data", "/data1", 100 * kGiB, kGiB}};
+       [](Diagnosed& reported) {
+         reported.known(0).disks = {{"data", "/data1", 100 * kGiB, kGiB}};
        }},
       {"disk.nearly_full", "n0",
-       [](Diagnosed& told) {
-         told.known(0).disks = {{"log", "/var/log", 100 * kGiB, kGiB}};
+       [](Diagnosed& reported) {
+         reported.known(0).disks = {{"log", "/var/log", 100 * kGiB, kGiB}};
        }},
-      {"host.silent", "n2", [](Diagnosed& told) { told.darken(2); }},
+      {"host.silent", "n2", [](Diagnosed& reported) { reported.darken(2); }},
       {"crash.out_of_memory", "n1",
-       [](Diagnosed& told) {
-         told.known(1).unit_ends = {{"postgresql@15-main", "oom-kill"}};
+       [](Diagnosed& reported) {
+         reported.known(1).unit_ends = {{"postgresql@15-main", "oom-kill"}};
        }},
       {"crash.killed", "n1",
-       [](Diagnosed& told) {
-         told.log(1,
-                  "2026-03-01 11:59:00.000 UTC [7] LOG:  server process (PID 8) was terminated "
-                  "by signal 9: Killed");
+       [](Diagnosed& reported) {
+         reported.log(1,
+                      "2026-03-01 11:59:00.000 UTC [7] LOG:  server process (PID 8) was terminated "
+                      "by signal 9: Killed");
        }},
       {"crash.signal", "n1",
-       [](Diagnosed& told) {
-         told.log(1,
-                  "2026-03-01 11:59:00.000 UTC [7] LOG:  server process (PID 8) was terminated "
-                  "by signal 11: Segmentation fault");
+       [](Diagnosed& reported) {
+         reported.log(1,
+                      "2026-03-01 11:59:00.000 UTC [7] LOG:  server process (PID 8) was terminated "
+                      "by signal 11: Segmentation fault");
        }},
       {"server.config_broken",
        "n1",
-       [](Diagnosed& told) {
-         told.end(1);
-         told.known(1).config_errors = {"FATAL:  configuration file contains errors"};
+       [](Diagnosed& reported) {
+         reported.end(1);
+         reported.known(1).config_errors = {"FATAL:  configuration file contains errors"};
        },
        {"server.stopped"}},
       start_broken("server.config_broken", "FATAL:  F0000 die Konfigurationsdatei enthaelt Fehler"),
       start_broken("server.tablespace", "FATAL:  directory \"/data2/fast\" does not exist"),
       {"server.tablespace",
        "n1",
-       [](Diagnosed& told) {
-         told.end(1);
+       [](Diagnosed& reported) {
+         reported.end(1);
          for (const char* line : {"FATAL:  directory \"/data2/fast\" does not exist",
                                   "LOG:  database system is ready to accept read-only connections",
                                   "LOG:  shutting down due to startup process failure"})
-           told.log(1, std::string("2026-03-01 11:59:00.000 UTC [7] ") + line);
+           reported.log(1, std::string("2026-03-01 11:59:00.000 UTC [7] ") + line);
        },
        {"server.stopped"}},
       start_broken("server.disk_full",
@@ -84,72 +84,73 @@ std::vector<Broken> broken_servers() {
                    "FATAL:  recovery aborted because of insufficient parameter settings"),
       {"replication.parameters",
        "n1",
-       [](Diagnosed& told) {
-         told.server(1).replay_paused = true;
-         told.log(1,
-                  "WARNING:  hot standby is not possible because of insufficient parameter "
-                  "settings");
+       [](Diagnosed& reported) {
+         reported.server(1).replay_paused = true;
+         reported.log(1,
+                      "WARNING:  hot standby is not possible because of insufficient parameter "
+                      "settings");
        },
        {"replication.paused"}},
       {"server.start_failed",
        "n1",
-       [](Diagnosed& told) {
-         told.end(1);
-         told.known(1).unit_ends = {{"postgresql@15-main", "exit-code"}};
-         told.log(1, "something else");
+       [](Diagnosed& reported) {
+         reported.end(1);
+         reported.known(1).unit_ends = {{"postgresql@15-main", "exit-code"}};
+         reported.log(1, "something else");
        },
        {"server.stopped"}},
-      {"server.stopped", "n1", [](Diagnosed& told) { told.end(1); }},
+      {"server.stopped", "n1", [](Diagnosed& reported) { reported.end(1); }},
       // It died in recovery of something unknown; the port was taken at an earlier start.
       {"server.stopped", "n1",
-       [](Diagnosed& told) {
-         told.end(1);
+       [](Diagnosed& reported) {
+         reported.end(1);
          for (const char* line :
               {"LOG:  could not bind IPv4 address", "LOG:  starting PostgreSQL 15.20",
                "LOG:  database system is ready to accept read-only connections",
                "LOG:  shutting down due to startup process failure"})
-           told.log(1, std::string("2026-03-01 11:59:00.000 UTC [7] ") + line);
+           reported.log(1, std::string("2026-03-01 11:59:00.000 UTC [7] ") + line);
        }},
       {"server.silent", "n1",
-       [](Diagnosed& told) { told.node(1).server = std::unexpected(no_answer_in_time()); }},
+       [](Diagnosed& reported) { reported.node(1).server = std::unexpected(no_answer_in_time()); }},
       {"node.held", "n1",
-       [](Diagnosed& told) {
-         told.end(1);
-         told.node(1).fence = model::Fence{.reason = "a new disk", .held = true};
+       [](Diagnosed& reported) {
+         reported.end(1);
+         reported.node(1).fence = model::Fence{.reason = "a new disk", .held = true};
        }},
       {"node.fenced", "n1",
-       [](Diagnosed& told) {
-         told.end(1);
-         told.node(1).fence = model::Fence{.reason = "replaced"};
+       [](Diagnosed& reported) {
+         reported.end(1);
+         reported.node(1).fence = model::Fence{.reason = "replaced"};
        }},
       {"primary.cut_off",
        "n0",
-       [](Diagnosed& told) {
-         told.stop(0);
-         told.node(0).fence = model::Fence{.reason = "nobody hears it", .isolated = true};
+       [](Diagnosed& reported) {
+         reported.stop(0);
+         reported.node(0).fence = model::Fence{.reason = "nobody hears it", .isolated = true};
        },
        {"node.fenced", "primary.none"}},
       {"primary.two", "",
-       [](Diagnosed& told) {
-         told.forget(1);
-         told.server(1).state = *observed::primary(1, observed::history(1)).server;
+       [](Diagnosed& reported) {
+         reported.forget(1);
+         reported.server(1).state = *observed::primary(1, observed::history(1)).server;
          for (const int id : {0, 2}) {
-           told.server(id).state.timeline = {2};
-           told.server(id).state.history = observed::history(2, {{1, 500}});
+           reported.server(id).state.timeline = {2};
+           reported.server(id).state.history = observed::history(2, {{1, 500}});
          }
        }},
       {"primary.unreachable",
        "n0",
-       [](Diagnosed& told) { told.darken(0); },
+       [](Diagnosed& reported) { reported.darken(0); },
        {"host.silent", "primary.none", "vip.nowhere"}},
       {"primary.stopped",
        "n0",
-       [](Diagnosed& told) { told.stop(0); },
+       [](Diagnosed& reported) { reported.stop(0); },
        {"primary.none", "server.stopped"}},
       {"primary.hangs",
        "n0",
-       [](Diagnosed& told) { told.node(0).server = std::unexpected(no_answer_in_time()); },
+       [](Diagnosed& reported) { reported.node(0).server = std::unexpected(no_answer_in_time()); },
        {"primary.none", "server.silent"}},
-      {"primary.none", "", [](Diagnosed& told) { told.server(0).state = told.server(1).state; }},
+      {"primary.none", "",
+       [](Diagnosed& reported) { reported.server(0).state = reported.server(1).state; }},
   };
 }

@@ -5,14 +5,14 @@ using namespace pgmahout;
 namespace {
 
 // Of a cluster that is backed up and tried each week.
-model::BackupNote& backup_note(Diagnosed& told) {
-  told.cluster.backup = {.target = "/mnt/backups", .full = {.days = 1}, .trial = {.days = 1}};
-  return told.node(2).backup.emplace(model::BackupNote{.now = "2026-12-21T01:00:00Z"});
+model::BackupNote& backup_note(Diagnosed& reported) {
+  reported.cluster.backup = {.target = "/mnt/backups", .full = {.days = 1}, .trial = {.days = 1}};
+  return reported.node(2).backup.emplace(model::BackupNote{.now = "2026-12-21T01:00:00Z"});
 }
 
-auto& with_patroni(Diagnosed& told) {
-  told.cluster.stack = model::Stack::patroni;
-  return told.node(2);
+auto& with_patroni(Diagnosed& reported) {
+  reported.cluster.stack = model::Stack::patroni;
+  return reported.node(2);
 }
 
 }  // namespace
@@ -20,71 +20,81 @@ auto& with_patroni(Diagnosed& told) {
 std::vector<Broken> broken_services() {
   return {
       {"watchdog.two_leaders", "",
-       [](Diagnosed& told) { told.node(2).watchdog->leader_host = "192.0.2.3"; }},
-      {"watchdog.no_quorum", "", [](Diagnosed& told) { told.node(2).watchdog->quorum = false; }},
-      {"etcd.no_quorum", "", [](Diagnosed& told) { with_patroni(told).watchdog->quorum = false; }},
+       [](Diagnosed& reported) { reported.node(2).watchdog->leader_host = "192.0.2.3"; }},
+      {"watchdog.no_quorum", "",
+       [](Diagnosed& reported) { reported.node(2).watchdog->quorum = false; }},
+      {"etcd.no_quorum", "",
+       [](Diagnosed& reported) { with_patroni(reported).watchdog->quorum = false; }},
       {"etcd.stopped", "n2",
-       [](Diagnosed& told) {
-         with_patroni(told).units.push_back({"pgmahout-etcd", "failed", "enabled", ""});
+       [](Diagnosed& reported) {
+         with_patroni(reported).units.push_back({"pgmahout-etcd", "failed", "enabled", ""});
        }},
       {"patroni.silent", "n2",
-       [](Diagnosed& told) {
-         with_patroni(told).beliefs = std::unexpected(model::Error{.what = "connection refused"});
+       [](Diagnosed& reported) {
+         with_patroni(reported).beliefs =
+             std::unexpected(model::Error{.what = "connection refused"});
        }},
       {"failover.paused", "",
-       [](Diagnosed& told) { told.node(1).pause = model::Pause{.reason = "a new switch"}; }},
+       [](Diagnosed& reported) {
+         reported.node(1).pause = model::Pause{.reason = "a new switch"};
+       }},
       {"pgpool.hangs", "n2",
-       [](Diagnosed& told) {
-         told.node(2).watchdog = std::unexpected(
+       [](Diagnosed& reported) {
+         reported.node(2).watchdog = std::unexpected(
              model::Error{.kind = model::ErrorKind::no_answer, .what = "it says nothing"});
-         told.node(2).units.push_back({"pgpool2", "active", "enabled", ""});
+         reported.node(2).units.push_back({"pgpool2", "active", "enabled", ""});
        }},
       {"pgpool.silent", "n2",
-       [](Diagnosed& told) {
-         told.node(2).watchdog = std::unexpected(model::Error{.what = "connection refused"});
+       [](Diagnosed& reported) {
+         reported.node(2).watchdog = std::unexpected(model::Error{.what = "connection refused"});
        }},
       {"backup.wal_waits", "n2",
-       [](Diagnosed& told) { backup_note(told).wal_waits_since = "today"; }},
-      {"backup.missing", "n2", [](Diagnosed& told) { backup_note(told).failing_since = "today"; }},
+       [](Diagnosed& reported) { backup_note(reported).wal_waits_since = "today"; }},
+      {"backup.missing", "n2",
+       [](Diagnosed& reported) { backup_note(reported).failing_since = "today"; }},
       {"backup.late", "",
-       [](Diagnosed& told) { backup_note(told).ended = "2026-12-01T01:00:00Z"; }},
-      {"backup.hole", "", [](Diagnosed& told) { backup_note(told).hole_from = "today"; }},
+       [](Diagnosed& reported) { backup_note(reported).ended = "2026-12-01T01:00:00Z"; }},
+      {"backup.hole", "", [](Diagnosed& reported) { backup_note(reported).hole_from = "today"; }},
       {"backup.not_proven", "",
-       [](Diagnosed& told) {
-         backup_note(told);
-         told.node(1).trial = model::TestRestoreNote{.at = "2026-12-01T01:00:00Z"};
+       [](Diagnosed& reported) {
+         backup_note(reported);
+         reported.node(1).trial = model::TestRestoreNote{.at = "2026-12-01T01:00:00Z"};
        }},
       {"backup.going_back", "n0",
-       [](Diagnosed& told) {
-         told.node(0).going_back = model::PendingRestore{.moment = "yesterday"};
+       [](Diagnosed& reported) {
+         reported.node(0).going_back = model::PendingRestore{.moment = "yesterday"};
        }},
-      {"pgpool.full", "n2", [](Diagnosed& told) { told.node(2).pool_free = 0; }},
-      {"pgpool.calls_down", "n1", [](Diagnosed& told) { told.node(0).beliefs->at(1).up = false; }},
+      {"pgpool.full", "n2", [](Diagnosed& reported) { reported.node(2).pool_free = 0; }},
+      {"pgpool.calls_down", "n1",
+       [](Diagnosed& reported) { reported.node(0).beliefs->at(1).up = false; }},
       {"pgpool.wrong_primary", "n1",
-       [](Diagnosed& told) { told.node(2).beliefs->at(1).primary = true; }},
-      {"vip.nowhere", "", [](Diagnosed& told) { told.node(0).holds_vip = false; }},
-      {"vip.twice", "", [](Diagnosed& told) { told.node(1).holds_vip = true; }},
+       [](Diagnosed& reported) { reported.node(2).beliefs->at(1).primary = true; }},
+      {"vip.nowhere", "", [](Diagnosed& reported) { reported.node(0).holds_vip = false; }},
+      {"vip.twice", "", [](Diagnosed& reported) { reported.node(1).holds_vip = true; }},
       {"vip.elsewhere", "n1",
-       [](Diagnosed& told) {
-         told.node(0).holds_vip = false;
-         told.node(1).holds_vip = true;
+       [](Diagnosed& reported) {
+         reported.node(0).holds_vip = false;
+         reported.node(1).holds_vip = true;
        }},
-      {"node.unguarded", "n1", [](Diagnosed& told) { told.node(1).units.clear(); }},
+      {"node.unguarded", "n1", [](Diagnosed& reported) { reported.node(1).units.clear(); }},
       {"way.orders", "n1",
-       [](Diagnosed& told) {
-         told.node(2).ways = {
+       [](Diagnosed& reported) {
+         reported.node(2).links = {
              {.to = "n1", .by = "ssh", .obstacle = "no key", .next = "AllowUsers"}};
        }},
       {"way.questions", "n1",
-       [](Diagnosed& told) {
-         told.node(2).ways = {{.to = "n1", .by = "sql", .obstacle = "no", .next = "site.yml"}};
+       [](Diagnosed& reported) {
+         reported.node(2).links = {{.to = "n1", .by = "sql", .obstacle = "no", .next = "site.yml"}};
        }},
-      {"node.versions", "", [](Diagnosed& told) { told.node(1).agent_version = "2"; }},
-      {"server.versions", "", [](Diagnosed& told) { told.server(1).version = "15.10"; }},
-      {"certificate.ends", "n1", [](Diagnosed& told) { told.node(1).certificate_days = 89; }},
-      {"clients.in_clear", "n0", [](Diagnosed& told) { told.server(0).in_clear = {"app"}; }},
-      {"clock.apart", "", [](Diagnosed& told) { told.known(2).at = "2026-03-01T12:00:30.000Z"; }},
-      {"kernel.settings", "", [](Diagnosed& told) { told.fail_check("node.tcp_retries"); }},
-      {"inventory.differs", "", [](Diagnosed& told) { told.fail_check("node.files"); }},
+      {"node.versions", "", [](Diagnosed& reported) { reported.node(1).agent_version = "2"; }},
+      {"server.versions", "", [](Diagnosed& reported) { reported.server(1).version = "15.10"; }},
+      {"certificate.ends", "n1",
+       [](Diagnosed& reported) { reported.node(1).certificate_days = 89; }},
+      {"clients.in_clear", "n0",
+       [](Diagnosed& reported) { reported.server(0).in_clear = {"app"}; }},
+      {"clock.apart", "",
+       [](Diagnosed& reported) { reported.known(2).at = "2026-03-01T12:00:30.000Z"; }},
+      {"kernel.settings", "", [](Diagnosed& reported) { reported.fail_check("node.tcp_retries"); }},
+      {"inventory.differs", "", [](Diagnosed& reported) { reported.fail_check("node.files"); }},
   };
 }

@@ -43,9 +43,9 @@ TEST_CASE("a cluster in which nothing is wrong") {
 TEST_CASE("each fault gets its diagnosis and no other") {
   for (const auto& broken : everything_broken()) {
     CAPTURE(broken.id);
-    Diagnosed told;
-    broken.act(told);
-    const auto diagnoses = told.diagnose();
+    Diagnosed reported;
+    broken.act(reported);
+    const auto diagnoses = reported.diagnose();
     REQUIRE(ids_of(diagnoses) == std::vector{broken.id + " " + broken.node});
     const auto& found = diagnoses.found.front();
     CHECK(consequences_of(found) ==
@@ -81,11 +81,11 @@ TEST_CASE("no finding of the status has two rows") {
 }
 
 TEST_CASE("an expired certificate is a problem, unencrypted clients are only a note") {
-  Diagnosed told;
-  told.server(0).in_clear = {"app from 192.0.2.7"};
-  CHECK(exit_code(told.diagnose()) == model::ExitCode::ok);
-  told.node(1).certificate_days = -1;
-  const auto diagnoses = told.diagnose();
+  Diagnosed reported;
+  reported.server(0).in_clear = {"app from 192.0.2.7"};
+  CHECK(exit_code(reported.diagnose()) == model::ExitCode::ok);
+  reported.node(1).certificate_days = -1;
+  const auto diagnoses = reported.diagnose();
   REQUIRE(ids_of(diagnoses) ==
           std::vector<std::string>{"certificate.ends n1", "clients.in_clear n0"});
   CHECK(diagnoses.found.front().evidence ==
@@ -94,26 +94,26 @@ TEST_CASE("an expired certificate is a problem, unencrypted clients are only a n
 }
 
 TEST_CASE("a failed check that another diagnosis covers is not reported again") {
-  Diagnosed told;
-  told.fail_check("postgresql.streaming");
-  CHECK(told.diagnose().found.empty());
+  Diagnosed reported;
+  reported.fail_check("postgresql.streaming");
+  CHECK(reported.diagnose().found.empty());
 }
 
 TEST_CASE("the reason for a missing failover is reported") {
-  Diagnosed told;
-  told.darken(0);
-  told.known(1).refusal = "2026-03-01T11:59:00.000Z: n2 does not answer";
-  const auto diagnoses = told.diagnose();
+  Diagnosed reported;
+  reported.darken(0);
+  reported.known(1).refusal = "2026-03-01T11:59:00.000Z: n2 does not answer";
+  const auto diagnoses = reported.diagnose();
   REQUIRE(ids_of(diagnoses) ==
           std::vector<std::string>{"primary.unreachable n0", "failover.waits "});
   CHECK(contains(diagnoses.found.at(1).evidence.at(0), "n2 does not answer"));
 }
 
 TEST_CASE("an unreachable host explains its consequences, and takes their severity") {
-  Diagnosed told;
-  told.darken(1);
-  told.darken(2);
-  const auto diagnoses = told.diagnose();
+  Diagnosed reported;
+  reported.darken(1);
+  reported.darken(2);
+  const auto diagnoses = reported.diagnose();
   REQUIRE_FALSE(diagnoses.found.empty());
   CHECK(diagnoses.found.front().id == "host.silent");
   CHECK(diagnoses.found.front().severity == model::Severity::critical);
@@ -122,38 +122,39 @@ TEST_CASE("an unreachable host explains its consequences, and takes their severi
 }
 
 TEST_CASE("no node answers, so nothing is known") {
-  Diagnosed told;
-  for (int id = 0; id < 3; ++id) told.darken(id);
-  const auto diagnoses = told.diagnose();
-  CHECK(diagnoses.nobody_answers);
+  Diagnosed reported;
+  for (int id = 0; id < 3; ++id) reported.darken(id);
+  const auto diagnoses = reported.diagnose();
+  CHECK(diagnoses.all_silent);
   CHECK(exit_code(diagnoses) == model::ExitCode::no_answer);
 }
 
 TEST_CASE("one node is asked about") {
-  Diagnosed told;
-  told.known(1).unit_ends = {{"pgpool2", "oom-kill"}};
-  told.server(2).replay_paused = true;
-  CHECK(ids_of(told.diagnose("n1")) == std::vector<std::string>{"crash.out_of_memory n1"});
-  CHECK(ids_of(told.diagnose("n2")) == std::vector<std::string>{"replication.paused n2"});
-  CHECK(told.diagnose("n0").found.empty());
+  Diagnosed reported;
+  reported.known(1).unit_ends = {{"pgpool2", "oom-kill"}};
+  reported.server(2).replay_paused = true;
+  CHECK(ids_of(reported.diagnose("n1")) == std::vector<std::string>{"crash.out_of_memory n1"});
+  CHECK(ids_of(reported.diagnose("n2")) == std::vector<std::string>{"replication.paused n2"});
+  CHECK(reported.diagnose("n0").found.empty());
 }
 
 TEST_CASE("problems in the log that are over are not reported") {
-  Diagnosed told;
-  told.log(1,
-           "2026-03-01 10:00:00.000 UTC [7] LOG:  server process (PID 8) was terminated by signal "
-           "11: Segmentation fault");
-  told.log(1, "FATAL:  password authentication failed for user \"repl\"");
-  CHECK(told.diagnose().found.empty());
-  told.cut(1);
-  told.log(1, "LOG:  started streaming WAL from primary at 0/3000000 on timeline 1");
-  CHECK(ids_of(told.diagnose()) == std::vector<std::string>{"replication.stopped n1"});
+  Diagnosed reported;
+  reported.log(
+      1,
+      "2026-03-01 10:00:00.000 UTC [7] LOG:  server process (PID 8) was terminated by signal "
+      "11: Segmentation fault");
+  reported.log(1, "FATAL:  password authentication failed for user \"repl\"");
+  CHECK(reported.diagnose().found.empty());
+  reported.cut(1);
+  reported.log(1, "LOG:  started streaming WAL from primary at 0/3000000 on timeline 1");
+  CHECK(ids_of(reported.diagnose()) == std::vector<std::string>{"replication.stopped n1"});
 }
 
 TEST_CASE("checks that could not be made are reported") {
-  Diagnosed told;
-  told.known(1).log = std::unexpected(model::Error{.what = "cannot read the log"});
-  const auto diagnoses = told.diagnose();
+  Diagnosed reported;
+  reported.known(1).log = std::unexpected(model::Error{.what = "cannot read the log"});
+  const auto diagnoses = reported.diagnose();
   REQUIRE(diagnoses.unseen.size() == 2);  // and there is no inventory
   CHECK(contains(diagnoses.unseen.at(0), "n1: cannot read the log"));
 }

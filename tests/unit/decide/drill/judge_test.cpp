@@ -48,7 +48,7 @@ std::optional<std::int64_t> step(const model::DrillRound& round, const std::stri
 
 TEST_CASE("a round without faults passes") {
   const auto round = decide::judge_round(failover_record(), whole_audit());
-  CHECK(round.is_well());
+  CHECK(round.has_passed());
   CHECK(round.gap == model::DrillGap{.from_ms = 985, .to_ms = 2000});
   CHECK(round.acknowledged == 250);
   CHECK(round.refused == 1);
@@ -84,7 +84,7 @@ TEST_CASE("one promise that is missing on one node is lost") {
   audit["n2"].numbers = {{1, 9}, {11, 1000}};
   const auto round = decide::judge_round(failover_record(), audit);
   CHECK(round.lost == std::vector<model::LostOnNode>{{"n2", {10}}});
-  CHECK_FALSE(round.is_well());
+  CHECK_FALSE(round.has_passed());
 }
 
 TEST_CASE("a duplicated number is reported once") {
@@ -92,21 +92,21 @@ TEST_CASE("a duplicated number is reported once") {
   audit["n1"].doubled = audit["n2"].doubled = {7};
   const auto round = decide::judge_round(failover_record(), audit);
   CHECK(round.doubled == std::vector<std::int64_t>{7});
-  CHECK_FALSE(round.is_well());
+  CHECK_FALSE(round.has_passed());
 }
 
 TEST_CASE("two writers, no recovery or an unread node fail the round") {
   auto record = failover_record();
   record.commits.push_back({0, 3000, 3010, 1});
   CHECK(decide::judge_round(record, whole_audit()).two_writers == 1);
-  CHECK_FALSE(decide::judge_round(record, whole_audit()).is_well());
+  CHECK_FALSE(decide::judge_round(record, whole_audit()).has_passed());
   record = failover_record();
   record.healthy_ms.reset();
-  CHECK_FALSE(decide::judge_round(record, whole_audit()).is_well());
+  CHECK_FALSE(decide::judge_round(record, whole_audit()).has_passed());
   auto audit = whole_audit();
   audit.erase("n2");
   const auto round = decide::judge_round(failover_record(), audit);
-  CHECK_FALSE(round.is_well());
+  CHECK_FALSE(round.has_passed());
   CHECK(round.remarks == std::vector<std::string>{"n2: its rows could not be read"});
 }
 

@@ -170,9 +170,9 @@ void Race::look_at_gate(Member& member) {
   }
   ++tally_.promotions;
   newest_ = member.id;
-  const auto last_look =
+  const auto last_observation =
       before_.nodes.at(static_cast<std::size_t>(member.id)).server.value_or(model::ServerState{});
-  line_ = {last_look.history, last_look.receive};
+  line_ = {last_observation.history, last_observation.receive};
   member.primary = true;
   member.follows = member.sender = kNobody;
   member.wal.push_back(++timeline_);

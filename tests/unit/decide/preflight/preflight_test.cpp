@@ -65,21 +65,21 @@ struct Fleet {
   void silence(const std::string& name, model::ErrorKind kind) {
     seen.nodes.at(name) = std::unexpected(model::Error{.kind = kind, .what = "nothing came"});
   }
-  [[nodiscard]] model::Verification look() const {
+  [[nodiscard]] model::Verification report() const {
     return decide::judge_preflight({cluster, seen, {}});
   }
 };
 
 std::vector<std::string> not_fit(const Fleet& fleet) {
   std::vector<std::string> found;
-  for (const auto& check : fleet.look().checks)
+  for (const auto& check : fleet.report().checks)
     if (check.verdict != Verdict::ok)
       found.push_back(check.id + " " + std::string(to_string(check.verdict)));
   return found;
 }
 
 std::vector<std::string> evidence(const Fleet& fleet, const std::string& id) {
-  for (const auto& check : fleet.look().checks)
+  for (const auto& check : fleet.report().checks)
     if (check.id == id) return check.evidence;
   return {};
 }
@@ -229,7 +229,7 @@ const std::vector<Fault>& faults() {
 
 TEST_CASE("three fit machines are fit") {
   CHECK(not_fit(Fleet{}) == std::vector<std::string>{});
-  CHECK(exit_code(Fleet{}.look()) == model::ExitCode::ok);
+  CHECK(exit_code(Fleet{}.report()) == model::ExitCode::ok);
 }
 
 TEST_CASE("each fault of a machine is seen by its check, and by no other") {
@@ -254,10 +254,10 @@ TEST_CASE("every check has a unique id and a remedy") {
 TEST_CASE("a silent machine counts as no answer, a refused login as a failure") {
   Fleet fleet;
   fleet.silence("n2", model::ErrorKind::no_answer);
-  CHECK(exit_code(fleet.look()) == model::ExitCode::no_answer);
+  CHECK(exit_code(fleet.report()) == model::ExitCode::no_answer);
   CHECK(evidence(fleet, "node.reach") == std::vector<std::string>{"n2: nothing came"});
   fleet.silence("n2", model::ErrorKind::refused);
-  CHECK(exit_code(fleet.look()) == model::ExitCode::not_as_it_should_be);
+  CHECK(exit_code(fleet.report()) == model::ExitCode::not_as_it_should_be);
 }
 
 TEST_CASE("the virtual IP may be held by one of our nodes, including a silent one") {
@@ -266,7 +266,7 @@ TEST_CASE("the virtual IP may be held by one of our nodes, including a silent on
   fleet.at("n2").addresses.push_back({"eth0", "10.0.0.100"});
   CHECK(not_fit(fleet) == std::vector<std::string>{});
   fleet.silence("n2", model::ErrorKind::no_answer);
-  for (const auto& check : fleet.look().checks)
+  for (const auto& check : fleet.report().checks)
     if (check.id == "network.vip") CHECK(check.verdict == Verdict::warn);
 }
 

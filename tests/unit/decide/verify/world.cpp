@@ -145,7 +145,7 @@ model::NodeInspection make_node_state(const model::Cluster& cluster, const model
   state.server_settings = make_settings();
   state.pgpool = make_pgpool(cluster);
   state.watchdog = make_watchdog(cluster, node);
-  state.ways = std::vector<model::Way>{{.to = node.name, .by = "ssh"}};
+  state.links = std::vector<model::Link>{{.to = node.name, .by = "ssh"}};
   if (cluster.stack == model::Stack::patroni) {
     const std::vector<std::string> all{"postgres1", "postgres2", "postgres3"};
     state.report.units[0].name = "pgmahout-patroni";

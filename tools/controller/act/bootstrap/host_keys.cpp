@@ -20,9 +20,10 @@ bool has_line(const std::string& content, const std::string& line) {
 
 }  // namespace
 
-std::vector<model::Result<model::HostKey>> look_at_host_keys(
-    ports::HostProbe& door, ports::TaskRunner& runner, const std::vector<ports::Target>& targets,
-    const ports::Deadline& deadline) {
+std::vector<model::Result<model::HostKey>> scan_host_keys(ports::HostProbe& door,
+                                                          ports::TaskRunner& runner,
+                                                          const std::vector<ports::Target>& targets,
+                                                          const ports::Deadline& deadline) {
   return ports::at_once(runner, targets, [&](const ports::Target& target) {
     return door.host_key(target, deadline);
   });

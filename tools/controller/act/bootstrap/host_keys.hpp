@@ -10,7 +10,7 @@
 namespace pgmahout::act {
 
 /// Fetches the host key of every machine, in parallel.
-[[nodiscard]] std::vector<model::Result<model::HostKey>> look_at_host_keys(
+[[nodiscard]] std::vector<model::Result<model::HostKey>> scan_host_keys(
     ports::HostProbe& door, ports::TaskRunner& runner, const std::vector<ports::Target>& targets,
     const ports::Deadline& deadline);
 

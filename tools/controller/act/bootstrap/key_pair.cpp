@@ -10,11 +10,11 @@ namespace fs = std::filesystem;
 
 model::Result<std::string> ssh_keygen(ports::Shell& shell, std::vector<std::string> arguments,
                                       const ports::Deadline& deadline) {
-  constexpr ports::Duration kPatience{20000};
+  constexpr ports::Duration kKeygenTimeout{20000};
   const ports::Target here{};
   ports::Command command{.argv = {"ssh-keygen"}};
   command.argv.insert(command.argv.end(), arguments.begin(), arguments.end());
-  const auto done = ports::run_checked(shell, here, command, deadline.within(kPatience));
+  const auto done = ports::run_checked(shell, here, command, deadline.within(kKeygenTimeout));
   if (!done) return std::unexpected(done.error());
   return done->output.substr(0, done->output.find('\n'));
 }

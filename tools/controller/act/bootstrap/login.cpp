@@ -7,7 +7,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToSetUp{20000};
+constexpr ports::Duration kLoginSetupTimeout{20000};
 
 // Runs as the login user. Prints "added", or nothing if the key was already there.
 constexpr std::string_view kAuthorize = R"sh(
@@ -44,19 +44,19 @@ visudo -cqf "$draft"
 mv "$draft" /etc/sudoers.d/90-pgmahout-login
 )sh";
 
-model::Result<std::string> run_at(const LoginContext& means, const ports::Target& target,
+model::Result<std::string> run_at(const LoginContext& context, const ports::Target& target,
                                   const ports::Command& command, const std::string& doing) {
-  const auto deadline = means.deadline.within(kToSetUp);
-  const auto done = ports::run_checked(means.shell, target, command, deadline);
+  const auto deadline = context.deadline.within(kLoginSetupTimeout);
+  const auto done = ports::run_checked(context.shell, target, command, deadline);
   if (done) return done->output;
   auto error = done.error();
   error.command = doing;  // the script itself would be unreadable in a message
   return std::unexpected(std::move(error));
 }
 
-model::Result<bool> becomes_root(const LoginContext& means, const ports::Target& target) {
+model::Result<bool> becomes_root(const LoginContext& context, const ports::Target& target) {
   const ports::Command command{.argv = {"sh", "-c", "[ \"$(id -u)\" = 0 ] || sudo -n true"}};
-  const auto done = means.shell.run(target, command, means.deadline.within(kToSetUp));
+  const auto done = context.shell.run(target, command, context.deadline.within(kLoginSetupTimeout));
   if (!done) return std::unexpected(done.error());
   return done->exit_status == 0;
 }
@@ -76,11 +76,11 @@ ports::Target with_password(const LoginTask& task) {
   return target;
 }
 
-model::Result<void> expect_user(const LoginContext& means, const LoginTask& task,
+model::Result<void> expect_user(const LoginContext& context, const LoginTask& task,
                                 const ports::Target& first) {
   const std::string& user = task.target.ssh->user;
   const ports::Command command{.argv = {"id", "-u", "--", user}};
-  const auto done = means.shell.run(first, command, means.deadline.within(kToSetUp));
+  const auto done = context.shell.run(first, command, context.deadline.within(kLoginSetupTimeout));
   if (!done) return std::unexpected(done.error());
   if (done->exit_status == 0) return {};
   return not_possible(
@@ -89,37 +89,37 @@ model::Result<void> expect_user(const LoginContext& means, const LoginTask& task
 }
 
 // Root switches to the user first, so that links in the home directory cannot redirect its writes.
-model::Result<bool> authorize(const LoginContext& means, const LoginTask& task,
+model::Result<bool> authorize(const LoginContext& context, const LoginTask& task,
                               const ports::Target& first) {
   ports::Command command{.argv = {"sh", "-s", "--", task.public_key},
                          .input = std::string(kAuthorize)};
   if (first.ssh->user != task.target.ssh->user) {
-    if (const auto there = expect_user(means, task, first); !there)
+    if (const auto there = expect_user(context, task, first); !there)
       return std::unexpected(there.error());
     const std::vector<std::string> as_user{"runuser", "-u", task.target.ssh->user, "--"};
     command.argv.insert(command.argv.begin(), as_user.begin(), as_user.end());
   }
-  const auto said = run_at(means, first, command, "adding the key to authorized_keys");
-  if (!said) return std::unexpected(said.error());
-  return said->contains("added");
+  const auto printed = run_at(context, first, command, "adding the key to authorized_keys");
+  if (!printed) return std::unexpected(printed.error());
+  return printed->contains("added");
 }
 
-model::Result<void> set_up_key(const LoginContext& means, const LoginTask& task,
+model::Result<void> set_up_key(const LoginContext& context, const LoginTask& task,
                                model::LoginOutcome& outcome) {
   const auto first = with_password(task);
   if (task.password.empty())
     return not_possible(first, "the key does not let " + outcome.user + " in",
                         "give the password: on a terminal, or with --password-file");
-  const auto let_in = means.door.lets_in(first, means.deadline);
+  const auto let_in = context.door.lets_in(first, context.deadline);
   if (!let_in) return std::unexpected(let_in.error());
   if (!*let_in)
     return not_possible(first, "neither key nor password let " + first.ssh->user + " in",
                         "check the password, and that sshd there accepts passwords for that user "
                         "(PasswordAuthentication, PermitRootLogin); --login names another user");
-  const auto added = authorize(means, task, first);
+  const auto added = authorize(context, task, first);
   if (!added) return std::unexpected(added.error());
   outcome.key_added = *added;
-  const auto works = means.door.lets_in(task.target, means.deadline);
+  const auto works = context.door.lets_in(task.target, context.deadline);
   if (!works) return std::unexpected(works.error());
   outcome.key_works = *works;
   if (*works) return {};
@@ -137,7 +137,7 @@ bool is_plain(const std::string& user) {
   });
 }
 
-model::Result<void> set_up_sudo(const LoginContext& means, const LoginTask& task,
+model::Result<void> set_up_sudo(const LoginContext& context, const LoginTask& task,
                                 model::LoginOutcome& outcome) {
   const std::string& user = task.target.ssh->user;
   const std::string by_hand = "as root there: echo '" + user +
@@ -153,14 +153,14 @@ model::Result<void> set_up_sudo(const LoginContext& means, const LoginTask& task
     command.input = task.password.reveal() + "\n";
   }
   const auto& target = by_root ? with_password(task) : task.target;
-  const auto said = run_at(means, target, command, "writing a file of /etc/sudoers.d");
-  if (!said) {
-    auto error = said.error();
+  const auto printed = run_at(context, target, command, "writing a file of /etc/sudoers.d");
+  if (!printed) {
+    auto error = printed.error();
     if (error.hint.empty()) error.hint = by_hand;
     return std::unexpected(std::move(error));
   }
   outcome.sudo_added = true;
-  const auto root = becomes_root(means, task.target);
+  const auto root = becomes_root(context, task.target);
   if (!root) return std::unexpected(root.error());
   outcome.becomes_root = *root;
   if (*root) return {};
@@ -170,30 +170,30 @@ model::Result<void> set_up_sudo(const LoginContext& means, const LoginTask& task
 
 }  // namespace
 
-model::Result<model::LoginOutcome> look_at_login(const LoginContext& means,
-                                                 const ports::Target& target) {
+model::Result<model::LoginOutcome> check_login(const LoginContext& context,
+                                               const ports::Target& target) {
   model::LoginOutcome found{.node = target.node, .user = target.ssh->user};
-  const auto let_in = means.door.lets_in(target, means.deadline);
+  const auto let_in = context.door.lets_in(target, context.deadline);
   if (!let_in) return std::unexpected(let_in.error());
   found.key_works = *let_in;
   if (!found.key_works) return found;
-  const auto root = becomes_root(means, target);
+  const auto root = becomes_root(context, target);
   if (!root) return std::unexpected(root.error());
   found.becomes_root = *root;
   return found;
 }
 
-model::Result<model::LoginOutcome> set_up_login(const LoginContext& means, const LoginTask& task,
+model::Result<model::LoginOutcome> set_up_login(const LoginContext& context, const LoginTask& task,
                                                 model::LoginOutcome found) {
   if (!found.key_works) {
-    if (const auto done = set_up_key(means, task, found); !done)
+    if (const auto done = set_up_key(context, task, found); !done)
       return std::unexpected(done.error());
-    const auto root = becomes_root(means, task.target);
+    const auto root = becomes_root(context, task.target);
     if (!root) return std::unexpected(root.error());
     found.becomes_root = *root;
   }
   if (found.becomes_root) return found;
-  if (const auto done = set_up_sudo(means, task, found); !done)
+  if (const auto done = set_up_sudo(context, task, found); !done)
     return std::unexpected(done.error());
   return found;
 }

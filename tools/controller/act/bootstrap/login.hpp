@@ -25,13 +25,13 @@ struct LoginTask {
 
 /// Checks whether the key logs the user in, and whether the user can become root. Errors: no
 /// answer, or a host key that is not pinned.
-[[nodiscard]] model::Result<model::LoginOutcome> look_at_login(const LoginContext& means,
-                                                               const ports::Target& target);
+[[nodiscard]] model::Result<model::LoginOutcome> check_login(const LoginContext& context,
+                                                             const ports::Target& target);
 
 /// Adds the key to the user's authorized_keys and grants sudo without a password, each only if
 /// missing. The password travels only over standard input or the SSH login. Kind refused: the
 /// password is wrong or missing, or the user does not exist on the machine.
-[[nodiscard]] model::Result<model::LoginOutcome> set_up_login(const LoginContext& means,
+[[nodiscard]] model::Result<model::LoginOutcome> set_up_login(const LoginContext& context,
                                                               const LoginTask& task,
                                                               model::LoginOutcome found);
 

@@ -63,7 +63,7 @@ namespace fs = std::filesystem;
 
 constexpr const char* kCollection = "ansible/collections/ansible_collections/pgmahout/cluster";
 // Longer than the current task may take to finish after a stop request.
-constexpr ports::Duration kToEnd{60000};
+constexpr ports::Duration kPlaybookExitGrace{60000};
 
 std::string variable(const char* name) {
   const char* value = std::getenv(name);
@@ -134,7 +134,7 @@ ports::Command ansible_playbook(const PlaybookTask& task) {
       .argv = {"ansible-playbook", "-i", task.inventory.string(), playbook.string()},
       .environment = environment_for(task),
       .output_limit = 0,
-      .to_end = kToEnd};
+      .to_end = kPlaybookExitGrace};
   if (task.check) command.argv.insert(command.argv.end(), {"--check", "--diff"});
   if (task.may_restart_adopted)
     command.argv.insert(command.argv.end(), {"-e", "pgmahout_adopt_restart=true"});
@@ -156,14 +156,14 @@ class PlaybookTracker {
         play_begun_(begun_),
         ticking_([this](const std::stop_token& stop) { tick(stop); }) {}
 
-  void hear(std::string_view line) {
+  void read_line(std::string_view line) {
     const std::lock_guard lock(mutex_);
     if (!observe::is_playbook_event(line)) return log_.add(line);
     const std::size_t plays = progress_.begun;
     const std::string play = progress_.play;
     observe::read_playbook_event(line, progress_);
     if (progress_.begun != plays) end_play(play);
-    tell();
+    report_progress();
   }
   /// Stops the progress reports.
   void finish() {
@@ -179,12 +179,12 @@ class PlaybookTracker {
 
  private:
   void tick(const std::stop_token& stop) {
-    constexpr std::chrono::seconds kBetweenTicks{1};
+    constexpr std::chrono::seconds kTickInterval{1};
     std::unique_lock lock(mutex_);
-    while (!ending_.wait_for(lock, stop, kBetweenTicks, [&] { return stop.stop_requested(); }))
-      tell();
+    while (!ending_.wait_for(lock, stop, kTickInterval, [&] { return stop.stop_requested(); }))
+      report_progress();
   }
-  void tell() const {
+  void report_progress() const {
     on_progress_(progress_, since(begun_), time_left(progress_, before_, since(play_begun_)));
   }
   [[nodiscard]] std::int64_t since(ports::TimePoint moment) const {
@@ -280,14 +280,14 @@ model::Result<fs::path> find_playbook(const fs::path& given, const fs::path& inv
 }
 
 fs::path state_folder(const fs::path& inventory) {
-  constexpr std::size_t kEnough = 12;
+  constexpr std::size_t kHashDigits = 12;
   const std::string named = variable("XDG_STATE_HOME");
   const fs::path root = named.empty() ? inventory::expand_home("~/.local/state") : fs::path(named);
   std::error_code failure;
   fs::path real = fs::weakly_canonical(fs::absolute(inventory, failure), failure);
   if (!real.has_filename()) real = real.parent_path();
   return root / "pgmahout" /
-         (real.filename().string() + "-" + observe::sha256(real.string()).substr(0, kEnough));
+         (real.filename().string() + "-" + observe::sha256(real.string()).substr(0, kHashDigits));
 }
 
 std::optional<std::int64_t> time_left(const model::PlaybookProgress& progress,
@@ -322,12 +322,12 @@ model::Result<model::PlaybookRun> run_playbook(ports::Shell& shell, const Playbo
   PlaybookTracker follower(*log, read_times(task), deadline.clock(), on_progress);
   auto command = ansible_playbook(task);
   command.on_output_line =
-      command.on_error_line = [&](std::string_view line) { follower.hear(line); };
+      command.on_error_line = [&](std::string_view line) { follower.read_line(line); };
   const auto done = shell.run({}, command, deadline);
   follower.finish();
   if (!done && done.error().kind == model::ErrorKind::failed) return std::unexpected(done.error());
-  const bool well = done && done->exit_status == 0;
-  if (well && !task.check) keep_times(task, follower.times());
+  const bool succeeded = done && done->exit_status == 0;
+  if (succeeded && !task.check) keep_times(task, follower.times());
   const auto& progress = follower.progress();
   return model::PlaybookRun{.exit_status = done ? done->exit_status : -1,
                             .interrupted = deadline.stopped(),

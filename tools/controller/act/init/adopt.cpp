@@ -30,17 +30,18 @@ const model::NewNode* find_node(const model::NewInventory& inventory, const std:
   return found == inventory.nodes.end() ? nullptr : &*found;
 }
 
-model::Result<model::FoundServer> look_at(const model::NewNode& node, const std::string& user,
-                                          const std::string& instance, ports::Shell& shell,
-                                          const ports::Deadline& deadline) {
-  const auto way = observe::ask_ssh_way(
+model::Result<model::FoundServer> probe_server(const model::NewNode& node, const std::string& user,
+                                               const std::string& instance, ports::Shell& shell,
+                                               const ports::Deadline& deadline) {
+  const auto route = observe::ask_ssh_route(
       shell, {.node = node.name, .host = node.address, .user = user, .words = {}}, deadline);
-  if (!way) return std::unexpected(way.error());
-  const ports::SshEndpoint said{
+  if (!route) return std::unexpected(route.error());
+  const ports::SshEndpoint configured{
       .host = node.address,
       .user = user,
       .known_hosts_file = inventory::expand_home("~/.ssh/known_hosts").string()};
-  const ports::Target target{.node = node.name, .ssh = *way ? observe::by_way(said, **way) : said};
+  const ports::Target target{.node = node.name,
+                             .ssh = *route ? observe::with_route(configured, **route) : configured};
   const auto question = observe::server_question(instance);
   auto answer = ports::run_checked(shell, target, question, deadline);
   if (answer) return observe::read_found_server(answer->output);
@@ -147,17 +148,18 @@ std::expected<void, model::Errors> describe_server(model::NewInventory& inventor
         {.kind = ErrorKind::usage,
          .what = "--adopt: " + request.host + " is not one of the nodes",
          .hint = "give the name or address of the existing server as it appears in --nodes"});
-  const auto found = look_at(*node, inventory.ssh_user, request.instance, shell, deadline);
+  const auto found = probe_server(*node, inventory.ssh_user, request.instance, shell, deadline);
   if (!found) return failed(found.error());
-  decide::AdoptionWish wish{.node = node->name,
-                            .lost_slots = {request.lost_slots.begin(), request.lost_slots.end()},
-                            .keeps_trust = request.keeps_trust};
-  if (auto errors = decide::objections_to_adoption(*found, wish); !errors.empty())
+  decide::AdoptionRequest wanted{
+      .node = node->name,
+      .lost_slots = {request.lost_slots.begin(), request.lost_slots.end()},
+      .keeps_trust = request.keeps_trust};
+  if (auto errors = decide::objections_to_adoption(*found, wanted); !errors.empty())
     return std::unexpected(std::move(errors));
   auto passwords = all_passwords(*found, request, terminal);
   if (!passwords) return std::unexpected(passwords.error());
-  wish.passwords = *std::move(passwords);
-  inventory.adopted = decide::adopt(*found, wish);
+  wanted.passwords = *std::move(passwords);
+  inventory.adopted = decide::adopt(*found, wanted);
   inventory.postgresql_version = found->instance.version;
   settle_connections(inventory, *inventory.adopted);
   return {};

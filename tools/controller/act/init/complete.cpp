@@ -9,11 +9,11 @@ namespace {
 using inventory::InitInput;
 using inventory::Question;
 
-model::Errors objections(const InitInput& said) {
+model::Errors objections(const InitInput& input) {
   model::Errors errors;
   for (const Question& question : inventory::questions()) {
-    if ((said.*question.answer).empty()) continue;
-    if (const std::string why = question.objection(said); !why.empty())
+    if ((input.*question.answer).empty()) continue;
+    if (const std::string why = question.objection(input); !why.empty())
       errors.push_back(
           {.kind = model::ErrorKind::invalid,
            .what = fmt::format("{}: {}", question.option, why),
@@ -22,8 +22,8 @@ model::Errors objections(const InitInput& said) {
   return errors;
 }
 
-std::string suggestion_of(const Question& question, const InitInput& said) {
-  return question.suggestion == nullptr ? "" : question.suggestion(said);
+std::string suggestion_of(const Question& question, const InitInput& input) {
+  return question.suggestion == nullptr ? "" : question.suggestion(input);
 }
 
 std::string prompt(const Question& question, const std::string& suggestion) {
@@ -32,15 +32,15 @@ std::string prompt(const Question& question, const std::string& suggestion) {
 }
 
 model::Result<void> ask_until_possible(const Question& question, ports::Terminal& terminal,
-                                       InitInput& said) {
-  const std::string suggestion = suggestion_of(question, said);
-  std::string& answer = said.*question.answer;
+                                       InitInput& input) {
+  const std::string suggestion = suggestion_of(question, input);
+  std::string& answer = input.*question.answer;
   for (std::string why;;) {
     const auto typed = terminal.ask(why + prompt(question, suggestion));
     if (!typed) return std::unexpected(typed.error());
     answer = typed->empty() ? suggestion : *typed;
     if (answer.empty()) continue;
-    const std::string objection = question.objection(said);
+    const std::string objection = question.objection(input);
     if (objection.empty()) return {};
     why = fmt::format("  {}\n", objection);
   }
@@ -55,23 +55,23 @@ model::Error missing(const Question& question) {
 
 }  // namespace
 
-std::expected<InitInput, model::Errors> complete(InitInput said, ports::Terminal& terminal) {
-  model::Errors errors = objections(said);
+std::expected<InitInput, model::Errors> complete(InitInput input, ports::Terminal& terminal) {
+  model::Errors errors = objections(input);
   if (!errors.empty()) return std::unexpected(std::move(errors));
   const bool can_ask = terminal.is_terminal();
   for (const Question& question : inventory::questions()) {
-    std::string& answer = said.*question.answer;
+    std::string& answer = input.*question.answer;
     if (!answer.empty()) continue;
     if (can_ask && !question.text.empty()) {
-      if (const auto done = ask_until_possible(question, terminal, said); !done)
+      if (const auto done = ask_until_possible(question, terminal, input); !done)
         return std::unexpected(model::Errors{done.error()});
       continue;
     }
-    answer = suggestion_of(question, said);
+    answer = suggestion_of(question, input);
     if (question.suggestion == nullptr) errors.push_back(missing(question));
   }
   if (!errors.empty()) return std::unexpected(std::move(errors));
-  return said;
+  return input;
 }
 
 }  // namespace pgmahout::act

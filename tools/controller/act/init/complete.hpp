@@ -12,6 +12,6 @@ namespace pgmahout::act {
 /// takes the defaults. Errors: invalid (a given option), usage (an option is missing and there is
 /// no terminal), interrupted.
 [[nodiscard]] std::expected<inventory::InitInput, model::Errors> complete(
-    inventory::InitInput said, ports::Terminal& terminal);
+    inventory::InitInput input, ports::Terminal& terminal);
 
 }  // namespace pgmahout::act

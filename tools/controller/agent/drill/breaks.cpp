@@ -20,27 +20,27 @@ using model::DrillScenario;
 
 using Argv = std::vector<std::string>;
 
-constexpr ports::Duration kToDo{10000};
+constexpr ports::Duration kBreakTimeout{10000};
 // How long to wait for an answer from a machine that is being rebooted.
-constexpr ports::Duration kToVanish{2000};
+constexpr ports::Duration kRebootTimeout{2000};
 constexpr const char* kTimer = "pgmahout-drill";
 constexpr const char* kTable = "pgmahout_drill";
 
 // Runs commands on a node. as_root() uses sudo, as Ansible does.
 struct NodeShell {
-  const DrillContext& world;
+  const DrillContext& context;
   const model::Node& node;
   std::stop_token stop;
 
   model::Result<ports::ShellResult> run(Argv argv, std::string input = "",
-                                        ports::Duration patience = kToDo) const {
-    const auto target = world.reach.target_of(node);
+                                        ports::Duration patience = kBreakTimeout) const {
+    const auto target = context.reach.target_of(node);
     const ports::Command command{.argv = std::move(argv), .input = std::move(input)};
-    const ports::Deadline deadline(world.clock, patience, stop);
-    return ports::run_checked(world.reach.shell, target, command, deadline);
+    const ports::Deadline deadline(context.clock, patience, stop);
+    return ports::run_checked(context.reach.shell, target, command, deadline);
   }
   model::Result<ports::ShellResult> as_root(Argv argv, std::string input = "",
-                                            ports::Duration patience = kToDo) const {
+                                            ports::Duration patience = kBreakTimeout) const {
     argv.insert(argv.begin(), {"sudo", "-n"});
     return run(std::move(argv), std::move(input), patience);
   }
@@ -72,36 +72,38 @@ model::Result<void> without_answer(const model::Result<ports::ShellResult>& resu
 }
 
 // Arms a systemd timer on the machine first, so that the partition ends even if this process dies.
-model::Result<void> cut_off(const NodeShell& hand, const Break& plan,
+model::Result<void> cut_off(const NodeShell& remote, const Break& plan,
                             const std::function<void()>& at_the_break) {
-  const auto connection = hand.run({"printenv", "SSH_CONNECTION"});
+  const auto connection = remote.run({"printenv", "SSH_CONNECTION"});
   if (!connection) return std::unexpected(connection.error());
   const auto rules = partition_rules(connection->output);
   if (!rules) return std::unexpected(rules.error());
-  const auto armed = hand.as_root({"systemd-run", "--collect", std::string("--unit=") + kTimer,
-                                   fmt::format("--on-active={}ms", plan.hold.count()),
-                                   "--timer-property=AccuracySec=100ms", "nft", "delete", "table",
-                                   "inet", kTable});
+  const auto armed = remote.as_root({"systemd-run", "--collect", std::string("--unit=") + kTimer,
+                                     fmt::format("--on-active={}ms", plan.hold.count()),
+                                     "--timer-property=AccuracySec=100ms", "nft", "delete", "table",
+                                     "inet", kTable});
   if (!armed) return std::unexpected(armed.error());
   at_the_break();
-  return without_answer(hand.as_root({"nft", "-f", "-"}, *rules));
+  return without_answer(remote.as_root({"nft", "-f", "-"}, *rules));
 }
 
 // The machine reboots before it can answer.
-model::Result<void> force_reboot(const NodeShell& hand, const std::function<void()>& at_the_break) {
+model::Result<void> force_reboot(const NodeShell& remote,
+                                 const std::function<void()>& at_the_break) {
   at_the_break();
-  const auto result = hand.as_root({"reboot", "--force", "--force", "--no-sync"}, "", kToVanish);
+  const auto result =
+      remote.as_root({"reboot", "--force", "--force", "--no-sync"}, "", kRebootTimeout);
   if (!result && result.error().kind != model::ErrorKind::no_answer)
     return std::unexpected(result.error());
   return {};
 }
 
-model::Result<void> switch_over(const DrillContext& world, const Break& plan,
+model::Result<void> switch_over(const DrillContext& context, const Break& plan,
                                 const std::function<void()>& at_the_break) {
   at_the_break();
-  return model::without_value(order_switchover(world.reach,
+  return model::without_value(order_switchover(context.reach,
                                                {*plan.leader, plan.proposal.from, plan.proposal.to},
-                                               world.within(kToSwitchOver), world.tell));
+                                               context.within(kSwitchoverTimeout), context.print));
 }
 
 constexpr std::array<BreakRow, 7> kBreaks{{
@@ -166,56 +168,56 @@ constexpr const char* kRules = R"(table inet pgmahout_drill {{
 
 }  // namespace
 
-model::Result<void> prepare(const DrillContext& world, const Break& plan) {
-  const NodeShell hand{world, *plan.node, world.stop};
+model::Result<void> prepare(const DrillContext& context, const Break& plan) {
+  const NodeShell remote{context, *plan.node, context.stop};
   if (plan.scenario == DrillScenario::switchover) return {};
-  if (plan.scenario != DrillScenario::partition) return without_answer(hand.as_root({"true"}));
-  if (const auto able = hand.as_root({"nft", "list", "tables"}); !able) {
+  if (plan.scenario != DrillScenario::partition) return without_answer(remote.as_root({"true"}));
+  if (const auto able = remote.as_root({"nft", "list", "tables"}); !able) {
     auto error = able.error();
     error.hint = "a partition needs nftables on the node: install the package nftables there";
     return std::unexpected(error);
   }
-  return clear_up(world, plan);
+  return clear_up(context, plan);
 }
 
-model::Result<void> break_it(const DrillContext& world, const Break& plan,
-                             const std::function<void()>& at_the_break) {
-  const NodeShell hand{world, *plan.node, world.stop};
-  const auto layout = model::layout_of(world.cluster, *plan.node);
+model::Result<void> inject_fault(const DrillContext& context, const Break& plan,
+                                 const std::function<void()>& at_the_break) {
+  const NodeShell remote{context, *plan.node, context.stop};
+  const auto layout = model::layout_of(context.cluster, *plan.node);
   switch (plan.scenario) {
     case DrillScenario::crash:
       at_the_break();
-      return without_answer(hand.as_root(kill_server(world.cluster, layout)));
+      return without_answer(remote.as_root(kill_server(context.cluster, layout)));
     case DrillScenario::leader:
       at_the_break();
-      return without_answer(hand.as_root(kill_manager(world.cluster, layout)));
+      return without_answer(remote.as_root(kill_manager(context.cluster, layout)));
     case DrillScenario::power:
-      return force_reboot(hand, at_the_break);
+      return force_reboot(remote, at_the_break);
     case DrillScenario::partition:
-      return cut_off(hand, plan, at_the_break);
+      return cut_off(remote, plan, at_the_break);
     case DrillScenario::switchover:
       break;
   }
-  return switch_over(world, plan, at_the_break);
+  return switch_over(context, plan, at_the_break);
 }
 
-std::optional<bool> is_set_up(const DrillContext& world, const Break& plan) {
+std::optional<bool> is_set_up(const DrillContext& context, const Break& plan) {
   if (plan.scenario != DrillScenario::partition) return false;
-  const NodeShell hand{world, *plan.node, world.stop};
-  const auto tables = hand.as_root({"nft", "list", "tables"});
+  const NodeShell remote{context, *plan.node, context.stop};
+  const auto tables = remote.as_root({"nft", "list", "tables"});
   if (!tables) return std::nullopt;
   return tables->output.contains(kTable);
 }
 
 // Declares the table first, so that the delete succeeds even if it did not exist.
-model::Result<void> clear_up(const DrillContext& world, const Break& plan) {
+model::Result<void> clear_up(const DrillContext& context, const Break& plan) {
   if (plan.scenario != DrillScenario::partition) return {};
-  const NodeShell hand{world, *plan.node, {}};
-  const auto gone = hand.as_root(
+  const NodeShell remote{context, *plan.node, {}};
+  const auto gone = remote.as_root(
       {"nft", "-f", "-"}, fmt::format("table inet {0} {{}}\ndelete table inet {0}\n", kTable));
   // Fails harmlessly if there is no timer.
   [[maybe_unused]] const auto stopped =
-      hand.as_root({"systemctl", "stop", std::string(kTimer) + ".timer"});
+      remote.as_root({"systemctl", "stop", std::string(kTimer) + ".timer"});
   return without_answer(gone);
 }
 

@@ -47,17 +47,17 @@ struct Break {
 };
 
 /// Checks that the fault can be injected, and removes an earlier drill's leftovers. Breaks nothing.
-[[nodiscard]] model::Result<void> prepare(const DrillContext& world, const Break& plan);
+[[nodiscard]] model::Result<void> prepare(const DrillContext& context, const Break& plan);
 
 /// Injects the fault, calling `at_the_break` just before. A missing answer from a machine that is
 /// being rebooted is not an error.
-[[nodiscard]] model::Result<void> break_it(const DrillContext& world, const Break& plan,
-                                           const std::function<void()>& at_the_break);
+[[nodiscard]] model::Result<void> inject_fault(const DrillContext& context, const Break& plan,
+                                               const std::function<void()>& at_the_break);
 
 /// Whether the fault is still in place; empty if the machine does not answer.
-[[nodiscard]] std::optional<bool> is_set_up(const DrillContext& world, const Break& plan);
+[[nodiscard]] std::optional<bool> is_set_up(const DrillContext& context, const Break& plan);
 
 /// Removes the fault, even after a stop request. Succeeds if there is nothing to remove.
-[[nodiscard]] model::Result<void> clear_up(const DrillContext& world, const Break& plan);
+[[nodiscard]] model::Result<void> clear_up(const DrillContext& context, const Break& plan);
 
 }  // namespace pgmahout::agent

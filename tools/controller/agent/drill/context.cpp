@@ -14,10 +14,10 @@ ports::SqlTarget client_target(const model::Cluster& cluster) {
           .password = cluster.postgresql.superuser_password};
 }
 
-model::Reports poll_servers(const DrillContext& world, std::stop_token stop) {
-  constexpr ports::Duration kPatience{5000};
-  return ask_status(world.reach, world.runner, world.cluster,
-                    ports::Deadline(world.clock, kPatience, std::move(stop)));
+model::Reports poll_servers(const DrillContext& context, std::stop_token stop) {
+  constexpr ports::Duration kStatusTimeout{5000};
+  return ask_status(context.reach, context.runner, context.cluster,
+                    ports::Deadline(context.clock, kStatusTimeout, std::move(stop)));
 }
 
 }  // namespace pgmahout::agent

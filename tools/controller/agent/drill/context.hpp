@@ -19,7 +19,7 @@ struct DrillContext {
   ports::Clock& clock;
   ports::TaskRunner& runner;
   std::stop_token stop;
-  std::function<void(const std::string&)> tell;  ///< prints one progress line for the user
+  std::function<void(const std::string&)> print;  ///< prints one progress line for the user
 
   /// A deadline that also expires on a stop request.
   [[nodiscard]] ports::Deadline within(ports::Duration duration) const {
@@ -28,9 +28,9 @@ struct DrillContext {
 };
 
 /// Milliseconds since construction, by this machine's clock.
-class Stopclock {
+class DrillClock {
  public:
-  explicit Stopclock(ports::Clock& clock) : clock_(clock), begun_(clock.now()) {}
+  explicit DrillClock(ports::Clock& clock) : clock_(clock), begun_(clock.now()) {}
 
   [[nodiscard]] std::int64_t now_ms() const { return clock_.since(begun_).count(); }
   [[nodiscard]] ports::Clock& clock() const { return clock_; }
@@ -44,6 +44,6 @@ class Stopclock {
 [[nodiscard]] ports::SqlTarget client_target(const model::Cluster& cluster);
 
 /// The current status of every node. A node that takes over five seconds counts as not answering.
-[[nodiscard]] model::Reports poll_servers(const DrillContext& world, std::stop_token stop);
+[[nodiscard]] model::Reports poll_servers(const DrillContext& context, std::stop_token stop);
 
 }  // namespace pgmahout::agent

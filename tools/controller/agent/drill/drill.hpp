@@ -15,6 +15,6 @@ struct DrillOrder {
 /// Runs the rounds in sequence, each on a healthy cluster. Stops with an error at the first round
 /// that cannot run or does not recover. The ledger's schema is created before each round and
 /// dropped at the end, even after a stop request.
-[[nodiscard]] model::DrillReport drill(const DrillContext& world, const DrillOrder& order);
+[[nodiscard]] model::DrillReport drill(const DrillContext& context, const DrillOrder& order);
 
 }  // namespace pgmahout::agent

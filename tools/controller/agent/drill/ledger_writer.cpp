@@ -9,8 +9,8 @@ namespace {
 using model::WriteOutcome;
 
 constexpr ports::Duration kInterval{20};
-constexpr ports::Duration kToReconnect{50};
-constexpr ports::Duration kPatienceOfClient{2000};
+constexpr ports::Duration kClientRetryDelay{50};
+constexpr ports::Duration kClientTimeout{2000};
 
 // A commit that gave up waiting for its standbys only raises a warning, and guarantees nothing.
 WriteOutcome outcome_of(const model::Result<ports::Rows>& answer) {
@@ -27,7 +27,7 @@ void LedgerWriter::write(const std::stop_token& stop) {
   auto& clock = clock_.clock();
   while (!stop.stop_requested()) {
     const ports::Deadline due(clock, kInterval);
-    clock.sleep_for(one(stop) ? due.remaining() : kToReconnect);
+    clock.sleep_for(one(stop) ? due.remaining() : kClientRetryDelay);
   }
 }
 
@@ -40,7 +40,7 @@ bool LedgerWriter::one(const std::stop_token& stop) {
   if (!is_connected(stop)) return false;
   const auto number = next_++;
   const auto sent_ms = clock_.now_ms();
-  const ports::Deadline deadline(clock_.clock(), kPatienceOfClient, stop);
+  const ports::Deadline deadline(clock_.clock(), kClientTimeout, stop);
   const auto outcome = outcome_of(
       session_->run({.text = observe::insert_number(number), .parameters = {}}, deadline));
   note(number, sent_ms, outcome);
@@ -52,7 +52,7 @@ bool LedgerWriter::one(const std::stop_token& stop) {
 bool LedgerWriter::is_connected(const std::stop_token& stop) {
   if (session_) return true;
   const auto begun_ms = clock_.now_ms();
-  auto opened = sql_.connect(target_, ports::Deadline(clock_.clock(), kPatienceOfClient, stop));
+  auto opened = sql_.connect(target_, ports::Deadline(clock_.clock(), kClientTimeout, stop));
   if (opened) session_ = std::move(*opened);
   if (!opened && !stop.stop_requested()) note(0, begun_ms, WriteOutcome::refused);
   return session_ != nullptr;

@@ -13,7 +13,7 @@ namespace pgmahout::agent {
 /// A client that writes increasing numbers, each sent once, and records every outcome.
 class LedgerWriter {
  public:
-  LedgerWriter(ports::Sql& sql, ports::SqlTarget target, const Stopclock& clock)
+  LedgerWriter(ports::Sql& sql, ports::SqlTarget target, const DrillClock& clock)
       : sql_(sql), target_(std::move(target)), clock_(clock) {}
 
   /// Writes a number about every 20 ms until a stop request.
@@ -28,7 +28,7 @@ class LedgerWriter {
 
   ports::Sql& sql_;
   ports::SqlTarget target_;
-  const Stopclock& clock_;
+  const DrillClock& clock_;
   std::unique_ptr<ports::SqlSession> session_;
   std::int64_t next_ = 1;
   mutable std::mutex mutex_;

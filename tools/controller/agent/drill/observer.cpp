@@ -23,16 +23,16 @@ std::optional<model::SeenRole> role_named(const std::string& name) {
 
 }  // namespace
 
-void take_sample(Seen& seen, const nlohmann::json& said, int node, std::int64_t at_ms) {
-  if (!said.is_object()) return;
-  if (const auto role = role_named(model::field<std::string>(said, "role", "")))
+void take_sample(Seen& seen, const nlohmann::json& message, int node, std::int64_t at_ms) {
+  if (!message.is_object()) return;
+  if (const auto role = role_named(model::field<std::string>(message, "role", "")))
     seen.samples.push_back({.node = node,
                             .at_ms = at_ms,
                             .role = *role,
-                            .streams = model::field(said, "streams", false),
-                            .holds_vip = model::field(said, "vip", false)});
-  const auto committed = said.find("committed");
-  if (committed == said.end() || !committed->is_object()) return;
+                            .streams = model::field(message, "streams", false),
+                            .holds_vip = model::field(message, "vip", false)});
+  const auto committed = message.find("committed");
+  if (committed == message.end() || !committed->is_object()) return;
   const auto took_us = model::field<std::int64_t>(*committed, "took_us", 0);
   seen.commits.push_back({.node = node,
                           .begun_ms = at_ms - took_us / 1000,
@@ -40,19 +40,20 @@ void take_sample(Seen& seen, const nlohmann::json& said, int node, std::int64_t 
                           .timeline = model::field<std::uint32_t>(*committed, "timeline", 0)});
 }
 
-Observer::Observer(const DrillContext& world, const Stopclock& clock)
-    : clock_(clock), quick_(world.reach) {
-  quick_.target_of = [&world](const model::Node& node) {
-    auto target = world.reach.target_of(node);
+Observer::Observer(const DrillContext& context, const DrillClock& clock)
+    : clock_(clock), quick_(context.reach) {
+  quick_.target_of = [&context](const model::Node& node) {
+    auto target = context.reach.target_of(node);
     if (target.ssh) target.ssh->connect_within = ports::Duration{1000};
     return target;
   };
-  for (const auto& node : world.cluster.nodes) talks_.push_back({.node = node});
-  for (auto& talk : talks_)
-    threads_.emplace_back([this, &talk](const std::stop_token& stop) { watch(talk, stop); });
+  for (const auto& node : context.cluster.nodes) connections_.push_back({.node = node});
+  for (auto& connection : connections_)
+    threads_.emplace_back(
+        [this, &connection](const std::stop_token& stop) { watch(connection, stop); });
   threads_.emplace_back([this](const std::stop_token& stop) {
     while (!stop.stop_requested()) {
-      end_silent_ones();
+      end_silent_connections();
       clock_.clock().sleep_for(kTick);
     }
   });
@@ -70,57 +71,57 @@ Seen Observer::seen() const {
 
 std::optional<model::Error> Observer::unseen() const {
   const std::lock_guard lock(mutex_);
-  const auto talk = std::ranges::find(talks_, false, &AgentConnection::ever_answered);
-  if (talk == talks_.end()) return std::nullopt;
-  return model::Error{
-      .kind = model::ErrorKind::no_answer,
-      .what = "its agent sends no samples" + (talk->failure.empty() ? "" : ": " + talk->failure),
-      .node = talk->node.name,
-      .hint = "is the same version of pgmahout installed on every node?"};
+  const auto connection = std::ranges::find(connections_, false, &AgentConnection::ever_answered);
+  if (connection == connections_.end()) return std::nullopt;
+  return model::Error{.kind = model::ErrorKind::no_answer,
+                      .what = "its agent sends no samples" +
+                              (connection->failure.empty() ? "" : ": " + connection->failure),
+                      .node = connection->node.name,
+                      .hint = "is the same version of pgmahout installed on every node?"};
 }
 
-void Observer::watch(AgentConnection& talk, const std::stop_token& stop) {
+void Observer::watch(AgentConnection& connection, const std::stop_token& stop) {
   while (!stop.stop_requested()) {
-    const auto spell = begin(talk);
-    const std::stop_callback ending(stop, [this, &talk] {
+    const auto spell = begin(connection);
+    const std::stop_callback ending(stop, [this, &connection] {
       const std::lock_guard lock(mutex_);
-      talk.spell.request_stop();
+      connection.spell.request_stop();
     });
     const ports::Deadline deadline(clock_.clock(), kLongestConnection, spell);
-    const auto answer = call(quick_, talk.node, {{"operation", "watch"}}, deadline,
-                             [&](const nlohmann::json& said) { hear(talk, said); });
-    note_end(talk, answer);
+    const auto answer = call(quick_, connection.node, {{"operation", "watch"}}, deadline,
+                             [&](const nlohmann::json& message) { receive(connection, message); });
+    note_end(connection, answer);
     clock_.clock().sleep_for(kReconnectDelay);
   }
 }
 
-std::stop_token Observer::begin(AgentConnection& talk) {
+std::stop_token Observer::begin(AgentConnection& connection) {
   const std::lock_guard lock(mutex_);
-  talk.spell = std::stop_source();
-  talk.heard_ms = clock_.now_ms();
-  talk.answered = false;
-  return talk.spell.get_token();
+  connection.spell = std::stop_source();
+  connection.heard_ms = clock_.now_ms();
+  connection.answered = false;
+  return connection.spell.get_token();
 }
 
-void Observer::hear(AgentConnection& talk, const nlohmann::json& said) {
+void Observer::receive(AgentConnection& connection, const nlohmann::json& message) {
   const auto at_ms = clock_.now_ms();
   const std::lock_guard lock(mutex_);
-  talk.heard_ms = at_ms;
-  talk.answered = talk.ever_answered = true;
-  take_sample(seen_, said, talk.node.id, at_ms);
+  connection.heard_ms = at_ms;
+  connection.answered = connection.ever_answered = true;
+  take_sample(seen_, message, connection.node.id, at_ms);
 }
 
-void Observer::note_end(AgentConnection& talk, const model::Result<nlohmann::json>& answer) {
+void Observer::note_end(AgentConnection& connection, const model::Result<nlohmann::json>& answer) {
   const std::lock_guard lock(mutex_);
-  talk.failure = answer ? "" : answer.error().what;
+  connection.failure = answer ? "" : answer.error().what;
 }
 
-void Observer::end_silent_ones() {
+void Observer::end_silent_connections() {
   const auto now_ms = clock_.now_ms();
   const std::lock_guard lock(mutex_);
-  for (auto& talk : talks_) {
-    const auto allowed = talk.answered ? kSilentMs : kSilentFromTheStartMs;
-    if (now_ms - talk.heard_ms > allowed) talk.spell.request_stop();
+  for (auto& connection : connections_) {
+    const auto allowed = connection.answered ? kSilentMs : kSilentFromTheStartMs;
+    if (now_ms - connection.heard_ms > allowed) connection.spell.request_stop();
   }
 }
 

@@ -18,13 +18,13 @@ struct Seen {
   std::vector<model::NodeSample> samples;
   std::vector<model::NodeCommit> commits;
 };
-void take_sample(Seen& seen, const nlohmann::json& said, int node, std::int64_t at_ms);
+void take_sample(Seen& seen, const nlohmann::json& message, int node, std::int64_t at_ms);
 
 /// Watches every node while this object lives, with one connection per node. Reconnects when a
 /// connection breaks or goes silent, because a host that loses power does not close it.
 class Observer {
  public:
-  Observer(const DrillContext& world, const Stopclock& clock);
+  Observer(const DrillContext& context, const DrillClock& clock);
   ~Observer();
   Observer(const Observer&) = delete;
   Observer& operator=(const Observer&) = delete;
@@ -45,17 +45,17 @@ class Observer {
     std::string failure;  // of the last connection
   };
 
-  void watch(AgentConnection& talk, const std::stop_token& stop);
-  void hear(AgentConnection& talk, const nlohmann::json& said);
-  [[nodiscard]] std::stop_token begin(AgentConnection& talk);
-  void end_silent_ones();
-  void note_end(AgentConnection& talk, const model::Result<nlohmann::json>& answer);
+  void watch(AgentConnection& connection, const std::stop_token& stop);
+  void receive(AgentConnection& connection, const nlohmann::json& message);
+  [[nodiscard]] std::stop_token begin(AgentConnection& connection);
+  void end_silent_connections();
+  void note_end(AgentConnection& connection, const model::Result<nlohmann::json>& answer);
 
-  const Stopclock& clock_;
+  const DrillClock& clock_;
   Reach quick_;
   mutable std::mutex mutex_;
   Seen seen_;
-  std::list<AgentConnection> talks_;
+  std::list<AgentConnection> connections_;
   std::vector<std::jthread> threads_;
 };
 

@@ -11,43 +11,44 @@ namespace pgmahout::agent {
 
 namespace {
 
-model::Result<model::LedgerRows> rows_on(const DrillContext& world, const model::Node& node,
+model::Result<model::LedgerRows> rows_on(const DrillContext& context, const model::Node& node,
                                          const std::vector<model::LedgerEntry>& promised) {
-  constexpr ports::Duration kToReplay{10000};
-  constexpr ports::Duration kBetweenQuestions{500};
+  constexpr ports::Duration kReplayTimeout{10000};
+  constexpr ports::Duration kAuditPoll{500};
   model::Result<model::LedgerRows> rows = std::unexpected(model::Error{});
   const auto complete = [&] {
-    const auto answer = call(world.reach, node, {{"operation", "ledger"}}, world.within(kToReplay));
+    const auto answer =
+        call(context.reach, node, {{"operation", "ledger"}}, context.within(kReplayTimeout));
     rows = answer ? observe::ledger_from_json(*answer) : std::unexpected(answer.error());
     return rows && decide::missing_in(*rows, promised).empty();
   };
-  (void)ports::wait_until(complete, world.within(kToReplay), kBetweenQuestions);
+  (void)ports::wait_until(complete, context.within(kReplayTimeout), kAuditPoll);
   return rows;
 }
 
 constexpr std::int64_t kSteadyMs = 2000;
-constexpr ports::Duration kToBegin{30000};
-constexpr ports::Duration kBetweenLooks{300};
-constexpr ports::Duration kTickOfRound{50};
+constexpr ports::Duration kFirstWriteTimeout{30000};
+constexpr ports::Duration kHealthPoll{300};
+constexpr ports::Duration kRoundPoll{50};
 
 // Runs a LedgerWriter in its own thread while this object lives.
 struct WriterThread {
   LedgerWriter writer;
   std::jthread thread;
 
-  WriterThread(const DrillContext& world, const Stopclock& clock)
-      : writer(world.sql, client_target(world.cluster), clock),
+  WriterThread(const DrillContext& context, const DrillClock& clock)
+      : writer(context.sql, client_target(context.cluster), clock),
         thread([this](const std::stop_token& stop) { writer.write(stop); }) {}
 };
 
 class Round {
  public:
-  Round(const DrillContext& world, const Break& plan, const DrillTimeouts& patience)
-      : world_(world), plan_(plan), patience_(patience), clock_(world.clock) {}
+  Round(const DrillContext& context, const Break& plan, const DrillTimeouts& patience)
+      : context_(context), plan_(plan), patience_(patience), clock_(context.clock) {}
 
   [[nodiscard]] model::Result<model::DrillRound> play() {
     record_.broken = plan_.node->id;
-    for (const auto& node : world_.cluster.nodes) record_.nodes.push_back(node.name);
+    for (const auto& node : context_.cluster.nodes) record_.nodes.push_back(node.name);
     if (const auto seen = break_and_watch(); !seen) return std::unexpected(seen.error());
     auto round = decide::judge_round(record_, audit_);
     round.broke_at = broke_at_;
@@ -58,33 +59,33 @@ class Round {
  private:
   // The writer and the observer run only during this function.
   [[nodiscard]] model::Result<void> break_and_watch() {
-    const Observer observer(world_, clock_);
-    WriterThread pen(world_, clock_);
-    if (const auto begun = wait_for_writes(pen, observer); !begun) return begun;
-    note_who_is_who(observer.seen());
+    const Observer observer(context_, clock_);
+    WriterThread writing(context_, clock_);
+    if (const auto begun = wait_for_writes(writing, observer); !begun) return begun;
+    note_roles(observer.seen());
     const auto broken = break_now();
-    if (broken) wait_until_well(pen);
-    const auto cleared = clear_up(world_, plan_);
+    if (broken) wait_until_healthy(writing);
+    const auto cleared = clear_up(context_, plan_);
     if (!broken) return broken;
     if (!cleared) return cleared;
-    if (world_.stop.stop_requested()) return std::unexpected(interrupted());
+    if (context_.stop.stop_requested()) return std::unexpected(interrupted());
     record_.ended_ms = clock_.now_ms();
-    record_.ledger = pen.writer.entries();
+    record_.ledger = writing.writer.entries();
     auto seen = observer.seen();
     record_.samples = std::move(seen.samples);
     record_.commits = std::move(seen.commits);
     // The writer keeps running during the audit, so that another drill does not drop the ledger.
-    audit_ = audit(world_, record_.ledger);
+    audit_ = audit(context_, record_.ledger);
     return {};
   }
 
-  [[nodiscard]] model::Result<void> wait_for_writes(const WriterThread& pen,
+  [[nodiscard]] model::Result<void> wait_for_writes(const WriterThread& writing,
                                                     const Observer& observer) {
     const auto ready = [&] {
-      return !observer.unseen() && flows(pen) && clock_.now_ms() > kSteadyMs;
+      return !observer.unseen() && flows(writing) && clock_.now_ms() > kSteadyMs;
     };
-    if (ports::wait_until(ready, world_.within(kToBegin), kTickOfRound)) return {};
-    if (world_.stop.stop_requested()) return std::unexpected(interrupted());
+    if (ports::wait_until(ready, context_.within(kFirstWriteTimeout), kRoundPoll)) return {};
+    if (context_.stop.stop_requested()) return std::unexpected(interrupted());
     if (const auto unseen = observer.unseen()) return std::unexpected(*unseen);
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::refused,
@@ -93,11 +94,11 @@ class Round {
                              "pgmahout_pool_hba must let it in"});
   }
 
-  [[nodiscard]] bool flows(const WriterThread& pen) const {
-    return decide::writes_flow(pen.writer.entries(), clock_.now_ms(), kSteadyMs);
+  [[nodiscard]] bool flows(const WriterThread& writing) const {
+    return decide::writes_flow(writing.writer.entries(), clock_.now_ms(), kSteadyMs);
   }
 
-  void note_who_is_who(const Seen& seen) {
+  void note_roles(const Seen& seen) {
     for (const auto& sample : seen.samples) {
       if (sample.role == model::SeenRole::primary) record_.primary = sample.node;
       if (sample.holds_vip) record_.vip_holder = sample.node;
@@ -105,11 +106,11 @@ class Round {
   }
 
   [[nodiscard]] model::Result<void> break_now() {
-    const auto broken = break_it(world_, plan_, [&] {
-      world_.tell("breaking " + plan_.node->name + ": " +
-                  std::string(break_row(world_.cluster, plan_.scenario).what));
+    const auto broken = inject_fault(context_, plan_, [&] {
+      context_.print("breaking " + plan_.node->name + ": " +
+                     std::string(break_row(context_.cluster, plan_.scenario).what));
       record_.broke_ms = clock_.now_ms();
-      broke_at_ = ports::timestamp(world_.clock);
+      broke_at_ = ports::timestamp(context_.clock);
     });
     // The command may have run although its answer was lost. The samples will show.
     if (!broken && broken.error().kind == model::ErrorKind::no_answer && record_.broke_ms > 0) {
@@ -119,43 +120,43 @@ class Round {
     return broken;
   }
 
-  void wait_until_well(const WriterThread& pen) {
-    const ports::Deadline deadline = world_.within(patience_.heal + plan_.hold);
-    bool told = false;
-    const auto well = [&] {
-      if (!told && flows_again(pen)) {
-        world_.tell("writes flow");
-        told = true;
+  void wait_until_healthy(const WriterThread& writing) {
+    const ports::Deadline deadline = context_.within(patience_.heal + plan_.hold);
+    bool reported = false;
+    const auto recovered = [&] {
+      if (!reported && flows_again(writing)) {
+        context_.print("writes flow");
+        reported = true;
       }
-      return clock_.now_ms() > settled_ms() && has_ended() && flows_again(pen) && is_well();
+      return clock_.now_ms() > settled_ms() && has_ended() && flows_again(writing) && is_healthy();
     };
-    if (ports::wait_until(well, deadline, kBetweenLooks)) return world_.tell("all is well");
-    if (!world_.stop.stop_requested())
+    if (ports::wait_until(recovered, deadline, kHealthPoll)) return context_.print("all is well");
+    if (!context_.stop.stop_requested())
       for (const auto& complaint : complaints_) remarks_.push_back("not well: " + complaint);
   }
 
   [[nodiscard]] std::int64_t settled_ms() const {
-    return record_.broke_ms + break_row(world_.cluster, plan_.scenario).settle.count();
+    return record_.broke_ms + break_row(context_.cluster, plan_.scenario).settle.count();
   }
 
-  [[nodiscard]] bool flows_again(const WriterThread& pen) const {
-    return clock_.now_ms() - record_.broke_ms > kSteadyMs && flows(pen);
+  [[nodiscard]] bool flows_again(const WriterThread& writing) const {
+    return clock_.now_ms() - record_.broke_ms > kSteadyMs && flows(writing);
   }
 
   // Only a partition has a duration. Polling starts shortly before it is due to end.
   [[nodiscard]] bool has_ended() {
-    if (plan_.scenario != model::DrillScenario::partition || record_.mended_ms) return true;
+    if (plan_.scenario != model::DrillScenario::partition || record_.fault_removed_ms) return true;
     if (clock_.now_ms() < record_.broke_ms + plan_.hold.count() - kSteadyMs) return false;
-    const auto there = is_set_up(world_, plan_);
-    if (there.has_value() && !*there) record_.mended_ms = clock_.now_ms();
-    return record_.mended_ms.has_value();
+    const auto there = is_set_up(context_, plan_);
+    if (there.has_value() && !*there) record_.fault_removed_ms = clock_.now_ms();
+    return record_.fault_removed_ms.has_value();
   }
 
-  [[nodiscard]] bool is_well() {
+  [[nodiscard]] bool is_healthy() {
     const auto asked_ms = clock_.now_ms();
-    const auto reports = poll_servers(world_, world_.stop);
-    complaints_ = decide::complaints_of(world_.cluster, reports);
-    if (!decide::propose_drill({.cluster = world_.cluster, .reports = reports}).allowed())
+    const auto reports = poll_servers(context_, context_.stop);
+    complaints_ = decide::complaints_of(context_.cluster, reports);
+    if (!decide::propose_drill({.cluster = context_.cluster, .reports = reports}).allowed())
       return false;
     record_.healthy_ms = asked_ms;
     return true;
@@ -167,10 +168,10 @@ class Round {
             .hint = "see pgmahout status: the cluster may still be recovering"};
   }
 
-  const DrillContext& world_;
+  const DrillContext& context_;
   const Break& plan_;
   const DrillTimeouts& patience_;
-  Stopclock clock_;
+  DrillClock clock_;
   model::DrillRecord record_;
   decide::Audit audit_;
   std::string broke_at_;
@@ -180,19 +181,19 @@ class Round {
 
 }  // namespace
 
-decide::Audit audit(const DrillContext& world, const std::vector<model::LedgerEntry>& ledger) {
+decide::Audit audit(const DrillContext& context, const std::vector<model::LedgerEntry>& ledger) {
   const auto answers =
-      ports::at_once(world.runner, world.cluster.nodes,
-                     [&](const model::Node& node) { return rows_on(world, node, ledger); });
+      ports::at_once(context.runner, context.cluster.nodes,
+                     [&](const model::Node& node) { return rows_on(context, node, ledger); });
   decide::Audit found;
   for (std::size_t id = 0; id < answers.size(); ++id)
-    if (answers[id]) found.emplace(world.cluster.nodes[id].name, *answers[id]);
+    if (answers[id]) found.emplace(context.cluster.nodes[id].name, *answers[id]);
   return found;
 }
 
-model::Result<model::DrillRound> play_round(const DrillContext& world, const Break& plan,
+model::Result<model::DrillRound> play_round(const DrillContext& context, const Break& plan,
                                             const DrillTimeouts& patience) {
-  return Round(world, plan, patience).play();
+  return Round(context, plan, patience).play();
 }
 
 }  // namespace pgmahout::agent

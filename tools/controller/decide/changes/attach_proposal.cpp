@@ -18,10 +18,10 @@ model::Precondition is_primary_or_streams(const Evidence& evidence, const model:
 }
 
 bool is_up(const Evidence& evidence, const model::Node& node) {
-  const auto* beliefs = leading_beliefs(evidence);
-  if (beliefs == nullptr) return false;
-  return std::ranges::any_of(*beliefs,
-                             [&](const auto& belief) { return belief.id == node.id && belief.up; });
+  const auto* views = leading_views(evidence);
+  if (views == nullptr) return false;
+  return std::ranges::any_of(*views,
+                             [&](const auto& view) { return view.id == node.id && view.up; });
 }
 
 }  // namespace

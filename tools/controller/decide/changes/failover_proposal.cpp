@@ -13,26 +13,27 @@ namespace {
 
 using model::Precondition;
 
-Precondition nobody_is_primary(const Evidence& evidence) {
+Precondition no_node_is_primary(const Evidence& evidence) {
   const auto writers = evidence.nodes_where(&Evidence::accepts_writes);
   if (writers.empty()) return holds_unless("failover.no_primary", "");
   return holds_unless("failover.no_primary", writers.front() + " accepts writes",
                       {.node = writers.front()});
 }
 
-Precondition lost_one_is_known(const model::Node* lost) {
+Precondition lost_primary_is_known(const model::Node* lost) {
   const char* unknown = "no standby reports which node it followed, or several nodes do not answer";
   return holds_unless("failover.lost_known", lost == nullptr ? unknown : "");
 }
 
-Precondition candidate_answers(const FailoverWish& wish, const Evidence& evidence) {
+Precondition candidate_answers(const FailoverRequest& request, const Evidence& evidence) {
   const bool answers = std::ranges::any_of(evidence.seen.nodes, [&](const auto& node) {
-    return node.is_standby() && (wish.to.empty() || node.name == wish.to);
+    return node.is_standby() && (request.to.empty() || node.name == request.to);
   });
-  if (wish.to.empty()) return holds_unless("failover.standby", answers ? "" : "no standby answers");
+  if (request.to.empty())
+    return holds_unless("failover.standby", answers ? "" : "no standby answers");
   return holds_unless("failover.candidate",
-                      answers ? "" : wish.to + " is no standby, or does not answer",
-                      {.node = wish.to});
+                      answers ? "" : request.to + " is no standby, or does not answer",
+                      {.node = request.to});
 }
 
 Precondition loss_is_excluded(const model::Replication& replication, const Evidence& evidence,
@@ -52,7 +53,7 @@ Precondition enough_hosts_answer(const model::Replication& replication, const Ev
                       too_few_hosts(replication, silent.size(), evidence.cluster.nodes.size()));
 }
 
-Precondition nobody_promotes(const Evidence& evidence) {
+Precondition no_other_failover(const Evidence& evidence) {
   for (const auto& node : evidence.seen.nodes)
     if (node.server && (node.server->in_turn || node.server->promoting))
       return holds_unless("failover.alone", node.name + " takes part in a failover");
@@ -67,17 +68,18 @@ const model::Node* lost_node(const Evidence& evidence) {
 
 }  // namespace
 
-model::Proposal propose_failover(const FailoverWish& wish) {
-  const Evidence evidence = gather(wish.cluster, wish.reports);
+model::Proposal propose_failover(const FailoverRequest& request) {
+  const Evidence evidence = gather(request.cluster, request.reports);
   const model::Node* lost = lost_node(evidence);
-  model::Proposal proposal{.command = "failover", .cluster = wish.cluster.name, .to = wish.to};
+  model::Proposal proposal{
+      .command = "failover", .cluster = request.cluster.name, .to = request.to};
   if (lost != nullptr) proposal.from = lost->name;
-  proposal.preconditions = {nobody_is_primary(evidence), candidate_answers(wish, evidence)};
+  proposal.preconditions = {no_node_is_primary(evidence), candidate_answers(request, evidence)};
   if (!proposal.preconditions.front().holds) return proposal;
-  proposal.preconditions.push_back(lost_one_is_known(lost));
-  proposal.preconditions.push_back(nobody_promotes(evidence));
-  auto replication = wish.cluster.replication;
-  if (wish.allow_data_loss) replication.durability = model::Durability::preferred;
+  proposal.preconditions.push_back(lost_primary_is_known(lost));
+  proposal.preconditions.push_back(no_other_failover(evidence));
+  auto replication = request.cluster.replication;
+  if (request.allow_data_loss) replication.durability = model::Durability::preferred;
   proposal.preconditions.push_back(loss_is_excluded(replication, evidence, lost));
   proposal.preconditions.push_back(enough_hosts_answer(replication, evidence));
   return proposal;

@@ -9,7 +9,7 @@
 namespace pgmahout::decide {
 
 /// A failover requested by the user.
-struct FailoverWish {
+struct FailoverRequest {
   const model::Cluster& cluster;
   const model::Reports& reports;
   std::string to;                ///< empty: the best standby
@@ -18,6 +18,6 @@ struct FailoverWish {
 
 /// Finds the lost primary and checks the preconditions: no node is primary, the lost one is known,
 /// and enough standbys answer to prove that no acknowledged commit is lost.
-[[nodiscard]] model::Proposal propose_failover(const FailoverWish& wish);
+[[nodiscard]] model::Proposal propose_failover(const FailoverRequest& request);
 
 }  // namespace pgmahout::decide

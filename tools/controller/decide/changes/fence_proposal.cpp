@@ -70,8 +70,8 @@ bool may_rejoin(const Evidence& evidence, const model::NodeState& node,
          keeps_its_standbys(other, evidence.seen, evidence.cluster.replication);
 }
 
-std::string what_is_given_up(const Evidence& evidence, const model::NodeState& node,
-                             const model::NodeState& other) {
+std::string loss_step(const Evidence& evidence, const model::NodeState& node,
+                      const model::NodeState& other) {
   const std::string what = "give up what only " + node.name + " has written";
   if (may_rejoin(evidence, node, other))
     return what + ", when it becomes a standby of " + other.name + ": it is kept there as WAL";
@@ -83,8 +83,7 @@ std::vector<std::string> steps_of(const Evidence& evidence, const model::Node& n
   const auto& itself = seen_of(evidence, node);
   const auto* other = itself.accepts_writes() ? primary_without(evidence, node) : nullptr;
   std::vector<std::string> steps{"stop PostgreSQL and keep it down, over reboots: " + node.name};
-  if (other != nullptr)
-    steps.push_back(what_is_given_up(evidence, itself, seen_of(evidence, *other)));
+  if (other != nullptr) steps.push_back(loss_step(evidence, itself, seen_of(evidence, *other)));
   return steps;
 }
 
@@ -98,8 +97,8 @@ const model::Node* primary_beside(const model::Cluster& cluster, const model::Re
   return primary_without(evidence, *node);
 }
 
-model::Proposal propose_hold(const model::Cluster& cluster, const model::Reports& reports,
-                             const std::string& name) {
+model::Proposal propose_fence(const model::Cluster& cluster, const model::Reports& reports,
+                              const std::string& name) {
   const Evidence evidence = gather(cluster, reports);
   const model::Node* node = cluster.find(name);
   model::Proposal proposal{.command = "fence", .cluster = cluster.name, .to = name};
@@ -114,8 +113,8 @@ model::Proposal propose_hold(const model::Cluster& cluster, const model::Reports
   return proposal;
 }
 
-model::Proposal propose_let_go(const model::Cluster& cluster, const model::Reports& reports,
-                               const std::string& name) {
+model::Proposal propose_unfence(const model::Cluster& cluster, const model::Reports& reports,
+                                const std::string& name) {
   const Evidence evidence = gather(cluster, reports);
   const model::Node* node = cluster.find(name);
   model::Proposal proposal{.command = "unfence", .cluster = cluster.name, .to = name};

@@ -16,12 +16,12 @@ namespace pgmahout::decide {
 
 /// Proposes to keep a node down until the user unfences it: a standby, or one of two writers, whose
 /// own writes are then given up. The only primary needs a switchover first.
-[[nodiscard]] model::Proposal propose_hold(const model::Cluster& cluster,
-                                           const model::Reports& reports, const std::string& name);
+[[nodiscard]] model::Proposal propose_fence(const model::Cluster& cluster,
+                                            const model::Reports& reports, const std::string& name);
 
 /// Proposes to lift a fence that was set by hand. The user cannot lift other fences.
-[[nodiscard]] model::Proposal propose_let_go(const model::Cluster& cluster,
-                                             const model::Reports& reports,
-                                             const std::string& name);
+[[nodiscard]] model::Proposal propose_unfence(const model::Cluster& cluster,
+                                              const model::Reports& reports,
+                                              const std::string& name);
 
 }  // namespace pgmahout::decide

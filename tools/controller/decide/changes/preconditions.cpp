@@ -23,10 +23,10 @@ Precondition holds_when_empty(PreconditionId rule, const Names& offenders,
 }
 
 // The nodes that the leading cluster manager has down, or in the wrong role.
-Names wrongly_viewed(const Evidence& evidence, const model::BackendViews& beliefs) {
+Names wrongly_viewed(const Evidence& evidence, const model::BackendViews& views) {
   return evidence.nodes_where([&](const Evidence&, const model::Node& node) {
-    const auto found = std::ranges::find(beliefs, node.id, &model::BackendView::id);
-    return found == beliefs.end() || !found->up || found->primary != (evidence.primary == &node);
+    const auto found = std::ranges::find(views, node.id, &model::BackendView::id);
+    return found == views.end() || !found->up || found->primary != (evidence.primary == &node);
   });
 }
 
@@ -113,7 +113,7 @@ Precondition candidate_is_near(const Evidence& evidence, const model::Node& cand
   return holds_unless("candidate.near", objection, names);
 }
 
-Precondition nobody_is_fenced(const Evidence& evidence) {
+Precondition no_node_is_fenced(const Evidence& evidence) {
   return holds_when_empty("nodes.unfenced", evidence.nodes_where(&Evidence::is_fenced), "is fenced",
                           "are fenced");
 }
@@ -137,12 +137,12 @@ Precondition leader_has_quorum(const Evidence& evidence) {
 Precondition manager_agrees(const Evidence& evidence) {
   const auto stack = model::traits_of(evidence.cluster);
   const RuleNames names{.manager = stack.manager};
-  const auto* beliefs = leading_beliefs(evidence);
-  if (beliefs == nullptr)
+  const auto* views = leading_views(evidence);
+  if (views == nullptr)
     return holds_unless("manager.agrees",
                         "the leading " + stack.manager + " does not report its view of the nodes",
                         names, "systemctl status " + stack.failover_log + " on the leading node");
-  return holds_when_empty("manager.agrees", wrongly_viewed(evidence, *beliefs),
+  return holds_when_empty("manager.agrees", wrongly_viewed(evidence, *views),
                           "is marked as down or in the wrong role",
                           "are marked as down or in the wrong role", names);
 }
@@ -162,15 +162,15 @@ Precondition no_failover_at_work(const Evidence& evidence) {
                           "take part in a failover");
 }
 
-Precondition orders_all(const model::Node& node,
-                        const model::Result<std::vector<model::Way>>& ways) {
+Precondition controls_all_nodes(const model::Node& node,
+                                const model::Result<std::vector<model::Link>>& links) {
   const RuleNames names{.node = node.name};
-  if (ways)
-    for (const model::Way& way : *ways)
-      if (way.by == "ssh" && !way.is_open())
-        return holds_unless("node.controls_all", "it fails on " + way.to + ": " + way.obstacle,
-                            names, way.next);
-  return holds_if("node.controls_all", ways, names);
+  if (links)
+    for (const model::Link& link : *links)
+      if (link.by == "ssh" && !link.is_open())
+        return holds_unless("node.controls_all", "it fails on " + link.to + ": " + link.obstacle,
+                            names, link.next);
+  return holds_if("node.controls_all", links, names);
 }
 
 }  // namespace pgmahout::decide

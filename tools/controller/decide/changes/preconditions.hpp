@@ -42,7 +42,7 @@ template <typename T>
 [[nodiscard]] model::Precondition candidate_is_near(const Evidence& evidence,
                                                     const model::Node& candidate,
                                                     std::int64_t lag_bytes);
-[[nodiscard]] model::Precondition nobody_is_fenced(const Evidence& evidence);
+[[nodiscard]] model::Precondition no_node_is_fenced(const Evidence& evidence);
 [[nodiscard]] model::Precondition all_are_guarded(const Evidence& evidence);
 [[nodiscard]] model::Precondition leader_has_quorum(const Evidence& evidence);
 [[nodiscard]] model::Precondition manager_agrees(const Evidence& evidence);
@@ -50,7 +50,7 @@ template <typename T>
 [[nodiscard]] model::Precondition no_failover_at_work(const Evidence& evidence);
 /// The node can stop and start PostgreSQL on every node over SSH, as a failover or a switchover
 /// from there must.
-[[nodiscard]] model::Precondition orders_all(const model::Node& node,
-                                             const model::Result<std::vector<model::Way>>& ways);
+[[nodiscard]] model::Precondition controls_all_nodes(
+    const model::Node& node, const model::Result<std::vector<model::Link>>& links);
 
 }  // namespace pgmahout::decide

@@ -10,8 +10,9 @@ namespace pgmahout::decide {
 
 namespace {
 
-bool is_wanted(const RestartWish& wish, const model::Node& node) {
-  return wish.names.empty() || std::ranges::find(wish.names, node.name) != wish.names.end();
+bool is_wanted(const RestartRequest& request, const model::Node& node) {
+  return request.names.empty() ||
+         std::ranges::find(request.names, node.name) != request.names.end();
 }
 
 bool is_stopped(const Evidence& evidence, const model::Node& node) {
@@ -24,10 +25,10 @@ bool is_away(const Evidence& evidence, const model::Node& node) {
   return is_stopped(evidence, node) || evidence.is_idle_standby(node);
 }
 
-RestartOrder order_of(const RestartWish& wish, const Evidence& evidence) {
+RestartOrder order_of(const RestartRequest& request, const Evidence& evidence) {
   RestartOrder order;
-  for (const model::Node& node : wish.cluster.nodes) {
-    if (!is_wanted(wish, node)) continue;
+  for (const model::Node& node : request.cluster.nodes) {
+    if (!is_wanted(request, node)) continue;
     if (evidence.primary == &node)
       order.primary = &node;
     else
@@ -39,20 +40,21 @@ RestartOrder order_of(const RestartWish& wish, const Evidence& evidence) {
   return order;
 }
 
-model::Precondition names_are_known(const RestartWish& wish) {
+model::Precondition names_are_known(const RestartRequest& request) {
   std::vector<std::string> unknown;
-  for (const std::string& name : wish.names)
-    if (wish.cluster.find(name) == nullptr) unknown.push_back(name);
+  for (const std::string& name : request.names)
+    if (request.cluster.find(name) == nullptr) unknown.push_back(name);
   return holds_unless("nodes.known",
                       unknown.empty() ? "" : "the cluster has no " + listed(unknown));
 }
 
 // The other nodes must stream while one restarts. A standby that does not stream is no obstacle if
 // the user names it: the restart is meant to repair it.
-model::Precondition others_are_there(const RestartWish& wish, const Evidence& evidence) {
+model::Precondition others_stream_meanwhile(const RestartRequest& request,
+                                            const Evidence& evidence) {
   return others_stream(evidence, [&](const model::Node& node) {
-    return wish.names.empty() ? is_stopped(evidence, node)
-                              : is_wanted(wish, node) && is_away(evidence, node);
+    return request.names.empty() ? is_stopped(evidence, node)
+                                 : is_wanted(request, node) && is_away(evidence, node);
   });
 }
 
@@ -69,18 +71,19 @@ std::vector<std::string> steps_of(const RestartOrder& order, const std::string& 
 
 }  // namespace
 
-RestartOrder restart_order(const RestartWish& wish) {
-  return order_of(wish, gather(wish.cluster, wish.reports));
+RestartOrder restart_order(const RestartRequest& request) {
+  return order_of(request, gather(request.cluster, request.reports));
 }
 
-model::Proposal propose_restart(const RestartWish& wish) {
-  const Evidence evidence = gather(wish.cluster, wish.reports);
-  const RestartOrder order = order_of(wish, evidence);
-  model::Proposal proposal{.command = "restart", .cluster = wish.cluster.name};
-  proposal.preconditions = {names_are_known(wish),        every_node_answers(evidence),
-                            one_primary(evidence),        others_are_there(wish, evidence),
-                            nobody_is_fenced(evidence),   all_are_guarded(evidence),
-                            no_failover_at_work(evidence)};
+model::Proposal propose_restart(const RestartRequest& request) {
+  const Evidence evidence = gather(request.cluster, request.reports);
+  const RestartOrder order = order_of(request, evidence);
+  model::Proposal proposal{.command = "restart", .cluster = request.cluster.name};
+  proposal.preconditions = {
+      names_are_known(request),     every_node_answers(evidence),
+      one_primary(evidence),        others_stream_meanwhile(request, evidence),
+      no_node_is_fenced(evidence),  all_are_guarded(evidence),
+      no_failover_at_work(evidence)};
   if (order.primary != nullptr) {
     proposal.from = order.primary->name;
     if (order.successor != nullptr) proposal.to = order.successor->name;
@@ -88,7 +91,7 @@ model::Proposal propose_restart(const RestartWish& wish) {
          {candidate_exists(order.successor), leader_has_quorum(evidence), not_paused(evidence)})
       proposal.preconditions.push_back(condition);
   }
-  proposal.steps = steps_of(order, model::traits_of(wish.cluster).manager);
+  proposal.steps = steps_of(order, model::traits_of(request.cluster).manager);
   return proposal;
 }
 

@@ -10,7 +10,7 @@
 namespace pgmahout::decide {
 
 /// A restart of PostgreSQL requested by the user.
-struct RestartWish {
+struct RestartRequest {
   const model::Cluster& cluster;
   const model::Reports& reports;
   std::vector<std::string> names;  ///< empty: on all of them
@@ -28,10 +28,10 @@ struct RestartOrder {
 };
 
 /// The order for the nodes' current state.
-[[nodiscard]] RestartOrder restart_order(const RestartWish& wish);
+[[nodiscard]] RestartOrder restart_order(const RestartRequest& request);
 
 /// Checks the preconditions. A node that an earlier restart left stopped is no obstacle and is
 /// started. Nor is a named standby that does not stream.
-[[nodiscard]] model::Proposal propose_restart(const RestartWish& wish);
+[[nodiscard]] model::Proposal propose_restart(const RestartRequest& request);
 
 }  // namespace pgmahout::decide

@@ -22,7 +22,7 @@ model::Precondition has_backups(const Evidence& evidence) {
                       evidence.cluster.backup.wanted() ? "" : "pgmahout_backup_target is not set");
 }
 
-model::Precondition nobody_else_goes_back(const Evidence& evidence, const model::Node* node) {
+model::Precondition no_other_restore(const Evidence& evidence, const model::Node* node) {
   const auto* other = node_with_pending_restore(evidence.cluster, evidence.reports);
   return holds_unless("restore.none_pending",
                       other == nullptr || other == node ? "" : other->name + " has started one");
@@ -72,20 +72,20 @@ std::vector<std::string> steps_of(const Evidence& evidence, const model::Node& n
 
 }  // namespace
 
-GoingBackStage left_to_do(const model::Cluster& cluster, const model::Reports& reports,
-                          const std::string& moment) {
+RestoreStage remaining_stage(const model::Cluster& cluster, const model::Reports& reports,
+                             const std::string& moment) {
   const auto* node = node_with_pending_restore(cluster, reports);
-  if (node == nullptr) return GoingBackStage::prepare;
+  if (node == nullptr) return RestoreStage::prepare;
   const Evidence evidence = gather(cluster, reports);
   const auto& data = *evidence.report(*node)->going_back;
-  if (data.ready && evidence.primary == node) return GoingBackStage::tidy_up;
+  if (data.ready && evidence.primary == node) return RestoreStage::tidy_up;
   // While a primary runs, the data is restored again: "the latest time" has moved on.
   const bool goes_on = data.ready && data.moment == moment && evidence.primary == nullptr;
-  return goes_on ? GoingBackStage::lead : GoingBackStage::prepare;
+  return goes_on ? RestoreStage::lead : RestoreStage::prepare;
 }
 
-model::Proposal propose_to_go_back(const model::Cluster& cluster, const model::Reports& reports,
-                                   const std::string& moment, const std::string& named) {
+model::Proposal propose_restore(const model::Cluster& cluster, const model::Reports& reports,
+                                const std::string& moment, const std::string& named) {
   const Evidence evidence = gather(cluster, reports);
   const model::Node* node = choose(evidence, named);
   model::Proposal proposal{.command = "restore",
@@ -93,10 +93,10 @@ model::Proposal propose_to_go_back(const model::Cluster& cluster, const model::R
                            .from = evidence.primary == nullptr ? "" : evidence.primary->name,
                            .to = node == nullptr ? named : node->name};
   proposal.preconditions = {has_backups(evidence), node_answers(evidence, proposal.to, node),
-                            enough_answer(evidence), nobody_else_goes_back(evidence, node)};
+                            enough_answer(evidence), no_other_restore(evidence, node)};
   if (node != nullptr && leaves_primary_short(evidence, *node))
     proposal.preconditions.push_back(leader_has_quorum(evidence));
-  if (left_to_do(cluster, reports, moment) == GoingBackStage::tidy_up)
+  if (remaining_stage(cluster, reports, moment) == RestoreStage::tidy_up)
     proposal.steps = {
         "end the restore that was cut off: " + proposal.to + " leads with the data of " +
         evidence.report(*node_with_pending_restore(cluster, reports))->going_back->moment};
@@ -105,7 +105,8 @@ model::Proposal propose_to_go_back(const model::Cluster& cluster, const model::R
   return proposal;
 }
 
-model::Proposal propose_to_stay(const model::Cluster& cluster, const model::Reports& reports) {
+model::Proposal propose_restore_cancel(const model::Cluster& cluster,
+                                       const model::Reports& reports) {
   const Evidence evidence = gather(cluster, reports);
   const model::Node* node = node_with_pending_restore(cluster, reports);
   model::Proposal proposal{.command = "restore", .cluster = cluster.name};

@@ -13,13 +13,12 @@ namespace pgmahout::decide {
 /// Proposes to restore the whole cluster to `moment` on one node: the named one, else the one that
 /// has started a restore, else a standby that can be spared. The proposal's `from` is the current
 /// primary, `to` that node.
-[[nodiscard]] model::Proposal propose_to_go_back(const model::Cluster& cluster,
-                                                 const model::Reports& reports,
-                                                 const std::string& moment,
-                                                 const std::string& named);
+[[nodiscard]] model::Proposal propose_restore(const model::Cluster& cluster,
+                                              const model::Reports& reports,
+                                              const std::string& moment, const std::string& named);
 
 /// The steps of such a restore, in their order.
-enum class GoingBackStage : std::uint8_t {
+enum class RestoreStage : std::uint8_t {
   prepare,  ///< one node gets the data
   lead,     ///< the others are stopped, and it is promoted
   tidy_up,  ///< the journal gets its line, and failover is resumed
@@ -27,11 +26,12 @@ enum class GoingBackStage : std::uint8_t {
 
 /// The step at which a restore to `moment` starts, which is a later one after an interrupted
 /// restore.
-[[nodiscard]] GoingBackStage left_to_do(const model::Cluster& cluster,
-                                        const model::Reports& reports, const std::string& moment);
+[[nodiscard]] RestoreStage remaining_stage(const model::Cluster& cluster,
+                                           const model::Reports& reports,
+                                           const std::string& moment);
 
 /// Proposes to cancel a restore: its node becomes a standby of the primary again.
-[[nodiscard]] model::Proposal propose_to_stay(const model::Cluster& cluster,
-                                              const model::Reports& reports);
+[[nodiscard]] model::Proposal propose_restore_cancel(const model::Cluster& cluster,
+                                                     const model::Reports& reports);
 
 }  // namespace pgmahout::decide

@@ -15,16 +15,16 @@ using model::Precondition;
 // be the one that is promoted.
 constexpr std::int64_t kWalSegmentBytes = std::int64_t{16} << 20U;
 
-Precondition candidate_is_known(const SwitchoverWish& wish, const model::Node* candidate) {
-  if (wish.to.empty()) return candidate_exists(candidate);
+Precondition candidate_is_known(const SwitchoverRequest& request, const model::Node* candidate) {
+  if (request.to.empty()) return candidate_exists(candidate);
   return holds_unless("node.known", candidate == nullptr ? "the cluster has no such node" : "",
-                      {.node = wish.to});
+                      {.node = request.to});
 }
 
 // The user gets the node that was confirmed.
-const model::Node* candidate_of(const SwitchoverWish& wish, const Evidence& evidence) {
-  if (!wish.to.empty()) return wish.cluster.find(wish.to);
-  if (wish.agreed != nullptr) return wish.cluster.find(wish.agreed->to);
+const model::Node* candidate_of(const SwitchoverRequest& request, const Evidence& evidence) {
+  if (!request.to.empty()) return request.cluster.find(request.to);
+  if (request.agreed != nullptr) return request.cluster.find(request.agreed->to);
   return best_candidate(evidence);
 }
 
@@ -57,29 +57,29 @@ const model::Node* best_candidate(const Evidence& evidence) {
   return best;
 }
 
-model::Proposal propose_switchover(const SwitchoverWish& wish) {
-  const Evidence evidence = gather(wish.cluster, wish.reports);
-  const model::Node* candidate = candidate_of(wish, evidence);
-  model::Proposal proposal{.command = "switchover", .cluster = wish.cluster.name};
+model::Proposal propose_switchover(const SwitchoverRequest& request) {
+  const Evidence evidence = gather(request.cluster, request.reports);
+  const model::Node* candidate = candidate_of(request, evidence);
+  model::Proposal proposal{.command = "switchover", .cluster = request.cluster.name};
   if (evidence.primary != nullptr) proposal.from = evidence.primary->name;
   if (candidate != nullptr) proposal.to = candidate->name;
-  if (candidate != nullptr && candidate == evidence.primary && wish.agreed == nullptr)
+  if (candidate != nullptr && candidate == evidence.primary && request.agreed == nullptr)
     proposal.nothing_to_do = candidate->name + " is primary already";
-  proposal.preconditions = {candidate_is_known(wish, candidate),
+  proposal.preconditions = {candidate_is_known(request, candidate),
                             every_node_answers(evidence),
                             one_primary(evidence),
                             others_stream(evidence),
-                            nobody_is_fenced(evidence),
+                            no_node_is_fenced(evidence),
                             all_are_guarded(evidence),
                             leader_has_quorum(evidence),
                             manager_agrees(evidence),
                             not_paused(evidence),
                             no_failover_at_work(evidence)};
-  if (wish.agreed != nullptr)
-    proposal.preconditions.push_back(is_as_agreed(proposal, *wish.agreed));
+  if (request.agreed != nullptr)
+    proposal.preconditions.push_back(is_as_agreed(proposal, *request.agreed));
   if (candidate != nullptr && candidate != evidence.primary)
     proposal.preconditions.push_back(
-        candidate_is_near(evidence, *candidate, wish.limits.lag_bytes));
+        candidate_is_near(evidence, *candidate, request.limits.lag_bytes));
   return proposal;
 }
 

@@ -10,7 +10,7 @@
 namespace pgmahout::decide {
 
 /// A switchover requested by the user.
-struct SwitchoverWish {
+struct SwitchoverRequest {
   const model::Cluster& cluster;
   const model::Reports& reports;
   std::string to;  ///< empty: the best standby
@@ -22,7 +22,7 @@ struct SwitchoverWish {
 /// Chooses the new primary and checks the preconditions. A switchover needs a healthy cluster: the
 /// primary shuts down cleanly, so nothing is lost, and returns as a standby without a rewind. An
 /// unhealthy cluster needs a failover.
-[[nodiscard]] model::Proposal propose_switchover(const SwitchoverWish& wish);
+[[nodiscard]] model::Proposal propose_switchover(const SwitchoverRequest& request);
 
 /// The standby to promote if the user names none, or null. Among those that stream it prefers one
 /// that confirms commits, then the smallest lag, then the lowest id.

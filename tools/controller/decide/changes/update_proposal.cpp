@@ -48,33 +48,33 @@ std::vector<int> version_numbers(const std::string& version) {
   return numbers;
 }
 
-std::string package_version(const PackageReport& look, const std::string& package) {
-  const auto found = look.installed.find(package);
-  return found == look.installed.end() ? "" : found->second;
+std::string package_version(const PackageReport& packages, const std::string& package) {
+  const auto found = packages.installed.find(package);
+  return found == packages.installed.end() ? "" : found->second;
 }
 
-std::string own_package_version(const PackageReport& look) {
-  const auto version = package_version(look, kOwnPackage);
-  return version.empty() ? package_version(look, "pgmahout") : version;
+std::string own_package_version(const PackageReport& packages) {
+  const auto version = package_version(packages, kOwnPackage);
+  return version.empty() ? package_version(packages, "pgmahout") : version;
 }
 
 /// The input of the preconditions.
 struct UpdateSituation {
-  const UpdateWish& wish;
+  const UpdateRequest& request;
   Evidence evidence;
 
   /// The node's package report, or null.
-  [[nodiscard]] const PackageReport* look(const Node& node) const {
-    const auto found = wish.looks.find(node.name);
-    return found == wish.looks.end() || !found->second ? nullptr : &*found->second;
+  [[nodiscard]] const PackageReport* packages(const Node& node) const {
+    const auto found = request.package_reports.find(node.name);
+    return found == request.package_reports.end() || !found->second ? nullptr : &*found->second;
   }
   [[nodiscard]] std::string server_package() const {
-    return "postgresql-" + std::to_string(wish.cluster.postgresql.version.major_number);
+    return "postgresql-" + std::to_string(request.cluster.postgresql.version.major_number);
   }
   /// Whether an earlier update was interrupted on this node.
   [[nodiscard]] bool was_begun(const Node& node) const {
-    const auto* mine = look(node);
-    const auto* primarys = evidence.primary == nullptr ? nullptr : look(*evidence.primary);
+    const auto* mine = packages(node);
+    const auto* primarys = evidence.primary == nullptr ? nullptr : packages(*evidence.primary);
     if (mine == nullptr || primarys == nullptr) return false;
     return mine->interrupted || mine->postgresql.outdated ||
            package_version(*mine, server_package()) != package_version(*primarys, server_package());
@@ -93,18 +93,18 @@ bool restarts_for(const model::ServicePackages& service,
 
 NodeUpdate node_update(const UpdateSituation& situation, const Node& node) {
   NodeUpdate update{.node = node.name};
-  const auto* look = situation.look(node);
-  if (look == nullptr) return update;
-  update.packages = look->changes;
-  update.completes = look->interrupted;
+  const auto* packages = situation.packages(node);
+  if (packages == nullptr) return update;
+  update.packages = packages->changes;
+  update.completes = packages->interrupted;
   const bool is_away = !situation.is_there(node) && situation.was_begun(node);
-  update.postgresql = restarts_for(look->postgresql, look->changes) || is_away;
-  update.arbiter = restarts_for(look->arbiter, look->changes);
-  update.pgmahout = look->pgmahout.outdated;
-  const auto& own = situation.wish.own;
-  if (!own.version.empty() && own.sha256 != look->marker) {
+  update.postgresql = restarts_for(packages->postgresql, packages->changes) || is_away;
+  update.arbiter = restarts_for(packages->arbiter, packages->changes);
+  update.pgmahout = packages->pgmahout.outdated;
+  const auto& own = situation.request.own;
+  if (!own.version.empty() && own.sha256 != packages->marker) {
     update.packages.push_back(
-        {kOwnPackage, own_package_version(*look), own.version, "this machine"});
+        {kOwnPackage, own_package_version(*packages), own.version, "this machine"});
     update.pgmahout = true;
   }
   return update;
@@ -116,14 +116,14 @@ bool has_update(const NodeUpdate& update) {
 }
 
 model::Update update_plan(const UpdateSituation& situation) {
-  model::Update plan{.arbiter = model::traits_of(situation.wish.cluster).arbiter_program};
+  model::Update plan{.arbiter = model::traits_of(situation.request.cluster).arbiter_program};
   const auto add = [&](const Node& node) {
     if (auto update = node_update(situation, node); has_update(update))
       plan.nodes.push_back(std::move(update));
   };
   const auto* primary = situation.evidence.primary;
   for (const bool there : {false, true})
-    for (const Node& node : situation.wish.cluster.nodes)
+    for (const Node& node : situation.request.cluster.nodes)
       if (&node != primary && situation.is_there(node) == there) add(node);
   if (primary == nullptr) return plan;
   add(*primary);
@@ -138,22 +138,23 @@ template <typename Lacks>
 Precondition on_each_machine(const UpdateSituation& situation, PreconditionId rule,
                              const Lacks& lacks, const RuleNames& names = {}) {
   std::string evidence;
-  for (const Node& node : situation.wish.cluster.nodes) {
-    const auto* look = situation.look(node);
-    const std::string lack = look == nullptr ? "" : lacks(*look);
+  for (const Node& node : situation.request.cluster.nodes) {
+    const auto* packages = situation.packages(node);
+    const std::string lack = packages == nullptr ? "" : lacks(*packages);
     if (!lack.empty()) evidence += (evidence.empty() ? "" : "; ") + node.name + ": " + lack;
   }
   return holds_unless(rule, evidence, names);
 }
 
 Precondition machines_answer(const UpdateSituation& situation) {
-  for (const auto& [node, look] : situation.wish.looks) {
-    if (!look)
-      return holds_unless("update.reports", node + ": " + look.error().what, {}, look.error().hint);
-    if (!look->is_root)
+  for (const auto& [node, packages] : situation.request.package_reports) {
+    if (!packages)
+      return holds_unless("update.reports", node + ": " + packages.error().what, {},
+                          packages.error().hint);
+    if (!packages->is_root)
       return holds_unless("update.reports", node + ": the SSH user cannot become root", {},
                           "give that user passwordless sudo; see pgmahout preflight");
-    if (!look->whole)
+    if (!packages->whole)
       return holds_unless("update.reports", node + ": its package report is incomplete", {},
                           "run it again");
   }
@@ -161,30 +162,30 @@ Precondition machines_answer(const UpdateSituation& situation) {
 }
 
 Precondition apt_works(const UpdateSituation& situation) {
-  return on_each_machine(situation, "update.apt", [](const PackageReport& look) {
-    if (look.manager == "apt") return std::string();
-    return look.manager.empty()
+  return on_each_machine(situation, "update.apt", [](const PackageReport& packages) {
+    if (packages.manager == "apt") return std::string();
+    return packages.manager.empty()
                ? std::string("it has no apt")
-               : "it has " + look.manager + ", whose packages restart the servers on their own";
+               : "it has " + packages.manager + ", whose packages restart the servers on their own";
   });
 }
 
 Precondition sources_answer(const UpdateSituation& situation) {
   return on_each_machine(situation, "update.sources",
-                         [](const PackageReport& look) { return look.source_error; });
+                         [](const PackageReport& packages) { return packages.source_error; });
 }
 
 // An interrupted installation is completed first, and checked again then.
 Precondition apt_agrees(const UpdateSituation& situation) {
-  return on_each_machine(situation, "update.installable", [](const PackageReport& look) {
-    return look.interrupted ? std::string() : look.apt_error;
+  return on_each_machine(situation, "update.installable", [](const PackageReport& packages) {
+    return packages.interrupted ? std::string() : packages.apt_error;
   });
 }
 
 Precondition others_stay(const UpdateSituation& situation) {
-  return on_each_machine(situation, "update.servers_only", [](const PackageReport& look) {
+  return on_each_machine(situation, "update.servers_only", [](const PackageReport& packages) {
     PackageNames others;
-    for (const auto& change : look.changes)
+    for (const auto& change : packages.changes)
       if (change.candidate.empty())
         others.push_back(change.name + " would be removed");
       else if (!is_of_servers(change.name))
@@ -194,19 +195,20 @@ Precondition others_stay(const UpdateSituation& situation) {
 }
 
 Precondition nothing_is_held(const UpdateSituation& situation) {
-  return on_each_machine(situation, "update.unheld", [](const PackageReport& look) {
+  return on_each_machine(situation, "update.unheld", [](const PackageReport& packages) {
     PackageNames held;
-    for (const auto& change : look.changes)
-      if (std::ranges::find(look.held, change.name) != look.held.end()) held.push_back(change.name);
+    for (const auto& change : packages.changes)
+      if (std::ranges::find(packages.held, change.name) != packages.held.end())
+        held.push_back(change.name);
     return held.empty() ? "" : listed(held, "is held", "are held");
   });
 }
 
 // PostgreSQL's major version is part of its packages' names.
 Precondition branch_stays(const UpdateSituation& situation) {
-  const auto stack = model::traits_of(situation.wish.cluster);
-  const auto other_branch = [&](const PackageReport& look) {
-    for (const auto& change : look.changes)
+  const auto stack = model::traits_of(situation.request.cluster);
+  const auto other_branch = [&](const PackageReport& packages) {
+    for (const auto& change : packages.changes)
       if (change.name == stack.package && !is_of_branch(change.candidate, stack.branch))
         return "it would become " + change.candidate;
     return std::string();
@@ -215,25 +217,25 @@ Precondition branch_stays(const UpdateSituation& situation) {
                          {.manager = stack.manager, .version = stack.branch});
 }
 
-Precondition there_is_space(const UpdateSituation& situation) {
-  return on_each_machine(situation, "update.space", [](const PackageReport& look) {
-    for (const auto& [path, free_kb] : look.free_kb)
-      if (!look.changes.empty() && free_kb < look.needs_kb + kSpareKb)
+Precondition has_space(const UpdateSituation& situation) {
+  return on_each_machine(situation, "update.space", [](const PackageReport& packages) {
+    for (const auto& [path, free_kb] : packages.free_kb)
+      if (!packages.changes.empty() && free_kb < packages.needs_kb + kSpareKb)
         return std::to_string(free_kb / 1024) + " MiB are free in " + path + ", " +
-               std::to_string((look.needs_kb + kSpareKb) / 1024) + " are needed";
+               std::to_string((packages.needs_kb + kSpareKb) / 1024) + " are needed";
     return std::string();
   });
 }
 
 // With different versions, a standby might replay WAL that a newer primary wrote for a fixed bug.
 // Or the nodes' sources are out of step, and the next run changes the packages again.
-Precondition all_get_the_same(const UpdateSituation& situation) {
+Precondition versions_agree(const UpdateSituation& situation) {
   std::map<std::string, std::map<std::string, PackageNames>> nodes;  // by package, by version
-  for (const Node& node : situation.wish.cluster.nodes) {
-    const auto* look = situation.look(node);
-    if (look == nullptr || look->interrupted) continue;
-    auto versions = look->installed;
-    for (const auto& change : look->changes) versions[change.name] = change.candidate;
+  for (const Node& node : situation.request.cluster.nodes) {
+    const auto* packages = situation.packages(node);
+    if (packages == nullptr || packages->interrupted) continue;
+    auto versions = packages->installed;
+    for (const auto& change : packages->changes) versions[change.name] = change.candidate;
     for (const auto& [package, version] : versions)
       if (is_of_servers(package)) nodes[package][version].push_back(node.name);
   }
@@ -247,24 +249,24 @@ Precondition all_get_the_same(const UpdateSituation& situation) {
   return holds_unless("update.same_versions", "");
 }
 
-Precondition ours_is_newer(const UpdateSituation& situation) {
-  const auto& own = situation.wish.own;
-  return on_each_machine(situation, "update.no_downgrade", [&](const PackageReport& look) {
-    const auto version = own_package_version(look);
+Precondition no_downgrade(const UpdateSituation& situation) {
+  const auto& own = situation.request.own;
+  return on_each_machine(situation, "update.no_downgrade", [&](const PackageReport& packages) {
+    const auto version = own_package_version(packages);
     const bool newer =
         !own.version.empty() && version_numbers(version) > version_numbers(own.version);
     return newer ? "it has " + version + ", this machine has " + own.version : "";
   });
 }
 
-Precondition standbys_are_there(const UpdateSituation& situation) {
+Precondition standbys_stream(const UpdateSituation& situation) {
   return others_stream(situation.evidence,
                        [&](const Node& node) { return situation.was_begun(node); });
 }
 
-Precondition nobody_lags(const UpdateSituation& situation) {
+Precondition no_standby_lags(const UpdateSituation& situation) {
   const auto& evidence = situation.evidence;
-  for (const Node& node : situation.wish.cluster.nodes) {
+  for (const Node& node : situation.request.cluster.nodes) {
     if (evidence.primary == &node || !evidence.streams(node)) continue;
     if (auto near = candidate_is_near(evidence, node, kUpdateLagBytes); !near.holds) return near;
   }
@@ -276,20 +278,18 @@ std::vector<Precondition> package_conditions(const UpdateSituation& situation) {
   std::vector<Precondition> conditions{machines_answer(situation)};
   if (conditions.back().holds) conditions.push_back(apt_works(situation));
   if (!conditions.back().holds) return conditions;
-  for (auto& condition :
-       {sources_answer(situation), apt_agrees(situation), others_stay(situation),
-        nothing_is_held(situation), branch_stays(situation), there_is_space(situation),
-        all_get_the_same(situation), ours_is_newer(situation)})
+  for (auto& condition : {sources_answer(situation), apt_agrees(situation), others_stay(situation),
+                          nothing_is_held(situation), branch_stays(situation), has_space(situation),
+                          versions_agree(situation), no_downgrade(situation)})
     conditions.push_back(condition);
   return conditions;
 }
 
 std::vector<Precondition> cluster_conditions(const UpdateSituation& situation) {
   const auto& evidence = situation.evidence;
-  return {
-      every_node_answers(evidence), one_primary(evidence),         standbys_are_there(situation),
-      nobody_lags(situation),       nobody_is_fenced(evidence),    all_are_guarded(evidence),
-      leader_has_quorum(evidence),  no_failover_at_work(evidence), not_paused(evidence)};
+  return {every_node_answers(evidence), one_primary(evidence),         standbys_stream(situation),
+          no_standby_lags(situation),   no_node_is_fenced(evidence),   all_are_guarded(evidence),
+          leader_has_quorum(evidence),  no_failover_at_work(evidence), not_paused(evidence)};
 }
 
 std::string update_step(const NodeUpdate& update, const std::string& manager) {
@@ -311,22 +311,22 @@ PackageNames update_steps(const UpdateSituation& situation, const model::Update&
       steps.push_back("make " + (successor == nullptr ? "a standby" : successor->name) +
                       " primary instead of " + update.node + ": clients must reconnect");
     }
-    steps.push_back(update_step(update, model::traits_of(situation.wish.cluster).manager));
+    steps.push_back(update_step(update, model::traits_of(situation.request.cluster).manager));
     if (update.arbiter) arbiters.push_back(update.node);
   }
   constexpr model::PerStack<const char*> kRestartArbiters{
       "restart Pgpool-II one node at a time, the leader last (this moves the virtual IP): ",
       "restart etcd one member at a time: "};
   if (!arbiters.empty())
-    steps.push_back(kRestartArbiters.of(situation.wish.cluster.stack) + listed(arbiters));
+    steps.push_back(kRestartArbiters.of(situation.request.cluster.stack) + listed(arbiters));
   return steps;
 }
 
 }  // namespace
 
-model::Proposal propose_update(const UpdateWish& wish) {
-  const UpdateSituation situation{wish, gather(wish.cluster, wish.reports)};
-  model::Proposal proposal{.command = "update", .cluster = wish.cluster.name};
+model::Proposal propose_update(const UpdateRequest& request) {
+  const UpdateSituation situation{request, gather(request.cluster, request.reports)};
+  model::Proposal proposal{.command = "update", .cluster = request.cluster.name};
   proposal.preconditions = package_conditions(situation);
   const auto plan = update_plan(situation);
   proposal.update = plan;

@@ -8,16 +8,16 @@
 namespace pgmahout::decide {
 
 /// An update of the cluster's packages to what the nodes' sources offer now.
-struct UpdateWish {
+struct UpdateRequest {
   const model::Cluster& cluster;
   const model::Reports& reports;
-  const model::PackageReports& looks;
+  const model::PackageReports& package_reports;
   model::NodePackage own;  ///< what pgmahout becomes on the nodes
 };
 
 /// Lists the packages and checks the preconditions. The order is: nodes with an interrupted update,
 /// the other standbys, then the primary after a switchover. Only a node whose update has begun may
 /// be down.
-[[nodiscard]] model::Proposal propose_update(const UpdateWish& wish);
+[[nodiscard]] model::Proposal propose_update(const UpdateRequest& request);
 
 }  // namespace pgmahout::decide

@@ -106,10 +106,9 @@ const model::Node* former_primary(const Case& seen) {
   const auto& cluster = seen.given.cluster;
   for (const auto& report : seen.given.reports.nodes) {
     if (!report || !report->beliefs) continue;
-    for (const auto& belief : *report->beliefs)
-      if (belief.primary && belief.id >= 0 &&
-          static_cast<std::size_t>(belief.id) < cluster.nodes.size())
-        return &cluster.nodes[static_cast<std::size_t>(belief.id)];
+    for (const auto& view : *report->beliefs)
+      if (view.primary && view.id >= 0 && static_cast<std::size_t>(view.id) < cluster.nodes.size())
+        return &cluster.nodes[static_cast<std::size_t>(view.id)];
   }
   if (seen.status.last_change) return cluster.find(seen.status.last_change->to);
   const auto initial = std::ranges::find(cluster.nodes, true, &model::Node::initial_primary);

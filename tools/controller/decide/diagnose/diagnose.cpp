@@ -81,7 +81,7 @@ void add_unseen(const Symptoms& given, const std::string& about, model::Diagnose
 
 model::Diagnoses diagnose(const Symptoms& symptoms, const std::string& about) {
   model::Diagnoses diagnoses{.cluster = symptoms.cluster.name, .about = about};
-  diagnoses.nobody_answers = std::ranges::none_of(
+  diagnoses.all_silent = std::ranges::none_of(
       symptoms.reports.nodes, [](const auto& report) { return report.has_value(); });
   diagnoses.found = fold(diagnoses_of(find_causes(symptoms)));
   if (!about.empty())

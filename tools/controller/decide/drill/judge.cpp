@@ -138,7 +138,7 @@ DrillRound judge_round(const DrillRecord& record, const Audit& audit) {
           .primary_before = name_of(record.primary),
           .primary_after = primary_at_the_end(record),
           .broke_ms = record.broke_ms,
-          .mended_ms = record.mended_ms,
+          .fault_removed_ms = record.fault_removed_ms,
           .ended_ms = record.ended_ms,
           .gap = longest_gap(record.ledger, record.broke_ms, record.ended_ms),
           .acknowledged = count_of(record, WriteOutcome::acknowledged),
@@ -163,7 +163,7 @@ std::vector<model::DrillStep> steps_of(const DrillRecord& record) {
       {"new_primary", "new primary seen", new_primary(record)},
       {"first_acknowledged", "first acknowledged write",
        gap.open ? std::nullopt : Moment(gap.to_ms)},
-      {"mended", "fault removed", record.mended_ms},
+      {"mended", "fault removed", record.fault_removed_ms},
       {"old_primary_back", "old primary back as standby", back_as_standby(record)},
       {"healthy", "all is well", record.healthy_ms}};
   for (auto& step : steps)

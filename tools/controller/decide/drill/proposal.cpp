@@ -19,8 +19,8 @@ Precondition has_three_nodes(const model::Cluster& cluster) {
                       nodes < kFewestNodes ? "it has " + std::to_string(nodes) : "");
 }
 
-Precondition status_is_well(const DrillRequest& wish) {
-  const auto complaints = complaints_of(wish.cluster, wish.reports);
+Precondition status_is_healthy(const DrillRequest& request) {
+  const auto complaints = complaints_of(request.cluster, request.reports);
   return holds_unless("drill.healthy", complaints.empty() ? "" : complaints.front());
 }
 
@@ -39,20 +39,20 @@ std::vector<std::string> complaints_of(const model::Cluster& cluster,
   return complaints;
 }
 
-model::Proposal propose_drill(const DrillRequest& wish) {
-  const Evidence evidence = gather(wish.cluster, wish.reports);
+model::Proposal propose_drill(const DrillRequest& request) {
+  const Evidence evidence = gather(request.cluster, request.reports);
   model::Proposal proposal{
       .command = "drill",
-      .cluster = wish.cluster.name,
-      .preconditions = {has_three_nodes(wish.cluster), every_node_answers(evidence),
-                        one_primary(evidence), others_stream(evidence), nobody_is_fenced(evidence),
+      .cluster = request.cluster.name,
+      .preconditions = {has_three_nodes(request.cluster), every_node_answers(evidence),
+                        one_primary(evidence), others_stream(evidence), no_node_is_fenced(evidence),
                         all_are_guarded(evidence), leader_has_quorum(evidence),
                         manager_agrees(evidence), not_paused(evidence),
-                        no_failover_at_work(evidence), status_is_well(wish)},
-      .steps = wish.steps};
-  if (const auto* victim = victim_of(wish.scenario, evidence)) proposal.from = victim->name;
+                        no_failover_at_work(evidence), status_is_healthy(request)},
+      .steps = request.steps};
+  if (const auto* victim = victim_of(request.scenario, evidence)) proposal.from = victim->name;
   const auto* next = best_candidate(evidence);
-  if (wish.scenario == DrillScenario::switchover && next != nullptr) proposal.to = next->name;
+  if (request.scenario == DrillScenario::switchover && next != nullptr) proposal.to = next->name;
   return proposal;
 }
 

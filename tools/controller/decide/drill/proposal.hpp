@@ -17,7 +17,7 @@ struct DrillRequest {
 
 /// Chooses the target node (`from`) and checks the preconditions: the status finds the cluster
 /// healthy, it has at least three nodes, and a switchover is possible now.
-[[nodiscard]] model::Proposal propose_drill(const DrillRequest& wish);
+[[nodiscard]] model::Proposal propose_drill(const DrillRequest& request);
 
 /// The status findings worse than a note, one sentence each. Empty if the cluster is healthy.
 [[nodiscard]] std::vector<std::string> complaints_of(const model::Cluster& cluster,

@@ -77,8 +77,7 @@ class Collection {
 };
 
 // Sorts branches with the same number, most credible first.
-void put_the_true_one_first(std::vector<Branch>& rivals,
-                            const std::optional<PresentServer>& present) {
+void put_present_first(std::vector<Branch>& rivals, const std::optional<PresentServer>& present) {
   const auto rank = [&](const Branch& branch) {
     const bool is_of_present =
         present && std::ranges::find(branch.nodes, present->node) != branch.nodes.end();
@@ -97,7 +96,7 @@ std::vector<Branch> without_contradictions(const std::vector<Branch>& all,
     std::vector<Branch> rivals;
     for (; first != end; ++first) (first->undone ? taken : rivals).push_back(*first);
     if (rivals.empty()) continue;
-    put_the_true_one_first(rivals, present);
+    put_present_first(rivals, present);
     taken.push_back(rivals.front());
     for (auto other = rivals.begin() + 1; other != rivals.end(); ++other)
       remarks.push_back(fmt::format("the nodes disagree about timeline {}: {}; {}",

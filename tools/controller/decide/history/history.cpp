@@ -58,7 +58,7 @@ class Merge {
     mark_present();
     take_undone_wal();
     count_refusals();
-    tell_who_is_silent();
+    note_silent_nodes();
     return std::move(result_);
   }
 
@@ -213,12 +213,12 @@ class Merge {
   // A timeline that is not an ancestor of the current one is abandoned.
   void mark_present() {
     if (!present_) return;
-    std::set<model::Timeline> way{present_->server.timeline};
+    std::set<model::Timeline> ancestry{present_->server.timeline};
     for (auto each = timelines().rbegin(); each != timelines().rend(); ++each) {
       if (!each->timeline || each->abandoned) continue;
       each->present = is_of_present_server(*each) && !present_->server.in_recovery;
-      each->abandoned = !way.contains(*each->timeline);
-      if (!each->abandoned && each->parent) way.insert(each->parent->from);
+      each->abandoned = !ancestry.contains(*each->timeline);
+      if (!each->abandoned && each->parent) ancestry.insert(each->parent->from);
     }
   }
 
@@ -264,7 +264,7 @@ class Merge {
     }
   }
 
-  void tell_who_is_silent() {
+  void note_silent_nodes() {
     for (const auto& [node, history] : histories_) {
       if (!history)
         result_.silent.push_back({node, history.error()});

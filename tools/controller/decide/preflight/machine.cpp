@@ -35,8 +35,8 @@ Outcome judge_sudo(const PreflightSituation& situation) {
   return each_machine(situation, [](const Node& /*node*/, const MachineProbe& probe) {
     Outcome outcome;
     if (probe.privilege != model::Privilege::refused) return outcome;
-    const std::string said = probe.sudo_error.empty() ? "" : ": " + probe.sudo_error;
-    outcome.fail("user " + probe.user + " cannot become root with sudo -n" + said);
+    const std::string detail = probe.sudo_error.empty() ? "" : ": " + probe.sudo_error;
+    outcome.fail("user " + probe.user + " cannot become root with sudo -n" + detail);
     return outcome;
   });
 }
@@ -95,7 +95,7 @@ void fail_duplicates(Outcome& outcome, const NodesByValue& found, const std::str
   }
 }
 
-NodesByValue sayers(const PreflightSituation& situation, std::string MachineProbe::*what) {
+NodesByValue reporting_nodes(const PreflightSituation& situation, std::string MachineProbe::*what) {
   NodesByValue found;
   for (const auto& [name, probe] : situation.seen.nodes)
     if (probe) found[*probe.*what].push_back(name);
@@ -105,8 +105,8 @@ NodesByValue sayers(const PreflightSituation& situation, std::string MachineProb
 Outcome judge_identity(const PreflightSituation& situation) {
   Outcome outcome = each_machine(
       situation, [](const Node& /*node*/, const MachineProbe& /*probe*/) { return Outcome{}; });
-  fail_duplicates(outcome, sayers(situation, &MachineProbe::machine_id), "machine id");
-  fail_duplicates(outcome, sayers(situation, &MachineProbe::host_name), "host name");
+  fail_duplicates(outcome, reporting_nodes(situation, &MachineProbe::machine_id), "machine id");
+  fail_duplicates(outcome, reporting_nodes(situation, &MachineProbe::host_name), "host name");
   return outcome;
 }
 
@@ -217,8 +217,8 @@ bool is_ours(const model::Cluster& cluster, const MachineProbe& probe,
 }
 
 std::string name_of(const model::ListeningSocket& socket) {
-  const bool tells = is_postgresql(socket) && !socket.directory.empty();
-  return tells ? "the PostgreSQL of " + socket.directory : socket.process;
+  const bool names_directory = is_postgresql(socket) && !socket.directory.empty();
+  return names_directory ? "the PostgreSQL of " + socket.directory : socket.process;
 }
 
 Outcome judge_ports(const PreflightSituation& situation) {

@@ -21,14 +21,14 @@ Outcome judge_pauses(const Situation& situation) {
   });
 }
 
-Outcome judge_ways(const Situation& situation) {
+Outcome judge_links(const Situation& situation) {
   return each_node(situation, [](const Answered& answered) {
     Outcome outcome;
-    if (!answered.state.ways) outcome.fail(answered.state.ways.error().what);
-    for (const auto& way : answered.state.ways.value_or(std::vector<model::Way>{}))
-      if (!way.is_open())
-        outcome.fail(fmt::format("it cannot {} {}: {}", way.by == "ssh" ? "control" : "query",
-                                 way.to, way.obstacle));
+    if (!answered.state.links) outcome.fail(answered.state.links.error().what);
+    for (const auto& link : answered.state.links.value_or(std::vector<model::Link>{}))
+      if (!link.is_open())
+        outcome.fail(fmt::format("it cannot {} {}: {}", link.by == "ssh" ? "control" : "query",
+                                 link.to, link.obstacle));
     return outcome;
   });
 }
@@ -89,7 +89,7 @@ constexpr auto kFailoverChecks = std::to_array<Rule>({
     {"failover.ways",
      "every node can fence, stop and start the others over SSH, and log in to their PostgreSQL",
      "pgmahout status says what to do about each; site.yml writes keys, passwords and sudoers",
-     judge_ways, InDiagnose::covered},
+     judge_links, InDiagnose::covered},
     {"failover.timers", "a primary that is cut off stops before a standby is promoted",
      "run site.yml, which renders matching timers and restarts the services that use others",
      judge_timers, InDiagnose::inventory_differs, model::Stack::pgpool},

@@ -329,12 +329,12 @@ Outcome judge_known_holes(const Situation& situation) {
   Outcome outcome = each_node(situation, [](const Answered& answered) {
     Outcome of_node;
     const auto& state = answered.state;
-    const auto tell = [&](Program program, const std::string& version) {
+    const auto add_holes = [&](Program program, const std::string& version) {
       for (auto& hole : open_holes(program, version, state.repaired))
         of_node.add(model::Verdict::warn, std::move(hole));
     };
-    if (state.report.server) tell(Program::postgresql, state.report.server->version);
-    if (state.pgpool) tell(Program::pgpool, state.pgpool->version);
+    if (state.report.server) add_holes(Program::postgresql, state.report.server->version);
+    if (state.pgpool) add_holes(Program::pgpool, state.pgpool->version);
     return of_node;
   });
   if (auto age = age_of_holes(situation.inspection.day); !age.empty()) outcome.note(std::move(age));

@@ -91,32 +91,32 @@ std::string default_of_table(std::string_view key) {
   return std::string(find_setting(key)->default_text);
 }
 
-std::vector<model::NewNode> nodes_of(const InitInput& said) {
-  return parse_nodes(said.nodes).value_or(std::vector<model::NewNode>{});
+std::vector<model::NewNode> nodes_of(const InitInput& input) {
+  return parse_nodes(input.nodes).value_or(std::vector<model::NewNode>{});
 }
 
-std::string objection_to_cluster_name(const InitInput& said) {
-  return objection_of_table("pgmahout_cluster_name", said.cluster_name);
+std::string objection_to_cluster_name(const InitInput& input) {
+  return objection_of_table("pgmahout_cluster_name", input.cluster_name);
 }
 
-std::string objection_to_nodes(const InitInput& said) {
-  const auto nodes = parse_nodes(said.nodes);
+std::string objection_to_nodes(const InitInput& input) {
+  const auto nodes = parse_nodes(input.nodes);
   return nodes ? "" : nodes.error();
 }
 
-std::string objection_to_vip(const InitInput& said) {
-  if (std::string why = objection_of_table("pgmahout_vip", said.vip); !why.empty()) return why;
-  const auto vip = settings::parse_address(said.vip);
-  for (const auto& node : nodes_of(said))
+std::string objection_to_vip(const InitInput& input) {
+  if (std::string why = objection_of_table("pgmahout_vip", input.vip); !why.empty()) return why;
+  const auto vip = settings::parse_address(input.vip);
+  for (const auto& node : nodes_of(input))
     if (settings::parse_address(node.address) == vip)
       return fmt::format("{} is the address of {}: choose an unused address in the nodes' network",
-                         said.vip, node.name);
+                         input.vip, node.name);
   return {};
 }
 
 // A small cluster usually lives in a /24 (IPv6: /64).
-std::string usual_network(const InitInput& said) {
-  const auto vip = settings::parse_address(said.vip);
+std::string usual_network(const InitInput& input) {
+  const auto vip = settings::parse_address(input.vip);
   if (!vip) return {};
   settings::Address base = *vip;
   const int prefix = base.v6 ? 64 : 24;
@@ -133,39 +133,39 @@ std::string objection_to_host(const model::NewNode& host, const settings::Networ
   return {};
 }
 
-std::string objection_to_network(const InitInput& said) {
-  if (std::string why = objection_of_table("pgmahout_network", said.network); !why.empty())
+std::string objection_to_network(const InitInput& input) {
+  if (std::string why = objection_of_table("pgmahout_network", input.network); !why.empty())
     return why;
-  const auto network = settings::parse_network(said.network);
-  std::vector<model::NewNode> hosts = nodes_of(said);
-  hosts.push_back({"the virtual address", said.vip});
+  const auto network = settings::parse_network(input.network);
+  std::vector<model::NewNode> hosts = nodes_of(input);
+  hosts.push_back({"the virtual address", input.vip});
   for (const auto& host : hosts) {
     const std::string why = objection_to_host(host, *network);
     if (!why.empty())
-      return fmt::format("{} ({}) {} {}", host.address, host.name, why, said.network);
+      return fmt::format("{} ({}) {} {}", host.address, host.name, why, input.network);
   }
   return {};
 }
 
-std::string objection_to_version(const InitInput& said) {
-  return objection_of_table("pgmahout_postgresql_version", said.postgresql_version);
+std::string objection_to_version(const InitInput& input) {
+  return objection_of_table("pgmahout_postgresql_version", input.postgresql_version);
 }
 
-std::string objection_to_profile(const InitInput& said) {
-  return objection_of_table("pgmahout_failover_profile", said.profile);
+std::string objection_to_profile(const InitInput& input) {
+  return objection_of_table("pgmahout_failover_profile", input.profile);
 }
 
-std::string objection_to_synchronous(const InitInput& said) {
-  return objection_of_table("pgmahout_synchronous", said.synchronous);
+std::string objection_to_synchronous(const InitInput& input) {
+  return objection_of_table("pgmahout_synchronous", input.synchronous);
 }
 
 // The name passes through ssh's arguments and Ansible's templates; neither may interpret it.
-std::string objection_to_ssh_user(const InitInput& said) {
+std::string objection_to_ssh_user(const InitInput& input) {
   const auto allowed = [](char character) {
     const auto byte = static_cast<unsigned char>(character);
     return std::isalnum(byte) != 0 || std::string_view("_-.@").contains(character);
   };
-  if (std::ranges::all_of(said.ssh_user, allowed) && said.ssh_user.front() != '-') return {};
+  if (std::ranges::all_of(input.ssh_user, allowed) && input.ssh_user.front() != '-') return {};
   return "must be a login name: letters, digits, \"_\", \"-\", \".\" or \"@\"";
 }
 
@@ -195,7 +195,7 @@ constexpr std::array kQuestions{
     Question{
         "--stack", "pgmahout_stack", "", "patroni", &InitInput::stack,
         [](const InitInput&) { return default_of_table("pgmahout_stack"); },
-        [](const InitInput& said) { return objection_of_table("pgmahout_stack", said.stack); }},
+        [](const InitInput& input) { return objection_of_table("pgmahout_stack", input.stack); }},
     Question{"--ssh-user", "ansible_user", "", "debian", &InitInput::ssh_user,
              [](const InitInput&) { return std::string("root"); }, objection_to_ssh_user},
 };
@@ -236,17 +236,17 @@ std::expected<std::vector<model::NewNode>, std::string> parse_nodes(const std::s
 
 std::span<const Question> questions() { return kQuestions; }
 
-model::NewInventory new_inventory(const InitInput& said) {
-  return {.cluster_name = said.cluster_name,
-          .nodes = nodes_of(said),
-          .vip = said.vip,
-          .network = said.network,
-          .postgresql_version = said.postgresql_version,
-          .profile = said.profile,
-          .synchronous = said.synchronous,
-          .stack =
-              said.stack.empty() ? model::Stack::pgpool : model::value_of<model::Stack>(said.stack),
-          .ssh_user = said.ssh_user};
+model::NewInventory new_inventory(const InitInput& input) {
+  return {.cluster_name = input.cluster_name,
+          .nodes = nodes_of(input),
+          .vip = input.vip,
+          .network = input.network,
+          .postgresql_version = input.postgresql_version,
+          .profile = input.profile,
+          .synchronous = input.synchronous,
+          .stack = input.stack.empty() ? model::Stack::pgpool
+                                       : model::value_of<model::Stack>(input.stack),
+          .ssh_user = input.ssh_user};
 }
 
 model::Error with_option_names(model::Error error) {

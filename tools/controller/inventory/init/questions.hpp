@@ -32,9 +32,9 @@ struct Question {
   std::string_view example;  ///< of an answer
   std::string InitInput::*answer;
   /// The default answer; null: there is none and the user must answer.
-  std::string (*suggestion)(const InitInput& said);
+  std::string (*suggestion)(const InitInput& input);
   /// Why the answer is invalid, in one line; empty: it is valid. Uses no later answers.
-  std::string (*objection)(const InitInput& said);
+  std::string (*objection)(const InitInput& input);
 };
 
 /// Every question, in the order in which they are asked.
@@ -45,7 +45,7 @@ struct Question {
     const std::string& text);
 
 /// Converts the answers. Every question must have a valid answer.
-[[nodiscard]] model::NewInventory new_inventory(const InitInput& said);
+[[nodiscard]] model::NewInventory new_inventory(const InitInput& input);
 
 /// The error with setting names replaced by option names. The position is dropped, because the file
 /// has been removed.

@@ -83,9 +83,9 @@ void names_pass_sql(const RuleContext& context) {
   for (const auto& database : postgresql.databases) names.push_back({kDatabases[0], database.name});
   for (const auto& extension : postgresql.extensions)
     names.push_back({kExtensions[0], extension.name});
-  std::set<std::string> told;
+  std::set<std::string> reported;
   for (const auto& [key, name] : names)
-    if (name.find_first_of("\"%") != std::string::npos && told.insert(name).second)
+    if (name.find_first_of("\"%") != std::string::npos && reported.insert(name).second)
       about(context, key)
           .refuse(fmt::format("the name {} holds a double quote or a percent sign", name),
                   "choose a name without them: Ansible cannot create this one");
@@ -101,9 +101,9 @@ void known_attributes(const RuleContext& context) {
       if (std::ranges::find(kAttributes, attribute) != kAttributes.end()) continue;
       const std::string near = settings::nearest(attribute, kAttributes);
       // Unknown text is not shown: it may be "PASSWORD 'x'".
-      const bool tellable = !near.empty() || settings::is_harmless(attribute);
+      const bool printable = !near.empty() || settings::is_harmless(attribute);
       context.refuse(fmt::format("{} of {} is not a role attribute",
-                                 tellable ? attribute : "an attribute", user.name),
+                                 printable ? attribute : "an attribute", user.name),
                      near.empty() ? "use SUPERUSER, CREATEDB, CREATEROLE, INHERIT, "
                                     "REPLICATION, BYPASSRLS, each also with NO"
                                   : fmt::format("did you mean {}?", near));

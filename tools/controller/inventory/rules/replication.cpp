@@ -30,7 +30,7 @@ bool begins_off(std::string_view value) {
          (!value.empty() && std::string_view("false").starts_with(value));
 }
 
-bool tells_too_early(std::string_view value) {
+bool acknowledges_too_early(std::string_view value) {
   return is_off(value) || value == "local" || value == "remote_write";
 }
 
@@ -71,7 +71,7 @@ void promise_is_kept(const RuleContext& context) {
     return;
   for (const auto& [name, value] : context.cluster().postgresql.settings) {
     const auto now = model::lower_case(value);
-    if (model::lower_case(name) == "synchronous_commit" && tells_too_early(now))
+    if (model::lower_case(name) == "synchronous_commit" && acknowledges_too_early(now))
       context.refuse(fmt::format("synchronous_commit: {} acknowledges commits that no other "
                                  "node has on disk, and pgmahout_durability: required promises "
                                  "that none of them is ever lost",

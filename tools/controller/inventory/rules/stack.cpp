@@ -14,8 +14,8 @@ constexpr std::array<std::string_view, 1> kStack{"pgmahout_stack"};
 
 // Secrets may stay in the vault: converting back to the other stack needs them.
 void rows_of_own_stack(const RuleContext& context) {
-  for (const auto& [said, place] : context.bound->places) {
-    const auto& setting = *settings::find_setting(said.first);
+  for (const auto& [key_and_host, place] : context.bound->places) {
+    const auto& setting = *settings::find_setting(key_and_host.first);
     if (model::applies(setting.only, context.cluster()) ||
         std::holds_alternative<settings::SecretType>(setting.type))
       continue;

@@ -13,7 +13,7 @@ constexpr Duration kProbeTimeout{15000};
 
 model::Result<model::HostKey> SshHostProbe::host_key(const Target& target,
                                                      const Deadline& deadline) {
-  return Session::look_at_host_key(target, deadline.within(kProbeTimeout));
+  return Session::scan_host_key(target, deadline.within(kProbeTimeout));
 }
 
 model::Result<bool> SshHostProbe::lets_in(const Target& target, const Deadline& deadline) {

@@ -47,18 +47,18 @@ bool is_before(const model::StoredBackup& backup, const model::RestoreTarget& ta
 }  // namespace
 
 model::StoredBackups backups_on_history(const model::StoredBackups& there,
-                                        const model::TimelineHistory& way) {
+                                        const model::TimelineHistory& history) {
   model::StoredBackups found;
   std::ranges::copy_if(there, std::back_inserter(found), [&](const model::StoredBackup& each) {
-    return model::timeline_at(way, {each.end.lsn.bytes - 1}) == each.end.timeline;
+    return model::timeline_at(history, {each.end.lsn.bytes - 1}) == each.end.timeline;
   });
   return found;
 }
 
 model::Result<model::StoredBackup> choose_backup(const model::StoredBackups& there,
-                                                 const model::TimelineHistory& way,
+                                                 const model::TimelineHistory& history,
                                                  const model::RestoreTarget& target) {
-  const auto usable = backups_on_history(there, way);
+  const auto usable = backups_on_history(there, history);
   if (usable.empty()) return refuse("there is no backup yet", "make one: pgmahout backup");
   const auto found =
       std::find_if(usable.rbegin(), usable.rend(),
@@ -72,10 +72,10 @@ model::Result<model::StoredBackup> choose_backup(const model::StoredBackups& the
 
 model::Result<RestoreSource> choose_source(const model::BackupSurvey& survey,
                                            const model::RestoreTarget& target) {
-  const auto backup = choose_backup(survey.backups, survey.way, target);
+  const auto backup = choose_backup(survey.backups, survey.history, target);
   if (!backup) return std::unexpected(backup.error());
   RestoreSource source{.backup = *backup,
-                       .timeline = survey.way.timeline,
+                       .timeline = survey.history.timeline,
                        .newest = survey.newest,
                        .target = target};
   for (const auto& hole : survey.holes) {
@@ -84,7 +84,7 @@ model::Result<RestoreSource> choose_source(const model::BackupSurvey& survey,
     // PostgreSQL recognizes a target by the record after it, and that record is missing.
     if (position_of(target) == hole.begin) {
       source.target = {};
-      source.timeline = model::timeline_at(survey.way, {hole.begin.bytes - 1});
+      source.timeline = model::timeline_at(survey.history, {hole.begin.bytes - 1});
     }
   }
   return source;
@@ -93,7 +93,7 @@ model::Result<RestoreSource> choose_source(const model::BackupSurvey& survey,
 std::int64_t moment_to_try(const model::BackupSurvey& survey, std::int64_t now,
                            std::uint64_t chance) {
   constexpr std::uint64_t kEvery = 4;
-  const auto usable = backups_on_history(survey.backups, survey.way);
+  const auto usable = backups_on_history(survey.backups, survey.history);
   if (usable.empty() || has_open_hole(survey.holes)) return now;
   // The start of a gap is only known roughly, so choose a moment after the last gap.
   const auto first = 1 + (survey.holes.empty() ? usable.front().ended : survey.holes.back().to);

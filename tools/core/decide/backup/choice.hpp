@@ -9,13 +9,13 @@ namespace pgmahout::decide {
 /// The backups that lie on that timeline history. The others are on abandoned branches, from which
 /// PostgreSQL cannot reach the timeline.
 [[nodiscard]] model::StoredBackups backups_on_history(const model::StoredBackups& there,
-                                                      const model::TimelineHistory& way);
+                                                      const model::TimelineHistory& history);
 
 /// The last backup on that timeline history that finished before the target. Kind refused: there is
 /// none.
-[[nodiscard]] model::Result<model::StoredBackup> choose_backup(const model::StoredBackups& there,
-                                                               const model::TimelineHistory& way,
-                                                               const model::RestoreTarget& target);
+[[nodiscard]] model::Result<model::StoredBackup> choose_backup(
+    const model::StoredBackups& there, const model::TimelineHistory& history,
+    const model::RestoreTarget& target);
 
 /// The backup that a restore starts from, and the timeline that it follows.
 struct RestoreSource {

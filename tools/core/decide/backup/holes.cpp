@@ -13,13 +13,13 @@ namespace pgmahout::decide {
 namespace {
 
 // Segment number -> arrival time, for the files on that timeline history.
-std::map<std::uint64_t, std::int64_t> on_way(const std::vector<model::ArchivedWal>& wal,
-                                             const model::TimelineHistory& way,
-                                             std::uint64_t segment_bytes) {
+std::map<std::uint64_t, std::int64_t> on_history(const std::vector<model::ArchivedWal>& wal,
+                                                 const model::TimelineHistory& history,
+                                                 std::uint64_t segment_bytes) {
   std::map<std::uint64_t, std::int64_t> came;
   for (const auto& each : wal) {
     const auto file = model::parse_wal_name(each.name, segment_bytes);
-    if (file && *file == model::file_on(way, file->number, segment_bytes))
+    if (file && *file == model::file_on(history, file->number, segment_bytes))
       came[file->number] = each.came;
   }
   return came;
@@ -29,13 +29,13 @@ std::map<std::uint64_t, std::int64_t> on_way(const std::vector<model::ArchivedWa
 
 model::BackupHoles holes_in(const model::StoredBackups& there,
                             const std::vector<model::ArchivedWal>& wal,
-                            const model::TimelineHistory& way, std::uint64_t segment_bytes) {
+                            const model::TimelineHistory& history, std::uint64_t segment_bytes) {
   model::BackupHoles holes;
-  const auto usable = backups_on_history(there, way);
+  const auto usable = backups_on_history(there, history);
   if (usable.empty() || segment_bytes == 0) return holes;
   std::uint64_t wanted = usable.front().begin.bytes / segment_bytes;
   std::int64_t until = usable.front().began;
-  const auto came = on_way(wal, way, segment_bytes);
+  const auto came = on_history(wal, history, segment_bytes);
   const auto add_hole = [&](std::uint64_t behind) {
     const model::Lsn begin{wanted * segment_bytes};
     const auto next = std::ranges::find_if(usable, [&](const model::StoredBackup& backup) {

@@ -12,7 +12,7 @@ namespace pgmahout::decide {
 /// runs from the last WAL before a missing file to the next backup after it.
 [[nodiscard]] model::BackupHoles holes_in(const model::StoredBackups& there,
                                           const std::vector<model::ArchivedWal>& wal,
-                                          const model::TimelineHistory& way,
+                                          const model::TimelineHistory& history,
                                           std::uint64_t segment_bytes);
 
 /// Whether the present cannot be restored until the next backup.

@@ -337,29 +337,29 @@ void find_in_guard(const Evidence& evidence, Findings& findings) {
 // An unreachable host and a stopped server have their own findings, and may be back by now. A
 // timeout counts only if the other route to the same node gets an answer.
 bool has_own_finding(const Evidence& evidence, const model::NodeReport& from, const model::Node& to,
-                     const model::Way& way) {
-  if (way.by == "sql" && evidence.server(to) == nullptr) return true;
-  return way.silent && std::ranges::all_of(from.ways, [&](const model::Way& each) {
-           return each.to != way.to || each.silent;
+                     const model::Link& link) {
+  if (link.by == "sql" && evidence.server(to) == nullptr) return true;
+  return link.silent && std::ranges::all_of(from.links, [&](const model::Link& each) {
+           return each.to != link.to || each.silent;
          });
 }
 
 // The nodes that cannot use a route, and the oldest failure: usually all report the same.
-struct ClosedRoute {
+struct ClosedLink {
   std::vector<std::string> from;
-  model::Way way;
+  model::Link link;
 };
 
-ClosedRoute closed_to(const Evidence& evidence, const model::Node& to, std::string_view by) {
-  ClosedRoute closed;
+ClosedLink closed_to(const Evidence& evidence, const model::Node& to, std::string_view by) {
+  ClosedLink closed;
   for (const model::Node& node : evidence.cluster.nodes) {
     const auto* report = evidence.report(node);
     if (report == nullptr) continue;
-    for (const model::Way& way : report->ways) {
-      if (way.to != to.name || way.by != by || way.is_open() ||
-          has_own_finding(evidence, *report, to, way))
+    for (const model::Link& link : report->links) {
+      if (link.to != to.name || link.by != by || link.is_open() ||
+          has_own_finding(evidence, *report, to, link))
         continue;
-      if (closed.from.empty() || way.since < closed.way.since) closed.way = way;
+      if (closed.from.empty() || link.since < closed.link.since) closed.link = link;
       closed.from.push_back(node.name);
     }
   }
@@ -367,28 +367,28 @@ ClosedRoute closed_to(const Evidence& evidence, const model::Node& to, std::stri
 }
 
 // sshd does not tell a client why it refuses a login, but the node can read its own configuration.
-std::string ssh_remedy(const Evidence& evidence, const model::Node& node, const model::Way& way) {
+std::string ssh_remedy(const Evidence& evidence, const model::Node& node, const model::Link& link) {
   const auto* report = evidence.report(node);
-  if (!way.turned_away || report == nullptr || report->keeps_out.empty()) return way.next;
+  if (!link.turned_away || report == nullptr || report->keeps_out.empty()) return link.next;
   std::string lines;
   for (const auto& line : report->keeps_out) lines += (lines.empty() ? "" : "; ") + line;
   return "on " + node.name + ", " + lines + "; then reload its sshd";
 }
 
-void find_in_routes(const Evidence& evidence, Findings& findings) {
+void find_in_links(const Evidence& evidence, Findings& findings) {
   for (const model::Node& node : evidence.cluster.nodes) {
     if (const auto ssh = closed_to(evidence, node, "ssh"); !ssh.from.empty()) {
       auto& finding = findings.add("way.orders", node.name,
                                    "a failover or a switchover from " + listed(ssh.from) +
-                                       " could not stop or start it, since " + ssh.way.since +
-                                       ": " + ssh.way.obstacle);
-      finding.next = ssh_remedy(evidence, node, ssh.way);
+                                       " could not stop or start it, since " + ssh.link.since +
+                                       ": " + ssh.link.obstacle);
+      finding.next = ssh_remedy(evidence, node, ssh.link);
     }
     if (const auto sql = closed_to(evidence, node, "sql"); !sql.from.empty()) {
       auto& finding = findings.add("way.questions", node.name,
                                    "its PostgreSQL does not let " + listed(sql.from) +
-                                       " in, since " + sql.way.since + ": " + sql.way.obstacle);
-      finding.next = sql.way.next;
+                                       " in, since " + sql.link.since + ": " + sql.link.obstacle);
+      finding.next = sql.link.next;
     }
   }
 }
@@ -480,7 +480,7 @@ std::vector<model::Finding> status_findings(const Evidence& evidence, const Stat
   kFindInManager.of(evidence.cluster.stack)(evidence, findings);
   find_in_vip(evidence, findings);
   find_in_guard(evidence, findings);
-  find_in_routes(evidence, findings);
+  find_in_links(evidence, findings);
   find_in_encryption(evidence, findings);
   find_in_backups(evidence, findings);
   return std::move(findings).worst_first();

@@ -48,7 +48,7 @@ std::string slot_word(const Evidence& evidence, const model::Node& node) {
 }
 
 std::string pgpool_word(const Evidence& evidence, const model::Node& node) {
-  const auto* beliefs = leading_beliefs(evidence);
+  const auto* beliefs = leading_views(evidence);
   if (beliefs == nullptr) return "";
   const auto found = std::ranges::find(*beliefs, node.id, &model::BackendView::id);
   if (found == beliefs->end()) return "";
@@ -94,7 +94,7 @@ void add_lag(const Evidence& evidence, const model::Node& node, model::NodeStatu
 
 }  // namespace
 
-const model::BackendViews* leading_beliefs(const Evidence& evidence) {
+const model::BackendViews* leading_views(const Evidence& evidence) {
   if (evidence.leader == nullptr) return nullptr;
   const auto* report = evidence.report(*evidence.leader);
   return report != nullptr && report->beliefs ? &*report->beliefs : nullptr;
@@ -116,7 +116,7 @@ model::NodeStatus node_status(const Evidence& evidence, const model::Node& node)
   status.holds_vip = report->holds_vip;
   status.paused = report->pause.has_value();
   if (report->fence) status.fence = report->fence->reason;
-  status.ways = report->ways;
+  status.links = report->links;
   status.certificate_days = report->certificate_days;
   if (!report->server) return status;
   status.timeline = report->server->state.timeline;

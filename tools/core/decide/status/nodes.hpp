@@ -8,6 +8,6 @@ namespace pgmahout::decide {
 [[nodiscard]] model::NodeStatus node_status(const Evidence& evidence, const model::Node& node);
 
 /// The leading cluster manager's view of the nodes, or null if it is unknown.
-[[nodiscard]] const model::BackendViews* leading_beliefs(const Evidence& evidence);
+[[nodiscard]] const model::BackendViews* leading_views(const Evidence& evidence);
 
 }  // namespace pgmahout::decide

@@ -98,8 +98,8 @@ class GracePeriod {
   }
   /// Milliseconds to wait for output.
   [[nodiscard]] int pause() const {
-    constexpr int kUntilLookedAgain = 50;
-    return until_ ? kUntilLookedAgain : deadline_.poll_timeout();
+    constexpr int kGracePollMs = 50;
+    return until_ ? kGracePollMs : deadline_.poll_timeout();
   }
 
  private:
@@ -128,15 +128,15 @@ model::Result<ShellResult> LocalShell::run(const Target& target, const Command& 
     return std::unexpected(child.error());
   }
   Exchange exchange(*child, command);
-  GracePeriod farewell(*child, command, deadline);
+  GracePeriod grace(*child, command, deadline);
   // A daemon that the command left behind may keep the pipes open, so wait for the exit, not EOF.
   while (true) {
     if (const auto status = exit_status(*child)) return exchange.finish(*status);
-    if (!farewell.may_go_on()) break;
+    if (!grace.may_go_on()) break;
     if (exchange.streams_closed())
       deadline.clock().sleep_for(Duration{2});
     else
-      exchange.step(farewell.pause());
+      exchange.step(grace.pause());
   }
   kill_child(*child);
   return std::unexpected(ended_by_us(target, command, deadline.stopped()));

@@ -30,13 +30,13 @@ class Connection : public SqlSession {
   using Warnings = std::vector<std::string>;
 
   Connection(PGconn* connection, std::string node);
-  static void hear(void* warnings, const PGresult* said);
+  static void on_notice(void* warnings, const PGresult* notice);
   [[nodiscard]] model::Result<void> finish_connecting(const Deadline& deadline);
   [[nodiscard]] bool send(const Query& query);
   [[nodiscard]] model::Result<void> keep_plan(const Query& query, const Deadline& deadline);
   [[nodiscard]] model::Result<void> flush(const Query& query, const Deadline& deadline);
   [[nodiscard]] model::Result<Rows> collect(const Query& query, const Deadline& deadline);
-  [[nodiscard]] model::Error said_no(const std::string& command) const;
+  [[nodiscard]] model::Error server_error(const std::string& command) const;
   [[nodiscard]] model::Error silent(const std::string& command, const Deadline& deadline) const;
   void wait(short events, const Deadline& deadline) const;
 
@@ -125,20 +125,20 @@ bool is_good(const PGresult* result) {
 
 Connection::Connection(PGconn* connection, std::string node)
     : node_(std::move(node)), warnings_(std::make_unique<Warnings>()), pg_(connection) {
-  PQsetNoticeReceiver(pg_.get(), hear, warnings_.get());
+  PQsetNoticeReceiver(pg_.get(), on_notice, warnings_.get());
 }
 
 // Collects warnings, and prints all notices to standard error as libpq does by default.
-void Connection::hear(void* warnings, const PGresult* said) {
-  const char* severity = PQresultErrorField(said, PG_DIAG_SEVERITY_NONLOCALIZED);
+void Connection::on_notice(void* warnings, const PGresult* notice) {
+  const char* severity = PQresultErrorField(notice, PG_DIAG_SEVERITY_NONLOCALIZED);
   if (severity != nullptr && std::string_view(severity) == "WARNING")
     static_cast<Warnings*>(warnings)->push_back(
-        trimmed(PQresultErrorField(said, PG_DIAG_MESSAGE_PRIMARY)));
-  std::cerr << PQresultErrorMessage(said);  // pgmahout sanitises this stream
+        trimmed(PQresultErrorField(notice, PG_DIAG_MESSAGE_PRIMARY)));
+  std::cerr << PQresultErrorMessage(notice);  // pgmahout sanitises this stream
 }
 
 // If the connection broke after the statement was sent, it may still have taken effect.
-model::Error Connection::said_no(const std::string& command) const {
+model::Error Connection::server_error(const std::string& command) const {
   const bool broke = opened_ && PQstatus(pg_.get()) == CONNECTION_BAD;
   return {.kind = broke ? model::ErrorKind::no_answer : model::ErrorKind::failed,
           .what = trimmed(PQerrorMessage(pg_.get())),
@@ -167,7 +167,7 @@ model::Result<void> Connection::finish_connecting(const Deadline& deadline) {
   while (true) {
     if (status == PGRES_POLLING_OK) return {};
     if (status == PGRES_POLLING_FAILED || PQstatus(pg_.get()) == CONNECTION_BAD)
-      return std::unexpected(said_no("connect"));
+      return std::unexpected(server_error("connect"));
     if (deadline.over()) return std::unexpected(silent("connect", deadline));
     const short events = status == PGRES_POLLING_WRITING ? POLLOUT : POLLIN;
     pollfd entry{.fd = PQsocket(pg_.get()), .events = events, .revents = 0};
@@ -188,7 +188,8 @@ model::Result<void> Connection::flush(const Query& query, const Deadline& deadli
   while (true) {
     const int pending = PQflush(pg_.get());
     if (pending == 0) return {};
-    if (pending < 0 || PQconsumeInput(pg_.get()) == 0) return std::unexpected(said_no(query.text));
+    if (pending < 0 || PQconsumeInput(pg_.get()) == 0)
+      return std::unexpected(server_error(query.text));
     if (deadline.over()) return std::unexpected(silent(query.text, deadline));
     wait(POLLIN | POLLOUT, deadline);
   }
@@ -201,14 +202,14 @@ model::Result<Rows> Connection::collect(const Query& query, const Deadline& dead
     while (PQisBusy(pg_.get()) != 0) {
       if (deadline.over()) return std::unexpected(silent(query.text, deadline));
       wait(POLLIN, deadline);
-      if (PQconsumeInput(pg_.get()) == 0) return std::unexpected(said_no(query.text));
+      if (PQconsumeInput(pg_.get()) == 0) return std::unexpected(server_error(query.text));
     }
     const PgResult result(PQgetResult(pg_.get()));
     if (!result) break;
     if (is_good(result.get()))
       rows = rows_of(result.get());
     else
-      failure = said_no(query.text);
+      failure = server_error(query.text);
   }
   if (failure) return std::unexpected(*failure);
   rows.warnings = *warnings_;
@@ -218,7 +219,7 @@ model::Result<Rows> Connection::collect(const Query& query, const Deadline& dead
 model::Result<void> Connection::keep_plan(const Query& query, const Deadline& deadline) {
   const auto name = "q" + std::to_string(plans_.size());
   if (PQsendPrepare(pg_.get(), name.c_str(), query.text.c_str(), 0, nullptr) == 0)
-    return std::unexpected(said_no(query.text));
+    return std::unexpected(server_error(query.text));
   if (auto done = flush(query, deadline); !done) return done;
   if (const auto done = collect(query, deadline); !done) return std::unexpected(done.error());
   plans_[query.text] = name;
@@ -242,7 +243,7 @@ model::Result<Rows> Connection::run(const Query& query, const Deadline& deadline
   warnings_->clear();
   if (query.is_repeated && !plans_.contains(query.text))
     if (auto done = keep_plan(query, deadline); !done) return std::unexpected(done.error());
-  if (!send(query)) return std::unexpected(said_no(query.text));
+  if (!send(query)) return std::unexpected(server_error(query.text));
   if (auto done = flush(query, deadline); !done) return std::unexpected(done.error());
   return collect(query, deadline);
 }

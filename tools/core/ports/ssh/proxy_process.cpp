@@ -19,7 +19,7 @@ class Words {
     std::array<char, 4096> buffer{};
     for (ssize_t got = 0; (got = read(errors.get(), buffer.data(), buffer.size())) > 0;) {
       text_.append(buffer.data(), static_cast<std::size_t>(got));
-      if (text_.size() > kEnough) text_.erase(0, text_.size() - kEnough);
+      if (text_.size() > kLongestProxyOutput) text_.erase(0, text_.size() - kLongestProxyOutput);
     }
   }
   [[nodiscard]] std::string last_lines() const {
@@ -40,7 +40,7 @@ class Words {
   }
 
  private:
-  static constexpr std::size_t kEnough = 4096;
+  static constexpr std::size_t kLongestProxyOutput = 4096;
   std::string text_;
 };
 
@@ -73,8 +73,8 @@ void ProxyProcess::carry(const model::SshProxyCommand& how, const std::stop_toke
 }
 
 std::optional<std::string> ProxyProcess::last_words() {
-  constexpr std::chrono::seconds kToEnd{1};
-  if (words_.wait_for(kToEnd) != std::future_status::ready) return std::nullopt;
+  constexpr std::chrono::seconds kProxyExitGrace{1};
+  if (words_.wait_for(kProxyExitGrace) != std::future_status::ready) return std::nullopt;
   return words_.get();
 }
 

@@ -59,7 +59,7 @@ void acknowledge_at_once(int socket) {
 }
 
 // The system's messages for an unreachable host, which ssh passes on.
-bool tells_of_silence(const std::string& words) {
+bool is_timeout(const std::string& words) {
   return words.contains("timed out") || words.contains("No route to host") ||
          words.contains("Network is unreachable");
 }
@@ -187,7 +187,7 @@ model::Error Session::not_carried(model::Error error) {
   std::optional<std::string> words;
   if (error.kind == model::ErrorKind::failed) words = carrier_->last_words();
   if (words) error.what = words->empty() ? "it exited without a message" : *words;
-  if (words && tells_of_silence(*words)) error.kind = model::ErrorKind::no_answer;
+  if (words && is_timeout(*words)) error.kind = model::ErrorKind::no_answer;
   const SshEndpoint& endpoint = *target_.ssh;
   error.what =
       fmt::format("no connection to {} port {} through {}: {}", endpoint.host, endpoint.port,
@@ -340,8 +340,8 @@ ShownKey shown_key(ssh_session session) {
   return shown;
 }
 
-model::Result<model::HostKey> Session::look_at_host_key(const Target& target,
-                                                        const Deadline& deadline) {
+model::Result<model::HostKey> Session::scan_host_key(const Target& target,
+                                                     const Deadline& deadline) {
   Session opened(target);
   if (auto done = opened.configure(); !done) return std::unexpected(done.error());
   if (auto done = opened.handshake(deadline); !done) return std::unexpected(done.error());

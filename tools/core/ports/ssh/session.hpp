@@ -38,8 +38,8 @@ class Session {
 
   /// The key that the host presents, compared with the endpoint's known_hosts file. Does not log
   /// in.
-  [[nodiscard]] static model::Result<model::HostKey> look_at_host_key(const Target& target,
-                                                                      const Deadline& deadline);
+  [[nodiscard]] static model::Result<model::HostKey> scan_host_key(const Target& target,
+                                                                   const Deadline& deadline);
   /// Whether open() can log in; false if the host rejects the login. Other errors are as for
   /// open().
   [[nodiscard]] static model::Result<bool> lets_in(const Target& target, const Deadline& deadline);

@@ -22,9 +22,9 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr ports::Duration kArchiverQueryTimeout{2000};
-constexpr ports::Duration kToPrepare{60000};
-constexpr ports::Duration kToBring{120000};
-constexpr ports::Duration kAfterFailure{10000};
+constexpr ports::Duration kRepositorySetupTimeout{60000};
+constexpr ports::Duration kPushTimeout{120000};
+constexpr ports::Duration kPushRetryDelay{10000};
 
 }  // namespace
 
@@ -54,26 +54,26 @@ std::optional<Archiver::Server> Archiver::ask_server() const {
   return Server{.state = *std::move(state), .control = *control, .accepted = accepted};
 }
 
-void Archiver::look() {
+void Archiver::poll() {
   const std::string directory = waiting_directory(context_);
   if (const auto done = ports::make_directories(directory); !done) return failed(done.error());
   const auto& clock = context_.deadline.clock();
   if (archived_in(directory).empty() || clock.now() < again_) return;
   const auto server = ask_server();
-  if (!server || !server->accepted) again_ = clock.now() + kAfterFailure;
+  if (!server || !server->accepted) again_ = clock.now() + kPushRetryDelay;
   if (!server || !server->accepted || !prepared(*server)) return;
-  fetch_what_the_last_primary_left(*server);
+  fetch_wal_of_last_primary(*server);
   for (const auto& file : archived_in(directory))
     if (context_.deadline.over() || !bring(file, *server)) return;
   works();
-  tell_dropped();
+  log_dropped();
 }
 
 // Only the primary can initialize the repository. A standby relies on it having done so.
 bool Archiver::prepared(const Server& server) {
   if (is_prepared_ || server.state.in_recovery) return true;
-  const auto done =
-      backups_.prepare(server.state.system_identifier, context_.deadline.within(kToPrepare));
+  const auto done = backups_.prepare(server.state.system_identifier,
+                                     context_.deadline.within(kRepositorySetupTimeout));
   if (!done) failed(done.error());
   is_prepared_ = done.has_value() && bring_history(server);
   return is_prepared_;
@@ -86,7 +86,7 @@ bool Archiver::bring_history(const Server& server) {
                         history_file_name(server.state.timeline);
   if (!fs::exists(file)) return true;
   const auto done =
-      backups_.push(server.state.system_identifier, file, context_.deadline.within(kToBring));
+      backups_.push(server.state.system_identifier, file, context_.deadline.within(kPushTimeout));
   if (!done) failed(done.error());
   return done.has_value();
 }
@@ -94,14 +94,14 @@ bool Archiver::bring_history(const Server& server) {
 // The old primary may have died with WAL that it had archived locally but not pushed. Without that
 // WAL no restore gets past the failover, so archive this node's copy. A queued history file shows
 // that the timeline has just begun.
-void Archiver::fetch_what_the_last_primary_left(const Server& server) {
+void Archiver::fetch_wal_of_last_primary(const Server& server) {
   constexpr std::size_t kMost = 4;
-  const auto& way = server.state.history;
+  const auto& history = server.state.history;
   const fs::path waiting = waiting_directory(context_);
-  if (server.state.in_recovery || way.ancestors.empty() ||
-      !fs::exists(waiting / history_file_name(way.timeline)))
+  if (server.state.in_recovery || history.ancestors.empty() ||
+      !fs::exists(waiting / history_file_name(history.timeline)))
     return;
-  const auto& left = way.ancestors.back();
+  const auto& left = history.ancestors.back();
   const fs::path wal = fs::path(context_.cluster.postgresql.data_directory) / "pg_wal";
   auto files = archived_in(wal);
   std::erase_if(files, [&](const std::string& name) {
@@ -115,7 +115,7 @@ void Archiver::fetch_what_the_last_primary_left(const Server& server) {
     const ports::Target here{.node = context_.self.name};
     const ports::Command archive{
         .argv = {render::archive_script(context_.layout), wal / file, file}};
-    const auto deadline = context_.deadline.within(kToBring);
+    const auto deadline = context_.deadline.within(kPushTimeout);
     const auto done = ports::run_checked(context_.shell, here, archive, deadline);
     if (!done) context_.log.warn("the backups may lack {}: {}", file, to_string(done.error()));
   }
@@ -131,7 +131,7 @@ bool Archiver::bring(const std::string& file, const Server& server) {
                       file);
   if (fate == decide::WalFate::push) {
     const auto done =
-        backups_.push(server.state.system_identifier, path, context_.deadline.within(kToBring));
+        backups_.push(server.state.system_identifier, path, context_.deadline.within(kPushTimeout));
     // A missing file is fine if a restore has pushed it, but is a failure if archive_wal is
     // dropping WAL.
     if (!done && (fs::exists(path) || fs::exists(path.parent_path() / kDroppedWal)))
@@ -145,7 +145,7 @@ bool Archiver::bring(const std::string& file, const Server& server) {
 
 void Archiver::failed(const model::Error& error) {
   const auto& clock = context_.deadline.clock();
-  again_ = clock.now() + kAfterFailure;
+  again_ = clock.now() + kPushRetryDelay;
   if (failing_since_.empty()) failing_since_ = ports::timestamp(clock);
   note_waiting_wal(context_, failing_since_, error.what, measure_queue(context_));
   if (error.what == failure_) return;
@@ -162,7 +162,7 @@ void Archiver::works() {
 }
 
 // A survey finds the gap only after later WAL has been pushed.
-void Archiver::tell_dropped() {
+void Archiver::log_dropped() {
   const fs::path file = fs::path(waiting_directory(context_)) / kDroppedWal;
   std::error_code failure;
   if (!fs::exists(file, failure)) return;

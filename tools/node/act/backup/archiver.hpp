@@ -18,7 +18,7 @@ class Archiver {
       : context_(context), backups_(backups) {}
 
   /// Pushes the files that are queued now.
-  void look();
+  void poll();
 
  private:
   struct Server;
@@ -26,11 +26,11 @@ class Archiver {
   [[nodiscard]] bool is_accepted(const model::ServerState& state) const;
   [[nodiscard]] bool prepared(const Server& server);
   [[nodiscard]] bool bring_history(const Server& server);
-  void fetch_what_the_last_primary_left(const Server& server);
+  void fetch_wal_of_last_primary(const Server& server);
   [[nodiscard]] bool bring(const std::string& file, const Server& server);
   void failed(const model::Error& error);
   void works();
-  void tell_dropped();
+  void log_dropped();
 
   const Context& context_;
   ports::Backups& backups_;

@@ -14,7 +14,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToThrowAway{120000};
+constexpr ports::Duration kDiscardTimeout{120000};
 
 std::string scratch_directory(const Context& context) {
   return context.cluster.postgresql.data_directory + ".pgmahout-restored";
@@ -24,7 +24,7 @@ std::string scratch_directory(const Context& context) {
 model::Result<void> throw_away(const Context& context, const std::string& directory) {
   ports::SystemClock clock;
   PrivateServer server(context, directory);
-  if (auto done = server.stop(ports::StopMode::immediate, ports::Deadline(clock, kToThrowAway));
+  if (auto done = server.stop(ports::StopMode::immediate, ports::Deadline(clock, kDiscardTimeout));
       !done)
     return done;
   return ports::remove_tree(directory);

@@ -9,7 +9,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToCatchUp{90000};
+constexpr ports::Duration kArchiveCatchUpTimeout{90000};
 
 }  // namespace
 
@@ -32,7 +32,7 @@ model::Result<void> push_last_wal(const Context& context, ports::Backups& backup
 
 model::Result<void> await_wal_of(const Context& context, ports::Backups& backups,
                                  const model::Node& primary) {
-  const Context bounded = within(context, kToCatchUp);
+  const Context bounded = within(context, kArchiveCatchUpTimeout);
   if (primary.name != context.self.name)
     return model::without_value(ask_agent(bounded, primary, {{"operation", "wal-so-far"}}));
   const auto cluster = data_identifier(context);

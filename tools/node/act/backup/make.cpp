@@ -52,12 +52,13 @@ namespace {
 
 // Backups on a branch that a restore has abandoned do not count.
 model::Result<void> make_due_backup(const Context& context, ports::Backups& backups,
-                                    const model::Node& primary, const model::TimelineHistory& way) {
+                                    const model::Node& primary,
+                                    const model::TimelineHistory& history) {
   const auto there = survey_own(context, backups);
   if (!there) return std::unexpected(there.error());
-  auto kind =
-      decide::due_backup(context.cluster.backup, decide::backups_on_history(there->backups, way),
-                         local_minutes(now(context)), local_minutes);
+  auto kind = decide::due_backup(context.cluster.backup,
+                                 decide::backups_on_history(there->backups, history),
+                                 local_minutes(now(context)), local_minutes);
   if (!kind && decide::has_open_hole(there->holes)) kind = model::BackupKind::difference;
   if (!kind) {
     note_last_backup(context, there->backups);

@@ -14,23 +14,24 @@ namespace pgmahout::act {
 
 namespace fs = std::filesystem;
 
-std::vector<std::string> OldWal::names_on(const model::TimelineHistory& way, std::uint64_t first,
-                                          std::uint64_t end) const {
+std::vector<std::string> OldWal::names_on(const model::TimelineHistory& history,
+                                          std::uint64_t first, std::uint64_t end) const {
   std::vector<std::string> names;
   for (auto number = first; number < end; ++number)
-    names.push_back(model::wal_name(model::file_on(way, number, segment_bytes_), segment_bytes_));
+    names.push_back(
+        model::wal_name(model::file_on(history, number, segment_bytes_), segment_bytes_));
   return names;
 }
 
 // A server may be waiting for the file, so it gets its final name only when complete.
 model::Result<void> OldWal::fetch_one(const std::string& name) const {
-  constexpr ports::Duration kForOneFile{20000};
+  constexpr ports::Duration kWalFetchTimeout{20000};
   const fs::path wal = fs::path(data_) / "pg_wal";
   // PostgreSQL removes files with this prefix after a crash.
   const fs::path draft = wal / ("xlogtemp." + name);
   const fs::path own = fs::path(context_.cluster.postgresql.archive_directory) / name;
   model::Result<bool> found;
-  const auto deadline = context_.deadline.within(kForOneFile);
+  const auto deadline = context_.deadline.within(kWalFetchTimeout);
   const auto is_settled = [&] {
     found = backups_.fetch(cluster_, data_, name, draft, deadline);
     return !found || *found;
@@ -41,7 +42,8 @@ model::Result<void> OldWal::fetch_one(const std::string& name) const {
   if (fs::exists(own, failure) && ports::copy_file(own, draft))
     found = true;
   else
-    (void)ports::wait_until(is_settled, deadline.within(kForOneFile / 4), ports::Duration{1000});
+    (void)ports::wait_until(is_settled, deadline.within(kWalFetchTimeout / 4),
+                            ports::Duration{1000});
   if (found && *found) fs::rename(draft, wal / name, failure);
   if (found && *found && !failure) return {};
   std::error_code ignored;
@@ -77,40 +79,40 @@ model::Result<void> OldWal::fetch_all(const std::vector<std::string>& names) {
   return {};
 }
 
-model::Result<void> OldWal::fetch(const model::TimelineHistory& way, std::uint64_t first,
+model::Result<void> OldWal::fetch(const model::TimelineHistory& history, std::uint64_t first,
                                   std::uint64_t end) {
-  return fetch_all(names_on(way, first, end));
+  return fetch_all(names_on(history, first, end));
 }
 
-model::Result<void> OldWal::fetch_absent(const model::TimelineHistory& way, std::uint64_t first,
+model::Result<void> OldWal::fetch_absent(const model::TimelineHistory& history, std::uint64_t first,
                                          std::uint64_t end) {
-  auto names = names_on(way, first, end);
+  auto names = names_on(history, first, end);
   std::erase_if(names,
                 [&](const std::string& name) { return fs::exists(data_ + "/pg_wal/" + name); });
   std::ranges::reverse(names);
   return fetch_all(names);
 }
 
-model::Result<void> OldWal::reach(const model::Node& primary, const model::TimelineHistory& way,
+model::Result<void> OldWal::reach(const model::Node& primary, const model::TimelineHistory& history,
                                   model::Lsn from) {
   // Loop, because the primary's checkpoints keep removing WAL, up to this node's slot.
   for (auto next = from.bytes / segment_bytes_;;) {
-    const auto oldest = oldest_wal_of(context_, primary, way, segment_bytes_);
+    const auto oldest = oldest_wal_of(context_, primary, history, segment_bytes_);
     if (!oldest || next >= *oldest) return {};
-    if (auto done = fetch(way, next, *oldest); !done) return done;
+    if (auto done = fetch(history, next, *oldest); !done) return done;
     next = *oldest;
   }
 }
 
 // The oldest file is not the answer: stray files of earlier timelines can remain for a long time.
 std::optional<std::uint64_t> oldest_wal_of(const Context& context, const model::Node& primary,
-                                           const model::TimelineHistory& way,
+                                           const model::TimelineHistory& history,
                                            std::uint64_t segment_bytes) {
-  constexpr ports::Duration kToList{3000};
+  constexpr ports::Duration kWalListTimeout{3000};
   const auto rows =
       ports::query(context.sql, superuser_at(context, primary),
                    {"SELECT name, redo_lsn FROM pg_ls_waldir(), pg_control_checkpoint()", {}},
-                   context.deadline.within(kToList));
+                   context.deadline.within(kWalListTimeout));
   if (!rows || rows->rows.empty()) return std::nullopt;
   const auto redo = model::parse_lsn(rows->rows.front().back().value_or(""));
   if (!redo) return std::nullopt;
@@ -118,7 +120,7 @@ std::optional<std::uint64_t> oldest_wal_of(const Context& context, const model::
   for (const auto& row : rows->rows) names.insert(row.front().value_or(""));
   auto oldest = redo->bytes / segment_bytes;
   while (oldest > 0 && names.contains(model::wal_name(
-                           model::file_on(way, oldest - 1, segment_bytes), segment_bytes)))
+                           model::file_on(history, oldest - 1, segment_bytes), segment_bytes)))
     --oldest;
   return oldest;
 }

@@ -26,17 +26,17 @@ class OldWal {
 
   /// Fetches the segments [first, end) of that timeline history. They replace files of the same
   /// name, which may be half written or recycled.
-  [[nodiscard]] model::Result<void> fetch(const model::TimelineHistory& way, std::uint64_t first,
-                                          std::uint64_t end);
+  [[nodiscard]] model::Result<void> fetch(const model::TimelineHistory& history,
+                                          std::uint64_t first, std::uint64_t end);
   /// Like fetch(), but only the missing segments, newest first.
-  [[nodiscard]] model::Result<void> fetch_absent(const model::TimelineHistory& way,
+  [[nodiscard]] model::Result<void> fetch_absent(const model::TimelineHistory& history,
                                                  std::uint64_t first, std::uint64_t end);
   /// Fetches the WAL from that position on that the primary has already removed.
   [[nodiscard]] model::Result<void> reach(const model::Node& primary,
-                                          const model::TimelineHistory& way, model::Lsn from);
+                                          const model::TimelineHistory& history, model::Lsn from);
 
  private:
-  [[nodiscard]] std::vector<std::string> names_on(const model::TimelineHistory& way,
+  [[nodiscard]] std::vector<std::string> names_on(const model::TimelineHistory& history,
                                                   std::uint64_t first, std::uint64_t end) const;
   [[nodiscard]] model::Result<void> fetch_all(const std::vector<std::string>& names);
   [[nodiscard]] model::Result<void> fetch_one(const std::string& name) const;
@@ -53,7 +53,7 @@ class OldWal {
 /// the primary does not answer.
 [[nodiscard]] std::optional<std::uint64_t> oldest_wal_of(const Context& context,
                                                          const model::Node& primary,
-                                                         const model::TimelineHistory& way,
+                                                         const model::TimelineHistory& history,
                                                          std::uint64_t segment_bytes);
 
 }  // namespace pgmahout::act

@@ -116,7 +116,7 @@ bool PrivateServer::runs() const {
 std::string PrivateServer::log() const { return ports::read_file(home_ + kLog).value_or(""); }
 
 // If the target is past the end of the WAL, the server starts, replays everything and exits.
-model::Error PrivateServer::why_it_ended() const {
+model::Error PrivateServer::exit_reason() const {
   const std::string text = log();
   const std::string judged = behind(kWalCheckMark, text);
   if (judged == kNewTablespace)
@@ -138,8 +138,7 @@ model::Error PrivateServer::why_it_ended() const {
 model::Result<void> PrivateServer::start_and_replay() {
   // An earlier run's log lines would be mistaken for this run's.
   if (auto done = ports::remove_tree(home_ + kLog); !done) return done;
-  if (auto done = order({"start"}, context_.deadline); !done)
-    return std::unexpected(why_it_ended());
+  if (auto done = order({"start"}, context_.deadline); !done) return std::unexpected(exit_reason());
   auto server = local_superuser(context_);
   server.host = home_;
   bool is_there = false;
@@ -151,7 +150,7 @@ model::Result<void> PrivateServer::start_and_replay() {
   };
   (void)ports::wait_until(settled, context_.deadline, kPrivateServerPoll);
   if (is_there) return {};
-  return std::unexpected(why_it_ended());
+  return std::unexpected(exit_reason());
 }
 
 model::Result<void> PrivateServer::forget_target() const {

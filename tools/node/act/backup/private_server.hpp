@@ -40,7 +40,7 @@ class PrivateServer {
   [[nodiscard]] model::Result<void> forget_target() const;
   [[nodiscard]] bool runs() const;
   [[nodiscard]] std::string log() const;
-  [[nodiscard]] model::Error why_it_ended() const;
+  [[nodiscard]] model::Error exit_reason() const;
 
   const Context& context_;
   std::string home_;

@@ -9,8 +9,8 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToListBackups{45000};
-constexpr ports::Duration kToSurvey{300000};
+constexpr ports::Duration kListBackupsTimeout{45000};
+constexpr ports::Duration kSurveyTimeout{300000};
 
 // The node may have no data, or another cluster's.
 std::uint64_t segment_bytes_of(const Context& context, const model::SystemIdentifier& cluster,
@@ -45,8 +45,8 @@ model::Result<model::SystemIdentifier> data_identifier(const Context& context) {
 model::Result<model::BackupSurvey> survey(const Context& context, ports::Backups& backups,
                                           const model::SystemIdentifier& cluster,
                                           std::optional<model::Timeline> timeline) {
-  const auto deadline = context.deadline.within(kToSurvey);
-  const auto there = backups.list(cluster, deadline.within(kToListBackups));
+  const auto deadline = context.deadline.within(kSurveyTimeout);
+  const auto there = backups.list(cluster, deadline.within(kListBackupsTimeout));
   if (!there) return std::unexpected(there.error());
   const auto wal = backups.wal(cluster, deadline);
   if (!wal) return std::unexpected(wal.error());
@@ -57,12 +57,12 @@ model::Result<model::BackupSurvey> survey(const Context& context, ports::Backups
       newest = std::max(newest, file->timeline);
   const auto text = kept_history(context, backups, cluster, timeline.value_or(newest));
   if (!text) return std::unexpected(text.error());
-  const auto way = model::parse_history(timeline.value_or(newest), *text);
-  if (!way) return std::unexpected(way.error());
+  const auto history = model::parse_history(timeline.value_or(newest), *text);
+  if (!history) return std::unexpected(history.error());
   return model::BackupSurvey{.backups = *there,
-                             .way = *way,
+                             .history = *history,
                              .newest = newest,
-                             .holes = decide::holes_in(*there, *wal, *way, segment_bytes)};
+                             .holes = decide::holes_in(*there, *wal, *history, segment_bytes)};
 }
 
 model::Result<model::BackupSurvey> survey_own(const Context& context, ports::Backups& backups) {
@@ -86,7 +86,8 @@ model::Result<std::string> kept_history(const Context& context, ports::Backups& 
                                         const model::SystemIdentifier& cluster,
                                         model::Timeline timeline) {
   if (timeline.number == 1) return "";
-  const auto text = backups.history(cluster, timeline, context.deadline.within(kToListBackups));
+  const auto text =
+      backups.history(cluster, timeline, context.deadline.within(kListBackupsTimeout));
   if (!text) return std::unexpected(text.error());
   if (*text) return **text;
   return std::unexpected(model::Error{.what = "the backups lack " + history_file_name(timeline),

@@ -21,8 +21,8 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToAskPeer{10000};
-constexpr ports::Duration kToStopTried{120000};
+constexpr ports::Duration kPeerStatusTimeout{10000};
+constexpr ports::Duration kTestServerStopTimeout{120000};
 constexpr int kFirstWithAmcheck = 14;
 
 std::int64_t seconds_now(const Context& context) {
@@ -40,7 +40,7 @@ bool can_check_tables(const Context& context, const Aside& aside) {
   const auto rows =
       ports::query(context.sql, superuser_of(context, aside),
                    {.text = "SELECT FROM pg_available_extensions WHERE name = 'amcheck'"},
-                   context.deadline.within(kToAskPeer));
+                   context.deadline.within(kPeerStatusTimeout));
   return rows && !rows->rows.empty();
 }
 
@@ -56,7 +56,8 @@ model::Result<void> check_all(const Context& context, const Aside& aside) {
         !done)
       return done;
   PrivateServer server(context, aside.directory);
-  if (auto done = server.stop(ports::StopMode::orderly, context.deadline.within(kToStopTried));
+  if (auto done =
+          server.stop(ports::StopMode::orderly, context.deadline.within(kTestServerStopTimeout));
       !done)
     return done;
   const auto control = context.server.control_data(context.deadline);
@@ -81,7 +82,7 @@ model::Result<void> try_some_moment(const Context& context, ports::Backups& back
       try_moment(decide::moment_to_try(*there, seconds_now(context), std::random_device()()));
   // A new tablespace is not a defect of the backups. Try just after the last backup instead.
   if (!done && done.error().what == kNewTablespace)
-    return try_moment(decide::backups_on_history(there->backups, there->way).back().ended + 1);
+    return try_moment(decide::backups_on_history(there->backups, there->history).back().ended + 1);
   return done;
 }
 
@@ -89,7 +90,8 @@ model::Result<void> try_some_moment(const Context& context, ports::Backups& back
 std::string last_trial_of_all(const Context& context) {
   const auto own = noted_trial(context);
   const auto others = ports::at_once(context.runner, peers(context), [&](const model::Node* node) {
-    const auto report = ask_agent(within(context, kToAskPeer), *node, {{"operation", "status"}});
+    const auto report =
+        ask_agent(within(context, kPeerStatusTimeout), *node, {{"operation", "status"}});
     if (!report || !report->contains("trial")) return std::string();
     return model::field<std::string>((*report)["trial"], "at", "");
   });
@@ -104,7 +106,7 @@ bool trial_is_due(const Context& context) {
                         local_minutes(seconds_now(context)));
 }
 
-constexpr ports::Duration kForLedger{30000};
+constexpr ports::Duration kLedgerTimeout{30000};
 
 // An idle cluster gets no row, because each row would cost a WAL file. The commit is local: with
 // the standbys down, a synchronous commit would leave one hanging session a minute.
@@ -126,7 +128,7 @@ END $$)";
 // Time of the last row up to `until`, in seconds since 1970; 0 if there is none.
 model::Result<std::int64_t> last_entry(const Context& context, const ports::SqlTarget& server,
                                        const std::string& until) {
-  const auto deadline = context.deadline.within(kForLedger);
+  const auto deadline = context.deadline.within(kLedgerTimeout);
   auto rows = ports::query(context.sql, server,
                            {.text = "SELECT to_regclass('pgmahout_backup.ledger')"}, deadline);
   if (rows && rows->rows.at(0).at(0))
@@ -179,15 +181,15 @@ model::Result<void> write_ledger(const Context& context) {
   const int days = context.cluster.backup.keep_days + 8;
   return model::without_value(ports::query(context.sql, local_superuser(context),
                                            {.text = fmt::format(kEnterMoment, days)},
-                                           context.deadline.within(kForLedger)));
+                                           context.deadline.within(kLedgerTimeout)));
 }
 
 model::Result<void> check_ledger(const Context& context, const ports::SqlTarget& restored,
                                  std::int64_t moment) {
   // A row commits slightly later than its timestamp.
-  constexpr std::int64_t kToCommit = 5;
+  constexpr std::int64_t kCommitMargin = 5;
   const auto due =
-      last_entry(context, local_superuser(context), model::moment_in_words(moment - kToCommit));
+      last_entry(context, local_superuser(context), model::moment_in_words(moment - kCommitMargin));
   if (!due) return std::unexpected(due.error());
   const auto found = last_entry(context, restored, "infinity");
   if (!found) return std::unexpected(found.error());

@@ -12,42 +12,42 @@ namespace pgmahout::act::clone {
 
 namespace {
 
-decide::InTheWay in_the_way(observe::DirectoryContent content) {
+decide::ExistingData existing_data(observe::DirectoryContent content) {
   switch (content) {
     case observe::DirectoryContent::cluster:
-      return decide::InTheWay::cluster;
+      return decide::ExistingData::cluster;
     case observe::DirectoryContent::other_files:
-      return decide::InTheWay::other_files;
+      return decide::ExistingData::other_files;
     case observe::DirectoryContent::absent:
     case observe::DirectoryContent::empty:
       break;
   }
-  return decide::InTheWay::nothing;
+  return decide::ExistingData::nothing;
 }
 
 // A standby that has just been started needs a moment until it streams.
 std::optional<model::ServerState> ask_until_streaming(const Context& context,
                                                       decide::CloneFacts facts) {
-  constexpr ports::Duration kPatience{5000};
+  constexpr ports::Duration kStreamingWait{5000};
   const auto settled = [&] {
     auto state = observe::ask_server(context.sql, local_superuser(context),
                                      context.deadline.within(ports::Duration{3000}));
     facts.server = state ? std::optional(*state) : std::nullopt;
     return decide::streams_from_primary(facts) || (facts.server && !facts.server->in_recovery);
   };
-  (void)ports::wait_until(settled, context.deadline.within(kPatience), ports::Duration{500});
+  (void)ports::wait_until(settled, context.deadline.within(kStreamingWait), ports::Duration{500});
   return facts.server;
 }
 
-model::Result<decide::CloneFacts> look(const Context& context, const Request& request,
-                                       const std::string& directory) {
+model::Result<decide::CloneFacts> gather_facts(const Context& context, const Request& request,
+                                               const std::string& directory) {
   const auto primary = ask_server(context, request.primary, ports::Duration{5000});
   if (!primary) return std::unexpected(primary.error());
-  const auto seen = observe::look_at_directory(context.shell, directory,
+  const auto seen = observe::inspect_directory(context.shell, directory,
                                                context.layout.postgresql_bin, context.deadline);
   if (!seen) return std::unexpected(seen.error());
   const auto fence = read_fence(context);
-  decide::CloneFacts facts{.in_the_way = in_the_way(seen->content),
+  decide::CloneFacts facts{.existing_data = existing_data(seen->content),
                            .is_mount_point = seen->is_mount_point,
                            .standby_signal = seen->standby_signal,
                            .postmaster_runs = seen->postmaster.has_value(),
@@ -116,7 +116,7 @@ model::Result<Outcome> carry_out(const Context& context, const Request& request,
 }
 
 model::Result<decide::CloneDecision> decide_here(const Context& context, const Request& request) {
-  const auto facts = look(context, request, workplace_of(context).data());
+  const auto facts = gather_facts(context, request, workplace_of(context).data());
   if (!facts) return std::unexpected(facts.error());
   return decide::decide_clone(*facts, {.replace = request.replace, .start = request.start});
 }

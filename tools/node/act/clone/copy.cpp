@@ -14,9 +14,9 @@ namespace {
 
 // Cleanup gets its own short deadline, so that it still runs after a timeout or a stop request.
 Context with_time_to_clean(const Context& context) {
-  constexpr ports::Duration kEnough{10000};
+  constexpr ports::Duration kCleanUpTimeout{10000};
   Context fresh = context;
-  fresh.deadline = ports::Deadline(context.deadline.clock(), kEnough);
+  fresh.deadline = ports::Deadline(context.deadline.clock(), kCleanUpTimeout);
   return fresh;
 }
 
@@ -116,13 +116,14 @@ model::Result<std::uint64_t> claim_and_copy(const Context& context, const Reques
 
 model::Result<void> clean_up(const Context& context, const Workplace& workplace,
                              const Journal& journal) {
-  constexpr ports::Duration kPatience{5000};
+  constexpr ports::Duration kCleanUpRetryTimeout{5000};
   model::Result<void> done;
   const auto try_clean = [&] {
     done = workplace.clean(journal);
     return done.has_value();
   };
-  (void)ports::wait_until(try_clean, context.deadline.within(kPatience), ports::Duration{200});
+  (void)ports::wait_until(try_clean, context.deadline.within(kCleanUpRetryTimeout),
+                          ports::Duration{200});
   return done;
 }
 

@@ -12,7 +12,7 @@ namespace pgmahout::act::clone {
 
 namespace {
 
-constexpr ports::Duration kToAskPrimary{10000};
+constexpr ports::Duration kPrimaryQueryTimeout{10000};
 
 /// What a copy from the backups needs from the primary.
 struct Original {
@@ -25,7 +25,7 @@ struct Original {
 // The primary's history files keep the copy on the cluster's timelines. Its postgresql.auto.conf
 // replaces the restored one, in which pgBackRest has set restore_command.
 model::Result<Original> ask_original(const Context& context, const BaseBackup& copy) {
-  const auto deadline = context.deadline.within(kToAskPrimary);
+  const auto deadline = context.deadline.within(kPrimaryQueryTimeout);
   const auto primary = superuser_at(context, copy.primary);
   auto state = observe::ask_server(context.sql, primary, deadline);
   if (!state) return std::unexpected(state.error());
@@ -74,7 +74,7 @@ model::Result<std::uint64_t> copy_from_backups(const Context& context, const Bas
   const auto source = find_source(context, backups, cluster, {}, original->state.timeline);
   if (!source) return std::unexpected(source.error());
   const auto& backup = source->backup;
-  const auto tell = [&](int percent) {
+  const auto report_percent = [&](int percent) {
     on_progress(
         {.bytes = backup.bytes / 100 * static_cast<std::uint64_t>(percent), .total = backup.bytes});
   };
@@ -82,7 +82,7 @@ model::Result<std::uint64_t> copy_from_backups(const Context& context, const Bas
                               {.directory = copy.directory,
                                .tablespaces_of_standby = original->tablespaces,
                                .backup = backup.label,
-                               .on_progress = tell},
+                               .on_progress = report_percent},
                               context.deadline);
   if (done) done = bring_up_to_date(context, backups, copy, *original, backup);
   if (done) return backup.bytes;

@@ -13,11 +13,11 @@ std::int64_t milliseconds(ports::TimePoint from, ports::TimePoint to) {
   return std::max(between, ports::Duration::zero()).count();
 }
 
-void add_way(const model::TimelineHistory& way, nlohmann::json& json) {
-  json["timeline"] = way.timeline.number;
-  if (way.ancestors.empty()) return;
-  json["parent"] = way.ancestors.back().from.number;
-  json["fork"] = to_string(way.ancestors.back().at);
+void add_history(const model::TimelineHistory& history, nlohmann::json& json) {
+  json["timeline"] = history.timeline.number;
+  if (history.ancestors.empty()) return;
+  json["parent"] = history.ancestors.back().from.number;
+  json["fork"] = to_string(history.ancestors.back().at);
 }
 
 }  // namespace
@@ -30,7 +30,7 @@ nlohmann::json to_json(const Certificate& certificate) {
                       {"loss", model::name_of(certificate.verdict.loss)},
                       {"proof", certificate.verdict.reason},
                       {"took_ms", milliseconds(certificate.began, certificate.ended)}};
-  if (certificate.way) add_way(*certificate.way, json);
+  if (certificate.history) add_history(*certificate.history, json);
   if (certificate.heard) {
     json["heard_ms_ago"] = milliseconds(*certificate.heard, certificate.began);
     json["gap_ms"] = milliseconds(*certificate.heard, certificate.ended);

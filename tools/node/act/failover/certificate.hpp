@@ -16,8 +16,8 @@ struct Certificate {
   std::string to;
   std::string why;  ///< why the old primary was replaced
   model::LossVerdict verdict;
-  std::optional<model::TimelineHistory> way;  ///< of the new primary, if it answered
-  std::optional<ports::TimePoint> heard;      ///< when a standby heard the old primary last
+  std::optional<model::TimelineHistory> history;  ///< of the new primary, if it answered
+  std::optional<ports::TimePoint> heard;          ///< when a standby heard the old primary last
   ports::TimePoint began;
   ports::TimePoint ended;
 };

@@ -34,21 +34,21 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kLookAgain{100};
-constexpr ports::Duration kQuickest{500};
-constexpr ports::Duration kSlowest{2000};
+constexpr ports::Duration kFailoverPoll{100};
+constexpr ports::Duration kMinPollTimeout{500};
+constexpr ports::Duration kMaxPollTimeout{2000};
 // Enough for a server with little to recover. A standby may recover for hours.
-constexpr ports::Duration kToStartUp{3000};
-constexpr ports::Duration kToSayWhatIsLeft{3000};
+constexpr ports::Duration kStartingServerWait{3000};
+constexpr ports::Duration kStoppedServerTimeout{3000};
 // No other failover can promote sooner than this after an observation.
-constexpr ports::Duration kStillTrue{2000};
+constexpr ports::Duration kObservationLifetime{2000};
 
-constexpr ports::Duration kToFreeze{3000};
-constexpr ports::Duration kToStop{10000};
-constexpr ports::Duration kQuickestReach{1000};
-constexpr ports::Duration kSlowestReach{3000};
-constexpr ports::Duration kToComeUpAgain{1000};
-constexpr ports::Duration kForOneLook{1000};
+constexpr ports::Duration kFreezeTimeout{3000};
+constexpr ports::Duration kOrderlyFenceTimeout{10000};
+constexpr ports::Duration kMinSilentFenceTimeout{1000};
+constexpr ports::Duration kMaxSilentFenceTimeout{3000};
+constexpr ports::Duration kLateStartWait{1000};
+constexpr ports::Duration kFencedServerTimeout{1000};
 constexpr ports::Duration kFencePoll{50};
 
 bool refuses_connections(const model::NodeState& node) {
@@ -90,7 +90,7 @@ model::Result<void> fence_by_sql(const Context& context, const model::Node& node
   if (!started) return std::unexpected(started.error());
   const auto is_down = [&] {
     const auto state =
-        observe::ask_server(context.sql, target, context.deadline.within(kForOneLook));
+        observe::ask_server(context.sql, target, context.deadline.within(kFencedServerTimeout));
     return !state && observe::is_refused(state.error());
   };
   if (ports::wait_until(is_down, context.deadline, kFencePoll)) return {};
@@ -106,15 +106,15 @@ class FailoverRun {
   FailoverRun(const Context& context, const decide::PgpoolCall& call,
               const settings::Timers& timers);
 
-  [[nodiscard]] model::Result<void> go(const MayReplace& may_replace);
+  [[nodiscard]] model::Result<void> run(const MayReplace& may_replace);
 
  private:
-  [[nodiscard]] model::Observation look() const;
+  [[nodiscard]] model::Observation poll() const;
   [[nodiscard]] model::Observation observe_locked() const;
-  void look_and_decide();
-  void wait_for_those_that_start();
+  void poll_and_decide();
+  void wait_for_starting_servers();
   [[nodiscard]] bool is_waited_for(const model::NodeState& each) const;
-  [[nodiscard]] model::NodeState as_it_followed(model::NodeState state) const;
+  [[nodiscard]] model::NodeState with_former_primary(model::NodeState state) const;
   [[nodiscard]] decide::FailoverDecision decide(const model::Observation& seen) const;
   [[nodiscard]] model::Result<bool> is_done_already();
   [[nodiscard]] model::Error refusal(const std::string& reason) const;
@@ -122,19 +122,20 @@ class FailoverRun {
   [[nodiscard]] model::Result<void> elect_and_promote();
   void drop(const model::Error& error);
   [[nodiscard]] decide::Election elect(const model::Observation& frozen) const;
-  [[nodiscard]] std::string why_not(const decide::Election& election,
-                                    const model::Observation& frozen) const;
+  [[nodiscard]] std::string veto_reason(const decide::Election& election,
+                                        const model::Observation& frozen) const;
   void give_up();
   [[nodiscard]] model::Result<void> refuse(const std::string& reason);
 
   [[nodiscard]] model::Result<void> carry_out(const plan::Plan& plan);
   [[nodiscard]] model::Result<void> perform(const plan::Step& step);
-  void tell(const plan::Step& step, const model::Result<void>& result) const;
+  void log_step(const plan::Step& step, const model::Result<void>& result) const;
   [[nodiscard]] model::Result<void> freeze_one(int id);
   [[nodiscard]] model::Result<void> repoint_locked(const Context& context, int id,
                                                    const model::Node& primary) const;
   [[nodiscard]] model::Result<void> fence_lost();
-  [[nodiscard]] bool fence_otherwise(const model::Node& lost, const nlohmann::json& request) const;
+  [[nodiscard]] bool fence_without_ssh(const model::Node& lost,
+                                       const nlohmann::json& request) const;
   [[nodiscard]] model::Result<void> release_lost();
   [[nodiscard]] std::set<int> silent_hosts() const;
   [[nodiscard]] bool came_up(const model::Node& silent) const;
@@ -142,7 +143,7 @@ class FailoverRun {
   [[nodiscard]] bool is_host_gone() const;
   [[nodiscard]] bool is_powerless() const;
   [[nodiscard]] ports::Duration until_silent() const;
-  [[nodiscard]] ports::Duration to_reach() const;
+  [[nodiscard]] ports::Duration silent_fence_timeout() const;
   [[nodiscard]] model::Result<void> wait_until_silent();
   [[nodiscard]] model::Result<void> promote_winner(int id);
   void let_others_follow();
@@ -158,12 +159,12 @@ class FailoverRun {
   const Context& context_;
   const decide::PgpoolCall& call_;
   const settings::Timers& timers_;
-  ports::Duration to_be_seen_;  ///< a node's time to answer, as short as Pgpool-II's
+  ports::Duration poll_timeout_;  ///< a node's time to answer, as short as Pgpool-II's
   Journal journal_;
   Silence silence_;
   ports::TimePoint began_;
   model::Observation seen_;
-  ports::TimePoint looked_;
+  ports::TimePoint polled_at_;
   decide::FailoverDecision decision_;
   FailoverLock lock_;
   std::set<int> dropped_;  ///< standbys that could not be promoted
@@ -172,10 +173,10 @@ class FailoverRun {
   std::set<int> following_;  ///< standbys that follow the winner already
   std::optional<model::WalPosition> old_primary_end_;
   /// The new primary's history, once it has answered.
-  std::optional<model::TimelineHistory> new_way_;
-  bool secured_ = false;          ///< at least some standbys may be frozen
-  bool may_be_let_back_ = false;  ///< this failover was the first to fence the lost node
-  bool is_fenced_ = false;        ///< this failover has stopped the lost node
+  std::optional<model::TimelineHistory> new_history_;
+  bool secured_ = false;       ///< at least some standbys may be frozen
+  bool fenced_first_ = false;  ///< this failover was the first to fence the lost node
+  bool is_fenced_ = false;     ///< this failover has stopped the lost node
   int winner_ = -1;
 };
 
@@ -184,7 +185,7 @@ FailoverRun::FailoverRun(const Context& context, const decide::PgpoolCall& call,
     : context_(context),
       call_(call),
       timers_(timers),
-      to_be_seen_(std::clamp(timers.connect_timeout, kQuickest, kSlowest)),
+      poll_timeout_(std::clamp(timers.connect_timeout, kMinPollTimeout, kMaxPollTimeout)),
       journal_(context, "failover"),
       silence_(timers.wal_receiver_timeout),
       began_(context.deadline.clock().now()) {}
@@ -198,15 +199,15 @@ const model::Node& FailoverRun::followed_by(int standby) const {
   return followed == nullptr ? node(call_.node_id) : *followed;
 }
 
-model::Observation FailoverRun::look() const {
-  auto seen = poll_servers(context_, to_be_seen_, lost_hosts(context_));
+model::Observation FailoverRun::poll() const {
+  auto seen = poll_servers(context_, poll_timeout_, lost_hosts(context_));
   for (const auto& each : seen.nodes) context_.log.info("observed {}", observe::to_string(each));
   return seen;
 }
 
 // A frozen standby still counts as a follower of its old primary: it has confirmed that primary's
 // commits.
-model::NodeState FailoverRun::as_it_followed(model::NodeState state) const {
+model::NodeState FailoverRun::with_former_primary(model::NodeState state) const {
   const auto& before = seen_.at(state.id).server;
   if (before && state.server && state.server->frozen)
     state.server->follows = before->confirmed_to();
@@ -219,36 +220,36 @@ model::NodeState FailoverRun::as_it_followed(model::NodeState state) const {
 // - A writer is asked again: no standby may be promoted beside it.
 // - After a long wait, all other nodes are asked whether they accept writes by now.
 model::Observation FailoverRun::observe_locked() const {
-  const bool is_old = context_.deadline.clock().now() - looked_ > kStillTrue;
+  const bool is_old = context_.deadline.clock().now() - polled_at_ > kObservationLifetime;
   const auto ask = [&](const model::Node& node) {
     model::Result<model::ServerState> answer = std::unexpected(
         model::Error{.what = "this failover holds no lock on it", .node = node.name});
     ports::SqlSession* session = lock_.at(node.id);
     const bool wrote = seen_.at(node.id).accepts_writes();
     if (wrote || (is_old && session == nullptr && node.id != call_.node_id)) {
-      auto news = ask_server(context_, node, to_be_seen_);
-      if (wrote || (news && !news->in_recovery)) answer = std::move(news);
+      auto fresh = ask_server(context_, node, poll_timeout_);
+      if (wrote || (fresh && !fresh->in_recovery)) answer = std::move(fresh);
     }
     if (session != nullptr && !dropped_.contains(node.id) && !unfrozen_.contains(node.id))
-      answer = observe::ask_server(*session, context_.deadline.within(to_be_seen_));
-    return as_it_followed(observe::node_state(context_.cluster, node, answer));
+      answer = observe::ask_server(*session, context_.deadline.within(poll_timeout_));
+    return with_former_primary(observe::node_state(context_.cluster, node, answer));
   };
   model::Observation seen{ports::at_once(context_.runner, context_.cluster.nodes, ask)};
   for (const auto& each : seen.nodes) context_.log.info("compared {}", observe::to_string(each));
   return seen;
 }
 
-model::Result<void> FailoverRun::go(const MayReplace& may_replace) {
-  look_and_decide();
-  if (decision_.action == decide::FailoverAction::replace) wait_for_those_that_start();
+model::Result<void> FailoverRun::run(const MayReplace& may_replace) {
+  poll_and_decide();
+  if (decision_.action == decide::FailoverAction::replace) wait_for_starting_servers();
   // A witness counts only while it hears new messages. Those from before the fault expire.
-  const auto patience = context_.deadline.within(settings::witness_age(timers_) + to_be_seen_);
+  const auto patience = context_.deadline.within(settings::witness_age(timers_) + poll_timeout_);
   const auto decided = [&] {
-    if (decision_.action == decide::FailoverAction::wait) look_and_decide();
+    if (decision_.action == decide::FailoverAction::wait) poll_and_decide();
     return decision_.action != decide::FailoverAction::wait;
   };
   if (decision_.action == decide::FailoverAction::wait)
-    (void)ports::wait_until(decided, patience, kLookAgain);
+    (void)ports::wait_until(decided, patience, kFailoverPoll);
   if (decision_.action == decide::FailoverAction::nothing) return {};
   if (decision_.action == decide::FailoverAction::wait) return refuse(decision_.reason);
   if (decision_.old_primary_answers && may_replace)
@@ -265,21 +266,22 @@ bool FailoverRun::is_waited_for(const model::NodeState& each) const {
          decide::too_few_standbys(seen_, call_.node_id, context_.cluster.replication);
 }
 
-void FailoverRun::wait_for_those_that_start() {
+void FailoverRun::wait_for_starting_servers() {
   const auto starts = [&](const model::NodeState& each) { return is_waited_for(each); };
-  const auto nobody_starts = [&] {
+  const auto all_started = [&] {
     if (std::ranges::none_of(seen_.nodes, starts)) return true;
-    look_and_decide();
+    poll_and_decide();
     return false;
   };
-  (void)ports::wait_until(nobody_starts, context_.deadline.within(kToStartUp), kLookAgain);
+  (void)ports::wait_until(all_started, context_.deadline.within(kStartingServerWait),
+                          kFailoverPoll);
 }
 
-void FailoverRun::look_and_decide() {
+void FailoverRun::poll_and_decide() {
   const auto asked = context_.deadline.clock().now();
-  seen_ = look();
-  looked_ = asked;
-  silence_.take_in(seen_, asked);
+  seen_ = poll();
+  polled_at_ = asked;
+  silence_.add_observation(seen_, asked);
   decision_ = decide(seen_);
   context_.log.info("decision: {}", decision_.reason);
 }
@@ -316,11 +318,11 @@ std::set<int> FailoverRun::silent_hosts() const {
 model::Result<void> FailoverRun::replace() {
   const auto& replication = context_.cluster.replication;
   const auto nodes = context_.cluster.nodes.size();
-  const auto lonely = decide::too_few_hosts(replication, silent_hosts().size(), nodes);
-  if (!lonely.empty()) return refuse(lonely);
-  auto turn = FailoverLock::take(context_, seen_, call_.node_id);
-  if (!turn) return std::unexpected(turn.error());
-  lock_ = std::move(*turn);
+  const auto objection = decide::too_few_hosts(replication, silent_hosts().size(), nodes);
+  if (!objection.empty()) return refuse(objection);
+  auto lock = FailoverLock::take(context_, seen_, call_.node_id);
+  if (!lock) return std::unexpected(lock.error());
+  lock_ = std::move(*lock);
   const auto done = is_done_already();
   if (!done) return std::unexpected(done.error());
   if (*done) return {};
@@ -340,8 +342,8 @@ decide::Election FailoverRun::elect(const model::Observation& frozen) const {
 }
 
 // The agents of stopped nodes are asked only where the election has no proof.
-std::string FailoverRun::why_not(const decide::Election& election,
-                                 const model::Observation& frozen) const {
+std::string FailoverRun::veto_reason(const decide::Election& election,
+                                     const model::Observation& frozen) const {
   if (!election.promote) return election.reason;
   decide::VetoQuestion question{.election = election,
                                 .before = seen_,
@@ -350,12 +352,12 @@ std::string FailoverRun::why_not(const decide::Election& election,
                                 .replication = context_.cluster.replication,
                                 .unfrozen = unfrozen_,
                                 .lost_is_fenced = is_fenced_,
-                                .lost_was_fenced_before = is_fenced_ && !may_be_let_back_};
+                                .lost_was_fenced_before = is_fenced_ && !fenced_first_};
   for (auto& each : question.before.nodes) {
     if (election.verdict.loss == model::Loss::none) break;
     if (each.id == call_.node_id || !each.silence || observe::is_out_of_reach(*each.silence))
       continue;
-    each.stopped = ask_stopped_server(context_, node(each.id), kToSayWhatIsLeft);
+    each.stopped = ask_stopped_server(context_, node(each.id), kStoppedServerTimeout);
     if (!each.stopped && came_up(node(each.id))) question.just_started = each.name;
   }
   question.silent_hosts = silent_hosts();
@@ -378,9 +380,9 @@ model::Result<void> FailoverRun::elect_and_promote() {
     if (*settled) return {};
     const auto frozen = observe_locked();
     const auto election = elect(frozen);
-    if (const auto reason = why_not(election, frozen); !reason.empty()) return refuse(reason);
+    if (const auto reason = veto_reason(election, frozen); !reason.empty()) return refuse(reason);
     winner_ = election.candidates.front();
-    new_way_.reset();
+    new_history_.reset();
     context_.log.info("node={} is elected: {}", node(winner_).name, election.reason);
     const auto done = carry_out(plan::promote(winner_, call_.node_id, frozen));
     if (done) certify(election, winner_);
@@ -418,8 +420,8 @@ Certificate FailoverRun::certificate(const decide::Election& election, int winne
           .to = node(winner).name,
           .why = decision_.reason,
           .verdict = election.verdict,
-          .way = new_way_,
-          .heard = silence_.told(),
+          .history = new_history_,
+          .heard = silence_.last_heard(),
           .began = began_,
           .ended = context_.deadline.clock().now()};
 }
@@ -437,7 +439,7 @@ model::Result<void> FailoverRun::carry_out(const plan::Plan& plan) {
     const auto results = ports::at_once(context_.runner, stage,
                                         [&](const plan::Step& step) { return perform(step); });
     for (std::size_t index = 0; index < stage.size(); ++index) {
-      tell(stage[index], results[index]);
+      log_step(stage[index], results[index]);
       if (results[index] && stage[index].kind == plan::StepKind::promote) context_.on_primary();
       if (results[index] && stage[index].kind == plan::StepKind::freeze)
         frozen_.insert(stage[index].node);
@@ -448,7 +450,7 @@ model::Result<void> FailoverRun::carry_out(const plan::Plan& plan) {
   return {};
 }
 
-void FailoverRun::tell(const plan::Step& step, const model::Result<void>& result) const {
+void FailoverRun::log_step(const plan::Step& step, const model::Result<void>& result) const {
   const std::string kind = plan::to_string(step.kind);
   const std::string& name = node(step.node).name;
   journal_.note(
@@ -487,7 +489,8 @@ model::Result<void> FailoverRun::freeze_one(int id) {
   ports::SqlSession* session = lock_.at(id);
   const auto& seen = seen_.at(id).server;
   if (session != nullptr)
-    return freeze(*session, seen ? seen->follows_host : "", context_.deadline.within(kToFreeze));
+    return freeze(*session, seen ? seen->follows_host : "",
+                  context_.deadline.within(kFreezeTimeout));
   return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
                                       .what = "it did not answer any more",
                                       .node = node(id).name});
@@ -516,18 +519,19 @@ model::Result<void> FailoverRun::fence_lost() {
                                {"mode", answers ? "orderly" : "immediate"},
                                {"reason", "it was replaced as primary"},
                                {"for", journal_.id()}};
-  const auto answer = ask_agent(within(context_, answers ? kToStop : to_reach()), lost, request);
+  const auto answer = ask_agent(
+      within(context_, answers ? kOrderlyFenceTimeout : silent_fence_timeout()), lost, request);
   if (answer) {
     const auto outcome = outcome_from_json(*answer);
     is_fenced_ = true;
     // A node that was fenced earlier may have a successor that is out of sight. So the end of its
     // WAL proves nothing, and this failover must not unfence it.
-    may_be_let_back_ = !outcome.was_fenced;
-    if (may_be_let_back_) old_primary_end_ = outcome.end;
+    fenced_first_ = !outcome.was_fenced;
+    if (fenced_first_) old_primary_end_ = outcome.end;
     return {};
   }
   context_.log.warn("node={} not fenced: {}", lost.name, to_string(answer.error()));
-  if (answers && fence_otherwise(lost, request)) return {};
+  if (answers && fence_without_ssh(lost, request)) return {};
   if (answers) return std::unexpected(still_writes(answer.error()));
   if (is_powerless()) {
     context_.log.info("node={} may live, but no commit of it is confirmed any more", lost.name);
@@ -541,9 +545,9 @@ model::Result<void> FailoverRun::fence_lost() {
 
 // A fence by SQL cannot be undone without SSH. So it is used only if enough standbys answer for a
 // promotion.
-bool FailoverRun::fence_otherwise(const model::Node& lost, const nlohmann::json& request) const {
+bool FailoverRun::fence_without_ssh(const model::Node& lost, const nlohmann::json& request) const {
   if (decide::too_few_standbys(seen_, lost.id, context_.cluster.replication)) return false;
-  const auto done = fence_by_sql(within(context_, kToStop), lost, request);
+  const auto done = fence_by_sql(within(context_, kOrderlyFenceTimeout), lost, request);
   if (!done)
     context_.log.warn("node={} not fenced by SQL either: {}", lost.name, to_string(done.error()));
   return done.has_value();
@@ -552,19 +556,19 @@ bool FailoverRun::fence_otherwise(const model::Node& lost, const nlohmann::json&
 // The server may have started since it was observed, or be starting now.
 bool FailoverRun::came_up(const model::Node& silent) const {
   model::NodeState state;
-  const auto look = [&] {
+  const auto poll = [&] {
     state = poll_server(context_, silent, kLostHostTimeout);
     return !state.silence || !observe::turns_away(*state.silence);
   };
   const bool settled =
-      ports::wait_until(look, context_.deadline.within(kToComeUpAgain), ports::Duration{50});
+      ports::wait_until(poll, context_.deadline.within(kLateStartWait), ports::Duration{50});
   return !settled || state.accepts_writes();
 }
 
 model::Result<void> FailoverRun::release_lost() {
   const auto& lost = node(call_.node_id);
   const char* lift =
-      may_be_let_back_ && decide::is_followed_alone(seen_, call_.node_id) ? "unfence" : "release";
+      fenced_first_ && decide::is_followed_alone(seen_, call_.node_id) ? "unfence" : "release";
   const auto lifted = ask_agent(context_, lost, {{"operation", lift}, {"for", journal_.id()}});
   if (!lifted) return std::unexpected(lifted.error());
   return model::without_value(ask_agent(context_, lost, {{"operation", "start"}}));
@@ -574,14 +578,14 @@ model::Result<void> FailoverRun::release_lost() {
 // not only once.
 bool FailoverRun::stays_down(const model::Node& lost) const {
   const auto refuses = [&] {
-    return refuses_connections(poll_server(context_, lost, kToComeUpAgain));
+    return refuses_connections(poll_server(context_, lost, kLateStartWait));
   };
   bool refused = refuses_connections(seen_.at(lost.id));
   const auto answered = [&] {
     refused = refused && refuses();
     return !refused;
   };
-  (void)ports::wait_until(answered, context_.deadline.within(kToComeUpAgain), ports::Duration{50});
+  (void)ports::wait_until(answered, context_.deadline.within(kLateStartWait), ports::Duration{50});
   return refused;
 }
 
@@ -593,10 +597,10 @@ ports::Duration FailoverRun::until_silent() const {
 
 // The time to spend on reaching the lost host. Once its guard must have stopped it, an answer
 // changes nothing.
-ports::Duration FailoverRun::to_reach() const {
+ports::Duration FailoverRun::silent_fence_timeout() const {
   const bool silent = lost_hosts(context_).contains(call_.node_id);
-  const auto quickest = silent ? kLostHostTimeout : kQuickestReach;
-  return is_powerless() ? quickest : std::clamp(until_silent(), quickest, kSlowestReach);
+  const auto quickest = silent ? kLostHostTimeout : kMinSilentFenceTimeout;
+  return is_powerless() ? quickest : std::clamp(until_silent(), quickest, kMaxSilentFenceTimeout);
 }
 
 // The guard has given the host up, and it did not answer this failover either. Clients would wait
@@ -629,7 +633,7 @@ model::Result<void> FailoverRun::wait_until_silent() {
 }
 
 model::Result<void> FailoverRun::promote_winner(int id) {
-  if (auto done = lock_.renew(id, dropped_, context_.deadline.within(kToFreeze)); !done)
+  if (auto done = lock_.renew(id, dropped_, context_.deadline.within(kFreezeTimeout)); !done)
     return done;
   return promote(context_, *lock_.at(id), node(id), [&] { let_others_follow(); });
 }
@@ -637,7 +641,7 @@ model::Result<void> FailoverRun::promote_winner(int id) {
 // Commits wait until a standby follows, which takes longer than the promotion. So both run at once.
 // A standby that is silent now is repointed later.
 void FailoverRun::let_others_follow() {
-  const Context bounded = within(context_, kToFreeze);
+  const Context bounded = within(context_, kFreezeTimeout);
   std::vector<int> others;
   for (const auto& each : seen_.nodes)
     if (each.id != winner_ && each.id != call_.node_id && each.is_standby() &&
@@ -666,18 +670,18 @@ void FailoverRun::freeze_again() {
 }
 
 model::Result<void> FailoverRun::settle(int id) {
-  auto way = settle_as_primary(context_, node(id));
-  if (!way) return std::unexpected(way.error());
-  new_way_ = std::move(*way);
+  auto history = settle_as_primary(context_, node(id));
+  if (!history) return std::unexpected(history.error());
+  new_history_ = std::move(*history);
   return {};
 }
 
-model::Result<void> run_it(const Context& context, const ByHand& wish) {
-  const decide::PgpoolCall call{.node_id = wish.lost.id,
-                                .host = wish.lost.address,
-                                .new_main_id = wish.to == nullptr ? -1 : wish.to->id,
-                                .old_primary_id = wish.lost.id};
-  if (!wish.allow_data_loss) return failover(context, call);
+model::Result<void> run_manual_failover(const Context& context, const ManualFailover& wanted) {
+  const decide::PgpoolCall call{.node_id = wanted.lost.id,
+                                .host = wanted.lost.address,
+                                .new_main_id = wanted.to == nullptr ? -1 : wanted.to->id,
+                                .old_primary_id = wanted.lost.id};
+  if (!wanted.allow_data_loss) return failover(context, call);
   model::Cluster relaxed = context.cluster;
   relaxed.replication.durability = model::Durability::preferred;
   return failover(with_cluster(context, relaxed), call);
@@ -689,14 +693,15 @@ model::Result<void> failover(const Context& context, const decide::PgpoolCall& c
                              const MayReplace& may_replace) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
-  return FailoverRun(context, call, *timers).go(may_replace);
+  return FailoverRun(context, call, *timers).run(may_replace);
 }
 
-model::Result<ByHandOutcome> failover_by_hand(const Context& context, const ByHand& wish) {
+model::Result<ManualFailoverOutcome> failover_by_hand(const Context& context,
+                                                      const ManualFailover& wanted) {
   const auto before = last_change(context);
-  if (auto done = run_it(context, wish); !done) return std::unexpected(done.error());
+  if (auto done = run_manual_failover(context, wanted); !done) return std::unexpected(done.error());
   const auto seen = poll_servers(context);
-  const auto* primary = decide::present_primary(seen, context.cluster.replication, wish.lost.id);
+  const auto* primary = decide::present_primary(seen, context.cluster.replication, wanted.lost.id);
   if (primary == nullptr)
     return std::unexpected(model::Error{
         .kind = model::ErrorKind::failed,
@@ -704,7 +709,8 @@ model::Result<ByHandOutcome> failover_by_hand(const Context& context, const ByHa
         .hint = "see pgmahout status: another node may be primary already, or about to be"});
   auto after = last_change(context);
   if (before && after && before->at == after->at) after.reset();
-  return ByHandOutcome{.primary = context.cluster.find(primary->name), .certificate = after};
+  return ManualFailoverOutcome{.primary = context.cluster.find(primary->name),
+                               .certificate = after};
 }
 
 }  // namespace pgmahout::act

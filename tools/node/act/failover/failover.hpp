@@ -21,19 +21,19 @@ using MayReplace = std::function<model::Result<void>(const model::Node& primary)
                                            const MayReplace& may_replace = nullptr);
 
 /// A failover that a person asks for.
-struct ByHand {
+struct ManualFailover {
   const model::Node& lost;          ///< the primary to replace
   const model::Node* to = nullptr;  ///< preferred among standbys with equal WAL
   bool allow_data_loss = false;     ///< also when it cannot be proven that nothing is lost
 };
 
-struct ByHandOutcome {
+struct ManualFailoverOutcome {
   const model::Node* primary = nullptr;
   std::optional<model::ChangeNote> certificate;  ///< nothing: another node was primary already
 };
 
 /// Runs failover(), also during a pause.
-[[nodiscard]] model::Result<ByHandOutcome> failover_by_hand(const Context& context,
-                                                            const ByHand& wish);
+[[nodiscard]] model::Result<ManualFailoverOutcome> failover_by_hand(const Context& context,
+                                                                    const ManualFailover& request);
 
 }  // namespace pgmahout::act

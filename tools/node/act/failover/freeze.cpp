@@ -14,13 +14,13 @@ constexpr const char* kAsk =
     "       coalesce(pg_last_wal_receive_lsn() >= pg_last_wal_replay_lsn(), false),"
     "       pg_last_wal_replay_lsn()";
 
-struct Standstill {
+struct ReplayProgress {
   bool cut_off = false;
   bool knows_its_end = false;
   std::string replayed;
 };
 
-Standstill ask(ports::SqlSession& standby, const ports::Deadline& deadline) {
+ReplayProgress ask(ports::SqlSession& standby, const ports::Deadline& deadline) {
   const auto rows = standby.run({kAsk, {}}, deadline);
   if (!rows || rows->rows.empty()) return {};
   const auto& row = rows->rows.front();

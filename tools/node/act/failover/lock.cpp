@@ -34,7 +34,7 @@ model::Result<FailoverLock> FailoverLock::take(const Context& context,
   auto sessions = ports::at_once(context.runner, standbys, [&](const model::Node* node) {
     return context.sql.connect(superuser_at(context, *node), context.deadline);
   });
-  FailoverLock turn;
+  FailoverLock lock;
   for (std::size_t index = 0; index < standbys.size(); ++index) {
     const auto& node = *standbys[index];
     auto& session = sessions[index];
@@ -45,9 +45,9 @@ model::Result<FailoverLock> FailoverLock::take(const Context& context,
     const auto locked = [&] { return try_lock(**session, context.deadline); };
     if (!ports::wait_until(locked, context.deadline.within(kLockTimeout), kPause))
       return std::unexpected(taken(node));
-    turn.sessions_.emplace(node.id, std::move(*session));
+    lock.sessions_.emplace(node.id, std::move(*session));
   }
-  return turn;
+  return lock;
 }
 
 ports::SqlSession* FailoverLock::at(int id) const {

@@ -12,10 +12,10 @@ namespace pgmahout::act {
 namespace {
 
 constexpr ports::Duration kPromotionQueryTimeout{2000};
-constexpr ports::Duration kToBegin{5000};
-constexpr ports::Duration kBetweenQuestions{10};
+constexpr ports::Duration kPromoteRequestTimeout{5000};
+constexpr ports::Duration kPromotionPoll{10};
 // Longer than a guard needs to restart a crashed server.
-constexpr ports::Duration kToComeBack{5000};
+constexpr ports::Duration kCandidateRestartWait{5000};
 
 enum class Promotion : std::uint8_t {
   under_way,  ///< or unknown
@@ -37,7 +37,7 @@ class PromotionPoll {
       : context_(context), session_(session), target_(superuser_at(context, node)) {}
 
   // A starting postmaster drops the request (RemovePromoteSignalFiles in PostmasterMain).
-  [[nodiscard]] Promotion look(const std::optional<std::string>& started) {
+  [[nodiscard]] Promotion progress(const std::optional<std::string>& started) {
     const auto rows = ask();
     if (!rows && observe::is_refused(rows.error())) return Promotion::ended;
     if (!rows || rows->rows.empty()) return Promotion::under_way;
@@ -71,7 +71,7 @@ model::Error forgotten(const model::Node& node) {
 
 model::Result<void> promote(const Context& context, ports::SqlSession& standby,
                             const model::Node& node, const std::function<void()>& meanwhile) {
-  const auto asked = standby.run({kPromote, {}}, context.deadline.within(kToBegin));
+  const auto asked = standby.run({kPromote, {}}, context.deadline.within(kPromoteRequestTimeout));
   PromotionPoll poll(context, asked ? &standby : nullptr, node);
   const auto started = asked && !asked->rows.empty() ? asked->rows.front().at(1) : std::nullopt;
   auto promotion = Promotion::under_way;
@@ -79,14 +79,15 @@ model::Result<void> promote(const Context& context, ports::SqlSession& standby,
   // free.
   Stopwatch ended;
   const auto over = [&] {
-    promotion = poll.look(started);
-    const auto down = ended.look(promotion == Promotion::ended, context.deadline.clock().now());
-    return promotion == Promotion::ended ? down > kToComeBack : promotion != Promotion::under_way;
+    promotion = poll.progress(started);
+    const auto down = ended.poll(promotion == Promotion::ended, context.deadline.clock().now());
+    return promotion == Promotion::ended ? down > kCandidateRestartWait
+                                         : promotion != Promotion::under_way;
   };
   if (!asked && asked.error().kind == model::ErrorKind::failed && !over())
     return std::unexpected(asked.error());
   context.runner.run(
-      {meanwhile, [&] { (void)ports::wait_until(over, context.deadline, kBetweenQuestions); }});
+      {meanwhile, [&] { (void)ports::wait_until(over, context.deadline, kPromotionPoll); }});
   if (promotion == Promotion::done) return {};
   if (promotion == Promotion::forgotten) return std::unexpected(forgotten(node));
   return std::unexpected(

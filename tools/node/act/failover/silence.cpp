@@ -16,7 +16,7 @@ std::optional<ports::Duration> silence_at(const model::ServerState& standby,
 
 }  // namespace
 
-void Silence::take_in(const model::Observation& seen, ports::TimePoint at) {
+void Silence::add_observation(const model::Observation& seen, ports::TimePoint at) {
   asked_ = at;
   heard_.clear();
   for (const auto& node : seen.nodes) {
@@ -44,7 +44,7 @@ ports::TimePoint Silence::since() const {
   return when(*std::ranges::max_element(heard_, {}, when));
 }
 
-std::optional<ports::TimePoint> Silence::told() const {
+std::optional<ports::TimePoint> Silence::last_heard() const {
   std::optional<ports::TimePoint> last;
   for (const auto& [id, heard] : heard_)
     if (heard) last = std::max(last.value_or(*heard), *heard);

@@ -15,7 +15,7 @@ class Silence {
   explicit Silence(ports::Duration wal_receiver_timeout) : longest_(wal_receiver_timeout) {}
 
   /// Replaces all times with those of this observation, which was made at `at`.
-  void take_in(const model::Observation& seen, ports::TimePoint at);
+  void add_observation(const model::Observation& seen, ports::TimePoint at);
   /// Adds the times that were unknown. Known times stay: the freeze may have ended a receiver
   /// since, and the guard's time is less exact than the receiver's was.
   void fill_in(const model::Observation& seen, ports::TimePoint at);
@@ -25,7 +25,7 @@ class Silence {
   /// The last moment at which any standby may have heard the primary.
   [[nodiscard]] ports::TimePoint since() const;
   /// The same by the known times only.
-  [[nodiscard]] std::optional<ports::TimePoint> told() const;
+  [[nodiscard]] std::optional<ports::TimePoint> last_heard() const;
 
  private:
   ports::Duration longest_;

@@ -17,18 +17,18 @@
 #include "node/act/synchronous.hpp"
 #include "node/observe/server.hpp"
 
-namespace pgmahout::act::go_back {
+namespace pgmahout::act::cluster_restore {
 
 namespace {
 
 constexpr const char* kReason = "the cluster goes back to ";
-constexpr ports::Duration kToTell{10000};
+constexpr ports::Duration kRequestTimeout{10000};
 constexpr ports::Duration kWhole{900000};
-constexpr ports::Duration kToStop{70000};
-constexpr ports::Duration kToBringWal{120000};
-constexpr ports::Duration kToStart{120000};
-constexpr ports::Duration kBetweenTries{1000};
-constexpr ports::Duration kBetweenKnocks{100};
+constexpr ports::Duration kStopTimeout{70000};
+constexpr ports::Duration kLastWalTimeout{120000};
+constexpr ports::Duration kStartTimeout{120000};
+constexpr ports::Duration kRetryDelay{1000};
+constexpr ports::Duration kPromoteRetryDelay{100};
 
 /// One switch to the restored data, and the state needed to undo it on failure.
 class Lead {
@@ -45,7 +45,7 @@ class Lead {
 
   [[nodiscard]] model::Result<void> go() {
     auto done = stop_others();
-    if (done) done = name_what_is_left();
+    if (done) done = name_abandoned_timeline();
     if (done) done = context_.manager.forget_leaders(context_);
     if (done) done = start_and_promote();
     if (!leads_) {
@@ -59,7 +59,7 @@ class Lead {
   /// Completes a run that was interrupted after the promotion.
   [[nodiscard]] model::Result<void> tidy_up() {
     leads_ = true;
-    if (auto done = settle(within(context_, kToStart)); !done) return done;
+    if (auto done = settle(within(context_, kStartTimeout)); !done) return done;
     if (auto done = pause_all(); !done) return done;
     return end();
   }
@@ -100,7 +100,7 @@ class Lead {
     paused_here_ = *here || (before && *before && is_ours((*before)->reason));
     for (const auto* node : others()) {
       const auto paused =
-          order(*node, {{"operation", "pause"}, {"reason", kReason + moment_}}, kToTell);
+          order(*node, {{"operation", "pause"}, {"reason", kReason + moment_}}, kRequestTimeout);
       if (!paused && may_be_left_out(*node, paused.error())) {
         on_step_(node->name + " does not answer, and is left out");
         left_out_.push_back(node);
@@ -136,26 +136,27 @@ class Lead {
                                  {"reason", kReason + moment_},
                                  {"for", journal_.id()},
                                  {"gives_way", true}},
-                                kToStop);
+                                kStopTimeout);
       if (!fenced) return std::unexpected(fenced.error());
       if (const auto end = outcome_from_json(*fenced).end)
-        if (auto done = keep_way_of(*node, end->timeline); !done) return done;
+        if (auto done = keep_timeline_of(*node, end->timeline); !done) return done;
     }
     return {};
   }
 
   // Only a primary reports an end position. It pushes its last WAL, which an undo needs.
-  [[nodiscard]] model::Result<void> keep_way_of(const model::Node& node, model::Timeline timeline) {
-    const auto brought = order(node, {{"operation", "last-wal"}}, kToBringWal);
+  [[nodiscard]] model::Result<void> keep_timeline_of(const model::Node& node,
+                                                     model::Timeline timeline) {
+    const auto brought = order(node, {{"operation", "last-wal"}}, kLastWalTimeout);
     if (!brought) return std::unexpected(brought.error());
-    const auto seen = order(node, {{"operation", "observe"}}, kToTell);
+    const auto seen = order(node, {{"operation", "observe"}}, kRequestTimeout);
     if (!seen) return std::unexpected(seen.error());
     left_.left = timeline.number;
     left_.of = model::field<std::string>(*seen, "system_identifier", "");
     return note_prepared(context_, left_);
   }
 
-  [[nodiscard]] model::Result<void> name_what_is_left() const {
+  [[nodiscard]] model::Result<void> name_abandoned_timeline() const {
     if (left_.left == 0) return {};
     const auto now = std::chrono::system_clock::to_time_t(context_.deadline.clock().wall_time());
     // The old primary may have written in this very second.
@@ -169,7 +170,7 @@ class Lead {
     on_step_("starting with the restored data");
     may_run_ = true;
     if (auto done = unfence(context_); !done) return done;
-    const auto deadline = context_.deadline.within(kToStart);
+    const auto deadline = context_.deadline.within(kStartTimeout);
     model::Result<void> started;
     std::optional<model::Result<void>> promoted;
     std::atomic<bool> has_ended = false;
@@ -178,7 +179,7 @@ class Lead {
       has_ended = true;
     };
     const auto promote_early = [&] {
-      for (; !has_ended && !promoted; deadline.sleep(kBetweenKnocks))
+      for (; !has_ended && !promoted; deadline.sleep(kPromoteRetryDelay))
         if (context_.sql.connect(local_superuser(context_), deadline)) promoted = promote_here();
     };
     context_.runner.run({start, promote_early});
@@ -187,7 +188,7 @@ class Lead {
   }
 
   [[nodiscard]] model::Result<void> promote_here() {
-    const Context bounded = within(context_, kToStart);
+    const Context bounded = within(context_, kStartTimeout);
     const auto server = context_.sql.connect(local_superuser(context_), bounded.deadline);
     if (!server) return std::unexpected(server.error());
     if (auto done = make_peer_slots(bounded, **server, context_.self); !done) return done;
@@ -200,23 +201,23 @@ class Lead {
 
   // Clients are writing by now, so this cannot be undone.
   [[nodiscard]] model::Result<void> settle(const Context& bounded) {
-    model::Result<model::TimelineHistory> way;
+    model::Result<model::TimelineHistory> history;
     const auto settled = [&] {
-      way = settle_as_primary(bounded, context_.self);
-      return way.has_value();
+      history = settle_as_primary(bounded, context_.self);
+      return history.has_value();
     };
-    if (!ports::wait_until(settled, bounded.deadline, kBetweenTries)) {
-      way.error().kind = model::ErrorKind::incomplete;
-      return std::unexpected(way.error());
+    if (!ports::wait_until(settled, bounded.deadline, kRetryDelay)) {
+      history.error().kind = model::ErrorKind::incomplete;
+      return std::unexpected(history.error());
     }
-    way_ = std::move(*way);
+    history_ = std::move(*history);
     return {};
   }
 
   // If this node cannot be stopped, the others stay down, to avoid two primaries.
   [[nodiscard]] bool is_down_again() const {
     if (!may_run_) return true;
-    const auto stopped = fence(within(context_, kToStop),
+    const auto stopped = fence(within(context_, kStopTimeout),
                                {.reason = "it could not become primary with the restored data",
                                 .operation = journal_.id(),
                                 .held = true},
@@ -228,8 +229,9 @@ class Lead {
   void put_back() {
     if (!is_down_again()) return;
     for (const auto* node : stopped_) {
-      const auto lifted = order(*node, {{"operation", "unfence"}, {"for", journal_.id()}}, kToTell);
-      const auto started = lifted ? order(*node, {{"operation", "start"}}, kToStart) : lifted;
+      const auto lifted =
+          order(*node, {{"operation", "unfence"}, {"for", journal_.id()}}, kRequestTimeout);
+      const auto started = lifted ? order(*node, {{"operation", "start"}}, kStartTimeout) : lifted;
       if (!started) context_.log.error("{} stays down: {}", node->name, to_string(started.error()));
     }
     resume_all();
@@ -240,7 +242,7 @@ class Lead {
       if (const auto done = resume(context_); !done)
         context_.log.error("this node stays paused: {}", to_string(done.error()));
     for (const auto* node : paused_)
-      if (const auto done = order(*node, {{"operation", "resume"}}, kToTell); !done)
+      if (const auto done = order(*node, {{"operation", "resume"}}, kRequestTimeout); !done)
         context_.log.error("{} stays paused: {}", node->name, to_string(done.error()));
   }
 
@@ -251,7 +253,7 @@ class Lead {
         .why = "the cluster went back to " + moment_,
         .verdict = {.loss = model::Loss::certain,
                     .reason = "later writes were given up on purpose, and remain in the backups"},
-        .way = way_,
+        .history = history_,
         .began = began_,
         .ended = context_.deadline.clock().now()});
     if (left_.left != 0) {
@@ -275,13 +277,13 @@ class Lead {
   std::vector<const model::Node*> paused_;
   std::vector<const model::Node*> left_out_;
   std::vector<const model::Node*> stopped_;
-  std::optional<model::TimelineHistory> way_;
+  std::optional<model::TimelineHistory> history_;
 };
 
 // A failover during the restore would have taken the timeline number of the restored data.
-model::Result<void> check_nobody_was_promoted(const Context& context, const model::Node* from) {
+model::Result<void> check_no_promotion(const Context& context, const model::Node* from) {
   if (from == nullptr || from == &context.self) return {};
-  const auto primary = ask_server(context, *from, kToTell);
+  const auto primary = ask_server(context, *from, kRequestTimeout);
   if (!primary) return std::unexpected(primary.error());
   const auto control = context.server.control_data(context.deadline);
   if (!control) return std::unexpected(control.error());
@@ -297,8 +299,8 @@ model::Result<void> check_nobody_was_promoted(const Context& context, const mode
 
 bool leads_already(const Context& context) {
   if (!context.server.postmaster()) return false;
-  const auto server =
-      observe::ask_server(context.sql, local_superuser(context), context.deadline.within(kToTell));
+  const auto server = observe::ask_server(context.sql, local_superuser(context),
+                                          context.deadline.within(kRequestTimeout));
   return server && !server->in_recovery;
 }
 
@@ -317,7 +319,7 @@ model::Result<void> lead(const Context& asked, const model::Node* from, const st
                                         .hint = "run the restore again"});
   Lead change(context, from == &context.self ? nullptr : from, *data, on_step);
   if (leads_already(context)) return change.tidy_up();
-  if (auto done = check_nobody_was_promoted(context, from); !done) return done;
+  if (auto done = check_no_promotion(context, from); !done) return done;
   return change.go();
 }
 
@@ -328,4 +330,4 @@ void end_pauses(const Context& context, const model::Node& primary) {
   Lead(context, &primary, {.moment = "where it was"}, silent).end_own_pauses();
 }
 
-}  // namespace pgmahout::act::go_back
+}  // namespace pgmahout::act::cluster_restore

@@ -3,7 +3,7 @@
 #include "node/act/context.hpp"
 #include "node/act/switchover.hpp"
 
-namespace pgmahout::act::go_back {
+namespace pgmahout::act::cluster_restore {
 
 /// Makes this node primary with the data that prepare() restored. All other nodes are stopped
 /// first, and their guards make them standbys afterwards. Their later writes remain in the backups.
@@ -17,4 +17,4 @@ namespace pgmahout::act::go_back {
 /// Resumes automatic failover where an interrupted lead() left it paused.
 void end_pauses(const Context& context, const model::Node& primary);
 
-}  // namespace pgmahout::act::go_back
+}  // namespace pgmahout::act::cluster_restore

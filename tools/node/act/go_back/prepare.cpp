@@ -15,7 +15,7 @@
 #include "node/act/journal.hpp"
 #include "ports/files.hpp"
 
-namespace pgmahout::act::go_back {
+namespace pgmahout::act::cluster_restore {
 
 namespace {
 
@@ -23,8 +23,8 @@ using decide::RestoreSource;
 
 // In the node's store.
 constexpr const char* kRecord = "going_back.json";
-constexpr ports::Duration kToKeepDown{60000};
-constexpr ports::Duration kToBeLetIn{2000};
+constexpr ports::Duration kHoldTimeout{60000};
+constexpr ports::Duration kLoginTimeout{2000};
 
 std::string home(const Context& context) { return context.layout.state + "/going_back"; }
 
@@ -46,7 +46,7 @@ model::Result<void> keep_down(const Context& context, const Order& order) {
   const Journal journal(context, "go_back");
   journal.note({{"prepares", order.moment}});
   return model::without_value(fence(
-      within(context, kToKeepDown),
+      within(context, kHoldTimeout),
       {.reason = "its data go back to " + order.moment, .operation = journal.id(), .held = true},
       ports::StopMode::orderly));
 }
@@ -91,7 +91,7 @@ model::Result<std::string> replay(const Context& context, const RestoreSource& s
   PrivateServer server(context, home(context), data);
   auto last_commit = server.replay(has_all);
   ports::SystemClock clock;
-  const auto stopped = server.stop(ports::StopMode::orderly, ports::Deadline(clock, kToKeepDown));
+  const auto stopped = server.stop(ports::StopMode::orderly, ports::Deadline(clock, kHoldTimeout));
   if (!last_commit) return last_commit;
   if (!stopped) return std::unexpected(stopped.error());
   for (const auto& file : taken)
@@ -135,9 +135,9 @@ void checkpoint_peers(const Context& context, const Order& order) {
                                 [&](const model::Node* node) { return node == order.primary; });
   for (const auto* node : nodes) {
     const auto server =
-        context.sql.connect(superuser_at(context, *node), context.deadline.within(kToBeLetIn));
+        context.sql.connect(superuser_at(context, *node), context.deadline.within(kLoginTimeout));
     if (!server) continue;
-    const auto done = (*server)->run({.text = "CHECKPOINT"}, context.deadline.within(kToKeepDown));
+    const auto done = (*server)->run({.text = "CHECKPOINT"}, context.deadline.within(kHoldTimeout));
     if (!done) context.log.info("{} may stop slowly: {}", node->name, done.error().what);
   }
 }
@@ -237,14 +237,14 @@ model::Result<void> forget_prepared(const Context& context) {
 }
 
 model::Result<void> note_given_up(const Context& context,
-                                  const std::vector<decide::AbandonedTimeline>& ways) {
+                                  const std::vector<decide::AbandonedTimeline>& links) {
   const auto control = context.server.control_data(context.deadline);
   if (!control) return std::unexpected(control.error());
   const std::string file = context.cluster.postgresql.data_directory + "/pg_wal/" +
                            history_file_name(control->timeline());
   const auto history = ports::read_file(file);
   if (!history) return std::unexpected(history.error());
-  return ports::write_file(file, decide::with_given_up(*history, ways));
+  return ports::write_file(file, decide::with_given_up(*history, links));
 }
 
-}  // namespace pgmahout::act::go_back
+}  // namespace pgmahout::act::cluster_restore

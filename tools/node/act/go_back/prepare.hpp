@@ -12,7 +12,7 @@
 
 // Point-in-time restore of the whole cluster: one node prepares the data while the others serve
 // clients. Then it becomes primary, and the others follow it.
-namespace pgmahout::act::go_back {
+namespace pgmahout::act::cluster_restore {
 
 /// The parameters of a restore.
 struct Order {
@@ -33,7 +33,7 @@ struct Order {
 
 /// Stops this node, keeps it down, restores the target over its data, and tests them with a private
 /// server. Returns the time of the last commit from that server's log. After a failure, call it
-/// again or call give_up().
+/// again or call confirm_lost().
 [[nodiscard]] model::Result<std::string> prepare(const Context& context, ports::Backups& backups,
                                                  const Order& order);
 
@@ -52,7 +52,7 @@ struct Order {
 
 /// Adds these abandoned timelines to the history file of the prepared data. The next timeline
 /// carries them into the backups, so they survive the loss of all nodes.
-[[nodiscard]] model::Result<void> note_given_up(const Context& context,
-                                                const std::vector<decide::AbandonedTimeline>& ways);
+[[nodiscard]] model::Result<void> note_given_up(
+    const Context& context, const std::vector<decide::AbandonedTimeline>& links);
 
-}  // namespace pgmahout::act::go_back
+}  // namespace pgmahout::act::cluster_restore

@@ -10,8 +10,8 @@ namespace pgmahout::act {
 namespace {
 
 // One task of the guard polls every second, and the poll itself takes a moment.
-constexpr ports::Duration kBetweenPolls{1000};
-constexpr ports::Duration kMoment{500};
+constexpr ports::Duration kClusterPollInterval{1000};
+constexpr ports::Duration kPollMargin{500};
 
 }  // namespace
 
@@ -19,25 +19,25 @@ ClusterPoller::ClusterPoller(const Context& context)
     : sessions_(context.sql),
       asking_(with_sql_port(context, sessions_)),
       rest_(settings::timers_of(context.cluster.failover_profile).between_calm_polls -
-            kBetweenPolls) {}
+            kClusterPollInterval) {}
 
 // Polls without holding the mutex: a silent server must not block the other tasks.
-ClusterPoller::Look ClusterPoller::anew(ports::Duration patience) {
+ClusterPoller::Poll ClusterPoller::poll_now(ports::Duration patience) {
   const auto begun = asking_.deadline.clock().now();
-  Look look{.seen = poll_servers(asking_, patience), .begun = begun};
+  Poll result{.seen = poll_servers(asking_, patience), .begun = begun};
   const std::lock_guard lock(mutex_);
-  if (!last_ || last_->begun < begun) last_ = look;
+  if (!last_ || last_->begun < begun) last_ = result;
   rests_ = false;
-  return look;
+  return result;
 }
 
-ClusterPoller::Look ClusterPoller::recent(ports::Duration patience) {
+ClusterPoller::Poll ClusterPoller::recent(ports::Duration patience) {
   {
     const std::lock_guard lock(mutex_);
-    if (last_ && age() < kBetweenPolls + kMoment + (rests_ ? rest_ : ports::Duration{0}))
+    if (last_ && age() < kClusterPollInterval + kPollMargin + (rests_ ? rest_ : ports::Duration{0}))
       return *last_;
   }
-  return anew(patience);
+  return poll_now(patience);
 }
 
 void ClusterPoller::rest() {
@@ -48,7 +48,7 @@ void ClusterPoller::rest() {
 
 bool ClusterPoller::is_resting() {
   const std::lock_guard lock(mutex_);
-  return rests_ && age() < rest_ + kMoment;
+  return rests_ && age() < rest_ + kPollMargin;
 }
 
 // The age of the last result. The caller holds the mutex.

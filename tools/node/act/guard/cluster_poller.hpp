@@ -13,7 +13,7 @@ namespace pgmahout::act {
 /// another gets the cached result.
 class ClusterPoller {
  public:
-  struct Look {
+  struct Poll {
     model::Observation seen;
     ports::TimePoint begun;
   };
@@ -21,9 +21,9 @@ class ClusterPoller {
   explicit ClusterPoller(const Context& context);
 
   /// Polls all servers now. Waits the full `patience` for a server that does not answer.
-  [[nodiscard]] Look anew(ports::Duration patience = ports::Duration{2000});
+  [[nodiscard]] Poll poll_now(ports::Duration patience = ports::Duration{2000});
   /// The last result if its poll began a moment ago; otherwise polls again.
-  [[nodiscard]] Look recent(ports::Duration patience = ports::Duration{2000});
+  [[nodiscard]] Poll recent(ports::Duration patience = ports::Duration{2000});
 
   /// Says that all is well, so that the last result may serve for as long as the failover profile
   /// allows. Without effect if a server was silent in it. The next poll ends the rest.
@@ -40,7 +40,7 @@ class ClusterPoller {
   const Context asking_;
   const ports::Duration rest_;  ///< what a rest adds to the second between two polls
   std::mutex mutex_;
-  std::optional<Look> last_;
+  std::optional<Poll> last_;
   bool rests_ = false;
 };
 

@@ -21,11 +21,11 @@ namespace {
 using decide::CrashAction;
 
 constexpr const char* kReplayRecord = "replay.json";
-constexpr ports::Duration kToAskForUptime{2000};
+constexpr ports::Duration kUptimeQueryTimeout{2000};
 // Measured on two slow cores. A machine records its own speed after its first crash.
 constexpr std::uint64_t kUsualBytesPerMs = 64'000;
 // Less WAL is replayed within the normal startup time, and says nothing about speed.
-constexpr std::uint64_t kWorthNoting = 64U << 20U;
+constexpr std::uint64_t kMinMeasuredBytes = 64U << 20U;
 
 std::uint64_t bytes_per_ms(const Context& context) {
   const auto text = context.store.read(kReplayRecord);
@@ -36,24 +36,24 @@ std::uint64_t bytes_per_ms(const Context& context) {
 }
 
 // While the server runs, the only job is to notice its exit.
-constexpr ports::Duration kRest{500};
-constexpr ports::Duration kToComeUp{300000};
-constexpr ports::Duration kToAskSystemd{3000};
+constexpr ports::Duration kExitWait{500};
+constexpr ports::Duration kRecoveryTimeout{300000};
+constexpr ports::Duration kSystemdTimeout{3000};
 // Poll intervals for a stopped service and for one that is changing state.
-constexpr ports::Duration kStopped{500};
-constexpr ports::Duration kChanging{50};
-constexpr ports::Duration kBetweenQuestionsOfStart{2000};
+constexpr ports::Duration kStoppedServicePoll{500};
+constexpr ports::Duration kChangingServicePoll{50};
+constexpr ports::Duration kLastStartRetryDelay{2000};
 // The watch over the running server polls four times a second and waits a second for an answer.
-constexpr ports::Duration kGoodOfLastLook{2000};
+constexpr ports::Duration kLastObservationLifetime{2000};
 // By then the manager has replaced a detached node, or never will.
-constexpr ports::Duration kToBeReplaced{20000};
+constexpr ports::Duration kReplacementWait{20000};
 // The same if the node was detached to save time. A failover still running by then keeps this
 // node's gate closed.
-constexpr ports::Duration kToBeReplacedQuickly{5000};
-constexpr ports::Duration kToFindStandbys{1000};
+constexpr ports::Duration kQuickReplacementWait{5000};
+constexpr ports::Duration kStandbyPollTimeout{1000};
 // A server whose recovery takes longer than this is replaced, if that loses no data.
-constexpr ports::Duration kToComeUpQuickly{5000};
-constexpr ports::Duration kToEnd{2000};
+constexpr ports::Duration kQuickRecoveryTimeout{5000};
+constexpr ports::Duration kImmediateStopTimeout{2000};
 
 }  // namespace
 
@@ -75,13 +75,13 @@ ports::Duration time_to_replay(const Context& context, std::uint64_t bytes) {
 }
 
 void note_replay(const Context& context, std::uint64_t bytes) {
-  if (bytes < kWorthNoting) return;
+  if (bytes < kMinMeasuredBytes) return;
   const auto rows = ports::query(
       context.sql, local_superuser(context),
       {"SELECT ceil(1000 * extract(epoch FROM clock_timestamp() - pg_postmaster_start_time()))"
        "::bigint::text",
        {}},
-      context.deadline.within(kToAskForUptime));
+      context.deadline.within(kUptimeQueryTimeout));
   if (!rows || rows->rows.empty()) return;
   const auto took =
       model::leading_number<std::uint64_t>(rows->rows.front().front().value_or("")).value_or(0);
@@ -91,17 +91,17 @@ void note_replay(const Context& context, std::uint64_t bytes) {
     context.log.warn("cannot record the replay speed: {}", to_string(done.error()));
 }
 
-void CrashWatch::look() {
+void CrashWatch::poll() {
   if (context_.server.postmaster()) {
     handed_over_.reset();
     ended_ = false;
     back_off_.reset();
     if (!std::exchange(ran_, true)) last_start_.reset();
     learn_last_start();
-    if (!context_.server.ends_within(context_.deadline.within(kRest))) return;
+    if (!context_.server.ends_within(context_.deadline.within(kExitWait))) return;
   }
   ran_ = false;
-  if (now() < next_look_) return;
+  if (now() < next_poll_) return;
   const auto asked = question();
   if (!asked) return;
   const bool may_be_quicker_elsewhere =
@@ -113,17 +113,17 @@ void CrashWatch::look() {
 // since the unit may still be starting when the postmaster exists.
 void CrashWatch::learn_last_start() {
   if (last_start_ || now() < next_question_of_start_) return;
-  next_question_of_start_ = now() + kBetweenQuestionsOfStart;
-  const Context bounded = within(context_, kToAskSystemd);
+  next_question_of_start_ = now() + kLastStartRetryDelay;
+  const Context bounded = within(context_, kSystemdTimeout);
   last_start_ = bounded.server.last_start(bounded.deadline);
 }
 
 std::optional<decide::CrashQuestion> CrashWatch::question() {
-  const Context bounded = within(context_, kToAskSystemd);
+  const Context bounded = within(context_, kSystemdTimeout);
   const auto service = bounded.server.service_state(bounded.deadline);
   const bool changing = !service || *service == model::ServiceState::running ||
                         *service == model::ServiceState::changing;
-  next_look_ = now() + (changing ? kChanging : kStopped);
+  next_poll_ = now() + (changing ? kChangingServicePoll : kStoppedServicePoll);
   if (changing) return std::nullopt;
   const auto fence = read_fence(bounded);
   if (!fence) return std::nullopt;
@@ -133,7 +133,7 @@ std::optional<decide::CrashQuestion> CrashWatch::question() {
       .fenced = *fence && (*fence)->keeps_down(),
       .isolated = *fence && (*fence)->isolated,
       .released = *fence && (*fence)->released,
-      .was_primary = last_look_.get().is_primary,
+      .was_primary = last_observation_.get().is_primary,
       .restart = context_.cluster.restart,
       .has_room = true,
       .restart_ms = last_start_.value_or(ports::Duration{0}).count(),
@@ -141,12 +141,12 @@ std::optional<decide::CrashQuestion> CrashWatch::question() {
   // If the last observation shows it is replaceable, further queries change nothing, and clients
   // are waiting.
   question.replaceable = decide::takeover_may_be_quicker(question) && was_replaceable();
-  if (!question.replaceable) ask_what_is_left(bounded, question);
+  if (!question.replaceable) add_control_data(bounded, question);
   return question;
 }
 
 // The restart time is estimated as the duration of the last start plus the time to replay WAL.
-void CrashWatch::ask_what_is_left(const Context& bounded, decide::CrashQuestion& question) {
+void CrashWatch::add_control_data(const Context& bounded, decide::CrashQuestion& question) {
   const auto control = bounded.server.control_data(bounded.deadline);
   to_replay_ = control ? bytes_to_replay(bounded, *control) : 0;
   question.was_primary = control && is_noted_as_primary(bounded, *control);
@@ -163,7 +163,8 @@ ports::Duration CrashWatch::time_to_restart(const Context& bounded) const {
 
 bool CrashWatch::had_time_to_be_replaced() const {
   const bool quickly = context_.cluster.restart == model::Restart::quickest;
-  return handed_over_ && now() - *handed_over_ > (quickly ? kToBeReplacedQuickly : kToBeReplaced);
+  return handed_over_ &&
+         now() - *handed_over_ > (quickly ? kQuickReplacementWait : kReplacementWait);
 }
 
 bool CrashWatch::may_be_replaced() const {
@@ -174,9 +175,9 @@ bool CrashWatch::may_be_replaced() const {
 
 // Judged by the standbys' replies up to the moment the server exited.
 bool CrashWatch::was_replaceable() const {
-  const auto last = last_look_.get();
+  const auto last = last_observation_.get();
   const auto others = static_cast<int>(context_.cluster.nodes.size()) - 1;
-  return last.is_primary && now() - last.when < kGoodOfLastLook &&
+  return last.is_primary && now() - last.when < kLastObservationLifetime &&
          !decide::too_few_standbys(last.standbys_heard, others, context_.cluster.replication) &&
          may_be_replaced();
 }
@@ -184,7 +185,7 @@ bool CrashWatch::was_replaceable() const {
 bool CrashWatch::is_replaceable() const {
   if (!may_be_replaced()) return false;
   const auto& replication = context_.cluster.replication;
-  return !decide::too_few_standbys(poll_servers(context_, kToFindStandbys), context_.self.id,
+  return !decide::too_few_standbys(poll_servers(context_, kStandbyPollTimeout), context_.self.id,
                                    replication);
 }
 
@@ -199,7 +200,7 @@ void CrashWatch::act_on(const decide::CrashDecision& decision, bool may_be_quick
 }
 
 void CrashWatch::start(bool may_be_quicker_elsewhere) {
-  const auto patience = may_be_quicker_elsewhere ? kToComeUpQuickly : kToComeUp;
+  const auto patience = may_be_quicker_elsewhere ? kQuickRecoveryTimeout : kRecoveryTimeout;
   const auto done = context_.server.start(context_.deadline.within(patience));
   const bool runs = context_.server.postmaster().has_value();
   const Journal journal(context_, "guard");
@@ -215,27 +216,27 @@ void CrashWatch::start(bool may_be_quicker_elsewhere) {
     journal.note({{"stopped", "it recovers for too long"}});
     // Stop it first: if this node's agent is unreachable, a failover promotes no standby beside a
     // starting server.
-    const auto ended =
-        context_.server.stop(ports::StopMode::immediate, context_.deadline.within(kToEnd));
+    const auto ended = context_.server.stop(ports::StopMode::immediate,
+                                            context_.deadline.within(kImmediateStopTimeout));
     if (!ended) context_.log.warn("the server may still be running: {}", to_string(ended.error()));
     ended_ = true;
     return hand_over();
   }
   const auto pause = back_off_.failed(now());
-  next_look_ = now() + pause;
+  next_poll_ = now() + pause;
   context_.log.error("the server did not start, retrying in {} ms: {}", pause.count(),
                      done ? "it exited immediately" : to_string(done.error()));
 }
 
 void CrashWatch::hand_over() {
   handed_over_ = now();
-  const auto told = context_.manager.detach(context_, context_.self);
-  if (told) return;
+  const auto sent = context_.manager.detach(context_, context_.self);
+  if (sent) return;
   // The manager's health checks will notice, or the server is started after all.
-  context_.log.error("cannot detach the node: {}", to_string(told.error()));
-  const bool is_certain = told.error().kind != model::ErrorKind::no_answer;
+  context_.log.error("cannot detach the node: {}", to_string(sent.error()));
+  const bool is_certain = sent.error().kind != model::ErrorKind::no_answer;
   if (is_certain && context_.cluster.restart == model::Restart::quickest)
-    handed_over_ = now() - kToBeReplaced;
+    handed_over_ = now() - kReplacementWait;
 }
 
 }  // namespace pgmahout::act

@@ -26,15 +26,15 @@ void note_replay(const Context& context, std::uint64_t bytes);
 /// Restarts a crashed local server, or has it replaced, without waiting for health checks.
 class CrashWatch {
  public:
-  CrashWatch(const Context& context, const LastObservation& last_look)
-      : context_(context), last_look_(last_look) {}
+  CrashWatch(const Context& context, const LastObservation& last_observation)
+      : context_(context), last_observation_(last_observation) {}
 
   /// One poll. Costs next to nothing while the server runs.
-  void look();
+  void poll();
 
  private:
   [[nodiscard]] std::optional<decide::CrashQuestion> question();
-  void ask_what_is_left(const Context& bounded, decide::CrashQuestion& question);
+  void add_control_data(const Context& bounded, decide::CrashQuestion& question);
   void learn_last_start();
   [[nodiscard]] ports::Duration time_to_restart(const Context& bounded) const;
   [[nodiscard]] bool may_be_replaced() const;
@@ -47,8 +47,8 @@ class CrashWatch {
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   const Context& context_;
-  const LastObservation& last_look_;
-  ports::TimePoint next_look_;
+  const LastObservation& last_observation_;
+  ports::TimePoint next_poll_;
   ports::TimePoint next_question_of_start_;
   std::optional<ports::Duration> last_start_;  ///< duration of the server's last start
   bool ran_ = false;                           ///< at the last poll

@@ -12,9 +12,9 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kBetweenLooksForFreeze{250};
-constexpr ports::Duration kToSeeFreeze{400};
-constexpr ports::Duration kToFenceAndStop{3000};
+constexpr ports::Duration kFreezeWatchInterval{250};
+constexpr ports::Duration kFreezePollTimeout{400};
+constexpr ports::Duration kFreezeFenceTimeout{3000};
 
 bool can_commit_alone(const model::Cluster& cluster) {
   const auto others = static_cast<int>(cluster.nodes.size()) - 1;
@@ -23,21 +23,21 @@ bool can_commit_alone(const model::Cluster& cluster) {
 
 }  // namespace
 
-FreezeWatch::FreezeWatch(const Context& context, const LastObservation& last_look)
-    : context_(context), last_look_(last_look), around_(context) {}
+FreezeWatch::FreezeWatch(const Context& context, const LastObservation& last_observation)
+    : context_(context), last_observation_(last_observation), poller_(context) {}
 
 void FreezeWatch::run() {
   if (can_commit_alone(context_.cluster))
-    poll_until_stopped(*this, context_.deadline, kBetweenLooksForFreeze);
+    poll_until_stopped(*this, context_.deadline, kFreezeWatchInterval);
 }
 
-void FreezeWatch::look() {
+void FreezeWatch::poll() {
   if (!is_unheard_primary()) return;
   const auto reason = find_failover();
   if (reason.empty() || !is_unheard_primary()) return;
   context_.log.error("{}: stopping the server immediately", reason);
   const Journal journal(context_, "guard");
-  const auto fenced = fence(within(context_, kToFenceAndStop),
+  const auto fenced = fence(within(context_, kFreezeFenceTimeout),
                             {.reason = reason, .operation = journal.id(), .isolated = true},
                             ports::StopMode::immediate);
   if (!fenced)
@@ -48,7 +48,7 @@ void FreezeWatch::look() {
 // A starting server cannot tell its timeline. The control file is read last, because a slow disk
 // must not delay the stop, and only while a standby is frozen, because a recovery may take hours.
 std::string FreezeWatch::find_failover() {
-  auto seen = around_.anew(kToSeeFreeze).seen;
+  auto seen = poller_.poll_now(kFreezePollTimeout).seen;
   if (auto reason = decide::failover_against(context_.self.name, seen); !reason.empty())
     return reason;
   auto& self = seen.nodes.at(static_cast<std::size_t>(context_.self.id));
@@ -56,7 +56,8 @@ std::string FreezeWatch::find_failover() {
     return node.server && node.server->frozen;
   };
   if (self.server || std::ranges::none_of(seen.nodes, is_frozen)) return "";
-  if (const auto control = context_.server.control_data(context_.deadline.within(kToSeeFreeze)))
+  if (const auto control =
+          context_.server.control_data(context_.deadline.within(kFreezePollTimeout)))
     self.stopped = {.has_data = true, .timeline = control->timeline()};
   return decide::failover_against(context_.self.name, seen);
 }
@@ -65,7 +66,7 @@ std::string FreezeWatch::find_failover() {
 bool FreezeWatch::is_unheard_primary() const {
   const auto postmaster = context_.server.postmaster();
   if (!postmaster) return false;
-  const auto last = last_look_.get();
+  const auto last = last_observation_.get();
   if (last.postmaster != *postmaster) return !context_.server.has_standby_signal();
   return last.is_primary && last.standbys_heard == 0;
 }

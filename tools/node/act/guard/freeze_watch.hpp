@@ -16,19 +16,19 @@ namespace pgmahout::act {
 /// the promotion, and this watch sees it there.
 class FreezeWatch {
  public:
-  FreezeWatch(const Context& context, const LastObservation& last_look);
+  FreezeWatch(const Context& context, const LastObservation& last_observation);
 
   /// Returns at once if the primary cannot commit without standbys.
   void run();
-  void look();
+  void poll();
 
  private:
   [[nodiscard]] std::string find_failover();
   [[nodiscard]] bool is_unheard_primary() const;
 
   const Context& context_;
-  const LastObservation& last_look_;
-  ClusterPoller around_;
+  const LastObservation& last_observation_;
+  ClusterPoller poller_;
 };
 
 }  // namespace pgmahout::act

@@ -16,9 +16,9 @@ namespace pgmahout::act {
 namespace {
 
 constexpr ports::Duration kPeerQueryTimeout{1500};
-constexpr ports::Duration kAskAgain{500};
+constexpr ports::Duration kGatePoll{500};
 // Longer than a standby with complete WAL needs. Other standbys come up only beside a primary.
-constexpr ports::Duration kToStart{10000};
+constexpr ports::Duration kStartingPeerWait{10000};
 
 bool is_starting(const model::NodeState& node) {
   return !node.stopped && node.silence && observe::turns_away(*node.silence);
@@ -78,8 +78,8 @@ model::TimelineHistory read_history(const Context& context, model::Timeline time
 
 // A server without a primary record and without standby.signal would come up as primary too. It is
 // new, or it died right after its promotion.
-model::Result<decide::GateQuestion> what_is_here(const Context& context,
-                                                 const model::ControlData& control) {
+model::Result<decide::GateQuestion> local_facts(const Context& context,
+                                                const model::ControlData& control) {
   decide::GateQuestion question{.self = context.self.id,
                                 .replication = context.cluster.replication,
                                 .system_identifier = control.system_identifier};
@@ -138,10 +138,10 @@ model::Result<void> fence_for(const Context& context, const std::string& reason)
 model::Result<void> pass_gate(const Context& context) {
   const auto control = context.server.control_data(context.deadline);
   if (!control) return std::unexpected(control.error());
-  auto question = what_is_here(context, *control);
+  auto question = local_facts(context, *control);
   if (!question) return std::unexpected(question.error());
   decide::GateDecision decision;
-  const auto patience = context.deadline.within(kToStart);
+  const auto patience = context.deadline.within(kStartingPeerWait);
   const auto settled = [&] {
     if (!question->fence && !question->as_standby) ask_peers(context, *question);
     if (patience.over()) ask_slow_starters(context, *question);
@@ -149,7 +149,7 @@ model::Result<void> pass_gate(const Context& context) {
     context.log.info("gate: {}", decision.reason);
     return decision.action != decide::GateAction::wait;
   };
-  (void)ports::wait_until(settled, context.deadline, kAskAgain);
+  (void)ports::wait_until(settled, context.deadline, kGatePoll);
   if (decision.action == decide::GateAction::open) {
     keep_standby_limits(context, *control, question->as_standby);
     return open_gate(context, *question);

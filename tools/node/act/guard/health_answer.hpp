@@ -11,9 +11,8 @@ namespace pgmahout::act {
 
 /// Answers HAProxy's health check: whether the local server has the role that `path` names. Uses
 /// the guard's latest observation and queries no server.
-[[nodiscard]] std::optional<decide::Offer> answer_health_check(const Context& context,
-                                                               const LastObservation& last_look,
-                                                               std::string_view path,
-                                                               std::int64_t most_behind);
+[[nodiscard]] std::optional<decide::Offer> answer_health_check(
+    const Context& context, const LastObservation& last_observation, std::string_view path,
+    std::int64_t most_behind);
 
 }  // namespace pgmahout::act

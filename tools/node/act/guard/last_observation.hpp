@@ -9,7 +9,7 @@
 namespace pgmahout::act {
 
 /// The guard's latest observation of the running local server.
-struct Look {
+struct ServerObservation {
   int postmaster = 0;  ///< process id; the observation is void after a restart
   bool is_primary = false;
   int standbys_heard = 0;    ///< standbys that replied just now
@@ -23,25 +23,25 @@ struct Look {
 /// each query would cost a process.
 class LastObservation {
  public:
-  void set(const Look& look) {
+  void set(const ServerObservation& observed) {
     const std::lock_guard lock(mutex_);
-    look_ = look;
-    if (look.is_accepted) accepted_.notify_all();
+    observed_ = observed;
+    if (observed.is_accepted) accepted_.notify_all();
   }
-  [[nodiscard]] Look get() const {
+  [[nodiscard]] ServerObservation get() const {
     const std::lock_guard lock(mutex_);
-    return look_;
+    return observed_;
   }
   /// Returns as soon as the server is an accepted primary, and after `longest` at the latest.
   void await_acceptance(ports::Duration longest) const {
     std::unique_lock lock(mutex_);
-    accepted_.wait_for(lock, longest, [&] { return look_.is_accepted; });
+    accepted_.wait_for(lock, longest, [&] { return observed_.is_accepted; });
   }
 
  private:
   mutable std::mutex mutex_;
   mutable std::condition_variable accepted_;
-  Look look_;
+  ServerObservation observed_;
 };
 
 }  // namespace pgmahout::act

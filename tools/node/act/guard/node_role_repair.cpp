@@ -18,25 +18,25 @@ namespace {
 using decide::NamesAction;
 using decide::RepairAction;
 
-constexpr ports::Duration kForItsServer{10000};
+constexpr ports::Duration kServerBootGrace{10000};
 
 constexpr std::chrono::hours kLongestRejoin{24};
 // After a failover clients reconnect first: this host's Pgpool-II may be the one that serves them.
-constexpr ports::Duration kBeforeRejoining{2000};
-constexpr ports::Duration kToSetNames{5000};
-constexpr ports::Duration kBetweenNamesOfStandby{10000};
-constexpr ports::Duration kToRestart{60000};
-constexpr ports::Duration kToFence{10000};
-constexpr ports::Duration kToAskItself{2000};
-constexpr ports::Duration kBetweenAskingService{5000};
+constexpr ports::Duration kRejoinDelay{2000};
+constexpr ports::Duration kSettingsTimeout{5000};
+constexpr ports::Duration kStandbyNamesInterval{10000};
+constexpr ports::Duration kRepairRestartTimeout{60000};
+constexpr ports::Duration kSelfFenceTimeout{10000};
+constexpr ports::Duration kLocalQueryTimeout{2000};
+constexpr ports::Duration kServiceCheckInterval{5000};
 // How long the answer "running" stays valid for the same postmaster.
-constexpr ports::Duration kGoodOfService{30000};
+constexpr ports::Duration kServiceStateLifetime{30000};
 // How long the node must be a settled standby before it tidies up after its last role.
-constexpr ports::Duration kBeforeTidying{4000};
+constexpr ports::Duration kCleanUpDelay{4000};
 // By then the node is attached, and has tidied up.
-constexpr ports::Duration kBeforeResting{30000};
+constexpr ports::Duration kSlowPollingDelay{30000};
 
-bool is_at_home(const decide::RepairDecision& decision) {
+bool is_in_role(const decide::RepairDecision& decision) {
   return decision.action == RepairAction::lead || decision.action == RepairAction::follow;
 }
 
@@ -49,7 +49,7 @@ void add_fence(const Context& context, decide::RepairQuestion& question) {
 
 // Such a node rejoins without delay: the restored primary has no standby, and every commit waits
 // for the first.
-bool gave_way_to_restore(const Context& context) {
+bool was_fenced_by_restore(const Context& context) {
   const auto fence = read_fence(context);
   return fence && *fence && (*fence)->gives_way;
 }
@@ -62,30 +62,30 @@ int streaming_nodes(const model::Cluster& cluster, const ports::Rows& rows) {
 
 }  // namespace
 
-std::string UnheardNodeTracker::look(const model::Observation& seen, int self,
+std::string UnheardNodeTracker::poll(const model::Observation& seen, int self,
                                      ports::TimePoint now) {
   auto silent = observe::out_of_reach(seen);
-  const auto answered_for = all_hosts_answer_.look(silent.empty(), now);
-  if (!silent.empty() || answered_for >= kForItsServer) return silent;
+  const auto answered_for = all_hosts_answer_.poll(silent.empty(), now);
+  if (!silent.empty() || answered_for >= kServerBootGrace) return silent;
   const auto starting = std::ranges::find_if(
       seen.nodes, [&](const model::NodeState& node) { return !node.server && node.id != self; });
   return starting == seen.nodes.end() ? "" : starting->name;
 }
 
-void NodeRoleRepair::look() {
-  if (around_.is_resting()) return;
+void NodeRoleRepair::poll() {
+  if (poller_.is_resting()) return;
   auto decision = decide_now();
   // The answers of one round can be seconds apart. Ask again before fencing, or the real primary,
   // which has the standbys and the rows, may be stopped.
   if (decision.action == RepairAction::fence) decision = decide_now();
   // Cancelled queries look like unreachable nodes.
   if (context_.deadline.stopped()) return;
-  tell(decision);
-  const bool at_home = is_at_home(decision);
-  const auto settled = settled_.look(at_home, now());
-  if (settled >= kBeforeResting) around_.rest();
-  if (at_home) see_to_names(decision.action == RepairAction::lead);
-  if (at_home) in_role_(settled, decision.primary);
+  log_decision(decision);
+  const bool has_role = is_in_role(decision);
+  const auto settled = settled_.poll(has_role, now());
+  if (settled >= kSlowPollingDelay) poller_.rest();
+  if (has_role) check_synchronous_names(decision.action == RepairAction::lead);
+  if (has_role) in_role_(settled, decision.primary);
   if (decision.action == RepairAction::follow) {
     drop_orphan_slots(settled);
     release_limits(settled);
@@ -95,8 +95,8 @@ void NodeRoleRepair::look() {
   const model::Node* primary = context_.cluster.find(decision.primary);
   if (decision.action == RepairAction::fence) fence_self(decision.reason);
   const bool is_to_rejoin = decision.action == RepairAction::rejoin && primary != nullptr;
-  const auto astray = astray_beside_primary_.look(is_to_rejoin, now());
-  if (is_to_rejoin && (astray >= kBeforeRejoining || gave_way_to_restore(context_)))
+  const auto not_streaming = rejoin_wanted_.poll(is_to_rejoin, now());
+  if (is_to_rejoin && (not_streaming >= kRejoinDelay || was_fenced_by_restore(context_)))
     rejoin(*primary, decision);
   const bool leads = decision.primary == context_.self.id;
   if (decision.action == RepairAction::restart && (leads || stays_in_recovery()))
@@ -104,51 +104,51 @@ void NodeRoleRepair::look() {
 }
 
 decide::RepairDecision NodeRoleRepair::decide_now() {
-  decide::RepairQuestion question{.seen = around_.anew().seen,
+  decide::RepairQuestion question{.seen = poller_.poll_now().seen,
                                   .replication = context_.cluster.replication,
                                   .self = context_.self.id};
   add_fence(context_, question);
-  question.unheard = unheard_.look(question.seen, context_.self.id, now());
+  question.unheard = unheard_.poll(question.seen, context_.self.id, now());
   auto decision = decide::decide_repair(question);
   const auto& self = question.seen.at(context_.self.id).server;
   question.led = self && has_led(context_, *self);
-  question.leaderless_ms = leaderless_.look(decision.primary < 0, now()).count();
-  look_at_service();
-  question.outside_ms = outside_.look(is_outside_, now()).count();
+  question.leaderless_ms = leaderless_.poll(decision.primary < 0, now()).count();
+  check_service();
+  question.outside_ms = outside_.poll(is_outside_, now()).count();
   question.not_streaming_ms =
-      astray_.look(!is_at_home(decision) && decision.primary >= 0, now()).count();
+      not_streaming_.poll(!is_in_role(decision) && decision.primary >= 0, now()).count();
   return decide::decide_repair(question);
 }
 
 // After two simultaneous starts the server may run while its service counts as failed: systemd does
 // not adopt a process that it did not start.
-void NodeRoleRepair::look_at_service() {
+void NodeRoleRepair::check_service() {
   const auto postmaster = context_.server.postmaster();
-  if (now() < next_look_at_service_ && postmaster == postmaster_) return;
+  if (now() < next_service_check_ && postmaster == postmaster_) return;
   postmaster_ = postmaster;
-  const auto state = context_.server.service_state(context_.deadline.within(kToAskItself));
+  const auto state = context_.server.service_state(context_.deadline.within(kLocalQueryTimeout));
   is_outside_ = postmaster && state &&
                 (*state == model::ServiceState::failed || *state == model::ServiceState::stopped);
   const bool is_good = postmaster && state == model::ServiceState::running;
-  next_look_at_service_ = now() + (is_good ? kGoodOfService : kBetweenAskingService);
+  next_service_check_ = now() + (is_good ? kServiceStateLifetime : kServiceCheckInterval);
 }
 
-void NodeRoleRepair::tell(const decide::RepairDecision& decision) {
-  if (decision.reason == told_) return;
-  told_ = decision.reason;
+void NodeRoleRepair::log_decision(const decide::RepairDecision& decision) {
+  if (decision.reason == logged_reason_) return;
+  logged_reason_ = decision.reason;
   context_.log.info("{}", decision.reason);
 }
 
 // Also on a standby: its synchronous_standby_names takes effect at promotion.
-void NodeRoleRepair::see_to_names(bool leads) {
-  if (!leads && now() < next_look_at_names_) return;
-  next_look_at_names_ = now() + kBetweenNamesOfStandby;
-  const auto done = put_names_right(leads);
+void NodeRoleRepair::check_synchronous_names(bool leads) {
+  if (!leads && now() < next_names_check_) return;
+  next_names_check_ = now() + kStandbyNamesInterval;
+  const auto done = repair_synchronous_names(leads);
   if (!done) context_.log.warn("synchronous names: {}", to_string(done.error()));
 }
 
 model::Result<decide::NamesQuestion> NodeRoleRepair::ask_names(bool leads) {
-  const Context bounded = within(around_.asking(), kToSetNames);
+  const Context bounded = within(poller_.asking(), kSettingsTimeout);
   const auto server = bounded.sql.connect(local_superuser(bounded), bounded.deadline);
   if (!server) return std::unexpected(server.error());
   const auto names = (*server)->run({"SHOW synchronous_standby_names", {}}, bounded.deadline);
@@ -165,16 +165,16 @@ model::Result<decide::NamesQuestion> NodeRoleRepair::ask_names(bool leads) {
       .empty = live.empty(),
       .streaming = streaming_nodes(context_.cluster, *streaming)};
   const bool is_short = leads && question.streaming < question.replication.confirmations;
-  question.short_of_standbys_ms = short_of_standbys_.look(is_short, now()).count();
+  question.short_of_standbys_ms = short_of_standbys_.poll(is_short, now()).count();
   return question;
 }
 
-model::Result<void> NodeRoleRepair::put_names_right(bool leads) {
+model::Result<void> NodeRoleRepair::repair_synchronous_names(bool leads) {
   const auto question = ask_names(leads);
   if (!question) return std::unexpected(question.error());
   const auto action = decide::decide_names(*question);
   if (action == NamesAction::keep) return {};
-  const Context bounded = within(context_, kToSetNames);
+  const Context bounded = within(context_, kSettingsTimeout);
   const auto server = bounded.sql.connect(local_superuser(bounded), bounded.deadline);
   if (!server) return std::unexpected(server.error());
   const bool wait = action == NamesAction::set;
@@ -193,7 +193,7 @@ model::Result<void> NodeRoleRepair::put_names_right(bool leads) {
 void NodeRoleRepair::fence_self(const std::string& reason) {
   const Journal journal(context_, "guard");
   journal.note({{"fenced", reason}});
-  const auto done = fence(within(context_, kToFence), {.reason = reason, .operation = ""},
+  const auto done = fence(within(context_, kSelfFenceTimeout), {.reason = reason, .operation = ""},
                           ports::StopMode::immediate);
   if (!done) context_.log.error("not fenced yet: {}", to_string(done.error()));
 }
@@ -203,7 +203,7 @@ void NodeRoleRepair::rejoin(const model::Node& primary, const decide::RepairDeci
   const Context patient = within(context_, kLongestRejoin);
   const auto outcome =
       rejoin::run(patient, {.primary = primary,
-                            .it_keeps_its_standbys = decision.it_keeps_its_standbys,
+                            .primary_keeps_standbys = decision.primary_keeps_standbys,
                             .on_progress = [](const clone::Progress&) {}});
   if (outcome) {
     rejoin_.reset();
@@ -218,7 +218,8 @@ void NodeRoleRepair::rejoin(const model::Node& primary, const decide::RepairDeci
 // since the last poll, when a restart would stop the new primary.
 bool NodeRoleRepair::stays_in_recovery() const {
   return ports::query(context_.sql, local_superuser(context_),
-                      {"SELECT pg_wal_replay_resume()", {}}, context_.deadline.within(kToAskItself))
+                      {"SELECT pg_wal_replay_resume()", {}},
+                      context_.deadline.within(kLocalQueryTimeout))
       .has_value();
 }
 
@@ -227,7 +228,7 @@ void NodeRoleRepair::restart(const std::string& reason) {
   context_.log.warn("{}: restarting the server", reason);
   const Journal journal(context_, "guard");
   journal.note({{"restarted", reason}});
-  const Context bounded = within(context_, kToRestart);
+  const Context bounded = within(context_, kRepairRestartTimeout);
   auto done = bounded.server.stop(ports::StopMode::orderly, bounded.deadline);
   if (done) done = bounded.server.start(bounded.deadline);
   const auto pause = restart_.failed(now());
@@ -238,16 +239,16 @@ void NodeRoleRepair::restart(const std::string& reason) {
 
 // A former standby of this node may still have held its slot when this node became a standby.
 void NodeRoleRepair::drop_orphan_slots(ports::Duration settled) {
-  if (settled < kBeforeTidying) return slots_.reset();
+  if (settled < kCleanUpDelay) return slots_.reset();
   if (!slots_.is_due(now())) return;
   slots_.failed(now());
-  if (const auto done = drop_peer_slots(within(context_, kToSetNames)); !done)
+  if (const auto done = drop_peer_slots(within(context_, kSettingsTimeout)); !done)
     context_.log.warn("cannot drop the slots of other nodes: {}", to_string(done.error()));
 }
 
 void NodeRoleRepair::release_limits(ports::Duration settled) {
-  if (settled < kBeforeTidying) return;
-  if (const auto done = release_standby_limits(within(context_, kToSetNames)); !done)
+  if (settled < kCleanUpDelay) return;
+  if (const auto done = release_standby_limits(within(context_, kSettingsTimeout)); !done)
     context_.log.warn("cannot reset the limits taken over from the primary: {}",
                       to_string(done.error()));
 }

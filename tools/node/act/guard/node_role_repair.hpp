@@ -21,7 +21,7 @@ namespace pgmahout::act {
 class UnheardNodeTracker {
  public:
   /// Call at every poll. Returns the name of such a node other than `self`, or an empty string.
-  [[nodiscard]] std::string look(const model::Observation& seen, int self, ports::TimePoint now);
+  [[nodiscard]] std::string poll(const model::Observation& seen, int self, ports::TimePoint now);
 
  private:
   Stopwatch all_hosts_answer_;
@@ -35,19 +35,19 @@ class NodeRoleRepair {
   using InRole = std::function<void(ports::Duration settled, int primary)>;
 
   NodeRoleRepair(
-      const Context& context, ClusterPoller& around, InRole in_role = [](ports::Duration, int) {})
-      : context_(context), around_(around), in_role_(std::move(in_role)) {}
+      const Context& context, ClusterPoller& poller, InRole in_role = [](ports::Duration, int) {})
+      : context_(context), poller_(poller), in_role_(std::move(in_role)) {}
 
   /// One poll and the resulting repair. A clone blocks until it is complete.
-  void look();
+  void poll();
 
  private:
   [[nodiscard]] decide::RepairDecision decide_now();
-  void look_at_service();
-  void tell(const decide::RepairDecision& decision);
-  void see_to_names(bool leads);
+  void check_service();
+  void log_decision(const decide::RepairDecision& decision);
+  void check_synchronous_names(bool leads);
   [[nodiscard]] model::Result<decide::NamesQuestion> ask_names(bool leads);
-  [[nodiscard]] model::Result<void> put_names_right(bool leads);
+  [[nodiscard]] model::Result<void> repair_synchronous_names(bool leads);
   void fence_self(const std::string& reason);
   void rejoin(const model::Node& primary, const decide::RepairDecision& decision);
   [[nodiscard]] bool stays_in_recovery() const;
@@ -57,20 +57,20 @@ class NodeRoleRepair {
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   const Context& context_;
-  ClusterPoller& around_;
+  ClusterPoller& poller_;
   InRole in_role_;
-  std::string told_;
-  Stopwatch astray_;
+  std::string logged_reason_;
+  Stopwatch not_streaming_;
   Stopwatch leaderless_;
   Stopwatch outside_;
   UnheardNodeTracker unheard_;
   bool is_outside_ = false;
-  ports::TimePoint next_look_at_service_;
+  ports::TimePoint next_service_check_;
   std::optional<int> postmaster_;  ///< at the last check of the service
   Stopwatch settled_;
   Stopwatch short_of_standbys_;
-  ports::TimePoint next_look_at_names_;
-  Stopwatch astray_beside_primary_;
+  ports::TimePoint next_names_check_;
+  Stopwatch rejoin_wanted_;
   BackOff rejoin_{ports::Duration{2000}, ports::Duration{60000}};
   BackOff restart_{ports::Duration{10000}, ports::Duration{60000}};
   BackOff slots_{ports::Duration{5000}, ports::Duration{60000}};

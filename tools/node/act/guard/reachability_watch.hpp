@@ -18,13 +18,13 @@ class ReachabilityWatch {
   /// Runs the tests that are due, with new logins over `shell`: one working node in each turn,
   /// and every failing route, less often if sshd rejected the login. A new failure counts only if
   /// it persists a moment later.
-  void look(ports::Shell& shell) const;
+  void poll(ports::Shell& shell) const;
 
  private:
-  [[nodiscard]] std::vector<model::Way> try_all(ports::Shell& shell,
-                                                const std::vector<model::Way>& noted) const;
+  [[nodiscard]] std::vector<model::Link> try_all(ports::Shell& shell,
+                                                 const std::vector<model::Link>& noted) const;
   [[nodiscard]] bool has_turn(const model::Node& node) const;
-  [[nodiscard]] bool is_due(const model::Way* noted, const model::Node& node) const;
+  [[nodiscard]] bool is_due(const model::Link* noted, const model::Node& node) const;
 
   const Context& context_;
   ports::Duration between_turns_;

@@ -15,20 +15,20 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToAnswer{1000};
-constexpr ports::Duration kBetweenVitalLooks{250};
+constexpr ports::Duration kServerAnswerTimeout{1000};
+constexpr ports::Duration kServerWatchInterval{250};
 // HAProxy sends no clients to a new primary before this watch has seen it accepted.
-constexpr ports::Duration kBetweenLooksAtPromotion{20};
-constexpr ports::Duration kToBeAccepted{2000};
+constexpr ports::Duration kAcceptancePoll{20};
+constexpr ports::Duration kAcceptanceWait{2000};
 // While the postmaster is frozen or waits for a disk.
-constexpr ports::Duration kBetweenLoginsInVain{1000};
+constexpr ports::Duration kBlockedLoginInterval{1000};
 // Shorter than the standby's note of its last contact stays valid (model::silence_by).
-constexpr ports::Duration kRestOfStandby{900};
+constexpr ports::Duration kStandbyWatchInterval{900};
 // A standby reports its position every second (wal_receiver_status_interval).
-constexpr ports::Duration kHeard{2000};
+constexpr ports::Duration kStandbyReplyLifetime{2000};
 // A standby reconnects every second (wal_retrieve_retry_interval), but its host may still be
 // booting.
-constexpr ports::Duration kToBeFound{15000};
+constexpr ports::Duration kFirstStandbyGrace{15000};
 
 ports::Duration since(ports::TimePoint then, ports::TimePoint now) {
   return std::chrono::duration_cast<ports::Duration>(now - then);
@@ -50,22 +50,23 @@ struct ServerWatch::Answer {
 };
 
 ServerWatch::ServerWatch(const Context& context, const settings::Timers& timers,
-                         LastObservation& last_look, HasQuorum quorum)
+                         LastObservation& last_observation, HasQuorum quorum)
     : context_(context),
-      last_look_(last_look),
+      last_observation_(last_observation),
       has_quorum_(std::move(quorum)),
       has_own_gate_(!model::traits_of(context.cluster).runs_server),
       sessions_(context.sql),
       between_logins_(timers.between_logins),
       patience_{.silence_ms = ports::Duration(settings::tolerated_pause(timers)).count(),
                 .isolation_ms = timers.fence_after.count(),
-                .to_be_found_ms = (timers.fence_after + kToBeFound).count()},
+                .to_be_found_ms = (timers.fence_after + kFirstStandbyGrace).count()},
       stop_bound_(timers.stop_bound) {
   forget();
   // If the server hangs when the guard starts, only the record can tell whether it is primary.
-  const auto control = context.server.postmaster()
-                           ? context.server.control_data(context.deadline.within(kToAnswer))
-                           : std::unexpected(model::Error{});
+  const auto control =
+      context.server.postmaster()
+          ? context.server.control_data(context.deadline.within(kServerAnswerTimeout))
+          : std::unexpected(model::Error{});
   was_primary_ = control && is_noted_as_primary(context, *control);
 }
 
@@ -78,15 +79,15 @@ void ServerWatch::forget() {
 
 void ServerWatch::run() {
   while (!context_.deadline.over()) {
-    look();
+    poll();
     const bool is_being_promoted =
         context_.cluster.proxy.wanted && !is_accepted_ && now() < promoted_by_;
-    context_.server.rest_until_promoted(context_.deadline.within(
-        is_being_promoted ? kBetweenLooksAtPromotion : kBetweenVitalLooks));
+    context_.server.rest_until_promoted(
+        context_.deadline.within(is_being_promoted ? kAcceptancePoll : kServerWatchInterval));
   }
 }
 
-void ServerWatch::look() {
+void ServerWatch::poll() {
   const auto postmaster = context_.server.postmaster();
   if (!postmaster) {
     is_found_ = false;
@@ -94,10 +95,10 @@ void ServerWatch::look() {
   }
   const bool has_signal = context_.server.has_standby_signal();
   if (std::exchange(postmaster_, *postmaster) != *postmaster || !has_signal) primary_.reset();
-  if (std::exchange(had_signal_, has_signal) && !has_signal) promoted_by_ = now() + kToBeAccepted;
+  if (std::exchange(had_signal_, has_signal) && !has_signal) promoted_by_ = now() + kAcceptanceWait;
   if (has_signal && is_at_rest()) return;
-  const Context bounded = within(context_, kToAnswer);
-  if (const auto answer = ask(bounded)) take_in(bounded, *answer);
+  const Context bounded = within(context_, kServerAnswerTimeout);
+  if (const auto answer = ask(bounded)) record_answer(bounded, *answer);
   if (!was_primary_) return;
   if (!decide::may_be_replaced(contact(bounded), context_.cluster.replication)) safe_ = now();
   act_on(decide::decide_vital(signs(), patience_));
@@ -106,7 +107,7 @@ void ServerWatch::look() {
 // A streaming standby is polled less often: nothing changes until it loses its primary or is
 // promoted.
 bool ServerWatch::is_at_rest() const {
-  return receives_ && since(answered_, now()) < kRestOfStandby;
+  return receives_ && since(answered_, now()) < kStandbyWatchInterval;
 }
 
 // An open session keeps working when the postmaster hangs, so a new login is needed. Each costs the
@@ -115,7 +116,7 @@ bool ServerWatch::is_at_rest() const {
 // signs of life.
 std::optional<ServerWatch::Answer> ServerWatch::ask(const Context& bounded) {
   Answer answer;
-  const auto pause = context_.server.is_held() ? kBetweenLoginsInVain : between_logins_;
+  const auto pause = context_.server.is_held() ? kBlockedLoginInterval : between_logins_;
   if (since(last_login_, now()) >= pause) {
     sessions_.end();
     last_login_ = now();
@@ -156,7 +157,7 @@ model::Result<model::ServerState> ServerWatch::ask_state(ports::SqlSession& sess
   return observe::ask_server(session, deadline);
 }
 
-void ServerWatch::take_in(const Context& bounded, const Answer& answer) {
+void ServerWatch::record_answer(const Context& bounded, const Answer& answer) {
   answered_ = now();
   if (!answer.state) return;
   const auto& state = *answer.state;
@@ -167,22 +168,22 @@ void ServerWatch::take_in(const Context& bounded, const Answer& answer) {
     is_accepted_ = false;
     primary_.reset();
     note_heard(state);
-    return last_look_.set(
+    return last_observation_.set(
         {.postmaster = postmaster_,
          .behind = static_cast<std::int64_t>(state.position().lsn.bytes - state.replay.bytes),
          .without_primary_ms = (context_.deadline.clock().uptime() - heard_).count(),
          .when = answered_});
   }
-  hear(answer);
+  record_replies(answer);
   // A primary stays accepted when it loses its standbys: its commits then wait, and so may its
   // clients.
   is_accepted_ = is_accepted_ || state.elected || answer.commits_alone ||
                  standbys_heard() >= context_.cluster.replication.confirmations;
-  last_look_.set({.postmaster = postmaster_,
-                  .is_primary = true,
-                  .standbys_heard = standbys_heard(),
-                  .is_accepted = is_accepted_,
-                  .when = answered_});
+  last_observation_.set({.postmaster = postmaster_,
+                         .is_primary = true,
+                         .standbys_heard = standbys_heard(),
+                         .is_accepted = is_accepted_,
+                         .when = answered_});
   if (!has_own_gate_) return;
   if (is_accepted_) primary_ = state;
   const auto armed = arm_primary(bounded, {state.system_identifier, state.timeline});
@@ -202,7 +203,7 @@ void ServerWatch::note_heard(const model::ServerState& standby) {
   if (!done) context_.log.debug("{}", to_string(done.error()));
 }
 
-void ServerWatch::hear(const Answer& answer) {
+void ServerWatch::record_replies(const Answer& answer) {
   is_found_ = is_found_ || answer.commits_alone || !answer.replies.empty();
   std::erase_if(replies_, [&](const auto& old) { return !answer.replies.contains(old.first); });
   for (const auto& [name, time] : answer.replies) {
@@ -214,7 +215,7 @@ void ServerWatch::hear(const Answer& answer) {
 int ServerWatch::standbys_heard() const {
   return static_cast<int>(std::ranges::count_if(peers(context_), [&](const model::Node* node) {
     const auto reply = replies_.find(node->name);
-    return reply != replies_.end() && since(reply->second.heard, now()) < kHeard;
+    return reply != replies_.end() && since(reply->second.heard, now()) < kStandbyReplyLifetime;
   }));
 }
 
@@ -224,7 +225,7 @@ decide::Contact ServerWatch::contact(const Context& bounded) const {
   decide::Contact contact{.standbys_heard = standbys_heard(),
                           .other_nodes = static_cast<int>(peers(bounded).size())};
   if (!decide::standbys_suffice(contact, context_.cluster.replication))
-    contact.quorum = has_quorum_(within(context_, kToAnswer));
+    contact.quorum = has_quorum_(within(context_, kServerAnswerTimeout));
   return contact;
 }
 

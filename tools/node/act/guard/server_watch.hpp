@@ -23,13 +23,13 @@ class ServerWatch {
   /// Whether the cluster manager still backs this node.
   using HasQuorum = std::function<bool(const Context&)>;
 
-  ServerWatch(const Context& context, const settings::Timers& timers, LastObservation& last_look,
-              HasQuorum quorum = manager_has_quorum);
+  ServerWatch(const Context& context, const settings::Timers& timers,
+              LastObservation& last_observation, HasQuorum quorum = manager_has_quorum);
 
   /// Polls until the context's deadline.
   void run();
   /// One poll. Takes a second at most, unless it stops the server.
-  void look();
+  void poll();
 
  private:
   struct Answer;
@@ -38,8 +38,8 @@ class ServerWatch {
   [[nodiscard]] std::optional<Answer> ask(const Context& bounded);
   [[nodiscard]] model::Result<model::ServerState> ask_state(ports::SqlSession& session,
                                                             const ports::Deadline& deadline) const;
-  void take_in(const Context& bounded, const Answer& answer);
-  void hear(const Answer& answer);
+  void record_answer(const Context& bounded, const Answer& answer);
+  void record_replies(const Answer& answer);
   void note_heard(const model::ServerState& standby);
   [[nodiscard]] int standbys_heard() const;
   [[nodiscard]] decide::Contact contact(const Context& bounded) const;
@@ -53,14 +53,14 @@ class ServerWatch {
   };
 
   const Context& context_;
-  LastObservation& last_look_;
+  LastObservation& last_observation_;
   HasQuorum has_quorum_;
   /// False: the manager decides how a stopped server starts, and needs no record.
   bool has_own_gate_;
   ports::SessionPool sessions_;
   ports::Duration between_logins_;
   ports::TimePoint last_login_;
-  decide::Patience patience_;
+  decide::GuardLimits patience_;
   ports::Duration stop_bound_;
   ports::TimePoint answered_;
   ports::TimePoint safe_;

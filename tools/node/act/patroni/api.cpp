@@ -13,7 +13,7 @@ namespace {
 
 using nlohmann::json;
 
-constexpr ports::Duration kForOneMember{700};
+constexpr ports::Duration kEtcdMemberTimeout{700};
 
 std::string path_of(const Context& context, const std::string& name) {
   return model::to_base64(render::kEtcdNamespace + context.cluster.name + "/" + name);
@@ -80,7 +80,7 @@ model::Result<json> ask_etcd(const Context& context, const std::string& path, co
   for (std::size_t step = 0; step < members.size(); ++step) {
     const auto& member =
         members[(static_cast<std::size_t>(context.self.id) + step) % members.size()];
-    auto answer = ask_member(within(context, kForOneMember), member, path, request);
+    auto answer = ask_member(within(context, kEtcdMemberTimeout), member, path, request);
     if (answer) return answer;
     if (!first) first = answer.error();
     if (context.deadline.over()) break;
@@ -158,18 +158,18 @@ model::Result<model::WatchdogView> ask_leadership(const Context& context) {
 model::Result<model::BackendViews> ask_members(const Context& context) {
   const auto cluster = ask_patroni(context, "GET", "/cluster");
   if (!cluster) return std::unexpected(cluster.error());
-  model::BackendViews beliefs;
-  for (const auto& node : context.cluster.nodes) beliefs.push_back({.id = node.id});
+  model::BackendViews views;
+  for (const auto& node : context.cluster.nodes) views.push_back({.id = node.id});
   for (const auto& member : part_of_answer(*cluster, "members")) {
     const auto* node = context.cluster.find(model::field<std::string>(member, "name", ""));
     if (node == nullptr) continue;
     const bool leads = part_of_answer(member, "role") == "leader";
-    beliefs.at(static_cast<std::size_t>(node->id)) = {
+    views.at(static_cast<std::size_t>(node->id)) = {
         .id = node->id,
         .up = part_of_answer(member, "state") == (leads ? "running" : "streaming"),
         .primary = leads};
   }
-  return beliefs;
+  return views;
 }
 
 model::Result<model::EtcdState> inspect_etcd(const Context& context) {

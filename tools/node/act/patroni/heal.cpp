@@ -26,20 +26,20 @@ namespace pgmahout::act::patroni {
 namespace {
 
 constexpr const char* kMemberSlotsRecord = "member_slots.json";
-constexpr ports::Duration kBetweenUpkeep{1000};
-constexpr ports::Duration kForUpkeep{10000};
+constexpr ports::Duration kUpkeepInterval{1000};
+constexpr ports::Duration kUpkeepTimeout{10000};
 // Patroni gets this long to make a standby follow, and to start a stopped one.
-constexpr ports::Duration kLeftToFollow{5000};
-constexpr ports::Duration kLeftToStart{15000};
+constexpr ports::Duration kFollowGrace{5000};
+constexpr ports::Duration kStartGrace{15000};
 
 class Upkeep {
  public:
   explicit Upkeep(const Context& context) : context_(context), sessions_(context.sql) {}
 
-  void look() {
-    const Context bounded = within(context_, kForUpkeep);
+  void poll() {
+    const Context bounded = within(context_, kUpkeepTimeout);
     const auto key = read_key(bounded, "leader");
-    if (!key) return astray_.restart();
+    if (!key) return not_streaming_.restart();
     if (const auto config = read_key(bounded, "config"); config && !config->value.empty()) {
       const auto settings = model::parse_json(config->value);
       report(mirror_pause(model::field(settings, "pause", false)));
@@ -50,14 +50,14 @@ class Upkeep {
       report(named);
     }
     const auto* leader = context_.cluster.find(key->value);
-    const auto seen = poll_servers(with_sql_port(bounded, sessions_), kBetweenUpkeep);
-    if (leader == nullptr || !seen.at(leader->id).accepts_writes()) return astray_.restart();
+    const auto seen = poll_servers(with_sql_port(bounded, sessions_), kUpkeepInterval);
+    if (leader == nullptr || !seen.at(leader->id).accepts_writes()) return not_streaming_.restart();
     const auto streams = [&](const model::NodeState& node) {
       return node.streams_from(leader->name);
     };
     const auto& self = seen.at(context_.self.id);
     const bool leads = leader->id == self.id;
-    const auto astray = astray_.look(!leads && !streams(self), now());
+    const auto not_streaming = not_streaming_.poll(!leads && !streams(self), now());
     if (self.server) report(leave_names_to_patroni());
     const bool keeps_removed = drop_slots_of_removed(bounded);
     if (!leads) first_postmaster_ = std::nullopt;
@@ -69,7 +69,7 @@ class Upkeep {
                  ? expire_absent_members(bounded)
                  : write_settings_to_etcd(bounded, std::ranges::count_if(seen.nodes, streams) >=
                                                        context_.cluster.replication.confirmations));
-    } else if (needs_rejoin(self, astray)) {
+    } else if (needs_rejoin(self, not_streaming)) {
       rejoin(*leader);
     }
   }
@@ -101,7 +101,7 @@ class Upkeep {
   // Copies Patroni's pause to the local record, for a pause by patronictl or a node that was away.
   // The delay lets pgmahout's own command write both.
   [[nodiscard]] model::Result<bool> mirror_pause(bool paused) {
-    if (pause_differs_.look(paused != is_paused(context_), now()) < kLeftToFollow) return false;
+    if (pause_differs_.poll(paused != is_paused(context_), now()) < kFollowGrace) return false;
     return paused ? pause(context_, "Patroni is paused") : resume(context_);
   }
 
@@ -115,10 +115,10 @@ class Upkeep {
       return {};
     if (auto done = context_.store.write(render::kStandbyNamesRecord, line); !done) return done;
     // A server that does not answer reads the file when it starts.
-    const auto told =
+    const auto sent =
         ports::query(context_.sql, local_superuser(context_), {.text = "SELECT pg_reload_conf()"},
-                     context_.deadline.within(kForUpkeep));
-    if (!told) context_.log.debug("{}", told.error().what);
+                     context_.deadline.within(kUpkeepTimeout));
+    if (!sent) context_.log.debug("{}", sent.error().what);
     return {};
   }
 
@@ -132,8 +132,8 @@ class Upkeep {
     const std::array<ports::Query, 2> queries{
         {{.text = "ALTER SYSTEM RESET synchronous_standby_names"},
          {.text = "SELECT pg_reload_conf()"}}};
-    return model::without_value(
-        context_.sql.run(local_superuser(context_), queries, context_.deadline.within(kForUpkeep)));
+    return model::without_value(context_.sql.run(local_superuser(context_), queries,
+                                                 context_.deadline.within(kUpkeepTimeout)));
   }
 
   // Patroni creates each member's slot on every node and never drops one. The names are kept in a
@@ -160,9 +160,9 @@ class Upkeep {
 
   [[nodiscard]] static std::set<std::string> retained_slots(const std::string& status) {
     std::set<std::string> slots;
-    auto said = model::parse_json(status);
-    if (said.is_object())
-      for (const auto& name : said["retain_slots"])
+    auto document = model::parse_json(status);
+    if (document.is_object())
+      for (const auto& name : document["retain_slots"])
         if (name.is_string()) slots.insert(name.get<std::string>());
     return slots;
   }
@@ -178,14 +178,16 @@ class Upkeep {
 
   // A node that was stopped on purpose stays down. A node that is starting or being cloned is given
   // time.
-  [[nodiscard]] bool needs_rejoin(const model::NodeState& self, ports::Duration astray) const {
+  [[nodiscard]] bool needs_rejoin(const model::NodeState& self,
+                                  ports::Duration not_streaming) const {
     const auto fence = read_fence(context_);
     if (!fence || context_.cluster.rejoin == model::Rejoin::manual || !retry_.is_due(now()))
       return false;
     if (*fence) return !(*fence)->held;
-    if (self.server) return astray >= kLeftToFollow;
-    if (astray < kLeftToStart || context_.server.postmaster() || is_paused(context_)) return false;
-    const Context bounded = within(context_, kForUpkeep);
+    if (self.server) return not_streaming >= kFollowGrace;
+    if (not_streaming < kStartGrace || context_.server.postmaster() || is_paused(context_))
+      return false;
+    const Context bounded = within(context_, kUpkeepTimeout);
     const auto own = ask_patroni(bounded, "GET", "/patroni");
     if (own) return model::field<std::string>(*own, "state", "") != "creating replica";
     return context_.server.service_state(bounded.deadline) == model::ServiceState::changing;
@@ -195,9 +197,9 @@ class Upkeep {
   void rejoin(const model::Node& leader) {
     const auto outcome = rejoin::run(within(context_, std::chrono::hours{24}),
                                      {.primary = leader,
-                                      .it_keeps_its_standbys = true,
+                                      .primary_keeps_standbys = true,
                                       .on_progress = [](const clone::Progress&) {}});
-    astray_.restart();
+    not_streaming_.restart();
     if (outcome) return retry_.reset();
     context_.log.error("not a standby of {} yet, retrying in {} ms: {}", leader.name,
                        retry_.failed(now()).count(), to_string(outcome.error()));
@@ -205,7 +207,7 @@ class Upkeep {
 
   const Context& context_;
   ports::SessionPool sessions_;
-  Stopwatch astray_;
+  Stopwatch not_streaming_;
   Stopwatch pause_differs_;
   BackOff retry_{ports::Duration{2000}, ports::Duration{60000}};
   std::optional<int> first_postmaster_;  ///< since this node leads, or since it restarted with room
@@ -218,7 +220,7 @@ class Upkeep {
 model::Result<void> heal(const Context& context, const NewShell& new_shell) {
   Upkeep upkeep(context);
   context.log.info("looking after {}", context.self.name);
-  context.runner.run({[&] { poll_until_stopped(upkeep, context.deadline, kBetweenUpkeep); },
+  context.runner.run({[&] { poll_until_stopped(upkeep, context.deadline, kUpkeepInterval); },
                       [&] { watch_reachability(context, new_shell); }});
   return {};
 }

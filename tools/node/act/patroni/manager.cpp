@@ -14,9 +14,9 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kBetweenLooksForLeader{250};
+constexpr ports::Duration kPatroniLeaderPoll{250};
 
-model::Error still_at_it(const model::Result<nlohmann::json>& answer) {
+model::Error not_promoted_yet(const model::Result<nlohmann::json>& answer) {
   return {.kind = model::ErrorKind::incomplete,
           .what = "Patroni has promoted no node yet" + (answer ? "" : ": " + answer.error().what),
           .hint = "see pgmahout status, and journalctl -u pgmahout-patroni on the standbys"};
@@ -30,7 +30,7 @@ bool is_declined(const model::Result<nlohmann::json>& answer) {
 }
 
 model::Result<void> order_switchover(const Context& context, const model::Node& from,
-                                     const model::Node* to, const OnStep& tell) {
+                                     const model::Node* to, const OnStep& on_step) {
   nlohmann::json request{{"leader", from.name}};
   if (to != nullptr) request["candidate"] = to->name;
   model::Result<nlohmann::json> answer;
@@ -42,53 +42,56 @@ model::Result<void> order_switchover(const Context& context, const model::Node& 
       return node.id != from.id && node.accepts_writes();
     });
   };
-  if (!ports::wait_until(is_replaced, context.deadline, kBetweenLooksForLeader))
-    return std::unexpected(still_at_it(answer));
-  tell(from.name + " has stepped down");
+  if (!ports::wait_until(is_replaced, context.deadline, kPatroniLeaderPoll))
+    return std::unexpected(not_promoted_yet(answer));
+  on_step(from.name + " has stepped down");
   return {};
 }
 
 // Prefers a standby that holds the leader key: it is already waiting at its gate. Otherwise the
 // gate requires the most WAL.
-const model::Node* candidate_for(const Context& context, const ByHand& wish) {
+const model::Node* candidate_for(const Context& context, const ManualFailover& wanted) {
   const auto holder = patroni::read_key(context, "leader").value_or(patroni::Key{}).value;
   auto nodes = poll_servers(context).nodes;
   std::erase_if(nodes, [](const auto& node) { return !node.is_standby(); });
   const auto best = std::ranges::max_element(nodes, {}, [&](const model::NodeState& node) {
     const auto position = node.server->position();
     return std::tuple(node.name == holder, position.timeline, position.lsn,
-                      wish.to != nullptr && wish.to->id == node.id, -node.id);
+                      wanted.to != nullptr && wanted.to->id == node.id, -node.id);
   });
   return best == nodes.end() ? nullptr : context.cluster.find(best->name);
 }
 
 // Forwards the request: only the candidate's own node can tell its gate that data loss is allowed.
-model::Result<ByHandOutcome> pass_on(const Context& context, const ByHand& wish,
-                                     const model::Node& candidate) {
+model::Result<ManualFailoverOutcome> forward_to(const Context& context,
+                                                const ManualFailover& wanted,
+                                                const model::Node& candidate) {
   const auto answer = ask_agent(context, candidate,
                                 {{"operation", "failover"},
-                                 {"lost", wish.lost.name},
+                                 {"lost", wanted.lost.name},
                                  {"to", candidate.name},
-                                 {"allow_data_loss", wish.allow_data_loss}});
+                                 {"allow_data_loss", wanted.allow_data_loss}});
   if (!answer) return std::unexpected(answer.error());
   const auto* primary = context.cluster.find(model::field<std::string>(*answer, "primary", ""));
-  return ByHandOutcome{primary == nullptr ? &candidate : primary,
-                       model::ChangeNote{.loss = model::field<std::string>(*answer, "loss", "")}};
+  return ManualFailoverOutcome{
+      primary == nullptr ? &candidate : primary,
+      model::ChangeNote{.loss = model::field<std::string>(*answer, "loss", "")}};
 }
 
-model::Result<ByHandOutcome> order_failover(const Context& context, const ByHand& wish) {
-  const auto* candidate = candidate_for(context, wish);
+model::Result<ManualFailoverOutcome> order_failover(const Context& context,
+                                                    const ManualFailover& wanted) {
+  const auto* candidate = candidate_for(context, wanted);
   if (candidate == nullptr)
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "no standby answers",
                                         .hint = "see pgmahout status"});
-  if (candidate->id != context.self.id) return pass_on(context, wish, *candidate);
+  if (candidate->id != context.self.id) return forward_to(context, wanted, *candidate);
   const auto key = patroni::read_key(context, "leader");
   if (!key)
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "etcd has no quorum: " + key.error().what,
                                         .hint = "bring another host back"});
-  if (wish.allow_data_loss)
+  if (wanted.allow_data_loss)
     if (auto done = patroni::allow_loss(context); !done) return std::unexpected(done.error());
   const auto before = last_change(context).value_or(model::ChangeNote{});
   model::Result<nlohmann::json> answer;
@@ -96,9 +99,9 @@ model::Result<ByHandOutcome> order_failover(const Context& context, const ByHand
     answer = patroni::ask_patroni(context, "POST", "/failover", {{"candidate", candidate->name}});
   if (is_declined(answer)) return std::unexpected(answer.error());
   const auto is_certified = [&] { return last_change(context).value_or(before).at != before.at; };
-  if (!ports::wait_until(is_certified, context.deadline, kBetweenLooksForLeader))
-    return std::unexpected(still_at_it(answer));
-  return ByHandOutcome{candidate, last_change(context)};
+  if (!ports::wait_until(is_certified, context.deadline, kPatroniLeaderPoll))
+    return std::unexpected(not_promoted_yet(answer));
+  return ManualFailoverOutcome{candidate, last_change(context)};
 }
 
 // Only waits: Patroni and HAProxy add a node by themselves.
@@ -107,7 +110,7 @@ model::Result<void> await_member(const Context& context, const model::Node& node
     const auto members = patroni::ask_members(context);
     return members && members->at(static_cast<std::size_t>(node.id)).up;
   };
-  if (ports::wait_until(is_member, context.deadline, kBetweenLooksForLeader)) return {};
+  if (ports::wait_until(is_member, context.deadline, kPatroniLeaderPoll)) return {};
   return std::unexpected(model::Error{.what = "Patroni does not count it as a member",
                                       .node = node.name,
                                       .hint = "systemctl start pgmahout-patroni there"});

@@ -24,10 +24,10 @@ namespace {
 
 constexpr const char* kPromotionRecord = "promotion.json";
 constexpr const char* kLossNote = ".pgmahout-may-lose";
-constexpr ports::Duration kForOneRound{1000};
+constexpr ports::Duration kRoundTimeout{1000};
 constexpr ports::Duration kReplayQuiet{250};
-constexpr ports::Duration kBetweenRounds{20};
-constexpr ports::Duration kForAnAgent{5000};
+constexpr ports::Duration kRoundInterval{20};
+constexpr ports::Duration kAgentTimeout{5000};
 
 bool loss_is_allowed(const Context& context) {
   return context.cluster.replication.durability == model::Durability::preferred ||
@@ -52,7 +52,7 @@ std::optional<decide::Voters> voters_of(const Context& context, const nlohmann::
 
 bool others_have_no_data(const Context& context) {
   return std::ranges::all_of(peers(context), [&](const model::Node* node) {
-    const auto server = ask_stopped_server(context, *node, kForAnAgent);
+    const auto server = ask_stopped_server(context, *node, kAgentTimeout);
     return server && !server->has_data;
   });
 }
@@ -74,8 +74,9 @@ class PromotionGate {
 
   [[nodiscard]] model::Result<void> pass() {
     for (; !context_.deadline.over(); context_.deadline.sleep(
-             now() - certificate_.began < timers_.promotion_wait ? kBetweenRounds : kForOneRound)) {
-      look();
+             now() - certificate_.began < timers_.promotion_wait ? kRoundInterval
+                                                                 : kRoundTimeout)) {
+      poll();
       if (is_first_start()) return {};
       const auto decision = decide_now();
       if (decision.verdict != certificate_.verdict)
@@ -85,7 +86,7 @@ class PromotionGate {
       if (decision.action == decide::Promotion::give_way) break;
       if (decision.action == decide::Promotion::open && open_line(context_, *self().server))
         return leave_certificate();
-      call_standbys();
+      repoint_standbys();
       freeze_self();
     }
     return std::unexpected(
@@ -98,10 +99,10 @@ class PromotionGate {
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
   [[nodiscard]] const model::NodeState& self() const { return seen_.at(context_.self.id); }
 
-  void look() {
+  void poll() {
     const bool is_first = seen_.nodes.empty();
     const bool moves_on = now() - kept_at_ >= kReplayQuiet;
-    seen_ = poll_servers(context_, kForOneRound, silent_);
+    seen_ = poll_servers(context_, kRoundTimeout, silent_);
     if (is_first || moves_on) {
       before_ = std::exchange(kept_, seen_);
       kept_at_ = now();
@@ -114,8 +115,8 @@ class PromotionGate {
     if (!is_first) return;
     if (!self().server->follows.empty()) certificate_.from = self().server->follows;
     Silence silence(timers_.wal_receiver_timeout);
-    silence.take_in(seen_, certificate_.began);
-    certificate_.heard = silence.told();
+    silence.add_observation(seen_, certificate_.began);
+    certificate_.heard = silence.last_heard();
   }
 
   // Patroni starts even a new cluster's first server as a standby. It has no passwords yet.
@@ -139,12 +140,12 @@ class PromotionGate {
 
   // Repoints the other standbys to this node. Their own Patroni would do that up to two seconds
   // later, or never if it hangs. Patroni removes these lines from postgresql.auto.conf again.
-  void call_standbys() const {
+  void repoint_standbys() const {
     if (seen_.has_writer()) return;
     for (const auto* node : peers(context_)) {
       const auto& server = seen_.at(node->id).server;
       if (!server || server->follows == context_.self.name) continue;
-      if (const auto done = repoint(within(context_, kForOneRound), *node, context_.self); !done)
+      if (const auto done = repoint(within(context_, kRoundTimeout), *node, context_.self); !done)
         context_.log.warn("{} does not follow yet: {}", node->name, done.error().what);
     }
   }
@@ -152,7 +153,7 @@ class PromotionGate {
   // If the gate gives way, Patroni points this node to the next leader.
   void freeze_self() const {
     if (seen_.has_writer() || !self().is_standby() || self().server->frozen) return;
-    const auto deadline = context_.deadline.within(kForOneRound);
+    const auto deadline = context_.deadline.within(kRoundTimeout);
     const auto session = context_.sql.connect(local_superuser(context_), deadline);
     const auto done = session ? freeze(**session, "", deadline) : std::unexpected(session.error());
     if (!done) context_.log.warn("{} is not frozen yet: {}", context_.self.name, done.error().what);
@@ -168,7 +169,7 @@ class PromotionGate {
 
   // A full disk must not stop a failover.
   [[nodiscard]] model::Result<void> leave_certificate() {
-    call_standbys();
+    repoint_standbys();
     certificate_.ended = now();
     if (const auto done =
             context_.store.write(kPromotionRecord, model::to_line(to_json(certificate_)));
@@ -213,9 +214,9 @@ model::Result<void> certify_promotion(const Context& context) {
   const auto record = context.store.read(kPromotionRecord);
   if (!record) return std::unexpected(record.error());
   if (!*record) return {};
-  const auto way = settle_as_primary(context, context.self);
-  if (!way) return std::unexpected(way.error());
-  auto certificate = to_json(Certificate{.way = *way});
+  const auto history = settle_as_primary(context, context.self);
+  if (!history) return std::unexpected(history.error());
+  auto certificate = to_json(Certificate{.history = *history});
   if (const auto left = model::parse_json(**record); left.is_object()) certificate.update(left);
   Journal(context, "failover").note(certificate);
   drop_note(context, kLossNote);

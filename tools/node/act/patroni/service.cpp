@@ -14,13 +14,13 @@ namespace {
 
 using nlohmann::json;
 
-constexpr ports::Duration kToComeUp{60000};
-constexpr ports::Duration kForAQuorum{5000};
-constexpr ports::Duration kToReadFiles{30000};
-constexpr ports::Duration kForOneQuestion{3000};
-constexpr ports::Duration kBeforeNextQuestion{200};
+constexpr ports::Duration kServerStartTimeout{60000};
+constexpr ports::Duration kQuorumWait{5000};
+constexpr ports::Duration kPatroniReloadTimeout{30000};
+constexpr ports::Duration kQueryTimeout{3000};
+constexpr ports::Duration kQueryRetryDelay{200};
 // STOP_POLLING_INTERVAL. A longer wait would delay a server that is still archiving.
-constexpr ports::Duration kPatronisPause{1000};
+constexpr ports::Duration kPatroniStopPoll{1000};
 constexpr const char* kSwitchoverNote = ".pgmahout-switchover";
 
 // Settings that pgmahout does not render belong to the user and are ignored.
@@ -52,21 +52,20 @@ model::Result<json> patch_once(const Context& context, const json& patch) {
 model::Result<json> patch_settings(const Context& context, const json& patch) {
   model::Result<json> live;
   const auto is_patched = [&] { return (live = patch_once(context, patch)).has_value(); };
-  (void)ports::wait_until(is_patched, context.deadline.within(kForOneQuestion),
-                          kBeforeNextQuestion);
+  (void)ports::wait_until(is_patched, context.deadline.within(kQueryTimeout), kQueryRetryDelay);
   return live;
 }
 
 bool server_answers(const Context& context) {
   return observe::ask_server(context.sql, local_superuser(context),
-                             context.deadline.within(kForOneQuestion))
+                             context.deadline.within(kQueryTimeout))
       .has_value();
 }
 
 std::optional<std::string> files_read_at(const Context& context) {
   const auto rows =
       ports::query(context.sql, local_superuser(context), {.text = "SELECT pg_conf_load_time()"},
-                   context.deadline.within(kForOneQuestion));
+                   context.deadline.within(kQueryTimeout));
   return rows ? rows->rows.at(0).at(0) : std::nullopt;
 }
 
@@ -105,18 +104,18 @@ model::Result<void> pass_start_gate(const Context& context) {
 // A paused Patroni starts no server by itself. Only a standby is started explicitly: a primary may
 // have been replaced. Without a quorum Patroni starts nothing, and a boot must not wait for that.
 model::Result<void> await_server(const Context& context) {
-  const Context bounded = within(context, kToComeUp);
-  const Context briefly = within(context, kForAQuorum);
+  const Context bounded = within(context, kServerStartTimeout);
+  const Context briefly = within(context, kQuorumWait);
   const auto has_quorum = [&] { return read_key(briefly, "leader").has_value(); };
   const auto is_up = [&] {
-    const auto own = ask_patroni(within(bounded, kForOneQuestion), "GET", "/patroni");
+    const auto own = ask_patroni(within(bounded, kQueryTimeout), "GET", "/patroni");
     if (!own) return false;
     if (context.server.postmaster()) return server_answers(bounded);
     if (!model::field(*own, "pause", false)) return false;
     return !context.server.has_standby_signal() || restart_server(bounded).has_value();
   };
-  if (ports::wait_until(has_quorum, briefly.deadline, kBeforeNextQuestion) &&
-      ports::wait_until(is_up, bounded.deadline, kBeforeNextQuestion))
+  if (ports::wait_until(has_quorum, briefly.deadline, kQueryRetryDelay) &&
+      ports::wait_until(is_up, bounded.deadline, kQueryRetryDelay))
     return {};
   return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
                                       .what = "PostgreSQL does not answer yet",
@@ -131,7 +130,7 @@ model::Result<void> restart_server(const Context& context) {
 model::Result<void> stop_for_switchover(const Context& context) {
   if (!is_noted(context, kSwitchoverNote)) return {};
   context.server.ask_to_stop();
-  (void)context.server.ends_within(context.deadline.within(kPatronisPause));
+  (void)context.server.ends_within(context.deadline.within(kPatroniStopPoll));
   return {};
 }
 
@@ -145,7 +144,7 @@ void announce_switchover(const Context& context, const std::function<void()>& or
 
 // Patroni applies both in its next loop, and keeps the applied settings in patroni.dynamic.json.
 model::Result<void> reload_service(const Context& context) {
-  const Context bounded = within(context, kToReadFiles);
+  const Context bounded = within(context, kPatroniReloadTimeout);
   const auto live = write_settings_to_etcd(bounded, false);
   if (!live) return std::unexpected(live.error());
   const auto before = files_read_at(bounded);
@@ -158,7 +157,7 @@ model::Result<void> reload_service(const Context& context) {
                .empty() &&
            files_read_at(bounded) != before;
   };
-  if (!before || ports::wait_until(has_read, bounded.deadline, kBeforeNextQuestion)) return {};
+  if (!before || ports::wait_until(has_read, bounded.deadline, kQueryRetryDelay)) return {};
   return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
                                       .what = "Patroni has not reloaded its configuration yet",
                                       .hint = "run it again"});
@@ -179,12 +178,12 @@ model::Result<void> set_paused(const Context& context, bool paused) {
   if (!live) return std::unexpected(live.error());
   // Patroni learns of the pause in its next loop. Do not wait for a Patroni that does not answer.
   const auto has_heard = [&] {
-    const auto own = ask_patroni(within(context, kForOneQuestion / 3), "GET", "/patroni");
+    const auto own = ask_patroni(within(context, kQueryTimeout / 3), "GET", "/patroni");
     return !own || !own->contains("role") ||
            model::field(model::parse_json(context.server.data_file("patroni.dynamic.json")),
                         "pause", false) == paused;
   };
-  (void)ports::wait_until(has_heard, context.deadline.within(kForOneQuestion), kBeforeNextQuestion);
+  (void)ports::wait_until(has_heard, context.deadline.within(kQueryTimeout), kQueryRetryDelay);
   return {};
 }
 
@@ -196,9 +195,9 @@ model::Result<void> forget_leaders(const Context& context) {
 }
 
 void inspect(const Context& context, model::NodeInspection& node) {
-  node.patroni = inspect_patroni(within(context, kForOneQuestion));
+  node.patroni = inspect_patroni(within(context, kQueryTimeout));
   if (!context.layout.arbiter_service.empty())
-    node.etcd = inspect_etcd(within(context, kForOneQuestion));
+    node.etcd = inspect_etcd(within(context, kQueryTimeout));
 }
 
 }  // namespace pgmahout::act::patroni

@@ -20,13 +20,13 @@ namespace pgmahout::act::patroni {
 
 namespace {
 
-constexpr ports::Duration kBetweenReads{250};
-constexpr ports::Duration kBetweenCalls{100};
-constexpr ports::Duration kToMoveAddress{3000};
-constexpr ports::Duration kOverlap{1200};
-constexpr ports::Duration kToAskEtcd{1500};
+constexpr ports::Duration kLeaderKeyInterval{250};
+constexpr ports::Duration kWatchInterval{100};
+constexpr ports::Duration kVipMoveTimeout{3000};
+constexpr ports::Duration kVipOverlap{1200};
+constexpr ports::Duration kEtcdTimeout{1500};
 // Patroni's leader race queries the lost leader once more, and would wait this long.
-constexpr ports::Duration kRace{2000};
+constexpr ports::Duration kLeaderRaceWait{2000};
 
 // Polls the leader key for the other watchers, and stops a primary if another node holds it.
 class LeaderKeyWatch {
@@ -37,16 +37,16 @@ class LeaderKeyWatch {
   };
 
   LeaderKeyWatch(const Context& context, const settings::Timers& timers,
-                 const LastObservation& last_look)
+                 const LastObservation& last_observation)
       : context_(context),
         timers_(timers),
-        last_look_(last_look),
+        last_observation_(last_observation),
         reading_{{}, now()},
         held_(now()) {}
 
   // The server must have been primary before the key was read, or a promotion in between would look
   // like a second primary.
-  void look() {
+  void poll() {
     const bool wrote = writes();
     const auto asked = now();
     const auto key = read_key(context_, "leader");
@@ -76,8 +76,8 @@ class LeaderKeyWatch {
   }
 
   [[nodiscard]] bool writes() const {
-    const auto look = last_look_.get();
-    return look.is_primary && context_.server.postmaster() == look.postmaster;
+    const auto poll = last_observation_.get();
+    return poll.is_primary && context_.server.postmaster() == poll.postmaster;
   }
 
  private:
@@ -95,7 +95,7 @@ class LeaderKeyWatch {
 
   const Context& context_;
   const settings::Timers& timers_;
-  const LastObservation& last_look_;
+  const LastObservation& last_observation_;
   mutable std::mutex mutex_;
   Reading reading_;
   ports::TimePoint held_;
@@ -108,7 +108,7 @@ class LeaseWatch {
              ports::Echo& echo)
       : context_(context), timers_(timers), keys_(keys), echo_(echo), lost_(lost_hosts(context)) {}
 
-  void look() {
+  void poll() {
     const auto reading = keys_.reading();
     const auto before = lost_;
     for (const auto* node : peers(context_)) call(*node, reading.key);
@@ -149,15 +149,15 @@ class LeaseWatch {
       context_.log.warn("{} does not answer", node.name);
       lost_.insert(node.id);
       // Patroni may be waiting on a connection to that host's etcd.
-      hang_up(node);
+      disconnect(node);
     }
   }
 
   [[nodiscard]] bool is_gone(const model::Node& leader, const Key& key) const {
-    const auto seen = poll_servers(context_, kToAskEtcd, lost_);
+    const auto seen = poll_servers(context_, kEtcdTimeout, lost_);
     const auto& silence = seen.at(leader.id).silence;
     const auto lease =
-        ask_etcd(within(context_, kToAskEtcd), "lease/timetolive", {{"ID", key.lease}});
+        ask_etcd(within(context_, kEtcdTimeout), "lease/timetolive", {{"ID", key.lease}});
     if (!lease) return false;
     // etcd rounds the age up, and each etcd election resets all leases to their full TTL.
     const auto age = etcd_number(*lease, "grantedTTL") - etcd_number(*lease, "TTL");
@@ -176,20 +176,21 @@ class LeaseWatch {
   // Revokes the lease by its id and never deletes the key: a leader whose lease is alive would not
   // notice that.
   void end_lease(const model::Node& leader, const Key& key) const {
-    if (ask_etcd(within(context_, kToAskEtcd), "lease/revoke", {{"ID", key.lease}})) {
+    if (ask_etcd(within(context_, kEtcdTimeout), "lease/revoke", {{"ID", key.lease}})) {
       context_.log.warn("the host of the leader {} is gone: its lease was revoked", leader.name);
       Journal(context_, "guard").note({{"lease_ended", leader.name}});
     }
     const auto has_successor = [&] {
-      hang_up(leader);
+      disconnect(leader);
       const auto holder = keys_.reading().key.value;
       return !holder.empty() && holder != leader.name;
     };
-    (void)ports::wait_until(has_successor, context_.deadline.within(kRace), kBetweenCalls / 2);
+    (void)ports::wait_until(has_successor, context_.deadline.within(kLeaderRaceWait),
+                            kWatchInterval / 2);
   }
 
-  void hang_up(const model::Node& node) const {
-    if (const auto done = end_connections(within(context_, kToAskEtcd), node); !done)
+  void disconnect(const model::Node& node) const {
+    if (const auto done = end_connections(within(context_, kEtcdTimeout), node); !done)
       context_.log.warn("{}", to_string(done.error()));
   }
 
@@ -209,7 +210,7 @@ class AddressKeeper {
   AddressKeeper(const Context& context, const LeaderKeyWatch& keys)
       : context_(context), keys_(keys) {}
 
-  void look() {
+  void poll() {
     const auto [key, asked] = keys_.reading();
     const auto now = context_.deadline.clock().now();
     const bool here = vip_is_here(context_);
@@ -217,20 +218,20 @@ class AddressKeeper {
     if (keys_.is_fresh(asked)) wanted = key.value.empty() ? here : key.value == context_.self.name;
     // Keep the address briefly: until the successor has announced it, clients' packets would be
     // lost, costing them a second.
-    const bool lingers = unwanted_.look(here && !wanted, now) < kOverlap && !wanted;
+    const bool lingers = unwanted_.poll(here && !wanted, now) < kVipOverlap && !wanted;
     if (wanted != here && !lingers && retry_.is_due(now)) move(wanted, now);
     // Repeat the announcement with growing pauses: a switch may miss one, and the old holder may
     // wake up.
     if (!wanted || !keys_.holds_key() || !announcement_.is_due(now) || !vip_is_here(context_))
       return;
     announcement_.failed(now);
-    if (const auto told = announce_vip(within(context_, kToMoveAddress)); !told)
-      context_.log.warn("{}", to_string(told.error()));
+    if (const auto outcome = announce_vip(within(context_, kVipMoveTimeout)); !outcome)
+      context_.log.warn("{}", to_string(outcome.error()));
   }
 
  private:
   void move(bool wanted, ports::TimePoint now) {
-    const Context bounded = within(context_, kToMoveAddress);
+    const Context bounded = within(context_, kVipMoveTimeout);
     model::Result<void> done = wanted ? take_vip(bounded) : model::Result<void>{};
     if (!wanted)
       if (const auto dropped = drop_vip(bounded); !dropped) done = std::unexpected(dropped.error());
@@ -252,19 +253,20 @@ class AddressKeeper {
 
 }  // namespace
 
-model::Result<void> watch(const Context& context, ports::Echo& echo, LastObservation& last_look) {
+model::Result<void> watch(const Context& context, ports::Echo& echo,
+                          LastObservation& last_observation) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
-  LeaderKeyWatch keys(context, *timers, last_look);
-  ServerWatch vital(context, *timers, last_look,
-                    [&](const Context& /*bounded*/) { return keys.holds_key(); });
+  LeaderKeyWatch keys(context, *timers, last_observation);
+  ServerWatch server_watch(context, *timers, last_observation,
+                           [&](const Context& /*bounded*/) { return keys.holds_key(); });
   LeaseWatch lease(context, *timers, keys, echo);
   AddressKeeper address(context, keys);
   context.log.info("watching {}", context.layout.postgresql_service);
-  context.runner.run({[&] { poll_until_stopped(keys, context.deadline, kBetweenReads); },
-                      [&] { vital.run(); },
-                      [&] { poll_until_stopped(lease, context.deadline, kBetweenCalls); },
-                      [&] { poll_until_stopped(address, context.deadline, kBetweenCalls); }});
+  context.runner.run({[&] { poll_until_stopped(keys, context.deadline, kLeaderKeyInterval); },
+                      [&] { server_watch.run(); },
+                      [&] { poll_until_stopped(lease, context.deadline, kWatchInterval); },
+                      [&] { poll_until_stopped(address, context.deadline, kWatchInterval); }});
   return {};
 }
 

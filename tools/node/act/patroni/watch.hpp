@@ -11,6 +11,6 @@ namespace pgmahout::act::patroni {
 /// - revokes the lease of a leader whose host is gone;
 /// - keeps the virtual IP on the node that holds the key.
 [[nodiscard]] model::Result<void> watch(const Context& context, ports::Echo& echo,
-                                        LastObservation& last_look);
+                                        LastObservation& last_observation);
 
 }  // namespace pgmahout::act::patroni

@@ -14,13 +14,13 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToCountSessions{2000};
+constexpr ports::Duration kSessionCountTimeout{2000};
 constexpr const char* kIsCrowded =
     "SELECT count(*) + $1::int >= current_setting('max_connections')::int -"
     "                             current_setting('superuser_reserved_connections')::int"
     "  FROM pg_stat_activity WHERE backend_type = 'client backend'";
 
-constexpr ports::Duration kToAskOldPrimary{1000};
+constexpr ports::Duration kOldPrimaryPollTimeout{1000};
 
 // The same clients would fill its successor, and every change ends all sessions.
 model::Result<void> unless_crowded(const Context& context, const model::Node& primary) {
@@ -47,7 +47,7 @@ model::Result<void> unless_paused(const Context& context, const decide::PgpoolCa
 // soon as it gives up, so clients need not wait for a guard. Another failover may be about to
 // replace the node; then it stays detached.
 void attach_if_primary(const Context& context, const model::Node& lost) {
-  const auto seen = poll_servers(context, kToAskOldPrimary);
+  const auto seen = poll_servers(context, kOldPrimaryPollTimeout);
   const auto* primary = decide::present_primary(seen, context.cluster.replication);
   const bool failing_over = std::ranges::any_of(
       seen.nodes, [](const auto& node) { return node.server && node.server->in_turn; });
@@ -64,7 +64,7 @@ bool is_crowded(const Context& context, const model::Node& node) {
   const auto pooled = settings::pool_size(context.cluster) * context.cluster.pgpool.max_pool;
   const auto rows =
       ports::query(context.sql, superuser_at(context, node), {kIsCrowded, {std::to_string(pooled)}},
-                   context.deadline.within(kToCountSessions));
+                   context.deadline.within(kSessionCountTimeout));
   return rows && rows->rows.at(0).at(0) == "t";
 }
 

@@ -41,11 +41,11 @@ class CachedPgpoolView {
   template <typename Ask>
   model::Result<Answer> get(ports::LocalPgpool& pgpool, ports::TimePoint now,
                             ports::Duration good_for, Ask&& ask) {
-    constexpr ports::Duration kWhileOneIsDown{3000};
+    constexpr ports::Duration kDegradedCacheLifetime{3000};
     const auto noted = pgpool.noted_nodes();
     const auto change = noted ? std::optional(noted->when) : std::nullopt;
     if (std::exchange(change_, change) != change) good_for = ports::Duration{0};
-    if (!noted || !noted->all_up) good_for = std::min(good_for, kWhileOneIsDown);
+    if (!noted || !noted->all_up) good_for = std::min(good_for, kDegradedCacheLifetime);
     return kept_.get(now, good_for, std::forward<Ask>(ask));
   }
   [[nodiscard]] const std::optional<Answer>& last() const { return kept_.last(); }

@@ -14,11 +14,11 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToTake{2500};
+constexpr ports::Duration kVipTakeoverTimeout{2500};
 constexpr ports::Duration kLeaderQueryInterval{200};
 
 constexpr ports::Duration kEarlyFailoverTimeout{60000};
-constexpr ports::Duration kToFindOut{1000};
+constexpr ports::Duration kEarlyPollTimeout{1000};
 
 // A host counts as unreachable after the watchdog's deadtime, but the failover profile may tolerate
 // a longer pause.
@@ -30,24 +30,25 @@ ports::Duration left_to_tolerate(const settings::Timers& timers) {
 
 }  // namespace
 
-void EarlyVipTakeover::look(const std::set<int>& silent) {
+void EarlyVipTakeover::poll(const std::set<int>& silent) {
   const auto now = context_.deadline.clock().now();
-  if (silent == settled_ || now < next_look_) return;
-  next_look_ = now + kLeaderQueryInterval;
-  if (silent.empty() || inherit_vip(within(context_, kToTake), silent) != Inheritance::unknown)
+  if (silent == settled_ || now < next_poll_) return;
+  next_poll_ = now + kLeaderQueryInterval;
+  if (silent.empty() ||
+      inherit_vip(within(context_, kVipTakeoverTimeout), silent) != Inheritance::unknown)
     settled_ = silent;
 }
 
 EarlyFailover::EarlyFailover(const Context& context, const settings::Timers& timers)
     : context_(context), patience_(left_to_tolerate(timers)) {}
 
-void EarlyFailover::look() {
+void EarlyFailover::poll() {
   const auto gone = lost_hosts(context_);
   if (gone.empty()) {
     next_.reset();
     settled_.clear();
   }
-  if (silent_.look(!gone.empty(), now()) < patience_ || gone.empty() || gone == settled_) return;
+  if (silent_.poll(!gone.empty(), now()) < patience_ || gone.empty() || gone == settled_) return;
   if (next_.is_due(now()) && is_next_leader(context_, gone) && is_leader_gone(gone))
     replace_one_of(gone);
 }
@@ -60,9 +61,9 @@ bool EarlyFailover::is_leader_gone(const std::set<int>& gone) const {
 }
 
 void EarlyFailover::replace_one_of(const std::set<int>& gone) {
-  const auto seen = poll_servers(context_, kToFindOut, gone);
-  const bool nobody = !seen.has_writer();
-  if (!nobody) {
+  const auto seen = poll_servers(context_, kEarlyPollTimeout, gone);
+  const bool no_primary = !seen.has_writer();
+  if (!no_primary) {
     settled_ = gone;
     return;
   }

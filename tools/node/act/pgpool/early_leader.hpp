@@ -16,12 +16,12 @@ class EarlyVipTakeover {
   explicit EarlyVipTakeover(const Context& context) : context_(context) {}
 
   /// Call at every poll with the unreachable nodes. Takes a second when it takes the address.
-  void look(const std::set<int>& silent);
+  void poll(const std::set<int>& silent);
 
  private:
   const Context& context_;
   std::set<int> settled_;  ///< unreachable nodes for which the holder is decided
-  ports::TimePoint next_look_;
+  ports::TimePoint next_poll_;
 };
 
 /// Starts the failover early when the primary and the watchdog leader become unreachable together.
@@ -34,7 +34,7 @@ class EarlyFailover {
   EarlyFailover(const Context& context, const settings::Timers& timers);
 
   /// One poll. Blocks for the duration of a failover, if it starts one.
-  void look();
+  void poll();
 
  private:
   [[nodiscard]] bool is_leader_gone(const std::set<int>& gone) const;

@@ -12,10 +12,10 @@ namespace pgmahout::act {
 namespace {
 
 // A live host answers immediately, and the virtual IP cannot come up until this is over.
-constexpr ports::Duration kToGiveItUp{1500};
+constexpr ports::Duration kVipDropTimeout{1500};
 
-void tell_outcome(const Context& context, const model::Node& node,
-                  const model::Result<nlohmann::json>& answer) {
+void log_outcome(const Context& context, const model::Node& node,
+                 const model::Result<nlohmann::json>& answer) {
   const auto& vip = context.cluster.vip;
   if (!answer)
     context.log.warn("node={} unknown whether it holds {}: {}", node.name, vip,
@@ -27,7 +27,7 @@ void tell_outcome(const Context& context, const model::Node& node,
 }
 
 // Only logs a machine that still answers for the address: two announcements are better than none.
-void look_for_holder(const Context& context) {
+void log_other_holder(const Context& context) {
   const auto holder = holder_of_vip(context);
   if (!holder)
     context.log.warn("cannot tell whether another machine holds {}: {}", context.cluster.vip,
@@ -63,8 +63,8 @@ Inheritance inherit_vip(const Context& context, const std::set<int>& gone) {
     return Inheritance::another;
   }
   context.log.info("{} is here, before Pgpool-II brings it up", context.cluster.vip);
-  if (const auto told = announce_vip(context); !told)
-    context.log.warn("{}", to_string(told.error()));
+  if (const auto sent = announce_vip(context); !sent)
+    context.log.warn("{}", to_string(sent.error()));
   return Inheritance::taken;
 }
 
@@ -72,15 +72,16 @@ void drop_vip_elsewhere(const Context& context) {
   const auto silent = lost_hosts(context);
   const auto others = peers(context);
   const auto answers = ports::at_once(context.runner, others, [&](const model::Node* node) {
-    return ask_agent(within(context, silent.contains(node->id) ? kLostHostTimeout : kToGiveItUp),
-                     *node, {{"operation", "vip-drop"}});
+    return ask_agent(
+        within(context, silent.contains(node->id) ? kLostHostTimeout : kVipDropTimeout), *node,
+        {{"operation", "vip-drop"}});
   });
   bool all_known = true;
   for (std::size_t index = 0; index < others.size(); ++index) {
-    tell_outcome(context, *others[index], answers[index]);
+    log_outcome(context, *others[index], answers[index]);
     all_known = all_known && (answers[index] || silent.contains(others[index]->id));
   }
-  if (!all_known) look_for_holder(context);
+  if (!all_known) log_other_holder(context);
 }
 
 void drop_vip_here(const Context& context) {

@@ -13,8 +13,8 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToBeReached{1000};
-constexpr ports::Duration kToRejoin{5000};
+constexpr ports::Duration kFollowerQueryTimeout{1000};
+constexpr ports::Duration kFollowerRejoinTimeout{5000};
 constexpr ports::Duration kPrimaryQueryTimeout{3000};
 
 model::Result<void> check_primary(const Context& context, const model::Node& primary) {
@@ -34,7 +34,7 @@ model::Result<void> check_primary(const Context& context, const model::Node& pri
 std::string why_left_to_guard(const Context& context, const model::Node& node,
                               const model::Node& primary) {
   const auto ask = [&](const model::Node& asked) {
-    return ask_server(context, asked, kToBeReached);
+    return ask_server(context, asked, kFollowerQueryTimeout);
   };
   const auto state = ask(node);
   if (!state || !state->in_recovery) return "is not a running standby";
@@ -44,9 +44,9 @@ std::string why_left_to_guard(const Context& context, const model::Node& node,
   return upstream && upstream->in_recovery ? "" : "streams from " + sender->name + " instead";
 }
 
-model::Result<void> let_it_follow(const Context& context, const model::Node& node,
-                                  const model::Node& primary) {
-  auto answer = ask_agent(within(context, kToRejoin), node,
+model::Result<void> order_rejoin(const Context& context, const model::Node& node,
+                                 const model::Node& primary) {
+  auto answer = ask_agent(within(context, kFollowerRejoinTimeout), node,
                           {{"operation", "rejoin"}, {"primary", primary.name}});
   if (answer) {
     context.log.info("node={} rejoined: {}", node.name, model::to_line(*answer));
@@ -76,7 +76,7 @@ model::Result<void> follow_primary(const Context& context, const decide::PgpoolC
   if (!streams_to(context, *node, *primary)) {
     if (auto slots = make_peer_slots(context, *primary); !slots)
       context.log.warn("node={} slots: {}", primary->name, to_string(slots.error()));
-    if (auto done = let_it_follow(context, *node, *primary); !done) return done;
+    if (auto done = order_rejoin(context, *node, *primary); !done) return done;
     if (auto done = wait_until_streaming(context, *node, *primary); !done) return done;
   }
   context.log.info("node={} streams from {}", node->name, primary->name);

@@ -14,11 +14,11 @@ namespace pgmahout::act {
 /// whether the server is replaced.
 class HealthCheckTrigger {
  public:
-  HealthCheckTrigger(const Context& context, ClusterPoller& around, const settings::Timers& timers)
-      : context_(context), around_(around), timers_(timers) {}
+  HealthCheckTrigger(const Context& context, ClusterPoller& poller, const settings::Timers& timers)
+      : context_(context), poller_(poller), timers_(timers) {}
 
   /// One poll. Takes at most as long as a server may be silent before it is checked.
-  void look();
+  void poll();
 
  private:
   struct Silence {
@@ -27,7 +27,7 @@ class HealthCheckTrigger {
   };
 
   const Context& context_;
-  ClusterPoller& around_;
+  ClusterPoller& poller_;
   const settings::Timers timers_;
   std::map<int, Silence> silent_;  ///< by node
 };

@@ -16,24 +16,24 @@ namespace {
 
 using decide::NeighbourStep;
 
-constexpr ports::Duration kToMakeSure{500};
-constexpr ports::Duration kToTell{500};
-constexpr ports::Duration kToCutOff{1000};
-constexpr ports::Duration kBeforeCuttingOffAgain{1000};
-constexpr ports::Duration kLongestBeforeThat{60000};
+constexpr ports::Duration kFinalCheckTimeout{500};
+constexpr ports::Duration kWatchdogReportTimeout{500};
+constexpr ports::Duration kDisconnectTimeout{1000};
+constexpr ports::Duration kMinDisconnectInterval{1000};
+constexpr ports::Duration kMaxDisconnectInterval{60000};
 // The longest delay in ms between the reports of two consecutive nodes, and between the first and
 // the last.
-constexpr std::int64_t kApart = 300;
-constexpr std::int64_t kAllApart = 800;
+constexpr std::int64_t kReportSpacingMs = 300;
+constexpr std::int64_t kReportSpreadMs = 800;
 
 // How long this node delays its report, so that nodes of higher watchdog priority report first.
-ports::Duration turn(const Context& context, const model::Node& silent) {
+ports::Duration report_delay(const Context& context, const model::Node& silent) {
   const auto& nodes = context.cluster.nodes;
   const auto before = std::ranges::count_if(nodes, [&](const model::Node& node) {
     return node.id != silent.id && node.watchdog_priority > context.self.watchdog_priority;
   });
   const auto others = static_cast<std::int64_t>(nodes.size()) - 1;
-  return ports::Duration(before * std::min(kApart, kAllApart / others));
+  return ports::Duration(before * std::min(kReportSpacingMs, kReportSpreadMs / others));
 }
 
 // Pgpool-II counts from the last heartbeat, which on average was heard half a period before the
@@ -42,8 +42,8 @@ ports::Duration tolerated_silence(const settings::Timers& timers) {
   return timers.wd_heartbeat_deadtime - ports::Duration(timers.wd_heartbeat_keepalive) / 2;
 }
 
-constexpr ports::Duration kToAsk{1000};
-constexpr ports::Duration kBeforeAskingAgain{200};
+constexpr ports::Duration kDetachTimeout{1000};
+constexpr ports::Duration kDetachRetryDelay{200};
 
 }  // namespace
 
@@ -51,20 +51,20 @@ HostWatch::HostWatch(const Context& context, const settings::Timers& timers, por
     : context_(context),
       patience_(tolerated_silence(timers)),
       echo_(echo),
-      told_lost_(lost_hosts(context)) {}
+      reported_lost_(lost_hosts(context)) {}
 
-void HostWatch::look() {
-  for (const auto* node : peers(context_)) look_at(*node);
+void HostWatch::poll() {
+  for (const auto* node : peers(context_)) ping(*node);
 }
 
-void HostWatch::look_at(const model::Node& node) {
+void HostWatch::ping(const model::Node& node) {
   if (echo_.heard(node.address)) heard_[node.id] = now();
-  const auto called = echo_.call(node.address);
-  if (called.has_value() != can_call_) {
-    can_call_ = called.has_value();
-    if (!can_call_)
+  const auto pinged = echo_.call(node.address);
+  if (pinged.has_value() != can_ping_) {
+    can_ping_ = pinged.has_value();
+    if (!can_ping_)
       context_.log.warn("{}: only Pgpool-II's own life check notices that a host is gone",
-                        to_string(called.error()));
+                        to_string(pinged.error()));
   }
   judge(node);
 }
@@ -77,85 +77,88 @@ ports::Duration HostWatch::silence_of(int node) const {
 
 std::set<int> HostWatch::silent_for(ports::Duration time) const {
   std::set<int> silent;
-  for (const int node : told_lost_)
+  for (const int node : reported_lost_)
     if (silence_of(node) >= time) silent.insert(node);
   return silent;
 }
 
 void HostWatch::judge(const model::Node& node) {
-  const auto patience = patience_ - kToMakeSure + turn(context_, node);
-  const auto word = decide::neighbour_step({.heard = heard_.contains(node.id),
+  const auto patience = patience_ - kFinalCheckTimeout + report_delay(context_, node);
+  const auto step = decide::neighbour_step({.heard = heard_.contains(node.id),
                                             .silent_ms = silence_of(node.id).count(),
-                                            .told_lost = told_lost_.contains(node.id)},
+                                            .reported_lost = reported_lost_.contains(node.id)},
                                            patience.count());
-  if (word == NeighbourStep::make_sure) give_up(node);
-  if (word == NeighbourStep::found) tell(node, true, node.name + " answers again");
-  if (told_lost_.contains(node.id))
-    cut_off(node);
+  if (step == NeighbourStep::make_sure) confirm_lost(node);
+  if (step == NeighbourStep::found) report_to_watchdog(node, true, node.name + " answers again");
+  if (reported_lost_.contains(node.id))
+    disconnect(node);
   else
-    cut_off_.erase(node.id);
+    next_disconnect_.erase(node.id);
 }
 
 // A final check: after a pause of this whole machine, every other host seems to have been silent.
-void HostWatch::give_up(const model::Node& node) {
+void HostWatch::confirm_lost(const model::Node& node) {
   const auto answers = echo_.answers(node.address, context_.cluster.pgpool.watchdog_port,
-                                     context_.deadline.within(kToMakeSure));
+                                     context_.deadline.within(kFinalCheckTimeout));
   if (context_.deadline.stopped()) return;
   if (answers)
     heard_[node.id] = now();
   else
-    tell(node, false,
-         fmt::format("{} has not answered for {} ms", node.name, silence_of(node.id).count()));
+    report_to_watchdog(
+        node, false,
+        fmt::format("{} has not answered for {} ms", node.name, silence_of(node.id).count()));
 }
 
 // Repeated, because a session that began before Pgpool-II detached the node keeps connecting to it.
 // When the node returns, that session marks it as up without telling any other process
 // (new_connection in pool_connection_pool.c).
-void HostWatch::cut_off(const model::Node& node) {
-  auto& next =
-      cut_off_.try_emplace(node.id, kBeforeCuttingOffAgain, kLongestBeforeThat).first->second;
+void HostWatch::disconnect(const model::Node& node) {
+  auto& next = next_disconnect_.try_emplace(node.id, kMinDisconnectInterval, kMaxDisconnectInterval)
+                   .first->second;
   if (!next.is_due(now())) return;
   next.failed(now());
-  const auto done = end_connections(within(context_, kToCutOff), node);
+  const auto done = end_connections(within(context_, kDisconnectTimeout), node);
   if (!done)
     context_.log.warn("cannot close the connections to {}: {}", node.name, to_string(done.error()));
 }
 
 // A stopped Pgpool-II needs no report: it finds out by itself when it starts.
-void HostWatch::tell(const model::Node& node, bool alive, const std::string& message) {
-  const auto told = context_.watchdog.report({.node = node.id, .alive = alive, .message = message},
-                                             context_.deadline.within(kToTell));
-  if (told)
+void HostWatch::report_to_watchdog(const model::Node& node, bool alive,
+                                   const std::string& message) {
+  const auto sent = context_.watchdog.report({.node = node.id, .alive = alive, .message = message},
+                                             context_.deadline.within(kWatchdogReportTimeout));
+  if (sent)
     context_.log.warn("{}: reported to the watchdog", message);
   else
-    context_.log.warn("{}: {}", message, to_string(told.error()));
-  if (!told && told.error().kind == model::ErrorKind::no_answer) return;
+    context_.log.warn("{}: {}", message, to_string(sent.error()));
+  if (!sent && sent.error().kind == model::ErrorKind::no_answer) return;
   if (alive)
-    told_lost_.erase(node.id);
+    reported_lost_.erase(node.id);
   else
-    told_lost_.insert(node.id);
-  if (const auto noted = note_lost_hosts(context_, told_lost_); !noted)
+    reported_lost_.insert(node.id);
+  if (const auto noted = note_lost_hosts(context_, reported_lost_); !noted)
     context_.log.error("{}", to_string(noted.error()));
 }
 
-void LostHostDetacher::look(const std::set<int>& silent) {
-  std::erase_if(handed_over_, [&](int node) { return !silent.contains(node); });
+void LostHostDetacher::poll(const std::set<int>& silent) {
+  std::erase_if(detached_, [&](int node) { return !silent.contains(node); });
   const auto now = context_.deadline.clock().now();
-  if (std::ranges::includes(handed_over_, silent) || now < next_look_) return;
-  next_look_ = now + kBeforeAskingAgain;
-  if (is_paused(context_) || !leads_quorum(within(context_, kToAsk))) return;
+  if (std::ranges::includes(detached_, silent) || now < next_poll_) return;
+  next_poll_ = now + kDetachRetryDelay;
+  if (is_paused(context_) || !leads_quorum(within(context_, kDetachTimeout))) return;
   for (const int node : silent)
-    if (!handed_over_.contains(node)) hand_over(node);
+    if (!detached_.contains(node)) detach(node);
 }
 
-void LostHostDetacher::hand_over(int node) {
+void LostHostDetacher::detach(int node) {
   const auto& name = context_.cluster.at(node).name;
   context_.log.warn("the host of {} is unreachable: detaching it from Pgpool-II now", name);
-  const auto told = pcp(within(context_, kToAsk), "pcp_detach_node", {"-n", std::to_string(node)});
-  if (told)
-    handed_over_.insert(node);
+  const auto sent =
+      pcp(within(context_, kDetachTimeout), "pcp_detach_node", {"-n", std::to_string(node)});
+  if (sent)
+    detached_.insert(node);
   else
-    context_.log.error("cannot detach the node from Pgpool-II: {}", to_string(told.error()));
+    context_.log.error("cannot detach the node from Pgpool-II: {}", to_string(sent.error()));
 }
 
 }  // namespace pgmahout::act

@@ -27,17 +27,17 @@ class HostWatch {
 
   /// Pings every other host and reads the replies since the last call. Blocks only for a final
   /// check of half a second before it declares a host lost.
-  void look();
+  void poll();
 
   /// The nodes that were declared lost and have been silent for that long.
   [[nodiscard]] std::set<int> silent_for(ports::Duration time) const;
 
  private:
-  void look_at(const model::Node& node);
+  void ping(const model::Node& node);
   void judge(const model::Node& node);
-  void give_up(const model::Node& node);
-  void tell(const model::Node& node, bool alive, const std::string& message);
-  void cut_off(const model::Node& node);
+  void confirm_lost(const model::Node& node);
+  void report_to_watchdog(const model::Node& node, bool alive, const std::string& message);
+  void disconnect(const model::Node& node);
   [[nodiscard]] ports::Duration silence_of(int node) const;
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
@@ -45,9 +45,9 @@ class HostWatch {
   ports::Duration patience_;
   ports::Echo& echo_;
   std::map<int, ports::TimePoint> heard_;  ///< time of the last reply, by node id
-  std::set<int> told_lost_;
-  std::map<int, BackOff> cut_off_;  ///< when to kill the connections to a lost node again
-  bool can_call_ = true;
+  std::set<int> reported_lost_;
+  std::map<int, BackOff> next_disconnect_;  ///< when to kill the connections to a lost node again
+  bool can_ping_ = true;
 };
 
 /// Detaches nodes with unreachable hosts from Pgpool-II without waiting for its health checks.
@@ -59,14 +59,14 @@ class LostHostDetacher {
   explicit LostHostDetacher(const Context& context) : context_(context) {}
 
   /// Acts only on the watchdog leader.
-  void look(const std::set<int>& silent);
+  void poll(const std::set<int>& silent);
 
  private:
-  void hand_over(int node);
+  void detach(int node);
 
   const Context& context_;
-  std::set<int> handed_over_;
-  ports::TimePoint next_look_;
+  std::set<int> detached_;
+  ports::TimePoint next_poll_;
 };
 
 }  // namespace pgmahout::act

@@ -22,7 +22,7 @@ class PcpWatch {
   explicit PcpWatch(const Context& context) : context_(context) {}
 
   /// Call at every poll, with whether Pgpool-II answered.
-  void look(bool answered);
+  void poll(bool answered);
 
  private:
   const Context& context_;
@@ -37,34 +37,34 @@ class PcpWatch {
 /// PCP.
 class LeaderRepair {
  public:
-  LeaderRepair(const Context& context, ClusterPoller& around)
-      : context_(context), around_(around), pcp_watch_(context) {}
+  LeaderRepair(const Context& context, ClusterPoller& poller)
+      : context_(context), poller_(poller), pcp_watch_(context) {}
 
-  void look();
+  void poll();
 
  private:
-  [[nodiscard]] bool talks();
+  [[nodiscard]] bool answers_pcp();
   void retry(const model::Observation& seen);
   void yield(const model::Observation& seen);
-  void remind(const model::Observation& seen);
-  void take_in(const model::Node* left_out);
+  void repair_view(const model::Observation& seen);
+  void attach_standby(const model::Node* detached_standby);
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   const Context& context_;
-  ClusterPoller& around_;
+  ClusterPoller& poller_;
   PcpWatch pcp_watch_;
-  CachedPgpoolView<model::BackendView> own_belief_;
-  CachedPgpoolView<model::BackendViews> beliefs_;
+  CachedPgpoolView<model::BackendView> own_view_;
+  CachedPgpoolView<model::BackendViews> views_;
   bool calm_ = false;        ///< all was well at the last poll
   std::set<int> answering_;  ///< nodes that answered at the last poll
   Stopwatch without_primary_;
-  Stopwatch forgotten_;
-  Stopwatch left_out_;
+  Stopwatch primary_unknown_;
+  Stopwatch standby_detached_;
   Stopwatch cut_off_;
   BackOff retry_{ports::Duration{5000}, ports::Duration{60000}};
   BackOff yield_{ports::Duration{60000}, ports::Duration{600000}};
   std::set<int> answered_;  ///< nodes that answered at the last retry
-  int reminders_ = 0;
+  int rescans_ = 0;
 };
 
 }  // namespace pgmahout::act

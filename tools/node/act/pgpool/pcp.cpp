@@ -33,8 +33,8 @@ std::unexpected<model::Error> not_understood(const std::string& program, std::st
 }
 
 bool is_up(const Context& context, const model::Node& node) {
-  const auto belief = ask_backend_view(context, node);
-  return belief && belief->up;
+  const auto view = ask_backend_view(context, node);
+  return view && view->up;
 }
 
 }  // namespace
@@ -43,7 +43,7 @@ model::Result<ports::ShellResult> pcp(const Context& context, const std::string&
                                       const std::vector<std::string>& arguments) {
   const auto& pgpool = context.cluster.pgpool;
   ports::Command command{
-      .argv = {context.layout.pcp_bin + "/" + program, "-h", kHere, "-p",
+      .argv = {context.layout.pcp_bin + "/" + program, "-h", kLoopback, "-p",
                std::to_string(pgpool.pcp_port), "-U", pgpool.user, "-w"},
       .environment = {{"PCPPASSFILE", context.layout.postgres_home + "/.pcppass"}}};
   command.argv.insert(command.argv.end(), arguments.begin(), arguments.end());
@@ -81,20 +81,20 @@ model::Result<model::BackendView> ask_backend_view(const Context& context,
 }
 
 model::Result<model::BackendViews> ask_pgpool_view(const Context& context) {
-  model::BackendViews beliefs;
+  model::BackendViews views;
   for (const auto& node : context.cluster.nodes) {
-    const auto belief = ask_backend_view(context, node);
-    if (!belief) return std::unexpected(belief.error());
-    beliefs.push_back(*belief);
+    const auto view = ask_backend_view(context, node);
+    if (!view) return std::unexpected(view.error());
+    views.push_back(*view);
   }
-  return beliefs;
+  return views;
 }
 
 model::Result<model::BackendViews> ask_pgpool_view_of(const Context& context,
                                                       const model::Node& node) {
   const auto answer = ask_agent(context, node, {{"operation", "beliefs"}});
   if (!answer) return std::unexpected(answer.error());
-  return observe::beliefs_from_json(*answer);
+  return observe::views_from_json(*answer);
 }
 
 model::Result<void> attach(const Context& context, const model::Node& node,
@@ -118,11 +118,11 @@ model::Result<void> attach(const Context& context, const model::Node& node,
 }
 
 bool detach_replaced(const Context& context, const model::Node& old_primary) {
-  const auto belief = ask_backend_view(context, old_primary);
-  if (belief && !belief->up) return true;
-  const auto told = pcp(context, "pcp_detach_node", {"-n", std::to_string(old_primary.id)});
-  if (!told) context.log.warn("cannot detach the node from Pgpool-II: {}", to_string(told.error()));
-  return told.has_value();
+  const auto view = ask_backend_view(context, old_primary);
+  if (view && !view->up) return true;
+  const auto sent = pcp(context, "pcp_detach_node", {"-n", std::to_string(old_primary.id)});
+  if (!sent) context.log.warn("cannot detach the node from Pgpool-II: {}", to_string(sent.error()));
+  return sent.has_value();
 }
 
 }  // namespace pgmahout::act

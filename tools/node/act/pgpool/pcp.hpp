@@ -11,7 +11,7 @@
 namespace pgmahout::act {
 
 /// Where the Pgpool-II of this machine listens.
-inline constexpr const char* kHere = "127.0.0.1";
+inline constexpr const char* kLoopback = "127.0.0.1";
 
 /// Runs a PCP program against the local Pgpool-II, for 3 seconds at most. Pgpool-II restarts its
 /// PCP process after every failover, so a call may fail or hang.

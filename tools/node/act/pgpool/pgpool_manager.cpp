@@ -26,14 +26,14 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kLookForLife{50};
-constexpr ports::Duration kLookForVip{1000};
-constexpr ports::Duration kCallOthers{150};
+constexpr ports::Duration kCrashWatchInterval{50};
+constexpr ports::Duration kVipWatchInterval{1000};
+constexpr ports::Duration kPingInterval{150};
 
-constexpr ports::Duration kBetweenLooks{1000};
-constexpr ports::Duration kBetweenLooksForHeir{200};
-constexpr ports::Duration kBetweenComparing{5000};
-constexpr ports::Duration kBetweenSessions{2000};
+constexpr ports::Duration kRepairInterval{1000};
+constexpr ports::Duration kEarlyFailoverInterval{200};
+constexpr ports::Duration kViewRepairInterval{5000};
+constexpr ports::Duration kSessionWatchInterval{2000};
 
 // Before 4.2 each watchdog numbers the nodes in its own order, unknown to other programs.
 bool numbers_nodes(const model::Cluster& cluster) {
@@ -43,41 +43,43 @@ bool numbers_nodes(const model::Cluster& cluster) {
 void watch_others(const Context& context, const settings::Timers& timers, ports::Echo& echo) {
   struct {
     HostWatch host_watch;
-    EarlyVipTakeover heir;
+    EarlyVipTakeover takeover;
     LostHostDetacher hand_over;
     ports::Duration tolerated;
-    void look() {
-      host_watch.look();
-      heir.look(host_watch.silent_for(ports::Duration{0}));
-      hand_over.look(host_watch.silent_for(tolerated));
+    void poll() {
+      host_watch.poll();
+      takeover.poll(host_watch.silent_for(ports::Duration{0}));
+      hand_over.poll(host_watch.silent_for(tolerated));
     }
   } others{.host_watch = HostWatch(context, timers, echo),
-           .heir = EarlyVipTakeover(context),
+           .takeover = EarlyVipTakeover(context),
            .hand_over = LostHostDetacher(context),
            .tolerated = settings::tolerated_pause(timers)};
-  poll_until_stopped(others, context.deadline, kCallOthers);
+  poll_until_stopped(others, context.deadline, kPingInterval);
 }
 
 // The service pgmahout-guard. It never promotes. Until it is stopped, it
 // - restarts the local server after a crash, or has it replaced;
 // - stops a server that is cut off or hangs;
 // - pings the other hosts and reports unreachable ones to the local watchdog.
-// `last_look` always holds its latest observation of the server.
+// `last_observation` always holds its latest observation of the server.
 // One thread per task: a query to a hung server must not delay noticing its exit.
-model::Result<void> watch(const Context& context, ports::Echo& echo, LastObservation& last_look) {
+model::Result<void> watch(const Context& context, ports::Echo& echo,
+                          LastObservation& last_observation) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
-  CrashWatch crash_watch(context, last_look);
-  ServerWatch vital(context, *timers, last_look);
-  FreezeWatch freeze(context, last_look);
+  CrashWatch crash_watch(context, last_observation);
+  ServerWatch server_watch(context, *timers, last_observation);
+  FreezeWatch freeze(context, last_observation);
   VipWatch vip(context);
   context.log.info("watching {}", context.layout.postgresql_service);
-  context.runner.run({[&] { poll_until_stopped(crash_watch, context.deadline, kLookForLife); },
-                      [&] { vital.run(); }, [&] { freeze.run(); },
-                      [&] { poll_until_stopped(vip, context.deadline, kLookForVip); },
-                      [&] {
-                        if (numbers_nodes(context.cluster)) watch_others(context, *timers, echo);
-                      }});
+  context.runner.run(
+      {[&] { poll_until_stopped(crash_watch, context.deadline, kCrashWatchInterval); },
+       [&] { server_watch.run(); }, [&] { freeze.run(); },
+       [&] { poll_until_stopped(vip, context.deadline, kVipWatchInterval); },
+       [&] {
+         if (numbers_nodes(context.cluster)) watch_others(context, *timers, echo);
+       }});
   return {};
 }
 
@@ -90,39 +92,39 @@ model::Result<void> watch(const Context& context, ports::Echo& echo, LastObserva
 model::Result<void> heal(const Context& context, const NewShell& new_shell) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
-  ClusterPoller around(context);
+  ClusterPoller poller(context);
   SelfAttach self_attach(context);
-  NodeRoleRepair node_role_repair(context, around, [&](ports::Duration settled, int primary) {
-    self_attach.look(settled, primary);
+  NodeRoleRepair node_role_repair(context, poller, [&](ports::Duration settled, int primary) {
+    self_attach.poll(settled, primary);
   });
-  LeaderRepair leader_repair(context, around);
-  PgpoolViewRepair resync(context);
+  LeaderRepair leader_repair(context, poller);
+  PgpoolViewRepair view_repair(context);
   SessionWatch sessions(context);
-  EarlyFailover heir(context, *timers);
-  HealthCheckTrigger health(context, around, *timers);
+  EarlyFailover takeover(context, *timers);
+  HealthCheckTrigger health(context, poller, *timers);
   context.log.info("looking after {}", context.self.name);
   context.runner.run(
-      {[&] { poll_until_stopped(node_role_repair, context.deadline, kBetweenLooks); },
-       [&] { poll_until_stopped(leader_repair, context.deadline, kBetweenLooks); },
-       [&] { poll_until_stopped(resync, context.deadline, kBetweenComparing); },
-       [&] { poll_until_stopped(sessions, context.deadline, kBetweenSessions); },
-       [&] { poll_until_stopped(heir, context.deadline, kBetweenLooksForHeir); },
-       [&] { poll_until_stopped(health, context.deadline, kBetweenLooks); },
+      {[&] { poll_until_stopped(node_role_repair, context.deadline, kRepairInterval); },
+       [&] { poll_until_stopped(leader_repair, context.deadline, kRepairInterval); },
+       [&] { poll_until_stopped(view_repair, context.deadline, kViewRepairInterval); },
+       [&] { poll_until_stopped(sessions, context.deadline, kSessionWatchInterval); },
+       [&] { poll_until_stopped(takeover, context.deadline, kEarlyFailoverInterval); },
+       [&] { poll_until_stopped(health, context.deadline, kRepairInterval); },
        [&] { watch_reachability(context, new_shell); }});
   return {};
 }
 
 // One PCP session per node, all in parallel.
-model::Result<model::BackendViews> ask_all_beliefs(const Context& context) {
+model::Result<model::BackendViews> ask_all_views(const Context& context) {
   const auto answers =
       ports::at_once(context.runner, context.cluster.nodes,
                      [&](const model::Node& node) { return ask_backend_view(context, node); });
-  model::BackendViews beliefs;
+  model::BackendViews views;
   for (const auto& answer : answers) {
     if (!answer) return std::unexpected(answer.error());
-    beliefs.push_back(*answer);
+    views.push_back(*answer);
   }
-  return beliefs;
+  return views;
 }
 
 // The arguments must match sudoers.
@@ -135,33 +137,34 @@ model::Result<void> reload_pgpool(const Context& context) {
 
 // Pgpool-II is informed only once there is a new primary. During its own failover it answers no
 // client, and each connection attempt costs it a process that it does not replace meanwhile.
-model::Result<void> replace_and_tell(const Context& context, const model::Node& from,
-                                     const model::Node* to, const OnStep& tell) {
-  bool is_told = false;
-  const auto tell_pgpool = [&] {
-    if (std::exchange(is_told, true)) return;
-    tell(detach_replaced(context, from) ? "Pgpool-II was informed"
-                                        : "Pgpool-II did not answer; its guard will inform it");
+model::Result<void> switch_over_and_detach(const Context& context, const model::Node& from,
+                                           const model::Node* to, const OnStep& on_step) {
+  bool is_detached = false;
+  const auto detach_once = [&] {
+    if (std::exchange(is_detached, true)) return;
+    on_step(detach_replaced(context, from) ? "Pgpool-II was informed"
+                                           : "Pgpool-II did not answer; its guard will inform it");
   };
-  Context telling = context;
-  telling.on_primary = [&] {
-    tell(from.name + " has stepped down");
-    tell_pgpool();
+  Context notifying = context;
+  notifying.on_primary = [&] {
+    on_step(from.name + " has stepped down");
+    detach_once();
   };
   const decide::PgpoolCall call{.node_id = from.id,
                                 .host = from.address,
                                 .new_main_id = to == nullptr ? -1 : to->id,
                                 .old_primary_id = from.id};
-  if (auto done = failover(telling, call); !done) return done;
-  if (!is_told && decide::present_primary(poll_servers(context), context.cluster.replication,
-                                          from.id) != nullptr)
-    tell_pgpool();
+  if (auto done = failover(notifying, call); !done) return done;
+  if (!is_detached && decide::present_primary(poll_servers(context), context.cluster.replication,
+                                              from.id) != nullptr)
+    detach_once();
   return {};
 }
 
-model::Result<ByHandOutcome> fail_over_and_tell(const Context& context, const ByHand& wish) {
-  auto outcome = failover_by_hand(context, wish);
-  if (outcome) (void)detach_replaced(context, wish.lost);
+model::Result<ManualFailoverOutcome> fail_over_and_detach(const Context& context,
+                                                          const ManualFailover& request) {
+  auto outcome = failover_by_hand(context, request);
+  if (outcome) (void)detach_replaced(context, request.lost);
   return outcome;
 }
 
@@ -178,9 +181,9 @@ const Manager& pgpool_manager() {
       .watch = watch,
       .heal = heal,
       .leadership = ask_watchdog,
-      .members = ask_all_beliefs,
-      .hand_over = replace_and_tell,
-      .fail_over = fail_over_and_tell,
+      .members = ask_all_views,
+      .hand_over = switch_over_and_detach,
+      .fail_over = fail_over_and_detach,
       .attach = [](const Context& context,
                    const model::Node& node) { return attach(context, node); },
       .detach = detach_now,

@@ -10,18 +10,18 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToAskBoth{6000};
-constexpr ports::Duration kGoodWhileAgreeing{120000};
+constexpr ports::Duration kViewComparisonTimeout{6000};
+constexpr ports::Duration kAgreedViewLifetime{120000};
 // Longer than a failover, after which the leader updates the other nodes.
-constexpr ports::Duration kBeforeStartingAnew{15000};
+constexpr ports::Duration kDisagreementLimit{15000};
 
 }  // namespace
 
-void PgpoolViewRepair::look() {
-  if (now() < next_look_) return;
+void PgpoolViewRepair::poll() {
+  if (now() < next_poll_) return;
   const bool disagrees = disagrees_with_leader();
-  if (!disagrees) next_look_ = now() + kGoodWhileAgreeing;
-  if (disagreeing_.look(disagrees, now()) < kBeforeStartingAnew) return;
+  if (!disagrees) next_poll_ = now() + kAgreedViewLifetime;
+  if (disagreeing_.poll(disagrees, now()) < kDisagreementLimit) return;
   disagreeing_.restart();
   if (!restart_.is_due(now())) return;
   if (kill_and_restart_pgpool(context_, "Pgpool-II's view of the nodes differs from the leader's"))
@@ -30,7 +30,7 @@ void PgpoolViewRepair::look() {
 
 // No answer is not a disagreement: either Pgpool-II may be in the middle of a failover.
 bool PgpoolViewRepair::disagrees_with_leader() const {
-  const Context bounded = within(context_, kToAskBoth);
+  const Context bounded = within(context_, kViewComparisonTimeout);
   const auto watchdog = ask_watchdog(bounded);
   if (!watchdog || watchdog->leader || !watchdog->quorum) return false;
   const auto others = peers(bounded);

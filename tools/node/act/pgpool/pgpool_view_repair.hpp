@@ -13,7 +13,7 @@ class PgpoolViewRepair {
  public:
   explicit PgpoolViewRepair(const Context& context) : context_(context) {}
 
-  void look();
+  void poll();
 
  private:
   [[nodiscard]] bool disagrees_with_leader() const;
@@ -21,7 +21,7 @@ class PgpoolViewRepair {
 
   const Context& context_;
   Stopwatch disagreeing_;
-  ports::TimePoint next_look_;
+  ports::TimePoint next_poll_;
   BackOff restart_{ports::Duration{60000}, ports::Duration{600000}};
 };
 

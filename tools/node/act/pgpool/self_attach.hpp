@@ -14,7 +14,7 @@ class SelfAttach {
   explicit SelfAttach(const Context& context) : context_(context) {}
 
   /// One poll. `settled` is the time since the node is in its role.
-  void look(ports::Duration settled, int primary);
+  void poll(ports::Duration settled, int primary);
 
  private:
   [[nodiscard]] bool pgpool_calls_down(int primary) const;
@@ -22,7 +22,7 @@ class SelfAttach {
 
   const Context& context_;
   Stopwatch left_out_;  ///< shown as down by Pgpool-II although it is in its proper role
-  CachedPgpoolView<model::BackendView> belief_;
+  CachedPgpoolView<model::BackendView> view_;
   BackOff attach_{ports::Duration{2000}, ports::Duration{30000}};
 };
 

@@ -9,19 +9,19 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToOpen{4000};
-constexpr ports::Duration kToAskIt{6000};
+constexpr ports::Duration kTestSessionTimeout{4000};
+constexpr ports::Duration kViewQueryTimeout{6000};
 // A running failover may fix the count by itself.
-constexpr ports::Duration kBeforeCounting{3000};
-constexpr ports::Duration kWhileCalm{120000};
+constexpr ports::Duration kRecountDelay{3000};
+constexpr ports::Duration kStableSessionInterval{120000};
 constexpr ports::Duration kSinceLastChange{60000};
 // During a failover Pgpool-II does not replace children that exit.
-constexpr ports::Duration kToEndFailover{1000};
+constexpr ports::Duration kWakeDelay{1000};
 
 ports::SqlTarget through_pgpool(const Context& context) {
   const auto& pgpool = context.cluster.pgpool;
   auto target = local_superuser(context);
-  target.host = kHere;
+  target.host = kLoopback;
   target.port = pgpool.port;
   target.user = pgpool.user;
   return target;
@@ -29,19 +29,19 @@ ports::SqlTarget through_pgpool(const Context& context) {
 
 }  // namespace
 
-void SessionWatch::look() {
+void SessionWatch::poll() {
   const bool calm = is_calm();
-  if (calm && now() < next_look_) return;
+  if (calm && now() < next_poll_) return;
   const bool wrong = miscounts();
-  next_look_ = wrong ? now() : now() + kWhileCalm;
-  const auto since = miscounting_.look(wrong, now());
+  next_poll_ = wrong ? now() : now() + kStableSessionInterval;
+  const auto since = miscounting_.poll(wrong, now());
   if (!wrong) {
     next_.reset();
-    was_told_ = false;
+    was_logged_ = false;
   }
-  if (!wrong || since < kBeforeCounting || !next_.is_due(now())) return;
+  if (!wrong || since < kRecountDelay || !next_.is_due(now())) return;
   next_.failed(now());
-  count_anew();
+  force_recount();
 }
 
 // Test sessions are rare while the cluster is stable, since each costs every server a process. A
@@ -49,7 +49,7 @@ void SessionWatch::look() {
 bool SessionWatch::is_calm() {
   const auto nodes = context_.pgpool.noted_nodes();
   if (!nodes) return false;
-  if (nodes->age > kToEndFailover) wake_idle_ones(nodes->when);
+  if (nodes->age > kWakeDelay) wake_idle_processes(nodes->when);
   return nodes->all_up && nodes->age > kSinceLastChange;
 }
 
@@ -57,7 +57,7 @@ bool SessionWatch::is_calm() {
 // which they notice only with their next session. A failover replaces them, and the replacements
 // still obey the flag: they exit immediately, and clients wait a second or more for new ones. So
 // the idle children are woken now, half at a time.
-void SessionWatch::wake_idle_ones(std::filesystem::file_time_type changed) {
+void SessionWatch::wake_idle_processes(std::filesystem::file_time_type changed) {
   if (changed != last_change_) {
     last_change_ = changed;
     halves_to_wake_ = 3;
@@ -68,25 +68,25 @@ void SessionWatch::wake_idle_ones(std::filesystem::file_time_type changed) {
 // Only this error counts: the repair would not help against others, such as a wrong password.
 bool SessionWatch::miscounts() const {
   const auto done = ports::query(context_.sql, through_pgpool(context_), {"SELECT 1", {}},
-                                 context_.deadline.within(kToOpen));
+                                 context_.deadline.within(kTestSessionTimeout));
   return !done && done.error().what.contains("unable to read message kind");
 }
 
-void SessionWatch::count_anew() {
+void SessionWatch::force_recount() {
   const auto seen = poll_servers(context_);
   const auto* primary = decide::present_primary(seen, context_.cluster.replication);
-  const auto beliefs = ask_pgpool_view(within(context_, kToAskIt));
-  if (primary == nullptr || !beliefs) return;
-  if (was_told_) {
+  const auto views = ask_pgpool_view(within(context_, kViewQueryTimeout));
+  if (primary == nullptr || !views) return;
+  if (was_logged_) {
     (void)kill_and_restart_pgpool(context_,
                                   "Pgpool-II terminates every session, and attaching did not help");
     return;
   }
-  was_told_ = true;
+  was_logged_ = true;
   context_.log.error(
       "Pgpool-II terminates every session because it has miscounted its nodes: reattaching a "
       "standby to make it recount");
-  force_pgpool_rescan(context_, primary->id, *beliefs);
+  force_pgpool_rescan(context_, primary->id, *views);
 }
 
 }  // namespace pgmahout::act

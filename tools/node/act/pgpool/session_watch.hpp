@@ -21,22 +21,22 @@ class SessionWatch {
   explicit SessionWatch(const Context& context) : context_(context) {}
 
   /// Takes a few seconds at most.
-  void look();
+  void poll();
 
  private:
   [[nodiscard]] bool miscounts() const;
-  void count_anew();
+  void force_recount();
   [[nodiscard]] bool is_calm();
-  void wake_idle_ones(std::filesystem::file_time_type changed);
+  void wake_idle_processes(std::filesystem::file_time_type changed);
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   const Context& context_;
   Stopwatch miscounting_;
   BackOff next_{ports::Duration{15000}, ports::Duration{600000}};
-  ports::TimePoint next_look_;  ///< applies while the cluster is stable
+  ports::TimePoint next_poll_;  ///< applies while the cluster is stable
   std::filesystem::file_time_type last_change_;
   int halves_to_wake_ = 0;
-  bool was_told_ = false;
+  bool was_logged_ = false;
 };
 
 }  // namespace pgmahout::act

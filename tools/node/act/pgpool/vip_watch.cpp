@@ -8,23 +8,23 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kToAskWatchdog{1000};
-constexpr ports::Duration kToChange{3000};
+constexpr ports::Duration kVipLeaderQueryTimeout{1000};
+constexpr ports::Duration kVipChangeTimeout{3000};
 // After 1, 3, 7 and 15 seconds. A host that misses all of these is not on the network.
 constexpr int kAnnouncements = 4;
 constexpr ports::Duration kFirstPause{1000};
 
 }  // namespace
 
-void VipWatch::look() {
+void VipWatch::poll() {
   const bool here = vip_is_here(context_);
   auto question = ask(here);
   const bool left_behind = decide::vip_was_left_behind(question);
-  question.ms = left_behind_.look(left_behind, now()).count();
+  question.ms = left_behind_.poll(left_behind, now()).count();
   if (decide::vip_is_taken_away(question)) {
     context_.log.error("{} is on this node, but no watchdog leads here: removing it",
                        context_.cluster.vip);
-    const auto dropped = drop_vip(within(context_, kToChange));
+    const auto dropped = drop_vip(within(context_, kVipChangeTimeout));
     if (!dropped) context_.log.error("{}", to_string(dropped.error()));
     left_behind_.restart();
   }
@@ -39,7 +39,7 @@ void VipWatch::look() {
 
 decide::VipQuestion VipWatch::ask(bool here) const {
   if (!here) return {};
-  const auto watchdog = ask_watchdog(within(context_, kToAskWatchdog));
+  const auto watchdog = ask_watchdog(within(context_, kVipLeaderQueryTimeout));
   return {.here = true,
           .pgpool_runs = context_.pgpool.runs(),
           .leads = watchdog ? std::optional(watchdog->leader) : std::nullopt,
@@ -49,7 +49,7 @@ decide::VipQuestion VipWatch::ask(bool here) const {
 void VipWatch::announce_again() {
   const auto pause = kFirstPause * (2 << (kAnnouncements - announcements_));
   --announcements_;
-  const auto done = announce_vip(within(context_, kToChange));
+  const auto done = announce_vip(within(context_, kVipChangeTimeout));
   if (!done) context_.log.warn("{}", to_string(done.error()));
   next_ = now() + pause;
 }

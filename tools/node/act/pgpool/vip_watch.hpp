@@ -14,7 +14,7 @@ class VipWatch {
   explicit VipWatch(const Context& context) : context_(context) {}
 
   /// One poll. Takes a second when it announces the address.
-  void look();
+  void poll();
 
  private:
   [[nodiscard]] decide::VipQuestion ask(bool here) const;

@@ -6,7 +6,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kPatience{3000};
+constexpr ports::Duration kWatchdogTimeout{3000};
 
 bool is_quorum(const std::string& state) {
   return state == "QUORUM EXIST" || state == "QUORUM IS ON THE EDGE";
@@ -22,7 +22,7 @@ bool leads(const model::WatchdogState& watchdog, const model::Node& node) {
 }  // namespace
 
 model::Result<model::WatchdogView> ask_watchdog(const Context& context) {
-  const auto watchdog = context.watchdog.state(context.deadline.within(kPatience));
+  const auto watchdog = context.watchdog.state(context.deadline.within(kWatchdogTimeout));
   if (!watchdog) return std::unexpected(watchdog.error());
   return model::WatchdogView{.quorum = is_quorum(watchdog->quorum),
                              .leader = leads(*watchdog, context.self),

@@ -18,10 +18,10 @@ namespace {
 constexpr const char* kUndone = ".undone";
 constexpr std::size_t kTimelineDigits = 8;
 
-bool went(const model::TimelineHistory& way, model::Timeline timeline) {
-  return way.timeline == timeline ||
-         std::ranges::find(way.ancestors, timeline, &model::TimelineSwitch::from) !=
-             way.ancestors.end();
+bool went(const model::TimelineHistory& history, model::Timeline timeline) {
+  return history.timeline == timeline ||
+         std::ranges::find(history.ancestors, timeline, &model::TimelineSwitch::from) !=
+             history.ancestors.end();
 }
 
 // The name of every WAL segment, backup label and history file begins with its timeline.

@@ -82,15 +82,15 @@ model::WalPosition known_end(const model::ControlData& control) {
 }  // namespace
 
 std::vector<TimelineRange> ranges_after_fork(const model::WalPosition& fork,
-                                             const model::TimelineHistory& way) {
+                                             const model::TimelineHistory& history) {
   std::vector<TimelineRange> stretches;
   model::Lsn from = fork.lsn;
-  for (const auto& [timeline, at] : way.ancestors) {
+  for (const auto& [timeline, at] : history.ancestors) {
     if (timeline < fork.timeline) continue;
     if (at > from) stretches.push_back({timeline, from, at});
     from = std::max(from, at);
   }
-  stretches.push_back({way.timeline, from, std::nullopt});
+  stretches.push_back({history.timeline, from, std::nullopt});
   return stretches;
 }
 

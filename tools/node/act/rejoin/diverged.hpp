@@ -35,7 +35,7 @@ struct TimelineRange {
 
 /// The ranges of that history after the fork, oldest first.
 [[nodiscard]] std::vector<TimelineRange> ranges_after_fork(const model::WalPosition& fork,
-                                                           const model::TimelineHistory& way);
+                                                           const model::TimelineHistory& history);
 
 /// Whether a line of pg_waldump is a commit record at or after `from`.
 [[nodiscard]] bool is_commit(std::string_view line, model::Lsn from);

@@ -58,19 +58,20 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr ports::Duration kToAnswer{3000};
+constexpr ports::Duration kAnswerTimeout{3000};
 
 // A server that has just been started needs a moment before it answers.
 std::optional<model::ServerState> ask_patiently(const Context& context) {
-  constexpr ports::Duration kPatience{5000};
+  constexpr ports::Duration kAnswerRetryTimeout{5000};
   std::optional<model::ServerState> server;
   const auto answered = [&] {
     auto state = observe::ask_server(context.sql, local_superuser(context),
-                                     context.deadline.within(kToAnswer));
+                                     context.deadline.within(kAnswerTimeout));
     if (state) server = std::move(*state);
     return server || !context.server.postmaster();
   };
-  (void)ports::wait_until(answered, context.deadline.within(kPatience), ports::Duration{200});
+  (void)ports::wait_until(answered, context.deadline.within(kAnswerRetryTimeout),
+                          ports::Duration{200});
   return server;
 }
 
@@ -93,10 +94,10 @@ model::TimelineHistory read_history(const Context& context, model::Timeline time
   return history ? *history : part_of(primary, timeline);
 }
 
-model::Result<void> look_at_node(const Context& context, Sight& sight) {
-  auto& facts = sight.facts;
+model::Result<void> add_node_facts(const Context& context, RejoinState& observed) {
+  auto& facts = observed.facts;
   const auto& directory = context.cluster.postgresql.data_directory;
-  const auto seen = observe::look_at_directory(context.shell, directory,
+  const auto seen = observe::inspect_directory(context.shell, directory,
                                                context.layout.postgresql_bin, context.deadline);
   if (!seen) return std::unexpected(seen.error());
   facts.other_files = seen->content == observe::DirectoryContent::other_files;
@@ -113,14 +114,14 @@ model::Result<void> look_at_node(const Context& context, Sight& sight) {
   facts.gives_way = *fence && (*fence)->gives_way;
   const auto cut_off = find_cut_off_rewind(context);
   if (!cut_off) return std::unexpected(cut_off.error());
-  sight.before = *cut_off;
+  observed.before = *cut_off;
   facts.rewind_cut_off = cut_off->has_value();
   return {};
 }
 
-model::Result<void> look_at_primary(const Context& context, const model::Node& primary,
-                                    decide::RejoinFacts& facts) {
-  auto state = ask_server(context, primary, kToAnswer);
+model::Result<void> add_primary_facts(const Context& context, const model::Node& primary,
+                                      decide::RejoinFacts& facts) {
+  auto state = ask_server(context, primary, kAnswerTimeout);
   if (!state) return std::unexpected(state.error());
   facts.primary = std::move(*state);
   facts.primary_name = primary.name;
@@ -131,22 +132,22 @@ model::Result<void> look_at_primary(const Context& context, const model::Node& p
 
 }  // namespace
 
-model::Result<Sight> look(const Context& context, const model::Node& primary) {
-  Sight sight;
-  auto& facts = sight.facts;
+model::Result<RejoinState> gather_facts(const Context& context, const model::Node& primary) {
+  RejoinState observed;
+  auto& facts = observed.facts;
   facts.policy = context.cluster.rejoin;
-  if (auto done = look_at_node(context, sight); !done) return std::unexpected(done.error());
-  if (auto done = look_at_primary(context, primary, facts); !done)
+  if (auto done = add_node_facts(context, observed); !done) return std::unexpected(done.error());
+  if (auto done = add_primary_facts(context, primary, facts); !done)
     return std::unexpected(done.error());
-  if (!facts.control) return sight;
+  if (!facts.control) return observed;
   facts.history = read_history(context, facts.control->timeline(), facts.primary.history);
   // After an interrupted rewind, pg_wal is a mix of this node's and the primary's files.
   if (!facts.postmaster_runs && !facts.rewind_cut_off)
-    sight.diverged = measure(context, *facts.control, facts.history, facts.primary.history);
+    observed.diverged = measure(context, *facts.control, facts.history, facts.primary.history);
   else
-    sight.diverged.end = facts.control->checkpoint;
-  facts.end = sight.diverged.end;
-  return sight;
+    observed.diverged.end = facts.control->checkpoint;
+  facts.end = observed.diverged.end;
+  return observed;
 }
 
 }  // namespace pgmahout::act::rejoin

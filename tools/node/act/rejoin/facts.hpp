@@ -22,7 +22,7 @@ struct Lost {
 [[nodiscard]] model::Result<void> unmark_rewind(const Context& context);
 
 /// All facts that a rejoin decides on, gathered at about the same time.
-struct Sight {
+struct RejoinState {
   decide::RejoinFacts facts;
   Diverged diverged;           ///< of a stopped node
   std::optional<Lost> before;  ///< recorded by an interrupted rewind
@@ -30,6 +30,7 @@ struct Sight {
 
 /// Inspects this node first and the primary second, so that a standby never appears ahead of its
 /// primary.
-[[nodiscard]] model::Result<Sight> look(const Context& context, const model::Node& primary);
+[[nodiscard]] model::Result<RejoinState> gather_facts(const Context& context,
+                                                      const model::Node& primary);
 
 }  // namespace pgmahout::act::rejoin

@@ -13,8 +13,8 @@ namespace pgmahout::act::rejoin {
 
 namespace {
 
-constexpr ports::Duration kToSay{3000};
-constexpr ports::Duration kToMeasure{60000};
+constexpr ports::Duration kOwnStateTimeout{3000};
+constexpr ports::Duration kSizeQueryTimeout{60000};
 
 // After a rewind, backup_label has the position: "START WAL LOCATION: 0/3000028 (file ...)".
 model::Lsn replay_begins_at(const Context& context, const model::ControlData& control) {
@@ -29,10 +29,10 @@ model::Lsn replay_begins_at(const Context& context, const model::ControlData& co
 // A server that was rewound has the primary's newest files, and may lack older ones. It does not
 // answer before it has replayed them all.
 model::Lsn needed_next(const Context& context, const decide::RejoinFacts& facts) {
-  const auto state =
-      observe::ask_server(context.sql, local_superuser(context), context.deadline.within(kToSay));
+  const auto state = observe::ask_server(context.sql, local_superuser(context),
+                                         context.deadline.within(kOwnStateTimeout));
   if (state) return state->position().lsn;
-  const auto control = context.server.control_data(context.deadline.within(kToSay));
+  const auto control = context.server.control_data(context.deadline.within(kOwnStateTimeout));
   if (!control) return facts.end.lsn;
   const auto size = control->wal_segment_bytes;
   const auto end = std::max(control->checkpoint.lsn, control->min_recovery.lsn);
@@ -53,7 +53,7 @@ OldWal old_wal(const Context& context, ports::Backups& backups, const model::Nod
   if (context.cluster.rejoin == model::Rejoin::clone) {
     most = 0;
     const auto tablespaces =
-        clone::ask_tablespaces(within(context, kToMeasure), superuser_at(context, primary));
+        clone::ask_tablespaces(within(context, kSizeQueryTimeout), superuser_at(context, primary));
     for (const auto& each : tablespaces.value_or(std::vector<clone::Tablespace>{}))
       most += each.bytes;
   }
@@ -86,11 +86,12 @@ void fetch_wal_to_follow(const Context& context, const model::Node& primary,
   if (!done) context.log.warn("no old WAL from the backups: {}", to_string(done.error()));
 }
 
-bool fetch_wal_to_rewind(const Context& context, const model::Node& primary, const Sight& sight,
-                         const std::string& complaint, std::uint64_t older) {
+bool fetch_wal_to_rewind(const Context& context, const model::Node& primary,
+                         const RejoinState& observed, const std::string& complaint,
+                         std::uint64_t older) {
   constexpr std::string_view kFolder = "/pg_wal/";
   constexpr std::size_t kName = 24;
-  const auto& facts = sight.facts;
+  const auto& facts = observed.facts;
   const auto at = complaint.find(kFolder);
   if (!context.cluster.backup.wanted() || !facts.control || at == std::string::npos) return false;
   const std::string name = complaint.substr(at + kFolder.size(), kName);

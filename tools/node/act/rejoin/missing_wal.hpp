@@ -18,7 +18,7 @@ void fetch_wal_to_follow(const Context& context, const model::Node& primary,
 /// (`complaint`) names, all later files, and `older` earlier ones. Returns whether a retry is
 /// worthwhile.
 [[nodiscard]] bool fetch_wal_to_rewind(const Context& context, const model::Node& primary,
-                                       const Sight& sight, const std::string& complaint,
+                                       const RejoinState& observed, const std::string& complaint,
                                        std::uint64_t older);
 
 }  // namespace pgmahout::act::rejoin

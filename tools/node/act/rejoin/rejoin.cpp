@@ -26,8 +26,8 @@ namespace {
 using decide::RejoinAction;
 
 constexpr std::chrono::hours kLongest{24};
-constexpr ports::Duration kToStop{60000};
-constexpr ports::Duration kToStart{300000};
+constexpr ports::Duration kStopTimeout{60000};
+constexpr ports::Duration kStartTimeout{300000};
 
 Context not_cut_off(const Context& context) {
   Context steady = context;
@@ -40,7 +40,7 @@ bool undoes_something(RejoinAction action) {
 }
 
 // These work in the data directory, or replace it.
-bool needs_it_stopped(RejoinAction action) {
+bool needs_stop(RejoinAction action) {
   return action != RejoinAction::nothing && action != RejoinAction::repoint;
 }
 
@@ -82,20 +82,20 @@ class Run {
   [[nodiscard]] model::Result<Outcome> go();
 
  private:
-  [[nodiscard]] model::Result<void> try_until_it_streams();
-  [[nodiscard]] model::Result<void> choose(const Sight& sight);
+  [[nodiscard]] model::Result<void> retry_until_streaming();
+  [[nodiscard]] model::Result<void> choose(const RejoinState& observed);
   /// True: the node is a streaming standby. False: inspect again.
-  [[nodiscard]] model::Result<bool> step(const Sight& sight);
+  [[nodiscard]] model::Result<bool> step(const RejoinState& observed);
   /// Records what the failure revealed. Returns whether another round is worthwhile.
-  [[nodiscard]] bool learns_from(const model::Error& error, const Sight& sight);
-  [[nodiscard]] model::Result<void> perform(const Sight& sight);
+  [[nodiscard]] bool learns_from(const model::Error& error, const RejoinState& observed);
+  [[nodiscard]] model::Result<void> perform(const RejoinState& observed);
   [[nodiscard]] model::Result<void> stop();
-  [[nodiscard]] model::Result<void> keep_diverged(const Sight& sight);
-  [[nodiscard]] model::Result<void> undo_branch(const Sight& sight) const;
-  [[nodiscard]] model::Result<void> repoint_it(const Sight& sight);
-  [[nodiscard]] model::Result<void> start_it(const Sight& sight);
-  [[nodiscard]] model::Result<void> rewind_it(const Sight& sight);
-  [[nodiscard]] model::Result<void> copy_it();
+  [[nodiscard]] model::Result<void> keep_diverged(const RejoinState& observed);
+  [[nodiscard]] model::Result<void> undo_branch(const RejoinState& observed) const;
+  [[nodiscard]] model::Result<void> repoint_node(const RejoinState& observed);
+  [[nodiscard]] model::Result<void> start_node(const RejoinState& observed);
+  [[nodiscard]] model::Result<void> rewind_node(const RejoinState& observed);
+  [[nodiscard]] model::Result<void> clone_node();
   [[nodiscard]] model::Result<void> write_files() const;
   [[nodiscard]] model::Result<void> release_and_start() const;
   [[nodiscard]] model::Result<void> release() const;
@@ -119,7 +119,7 @@ Run::Run(const Context& context, const Request& request, const clone::Workplace&
       journal_(context, "rejoin") {}
 
 model::Result<Outcome> Run::go() {
-  const auto there = try_until_it_streams();
+  const auto there = retry_until_streaming();
   if (!there) {
     journal_.note({{"failed", there.error().what}, {"primary", request_.primary.name}});
     return std::unexpected(there.error());
@@ -137,12 +137,12 @@ model::Result<Outcome> Run::go() {
 
 // The server has to be stopped once, and a rewind may fail once. More rounds mean that something
 // else interferes.
-model::Result<void> Run::try_until_it_streams() {
+model::Result<void> Run::retry_until_streaming() {
   constexpr int kRounds = 5;
   for (int round = 0; round < kRounds; ++round) {
-    const auto sight = look(context_, request_.primary);
-    if (!sight) return std::unexpected(sight.error());
-    const auto there = step(*sight);
+    const auto observed = gather_facts(context_, request_.primary);
+    if (!observed) return std::unexpected(observed.error());
+    const auto there = step(*observed);
     if (!there) return std::unexpected(there.error());
     if (*there) return {};
   }
@@ -152,38 +152,37 @@ model::Result<void> Run::try_until_it_streams() {
                    .hint = "find out what: journalctl -u " + context_.layout.postgresql_service});
 }
 
-model::Result<void> Run::choose(const Sight& sight) {
-  auto facts = sight.facts;
+model::Result<void> Run::choose(const RejoinState& observed) {
+  auto facts = observed.facts;
   facts.rewind_failed = rewind_failed_;
   facts.wal_is_gone = wal_is_gone_;
-  facts.primary_keeps_its_standbys = request_.it_keeps_its_standbys;
+  facts.primary_keeps_its_standbys = request_.primary_keeps_standbys;
   facts.policy = policy_for(context_, request_);
   const auto decision = decide::decide_rejoin(facts);
   if (!decision) return std::unexpected(decision.error());
   context_.log.info("rejoin: {}: {}", to_string(decision->action), decision->reason);
   outcome_.action = decision->action;
   outcome_.reason = decision->reason;
-  if (sight.before) outcome_.lost = *sight.before;
+  if (observed.before) outcome_.lost = *observed.before;
   return {};
 }
 
-model::Result<bool> Run::step(const Sight& sight) {
-  if (auto done = choose(sight); !done) return std::unexpected(done.error());
-  if (needs_it_stopped(outcome_.action) &&
-      (sight.facts.postmaster_runs || may_be_started(context_))) {
+model::Result<bool> Run::step(const RejoinState& observed) {
+  if (auto done = choose(observed); !done) return std::unexpected(done.error());
+  if (needs_stop(outcome_.action) && (observed.facts.postmaster_runs || may_be_started(context_))) {
     if (auto done = stop(); !done) return std::unexpected(done.error());
     return false;
   }
-  if (auto kept = keep_diverged(sight); !kept) return std::unexpected(kept.error());
-  if (auto undone = undo_branch(sight); !undone) return std::unexpected(undone.error());
-  const auto done = perform(sight);
+  if (auto kept = keep_diverged(observed); !kept) return std::unexpected(kept.error());
+  if (auto undone = undo_branch(observed); !undone) return std::unexpected(undone.error());
+  const auto done = perform(observed);
   if (done) return true;
-  if (!learns_from(done.error(), sight)) return std::unexpected(done.error());
+  if (!learns_from(done.error(), observed)) return std::unexpected(done.error());
   context_.log.error("{} failed: {}", to_string(outcome_.action), to_string(done.error()));
   return false;
 }
 
-bool Run::learns_from(const model::Error& error, const Sight& sight) {
+bool Run::learns_from(const model::Error& error, const RejoinState& observed) {
   if (error.kind != model::ErrorKind::failed && error.kind != model::ErrorKind::incomplete)
     return false;
   const bool rewound = outcome_.action == RejoinAction::rewind;
@@ -191,23 +190,23 @@ bool Run::learns_from(const model::Error& error, const Sight& sight) {
       outcome_.action == RejoinAction::repoint || outcome_.action == RejoinAction::start;
   bool& learned = rewound ? rewind_failed_ : wal_is_gone_;
   if (learned || (!rewound && !followed)) return false;
-  wal_is_gone_ = wal_is_gone(context_, request_.primary, sight.facts);
+  wal_is_gone_ = wal_is_gone(context_, request_.primary, observed.facts);
   if (rewound) rewind_failed_ = policy_for(context_, request_) == model::Rejoin::clone;
   return learned;
 }
 
-model::Result<void> Run::perform(const Sight& sight) {
+model::Result<void> Run::perform(const RejoinState& observed) {
   switch (outcome_.action) {
     case RejoinAction::nothing:
       return release();
     case RejoinAction::repoint:
-      return repoint_it(sight);
+      return repoint_node(observed);
     case RejoinAction::start:
-      return start_it(sight);
+      return start_node(observed);
     case RejoinAction::rewind:
-      return rewind_it(sight);
+      return rewind_node(observed);
     case RejoinAction::clone:
-      return copy_it();
+      return clone_node();
     case RejoinAction::fence:
       break;
   }
@@ -220,7 +219,7 @@ model::Result<void> Run::perform(const Sight& sight) {
 // that pg_rewind needs.
 model::Result<void> Run::stop() {
   Context bounded = steady_;
-  bounded.deadline = steady_.deadline.within(kToStop);
+  bounded.deadline = steady_.deadline.within(kStopTimeout);
   return model::without_value(
       fence(bounded,
             {.reason = "it is being made a standby of " + request_.primary.name,
@@ -228,8 +227,8 @@ model::Result<void> Run::stop() {
             ports::StopMode::immediate));
 }
 
-model::Result<void> Run::keep_diverged(const Sight& sight) {
-  const auto& [facts, diverged, before] = sight;
+model::Result<void> Run::keep_diverged(const RejoinState& observed) {
+  const auto& [facts, diverged, before] = observed;
   if (before || !outcome_.lost.kept.empty() || !undoes_something(outcome_.action)) return {};
   outcome_.lost = {.bytes = diverged.bytes, .transactions = diverged.transactions};
   if (diverged.bytes == 0) return {};
@@ -247,45 +246,45 @@ model::Result<void> Run::keep_diverged(const Sight& sight) {
 }
 
 // Runs before the rewind or clone, while this node's own timeline history is still known.
-model::Result<void> Run::undo_branch(const Sight& sight) const {
-  if (!undoes_something(outcome_.action) || !sight.facts.control) return {};
-  return undo_archived(context_, sight.facts.history, sight.facts.primary.history);
+model::Result<void> Run::undo_branch(const RejoinState& observed) const {
+  if (!undoes_something(outcome_.action) || !observed.facts.control) return {};
+  return undo_archived(context_, observed.facts.history, observed.facts.primary.history);
 }
 
-model::Result<void> Run::repoint_it(const Sight& sight) {
+model::Result<void> Run::repoint_node(const RejoinState& observed) {
   prepare_primary();
   if (auto done = repoint(context_, context_.self, request_.primary); !done) return done;
   if (auto done = release(); !done) return done;
-  fetch_wal_to_follow(context_, request_.primary, sight.facts);
+  fetch_wal_to_follow(context_, request_.primary, observed.facts);
   return wait_until_streaming(context_, context_.self, request_.primary);
 }
 
-model::Result<void> Run::start_it(const Sight& sight) {
+model::Result<void> Run::start_node(const RejoinState& observed) {
   prepare_primary();
   if (auto done = write_files(); !done) return done;
-  fetch_wal_to_follow(context_, request_.primary, sight.facts);
+  fetch_wal_to_follow(context_, request_.primary, observed.facts);
   return release_and_start();
 }
 
 // Keeps an existing fence and creates one otherwise: an unfenced server could be started at any
 // time.
-model::Result<void> Run::rewind_it(const Sight& sight) {
+model::Result<void> Run::rewind_node(const RejoinState& observed) {
   const auto fenced = read_fence(context_);
   if (!fenced || !*fenced)
     if (auto done = stop(); !done) return done;
   prepare_primary();
-  const auto turn =
-      sight.facts.gives_way ? await_turn_to_rewind(context_, request_.primary) : nullptr;
-  if (!turn) return std::unexpected(turn.error());
-  if (auto done = rewind(steady_, request_.primary, sight, outcome_.lost); !done) return done;
-  if (auto done = remove_newer_wal(steady_, sight.facts.primary.timeline); !done) return done;
-  return start_it(sight);
+  const auto held =
+      observed.facts.gives_way ? await_rewind_lock(context_, request_.primary) : nullptr;
+  if (!held) return std::unexpected(held.error());
+  if (auto done = rewind(steady_, request_.primary, observed, outcome_.lost); !done) return done;
+  if (auto done = remove_newer_wal(steady_, observed.facts.primary.timeline); !done) return done;
+  return start_node(observed);
 }
 
-model::Result<void> Run::copy_it() {
-  const clone::Request wish{
+model::Result<void> Run::clone_node() {
+  const clone::Request wanted{
       .primary = request_.primary, .replace = true, .on_progress = request_.on_progress};
-  const auto copied = clone::run_locked(context_, workplace_, wish);
+  const auto copied = clone::run_locked(context_, workplace_, wanted);
   if (!copied) return std::unexpected(copied.error());
   return release_and_start();
 }
@@ -305,7 +304,7 @@ model::Result<void> Run::release() const {
 
 model::Result<void> Run::release_and_start() const {
   if (auto done = release(); !done) return done;
-  auto done = context_.server.start(steady_.deadline.within(kToStart));
+  auto done = context_.server.start(steady_.deadline.within(kStartTimeout));
   if (done) done = wait_until_streaming(context_, context_.self, request_.primary);
   if (!done && done.error().kind == model::ErrorKind::failed)
     done.error().kind = model::ErrorKind::incomplete;
@@ -323,11 +322,11 @@ void Run::prepare_primary() const {
 
 model::Result<decide::RejoinDecision> preview(const Context& context, const Request& request) {
   if (auto free = check_not_held(context); !free) return std::unexpected(free.error());
-  auto sight = look(context, request.primary);
-  if (!sight) return std::unexpected(sight.error());
-  sight->facts.primary_keeps_its_standbys = request.it_keeps_its_standbys;
-  sight->facts.policy = policy_for(context, request);
-  return decide::decide_rejoin(sight->facts);
+  auto observed = gather_facts(context, request.primary);
+  if (!observed) return std::unexpected(observed.error());
+  observed->facts.primary_keeps_its_standbys = request.primary_keeps_standbys;
+  observed->facts.policy = policy_for(context, request);
+  return decide::decide_rejoin(observed->facts);
 }
 
 model::Result<Outcome> run(const Context& context, const Request& request) {

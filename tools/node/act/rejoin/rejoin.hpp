@@ -9,7 +9,7 @@ namespace pgmahout::act::rejoin {
 /// Names the primary that this node is to follow.
 struct Request {
   const model::Node& primary;
-  bool it_keeps_its_standbys = false;  ///< decide::keeps_its_standbys()
+  bool primary_keeps_standbys = false;  ///< decide::keeps_its_standbys()
   bool by_hand = false;  ///< requested by the user, which overrides pgmahout_rejoin: manual
   clone::OnProgress on_progress;  ///< of a clone
 };

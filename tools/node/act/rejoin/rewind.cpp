@@ -54,10 +54,10 @@ std::vector<std::string> rewind_argv(const Context& context, const model::Node& 
 // its data. So then, if a clone may follow a failure, the dry run stops as soon as pg_rewind has
 // made its plan.
 model::Result<ports::ShellResult> run_dry(const Context& context, const model::Node& primary,
-                                          const Sight& sight) {
+                                          const RejoinState& observed) {
   auto argv = rewind_argv(context, primary);
   argv.emplace_back("--dry-run");
-  if (!sight.facts.gives_way || sight.facts.policy != model::Rejoin::clone)
+  if (!observed.facts.gives_way || observed.facts.policy != model::Rejoin::clone)
     return run_here(context, argv);
   argv.emplace_back("--progress");
   std::stop_source planned;
@@ -73,12 +73,13 @@ model::Result<ports::ShellResult> run_dry(const Context& context, const model::N
 
 // The dry run: a failure here has changed nothing. Returns false if no rewind is needed.
 model::Result<bool> rehearse(const Context& context, const model::Node& primary,
-                             const Sight& sight) {
-  auto done = run_dry(context, primary, sight);
+                             const RejoinState& observed) {
+  auto done = run_dry(context, primary, observed);
   // How far back pg_rewind reads is unknown, so fetch twice as far each time.
   for (std::uint64_t older = 1;
-       !done && fetch_wal_to_rewind(context, primary, sight, done.error().what, older); older *= 2)
-    done = run_dry(context, primary, sight);
+       !done && fetch_wal_to_rewind(context, primary, observed, done.error().what, older);
+       older *= 2)
+    done = run_dry(context, primary, observed);
   if (!done) return std::unexpected(done.error());
   return (done->errors + done->output).find("no rewind required") == std::string::npos;
 }
@@ -93,25 +94,25 @@ model::Result<void> rewind_for_good(const Context& context, const model::Node& p
   return std::unexpected(done.error());
 }
 
-model::Error nothing_to_rewind(const Sight& sight) {
+model::Error nothing_to_rewind(const RejoinState& observed) {
   return {.kind = model::ErrorKind::failed,
           .what = "pg_rewind finds nothing to do, although this node's WAL ends at " +
-                  to_string(sight.diverged.end.lsn) + ", after the fork at " +
-                  to_string(sight.diverged.fork.lsn),
+                  to_string(observed.diverged.end.lsn) + ", after the fork at " +
+                  to_string(observed.diverged.fork.lsn),
           .hint = "the node must be cloned again"};
 }
 
 }  // namespace
 
-model::Result<void> rewind(const Context& context, const model::Node& primary, const Sight& sight,
-                           const Lost& lost) {
+model::Result<void> rewind(const Context& context, const model::Node& primary,
+                           const RejoinState& observed, const Lost& lost) {
   if (auto done = await_checkpoint(context, primary); !done) return done;
-  if (!sight.facts.control->consistent)
+  if (!observed.facts.control->consistent)
     if (auto done = recover(context); !done) return done;
-  const auto needed = rehearse(context, primary, sight);
+  const auto needed = rehearse(context, primary, observed);
   if (!needed) return std::unexpected(needed.error());
   if (*needed) return rewind_for_good(context, primary, lost);
-  if (sight.diverged.bytes > 0) return std::unexpected(nothing_to_rewind(sight));
+  if (observed.diverged.bytes > 0) return std::unexpected(nothing_to_rewind(observed));
   context.log.info("nothing had to be rewound: this node's WAL ends at the fork");
   return {};
 }

@@ -10,6 +10,6 @@ namespace pgmahout::act::rejoin {
 /// full clone. Errors: failed (nothing was changed); incomplete (the directory is half rewound and
 /// only a clone helps).
 [[nodiscard]] model::Result<void> rewind(const Context& context, const model::Node& primary,
-                                         const Sight& sight, const Lost& lost);
+                                         const RejoinState& observed, const Lost& lost);
 
 }  // namespace pgmahout::act::rejoin

@@ -13,7 +13,7 @@ namespace pgmahout::act::rejoin {
 /// on without one: commits wait for no standby, the primary does not answer, or the node before it
 /// takes so long that it may be stuck. A signal during the wait is an error: the rewind could not
 /// be interrupted.
-[[nodiscard]] model::Result<std::unique_ptr<ports::SqlSession>> await_turn_to_rewind(
+[[nodiscard]] model::Result<std::unique_ptr<ports::SqlSession>> await_rewind_lock(
     const Context& context, const model::Node& primary);
 
 }  // namespace pgmahout::act::rejoin

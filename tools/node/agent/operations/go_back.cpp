@@ -20,7 +20,8 @@ model::Result<model::SystemIdentifier> cluster_in(const Request& request, const 
                        : model::parse_system_identifier(*text);
 }
 
-model::Result<act::go_back::Order> order_in(const Request& request, const Session& session) {
+model::Result<act::cluster_restore::Order> order_in(const Request& request,
+                                                    const Session& session) {
   const auto cluster = cluster_in(request, session);
   if (!cluster) return std::unexpected(cluster.error());
   const auto target = target_in(request);
@@ -31,34 +32,34 @@ model::Result<act::go_back::Order> order_in(const Request& request, const Sessio
   if (!timeline) return std::unexpected(timeline.error());
   const auto moment = request.text("moment");
   if (!moment) return std::unexpected(moment.error());
-  return act::go_back::Order{.cluster = *cluster,
-                             .primary = *primary,
-                             .timeline = *timeline,
-                             .target = *target,
-                             .moment = *moment,
-                             .on_step =
-                                 [&](const std::string& step) {
-                                   session.progress({{"step", step}});
-                                 },
-                             .on_progress =
-                                 [&](int percent) {
-                                   session.progress({{"percent", percent}});
-                                 }};
+  return act::cluster_restore::Order{.cluster = *cluster,
+                                     .primary = *primary,
+                                     .timeline = *timeline,
+                                     .target = *target,
+                                     .moment = *moment,
+                                     .on_step =
+                                         [&](const std::string& step) {
+                                           session.progress({{"step", step}});
+                                         },
+                                     .on_progress =
+                                         [&](int percent) {
+                                           session.progress({{"percent", percent}});
+                                         }};
 }
 
 // A timeline appears in the backups only with its first complete WAL file.
 bool has_newer_timeline(const act::Context& context, const model::Node* primary,
                         model::Timeline kept) {
-  constexpr ports::Duration kToTellTimeline{3000};
+  constexpr ports::Duration kTimelineQueryTimeout{3000};
   if (primary == nullptr) return false;
-  const auto state = act::ask_server(context, *primary, kToTellTimeline);
+  const auto state = act::ask_server(context, *primary, kTimelineQueryTimeout);
   return state && state->timeline > kept;
 }
 
 }  // namespace
 
 // Reports progress every second, so that this host notices when the controller is unreachable.
-model::Result<nlohmann::json> restore_turn(const Request& /*request*/, const Session& session) {
+model::Result<nlohmann::json> restore_lock(const Request& /*request*/, const Session& session) {
   constexpr ports::Duration kSecond{1000};
   const auto& context = session.context;
   model::Result<ports::FileDescriptor> lock;
@@ -89,10 +90,10 @@ model::Result<nlohmann::json> restore_plan(const Request& request, const Session
   const auto order = order_in(request, session);
   if (!order) return std::unexpected(order.error());
   auto place = act::backups_of(session.context);
-  auto source = act::go_back::plan(session.context, place, *order);
+  auto source = act::cluster_restore::plan(session.context, place, *order);
   if (source && has_newer_timeline(session.context, order->primary, source->newest) &&
       act::await_wal_of(session.context, place, *order->primary))
-    source = act::go_back::plan(session.context, place, *order);
+    source = act::cluster_restore::plan(session.context, place, *order);
   if (!source) return std::unexpected(source.error());
   return nlohmann::json{{"backup", source->backup.label},
                         {"bytes", source->backup.bytes},
@@ -103,7 +104,7 @@ model::Result<nlohmann::json> restore_prepare(const Request& request, const Sess
   const auto order = order_in(request, session);
   if (!order) return std::unexpected(order.error());
   auto place = act::backups_of(session.context);
-  const auto last_commit = act::go_back::prepare(session.context, place, *order);
+  const auto last_commit = act::cluster_restore::prepare(session.context, place, *order);
   if (!last_commit) return std::unexpected(last_commit.error());
   return nlohmann::json{{"last_commit", *last_commit}};
 }
@@ -116,7 +117,7 @@ model::Result<nlohmann::json> restore_lead(const Request& request, const Session
   const auto alone = act::clone::workplace_of(session.context).lock();
   if (!alone) return std::unexpected(alone.error());
   const auto done =
-      act::go_back::lead(session.context, *from, *moment, [&](const std::string& step) {
+      act::cluster_restore::lead(session.context, *from, *moment, [&](const std::string& step) {
         session.progress({{"step", step}});
       });
   if (!done) return std::unexpected(done.error());
@@ -126,8 +127,8 @@ model::Result<nlohmann::json> restore_lead(const Request& request, const Session
 model::Result<nlohmann::json> restore_give_up(const Request& request, const Session& session) {
   const auto primary = primary_named(request, session.context);
   if (!primary) return std::unexpected(primary.error());
-  act::go_back::end_pauses(session.context, **primary);
-  if (auto done = act::go_back::give_up(session.context, **primary); !done)
+  act::cluster_restore::end_pauses(session.context, **primary);
+  if (auto done = act::cluster_restore::give_up(session.context, **primary); !done)
     return std::unexpected(done.error());
   return nlohmann::json::object();
 }

@@ -15,14 +15,14 @@ namespace {
 
 // `verify` must pass on a busy machine, where the parts of a report take longer than `status`
 // waits.
-constexpr ports::Duration kToReportForVerify{10000};
+constexpr ports::Duration kVerifyReportTimeout{10000};
 
 // Reserves time to send the answer. Otherwise one check that runs into the deadline would lose the
 // results of all other checks.
 ports::Deadline before_the_answer(const act::Context& context) {
-  constexpr ports::Duration kWayBack{1500};
+  constexpr ports::Duration kAnswerMargin{1500};
   return context.deadline.within(
-      std::max(ports::Duration{1000}, context.deadline.remaining() - kWayBack));
+      std::max(ports::Duration{1000}, context.deadline.remaining() - kAnswerMargin));
 }
 
 }  // namespace
@@ -47,7 +47,7 @@ model::Result<nlohmann::json> inspect(const Request& request, const Session& ses
   model::NodeReport report;
   bounded.runner.run(
       {[&] { node = observe::inspect(*question, ports, bounded.deadline); },
-       [&] { report = act::report_own_side(bounded, observe::Units::all, kToReportForVerify); }});
+       [&] { report = act::report_own_side(bounded, observe::Units::all, kVerifyReportTimeout); }});
   node.report = std::move(report);
   bounded.manager.inspect(bounded, node);
   return observe::inspection_to_json(node);
@@ -72,10 +72,10 @@ model::Result<nlohmann::json> probe_read(const Request& request, const Session& 
   const auto transaction = request.text("transaction");
   if (!transaction) return std::unexpected(transaction.error());
   // A standby that has not replayed it by then may only be slow. Its lag shows whether it is.
-  constexpr ports::Duration kPatience{5000};
-  const auto seen =
-      observe::saw_transaction(session.context.sql, act::local_superuser(session.context),
-                               *transaction, before_the_answer(session.context).within(kPatience));
+  constexpr ports::Duration kProbeReplayTimeout{5000};
+  const auto seen = observe::saw_transaction(
+      session.context.sql, act::local_superuser(session.context), *transaction,
+      before_the_answer(session.context).within(kProbeReplayTimeout));
   if (!seen) return std::unexpected(seen.error());
   return nlohmann::json{{"seen", *seen}};
 }

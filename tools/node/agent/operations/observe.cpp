@@ -38,11 +38,11 @@ std::string followed_by_file(ports::LocalServer& server) {
 }
 
 // A hanging server must not delay the journal's content.
-constexpr ports::Duration kToAskServer{3000};
+constexpr ports::Duration kServerQueryTimeout{3000};
 
 nlohmann::json server_of(const act::Context& context) {
   const auto state = observe::ask_server(context.sql, act::local_superuser(context),
-                                         context.deadline.within(kToAskServer));
+                                         context.deadline.within(kServerQueryTimeout));
   if (!state) return nullptr;
   return {{"timeline", state->timeline.number},
           {"in_recovery", state->in_recovery},
@@ -73,7 +73,7 @@ model::Result<nlohmann::json> observe_node(const Request& /*request*/, const Ses
         *observe::node_state(context.cluster, context.self, state).server);
   // A postmaster that runs but does not answer must not be reported as stopped.
   if (context.server.postmaster()) return std::unexpected(state.error());
-  const auto seen = observe::look_at_directory(context.shell, directory,
+  const auto seen = observe::inspect_directory(context.shell, directory,
                                                context.layout.postgresql_bin, context.deadline);
   if (!seen) return std::unexpected(seen.error());
   model::StoppedServer server{.system_identifier = seen->system_identifier,
@@ -97,7 +97,7 @@ model::Result<nlohmann::json> status(const Request& /*request*/, const Session& 
 model::Result<nlohmann::json> beliefs(const Request& /*request*/, const Session& session) {
   const auto here = act::ask_pgpool_view(session.context);
   if (!here) return std::unexpected(here.error());
-  return observe::beliefs_to_json(*here);
+  return observe::views_to_json(*here);
 }
 
 model::Result<nlohmann::json> evidence(const Request& request, const Session& session) {
@@ -123,10 +123,10 @@ model::Result<nlohmann::json> rehearse(const Request& /*request*/, const Session
   return nlohmann::json::object();
 }
 
-model::Result<nlohmann::json> ways(const Request& /*request*/, const Session& session) {
+model::Result<nlohmann::json> links(const Request& /*request*/, const Session& session) {
   const auto tried = act::test_reachability(session.context);
-  act::note_ways(session.context, tried);
-  return nlohmann::json{{"ways", observe::ways_to_json(tried)}};
+  act::record_links(session.context, tried);
+  return nlohmann::json{{"ways", observe::links_to_json(tried)}};
 }
 
 }  // namespace pgmahout::agent

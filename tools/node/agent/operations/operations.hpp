@@ -35,7 +35,7 @@ namespace pgmahout::agent {
 
 /// {} -> {}: holds the restore lock until the caller disconnects, and refuses a second caller;
 /// progress: {"held"}
-[[nodiscard]] model::Result<nlohmann::json> restore_turn(const Request& request,
+[[nodiscard]] model::Result<nlohmann::json> restore_lock(const Request& request,
                                                          const Session& session);
 
 /// {"from":NAME or "","moment"} -> {}: promotes this node with the prepared data; progress:
@@ -178,7 +178,7 @@ namespace pgmahout::agent {
 
 /// {} -> {"ways":[{"to","by","obstacle","next","silent","turned_away","since","tried"} ...]}:
 /// tests now whether this node can send requests and queries to every node, and records the result
-[[nodiscard]] model::Result<nlohmann::json> ways(const Request& request, const Session& session);
+[[nodiscard]] model::Result<nlohmann::json> links(const Request& request, const Session& session);
 
 /// {"request":{observe/inspect_request.hpp}} -> the full inspection of this node
 [[nodiscard]] model::Result<nlohmann::json> inspect(const Request& request, const Session& session);

@@ -17,8 +17,8 @@ bool keeps_its_standbys(const act::Context& context, const model::Node& primary)
 }
 
 model::Result<nlohmann::json> answer_preview(const act::Context& context,
-                                             const act::rejoin::Request& wish) {
-  const auto decision = act::rejoin::preview(context, wish);
+                                             const act::rejoin::Request& wanted) {
+  const auto decision = act::rejoin::preview(context, wanted);
   if (!decision) return std::unexpected(decision.error());
   return nlohmann::json{{"action", to_string(decision->action)}, {"reason", decision->reason}};
 }
@@ -43,15 +43,15 @@ model::Result<nlohmann::json> rejoin(const Request& request, const Session& sess
   if (!by_hand) return std::unexpected(by_hand.error());
   const auto dry_run = request.boolean("dry_run", false);
   if (!dry_run) return std::unexpected(dry_run.error());
-  const act::rejoin::Request wish{
+  const act::rejoin::Request wanted{
       .primary = **primary,
-      .it_keeps_its_standbys = *by_hand && keeps_its_standbys(session.context, **primary),
+      .primary_keeps_standbys = *by_hand && keeps_its_standbys(session.context, **primary),
       .by_hand = *by_hand,
       .on_progress = [&](const act::clone::Progress& progress) {
         session.progress({{"bytes", progress.bytes}, {"total", progress.total}});
       }};
-  if (*dry_run) return answer_preview(session.context, wish);
-  const auto outcome = act::rejoin::run(session.context, wish);
+  if (*dry_run) return answer_preview(session.context, wanted);
+  const auto outcome = act::rejoin::run(session.context, wanted);
   if (!outcome) return std::unexpected(outcome.error());
   nlohmann::json answer{{"action", to_string(outcome->action)},
                         {"reason", outcome->reason},

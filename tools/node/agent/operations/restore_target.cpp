@@ -10,7 +10,7 @@ namespace pgmahout::agent {
 using model::RestoreTarget;
 
 model::Result<RestoreTarget> target_in(const Request& request) {
-  constexpr std::array<std::string_view, 4> kWays{"latest", "time", "name", "lsn"};
+  constexpr std::array<std::string_view, 4> kTargetKinds{"latest", "time", "name", "lsn"};
   const auto by = request.text("by");
   if (!by) return std::unexpected(by.error());
   const auto target = request.text("target");
@@ -18,9 +18,9 @@ model::Result<RestoreTarget> target_in(const Request& request) {
   const auto marked = request.text("marked");
   if (!marked) return std::unexpected(marked.error());
   const auto position = model::parse_lsn(*marked);
-  const auto way = std::ranges::find(kWays, *by);
-  if (way != kWays.end())
-    return RestoreTarget{static_cast<RestoreTarget::By>(way - kWays.begin()), *target,
+  const auto known_kind = std::ranges::find(kTargetKinds, *by);
+  if (known_kind != kTargetKinds.end())
+    return RestoreTarget{static_cast<RestoreTarget::By>(known_kind - kTargetKinds.begin()), *target,
                          position ? std::optional(*position) : std::nullopt};
   return std::unexpected(model::Error{.kind = model::ErrorKind::invalid,
                                       .what = "\"by\" must be latest, time, name or lsn"});

@@ -9,7 +9,7 @@ namespace pgmahout::agent {
 namespace {
 
 constexpr ports::Duration kPeriod{50};
-constexpr ports::Duration kToAnswer{1000};
+constexpr ports::Duration kSampleTimeout{1000};
 constexpr const char* kAskRole =
     "SELECT pg_is_in_recovery()::text, "
     "(SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming')::text";
@@ -28,7 +28,7 @@ class Watch {
 
   [[nodiscard]] std::int64_t run() {
     const auto& context = session_.context;
-    context.runner.run({[this] { repeat(&Watch::look); }, [this] { repeat(&Watch::commit); }});
+    context.runner.run({[this] { repeat(&Watch::poll); }, [this] { repeat(&Watch::commit); }});
     return samples_;
   }
 
@@ -47,14 +47,14 @@ class Watch {
   }
 
   // A server that does not answer within a second is reported as down.
-  void look(Connection& connection) {
-    const auto answer = ask(connection, kAskRole, session_.context.deadline.within(kToAnswer));
+  void poll(Connection& connection) {
+    const auto answer = ask(connection, kAskRole, session_.context.deadline.within(kSampleTimeout));
     const bool known = answer && !answer->rows.empty();
     const bool standby = known && answer->rows.front().at(0) == "true";
     const bool streams = standby && answer->rows.front().at(1) != "0";
-    tell({{"role", !known ? "down" : (standby ? "standby" : "primary")},
-          {"streams", streams},
-          {"vip", holds_vip()}});
+    send_sample({{"role", !known ? "down" : (standby ? "standby" : "primary")},
+                 {"streams", streams},
+                 {"vip", holds_vip()}});
   }
 
   void commit(Connection& connection) {
@@ -66,8 +66,8 @@ class Watch {
     if (row.at(1) != "off") return;
     const auto took =
         std::chrono::duration_cast<std::chrono::microseconds>(deadline.clock().now() - begun);
-    tell({{"committed",
-           {{"took_us", took.count()}, {"timeline", std::stoll(row.at(0).value_or("0"))}}}});
+    send_sample({{"committed",
+                  {{"took_us", took.count()}, {"timeline", std::stoll(row.at(0).value_or("0"))}}}});
   }
 
   // The server cancels statements that exceed the connection's deadline, so the commit connection
@@ -90,7 +90,7 @@ class Watch {
     return !context.addresses.device_with(context.cluster.vip).empty();
   }
 
-  void tell(const nlohmann::json& sample) {
+  void send_sample(const nlohmann::json& sample) {
     const std::lock_guard lock(mutex_);
     session_.progress(sample);
     ++samples_;

@@ -18,14 +18,14 @@ namespace pgmahout::ports::local {
 
 namespace {
 
-constexpr Duration kToTidyUp{10000};
+constexpr Duration kBackupExitGrace{10000};
 // pgBackRest's exit status for a missing file.
 constexpr int kNotThere = 1;
 // Enough for about two million WAL files.
 constexpr std::size_t kLongestList = std::size_t{256} << 20U;
 
 // pgBackRest accepts neither "Z" nor a time without seconds.
-std::string in_its_words(const model::RestoreTarget& target) {
+std::string with_explanation(const model::RestoreTarget& target) {
   const auto moment =
       target.by == model::RestoreTarget::By::time ? model::parse_moment(target.text) : std::nullopt;
   if (!moment) return target.text;
@@ -42,7 +42,7 @@ std::vector<std::string> target_options(const model::RestoreTarget& target) {
   std::vector<std::string> options{"--type=" +
                                    std::string(kTypes.at(static_cast<std::size_t>(target.by)))};
   if (target.by == model::RestoreTarget::By::latest) return options;
-  options.push_back("--target=" + in_its_words(target));
+  options.push_back("--target=" + with_explanation(target));
   options.emplace_back("--target-action=promote");
   return options;
 }
@@ -161,10 +161,10 @@ model::Result<std::string> PgBackRest::info(const model::SystemIdentifier& clust
                                             const Deadline& deadline) {
   Command order{.argv = command(cluster)};
   append(order.argv, {"--output=json", "info"});
-  auto told = run(order, deadline);
-  archives_[to_string(cluster)] = told ? newest_part_in(told->output) : "";
-  if (!told) return std::unexpected(told.error());
-  return std::move(told->output);
+  auto sent = run(order, deadline);
+  archives_[to_string(cluster)] = sent ? newest_part_in(sent->output) : "";
+  if (!sent) return std::unexpected(sent.error());
+  return std::move(sent->output);
 }
 
 // Empty if the cluster has archived nothing yet.
@@ -194,25 +194,25 @@ model::Result<std::vector<model::ArchivedWal>> PgBackRest::wal(
       .argv = {"pgbackrest", "--config=" + place_.options, "--output=json", "--recurse", "repo-ls",
                "archive/" + to_string(cluster) + "/" + *part},
       .output_limit = kLongestList};
-  const auto told = run(order, deadline);
-  if (!told) return std::unexpected(told.error());
-  if (told->truncated)
+  const auto sent = run(order, deadline);
+  if (!sent) return std::unexpected(sent.error());
+  if (sent->truncated)
     return std::unexpected(
         model::Error{.what = "the repository has too many WAL files to list", .node = place_.node});
-  return parse_archive(told->output);
+  return parse_archive(sent->output);
 }
 
 model::Result<std::vector<model::SystemIdentifier>> PgBackRest::clusters(const Deadline& deadline) {
   const Command order{
       .argv = {"pgbackrest", "--config=" + place_.options, "--output=json", "info"}};
-  const auto told = run(order, deadline);
-  if (!told) return std::unexpected(told.error());
-  return clusters_in(told->output);
+  const auto sent = run(order, deadline);
+  if (!sent) return std::unexpected(sent.error());
+  return clusters_in(sent->output);
 }
 
 Command PgBackRest::backup_here(const model::SystemIdentifier& cluster,
                                 const BackupOrder& order) const {
-  Command backup{.argv = command(cluster), .to_end = kToTidyUp};
+  Command backup{.argv = command(cluster), .to_end = kBackupExitGrace};
   append(backup.argv, own_server());
   if (order.primary != nullptr) append(backup.argv, primary_of(*order.primary));
   append(backup.argv, {"--type=" + kind_of(order), "--log-level-console=detail", "backup"});
@@ -269,7 +269,7 @@ model::Result<std::optional<std::string>> PgBackRest::history(
 
 model::Result<void> PgBackRest::restore(const model::SystemIdentifier& cluster,
                                         const RestoreOrder& order, const Deadline& deadline) {
-  Command copy{.argv = command(cluster), .to_end = kToTidyUp};
+  Command copy{.argv = command(cluster), .to_end = kBackupExitGrace};
   append(copy.argv, {"--pg1-path=" + order.directory, "--set=" + order.backup});
   append(copy.argv, restore_options(order));
   if (order.processes > 0) copy.argv.push_back(fmt::format("--process-max={}", order.processes));

@@ -53,7 +53,7 @@ bool waits_for_session(int pid) { return is_called(pid, "pgpool: wait for connec
 bool compares_servers(int pid) { return is_called(pid, "pgpool: worker process"); }
 
 // One process per PCP client, forked by the PCP listener.
-std::vector<int> pcp_conversations(int pgpool) {
+std::vector<int> pcp_sessions(int pgpool) {
   const auto children = children_of(pgpool);
   const auto pcp = std::ranges::find_if(children, takes_pcp_connections);
   return pcp == children.end() ? std::vector<int>() : children_of(*pcp);
@@ -85,9 +85,9 @@ model::Result<void> PgpoolProcess::end() {
 
 // PCP workers obey SIGINT at once and leave no lock behind (die in pcp_worker.c). After SIGTERM
 // they wait for their client.
-int PgpoolProcess::end_conversations() {
+int PgpoolProcess::end_pcp_sessions() {
   const auto pgpool = pgpool_process(layout_);
-  const auto conversations = pgpool ? pcp_conversations(*pgpool) : std::vector<int>();
+  const auto conversations = pgpool ? pcp_sessions(*pgpool) : std::vector<int>();
   return static_cast<int>(
       std::ranges::count_if(conversations, [](int pid) { return kill(pid, SIGINT) == 0; }));
 }

@@ -15,7 +15,7 @@ class PgpoolProcess : public LocalPgpool {
   [[nodiscard]] bool runs() override;
   [[nodiscard]] std::optional<PgpoolStatusFile> noted_nodes() override;
   [[nodiscard]] model::Result<void> end() override;
-  int end_conversations() override;
+  int end_pcp_sessions() override;
   int wake_idle_half() override;
   void check_health(int node) override;
   [[nodiscard]] std::optional<int> free_sessions() override;

@@ -42,7 +42,7 @@ std::optional<int> SystemdServer::postmaster() {
 }
 
 bool SystemdServer::ends_within(const Deadline& deadline) {
-  constexpr Duration kBetweenLooks{50};
+  constexpr Duration kProcessPoll{50};
   const auto pid = postmaster();
   if (!pid) return true;
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg): the C library of EL 9 has no wrapper
@@ -50,7 +50,7 @@ bool SystemdServer::ends_within(const Deadline& deadline) {
   pollfd entry{.fd = process.get(), .events = POLLIN, .revents = 0};
   if (process.is_open() && poll(&entry, 1, static_cast<int>(deadline.remaining().count())) > 0)
     return true;
-  return wait_until([&] { return !postmaster(); }, deadline, kBetweenLooks);
+  return wait_until([&] { return !postmaster(); }, deadline, kProcessPoll);
 }
 
 // proc(5): the state is the first letter behind the name, which stands in brackets.

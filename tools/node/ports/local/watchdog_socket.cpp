@@ -58,7 +58,7 @@ std::string packet(char command, const nlohmann::json& content) {
   return bytes + body;
 }
 
-model::Result<FileDescriptor> say(const std::string& path, const std::string& bytes) {
+model::Result<FileDescriptor> send_packet(const std::string& path, const std::string& bytes) {
   auto socket = connect_to(path);
   if (!socket) return socket;
   const auto sent = send(socket->get(), bytes.data(), bytes.size(), MSG_NOSIGNAL);
@@ -67,7 +67,7 @@ model::Result<FileDescriptor> say(const std::string& path, const std::string& by
 }
 
 // Returns what the watchdog sends next; empty when it has closed.
-model::Result<std::string> hear(const FileDescriptor& socket, const Deadline& deadline) {
+model::Result<std::string> receive(const FileDescriptor& socket, const Deadline& deadline) {
   while (!deadline.over()) {
     pollfd entry{.fd = socket.get(), .events = POLLIN, .revents = 0};
     if (poll(&entry, 1, deadline.poll_timeout()) <= 0) continue;
@@ -86,10 +86,10 @@ std::optional<std::size_t> whole_length(const std::string& answer) {
   return kHead + ntohl(length);
 }
 
-model::Result<std::string> hear_all(const FileDescriptor& socket, const Deadline& deadline) {
+model::Result<std::string> receive_all(const FileDescriptor& socket, const Deadline& deadline) {
   std::string answer;
   while (answer.size() < whole_length(answer).value_or(kHead)) {
-    const auto part = hear(socket, deadline);
+    const auto part = receive(socket, deadline);
     if (!part) return part;
     if (part->empty() || answer.size() > kLongestAnswer)
       return std::unexpected(
@@ -114,14 +114,14 @@ std::string quorum_by(int number) {
 
 // Up to 4.1 the leader is called master.
 model::Result<model::WatchdogState> parse_nodes(std::string_view json) {
-  const auto said = nlohmann::json::parse(json, nullptr, false);
+  const auto document = nlohmann::json::parse(json, nullptr, false);
   try {
-    const auto leader = said.contains("LeaderHostName") ? "LeaderHostName" : "MasterHostName";
-    model::WatchdogState state{.quorum = quorum_by(said.at("QuorumStatus")),
-                               .escalated = said.at("Escalated") != 0,
-                               .leader_host = said.at(leader),
+    const auto leader = document.contains("LeaderHostName") ? "LeaderHostName" : "MasterHostName";
+    model::WatchdogState state{.quorum = quorum_by(document.at("QuorumStatus")),
+                               .escalated = document.at("Escalated") != 0,
+                               .leader_host = document.at(leader),
                                .members = {}};
-    for (const auto& node : said.at("WatchdogNodes"))
+    for (const auto& node : document.at("WatchdogNodes"))
       state.members.push_back({.host = node.at("HostName"),
                                .status = node.at("StateName"),
                                .membership = node.value("MembershipString", "")});
@@ -134,22 +134,22 @@ model::Result<model::WatchdogState> parse_nodes(std::string_view json) {
 // The watchdog closes the connection to accept a report, and answers only to reject it.
 model::Result<void> WatchdogSocket::report(const LifeReport& report, const Deadline& deadline) {
   const auto socket =
-      say(path_, packet(kNodeStatusChange, {{"IPCAuthKey", key_.reveal()},
-                                            {"NodeID", report.node},
-                                            {"NodeStatus", report.alive ? kAlive : kDead},
-                                            {"Message", report.message}}));
+      send_packet(path_, packet(kNodeStatusChange, {{"IPCAuthKey", key_.reveal()},
+                                                    {"NodeID", report.node},
+                                                    {"NodeStatus", report.alive ? kAlive : kDead},
+                                                    {"Message", report.message}}));
   if (!socket) return std::unexpected(socket.error());
-  const auto answer = hear(*socket, deadline);
+  const auto answer = receive(*socket, deadline);
   if (!answer) return std::unexpected(answer.error());
   if (answer->empty()) return {};
   return std::unexpected(not_heard(model::ErrorKind::failed, "it rejects the request or its key"));
 }
 
 model::Result<model::WatchdogState> WatchdogSocket::state(const Deadline& deadline) {
-  const auto socket =
-      say(path_, packet(kNodesList, {{"IPCAuthKey", key_.reveal()}, {"NodeID", kAllNodes}}));
+  const auto socket = send_packet(
+      path_, packet(kNodesList, {{"IPCAuthKey", key_.reveal()}, {"NodeID", kAllNodes}}));
   if (!socket) return std::unexpected(socket.error());
-  const auto answer = hear_all(*socket, deadline);
+  const auto answer = receive_all(*socket, deadline);
   if (!answer) return std::unexpected(answer.error());
   return parse_nodes(*answer);
 }
