@@ -13,7 +13,7 @@
 #include "controller/observe/playbook_event.hpp"
 #include "model/control_data.hpp"
 #include "model/description.hpp"
-#include "model/fence.hpp"
+#include "model/fence_record.hpp"
 #include "model/json.hpp"
 #include "model/scrub.hpp"
 #include "model/version.hpp"

@@ -4,11 +4,11 @@
 #include "model/json.hpp"
 #include "node/act/clone/workplace.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/lost_hosts.hpp"
-#include "node/act/rejoin/facts.hpp"
-#include "observe/journal.hpp"
+#include "node/act/rejoin/rejoin_state.hpp"
+#include "observe/read_journal.hpp"
 #include "readers.hpp"
 
 namespace pgmahout::fuzz {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "faults.hpp"
-#include "plan/failover.hpp"
+#include "plan/failover_plan.hpp"
 
 namespace pgmahout::simulate {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "decide/failover.hpp"
-#include "model/fence.hpp"
+#include "decide/failover_decision.hpp"
+#include "model/fence_record.hpp"
 #include "world.hpp"
 
 namespace pgmahout::simulate {

@@ -7,7 +7,7 @@
 #include <stdexcept>
 
 #include "model/exit_code.hpp"
-#include "model/fence.hpp"
+#include "model/fence_record.hpp"
 #include "pgpool.hpp"
 
 namespace pgmahout::simulate {

@@ -3,9 +3,9 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/checkpoint.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/arm_primary.hpp"
 #include "node/act/repoint.hpp"
-#include "node/decide/rejoin.hpp"
+#include "node/decide/rejoin_decision.hpp"
 #include "node/decide/repair.hpp"
 #include "node/observe/server.hpp"
 

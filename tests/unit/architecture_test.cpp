@@ -213,6 +213,15 @@ TEST_CASE("core holds only what both sides need") {
   CHECK(one_sided(tools()) == std::vector<std::string>{});
 }
 
+TEST_CASE("a file's name occurs in one folder only") {
+  std::map<fs::path, fs::path> folders;
+  Rooms namesakes;
+  for (const fs::path& file : sources_below(tools()))
+    if (folders.emplace(file.stem(), file.parent_path()).first->second != file.parent_path())
+      namesakes.insert(file.stem().string());
+  CHECK(namesakes == Rooms{"main"});
+}
+
 TEST_CASE("model, decide, plan and render have no clock, files, log or network") {
   CHECK(impurities(tools(), {"model", "decide", "plan", "render"}) == std::vector<std::string>{});
 }
@@ -244,15 +253,16 @@ TEST_CASE("common code never asks which stack it serves") {
 TEST_CASE("the wall clock is read only for people, certificates, backups and those turns") {
   const auto found = clock_readers(tools());
   const Rooms readers(found.begin(), found.end());
-  CHECK(readers == Rooms{"controller/act/init/make.cpp", "controller/act/init/renew.cpp",
-                         "controller/agent/today.hpp", "controller/commands/bootstrap.cpp",
-                         "controller/commands/render.cpp", "controller/commands/restore.cpp",
-                         "controller/commands/status.cpp", "controller/inventory/rules/tls.cpp",
-                         "core/ports/clock.cpp", "core/ports/clock.hpp",
-                         "controller/ports/moment.cpp", "node/act/backup/make.cpp",
-                         "node/act/backup/queue.cpp", "node/act/backup/test_restore.cpp",
-                         "node/act/go_back/lead.cpp", "node/act/guard/reachability_watch.cpp",
-                         "node/act/report_self.cpp", "node/programs/metrics.cpp"});
+  CHECK(readers ==
+        Rooms{"controller/act/init/make_inventory.cpp", "controller/act/init/renew.cpp",
+              "controller/agent/today.hpp", "controller/commands/bootstrap_command.cpp",
+              "controller/commands/render_command.cpp", "controller/commands/restore_command.cpp",
+              "controller/commands/status_command.cpp", "controller/inventory/rules/tls_rules.cpp",
+              "core/ports/clock.cpp", "core/ports/clock.hpp", "controller/ports/scheduled_time.cpp",
+              "node/act/backup/make_backup.cpp", "node/act/backup/queue.cpp",
+              "node/act/backup/test_restore.cpp", "node/act/cluster_restore/lead.cpp",
+              "node/act/guard/reachability_watch.cpp", "node/act/report_self.cpp",
+              "node/programs/metrics_program.cpp"});
 }
 
 TEST_CASE("the test sees a forbidden include") {

@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "controller/observe/history_json.hpp"
-#include "observe/journal.hpp"
+#include "observe/read_journal.hpp"
 
 namespace pgmahout {
 

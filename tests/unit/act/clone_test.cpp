@@ -1,11 +1,10 @@
-#include "decide/clone.hpp"
-
 #include <doctest/doctest.h>
 
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 
+#include "decide/clone_decision.hpp"
 #include "model/control_data.hpp"
 #include "node/act/clone/base_backup.hpp"
 #include "node/act/clone/standby_files.hpp"

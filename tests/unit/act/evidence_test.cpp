@@ -1,8 +1,7 @@
-#include "node/act/evidence.hpp"
-
 #include <doctest/doctest.h>
 
 #include "fake_node.hpp"
+#include "node/act/gather_evidence.hpp"
 #include "temporary_directory.hpp"
 #include "text.hpp"
 

@@ -4,14 +4,14 @@
 #include <thread>
 
 #include "fake_node.hpp"
-#include "model/fence.hpp"
+#include "model/fence_record.hpp"
 #include "node/act/failover/promote.hpp"
 #include "node/act/fence.hpp"
+#include "node/act/guard/arm_primary.hpp"
 #include "node/act/guard/crash_watch.hpp"
 #include "node/act/guard/freeze_watch.hpp"
 #include "node/act/guard/health_answer.hpp"
 #include "node/act/guard/node_role_repair.hpp"
-#include "node/act/guard/primary_record.hpp"
 #include "node/act/guard/server_watch.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/pgpool/self_attach.hpp"

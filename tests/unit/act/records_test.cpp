@@ -4,10 +4,10 @@
 #include "model/json.hpp"
 #include "node/act/clone/workplace.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/lost_hosts.hpp"
-#include "node/act/rejoin/facts.hpp"
+#include "node/act/rejoin/rejoin_state.hpp"
 #include "observe/report_json.hpp"
 
 using namespace pgmahout;

@@ -5,7 +5,7 @@
 #include "model/control_data.hpp"
 #include "model/wal_file.hpp"
 #include "node/act/rejoin/diverged.hpp"
-#include "node/act/rejoin/turn.hpp"
+#include "node/act/rejoin/rewind_lock.hpp"
 
 using namespace pgmahout;
 namespace rejoin = act::rejoin;

@@ -8,7 +8,7 @@
 #include "controller/decide/changes/preconditions.hpp"
 #include "controller/decide/changes/rejoin_proposal.hpp"
 #include "controller/decide/changes/switchover_proposal.hpp"
-#include "decide/failover.hpp"
+#include "decide/failover_decision.hpp"
 #include "reported.hpp"
 
 using namespace pgmahout;

@@ -1,8 +1,7 @@
-#include "decide/clone.hpp"
-
 #include <doctest/doctest.h>
 
 #include "controller/decide/changes/clone_proposal.hpp"
+#include "decide/clone_decision.hpp"
 
 using namespace pgmahout;
 using decide::CloneAction;

@@ -1,7 +1,6 @@
-#include "decide/failover.hpp"
-
 #include <doctest/doctest.h>
 
+#include "decide/failover_decision.hpp"
 #include "decide/observed.hpp"
 #include "decide/present_primary.hpp"
 

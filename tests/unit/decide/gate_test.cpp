@@ -1,8 +1,7 @@
-#include "node/decide/gate.hpp"
-
 #include <doctest/doctest.h>
 
 #include "decide/observed.hpp"
+#include "node/decide/gate_decision.hpp"
 #include "node/decide/isolation.hpp"
 
 using namespace pgmahout;

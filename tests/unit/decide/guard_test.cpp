@@ -8,7 +8,7 @@
 #include "node/decide/neighbour.hpp"
 #include "node/decide/repair.hpp"
 #include "node/decide/synchronous_names.hpp"
-#include "node/decide/vip.hpp"
+#include "node/decide/vip_decision.hpp"
 #include "observed.hpp"
 
 using namespace pgmahout;

@@ -1,8 +1,7 @@
-#include "node/decide/rejoin.hpp"
-
 #include <doctest/doctest.h>
 
 #include "decide/observed.hpp"
+#include "node/decide/rejoin_decision.hpp"
 
 using namespace pgmahout;
 using decide::RejoinAction;

@@ -1,9 +1,9 @@
-#include "observe/description.hpp"
+#include "model/description.hpp"
 
 #include <doctest/doctest.h>
 
 #include "inventory/fixture.hpp"
-#include "model/description.hpp"
+#include "observe/load_description.hpp"
 
 using namespace pgmahout;
 using inventory::test::load_sample;

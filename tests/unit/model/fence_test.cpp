@@ -1,6 +1,6 @@
-#include "model/fence.hpp"
-
 #include <doctest/doctest.h>
+
+#include "model/fence_record.hpp"
 
 using namespace pgmahout;
 

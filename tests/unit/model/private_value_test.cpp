@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "model/description.hpp"
-#include "render/json.hpp"
+#include "render/manifest.hpp"
 #include "render/sample_cluster.hpp"
 #include "text.hpp"
 

@@ -1,9 +1,8 @@
-#include "controller/report/drill.hpp"
-
 #include <doctest/doctest.h>
 
 #include "controller/decide/drill/judge.hpp"
 #include "controller/observe/drill_figures.hpp"
+#include "controller/report/drill_output.hpp"
 #include "observe/drill_ledger.hpp"
 #include "report/sample_drill.hpp"
 

@@ -1,6 +1,6 @@
-#include "controller/observe/found_server.hpp"
-
 #include <doctest/doctest.h>
+
+#include "controller/observe/server_probe.hpp"
 
 using namespace pgmahout;
 

@@ -1,8 +1,8 @@
-#include "observe/journal.hpp"
-
 #include <doctest/doctest.h>
 
 #include <map>
+
+#include "observe/read_journal.hpp"
 
 using namespace pgmahout;
 

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "controller/observe/ssh_route.hpp"
+#include "controller/observe/ssh_config.hpp"
 
 using namespace pgmahout;
 using Words = std::vector<std::string>;

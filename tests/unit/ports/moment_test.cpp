@@ -1,11 +1,10 @@
-#include "controller/ports/moment.hpp"
-
 #include <doctest/doctest.h>
 
 #include <array>
 #include <ctime>
 #include <string>
 
+#include "controller/ports/scheduled_time.hpp"
 #include "fake_clock.hpp"
 
 using namespace pgmahout;

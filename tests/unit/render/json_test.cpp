@@ -1,7 +1,6 @@
-#include "render/json.hpp"
-
 #include <doctest/doctest.h>
 
+#include "render/manifest.hpp"
 #include "render/sample_cluster.hpp"
 
 using namespace pgmahout;

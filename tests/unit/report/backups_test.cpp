@@ -1,7 +1,6 @@
-#include "controller/report/backups.hpp"
-
 #include <doctest/doctest.h>
 
+#include "controller/report/backups_output.hpp"
 #include "golden.hpp"
 
 using namespace pgmahout;

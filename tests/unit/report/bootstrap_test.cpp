@@ -1,10 +1,9 @@
-#include "controller/report/bootstrap.hpp"
-
 #include <doctest/doctest.h>
 
+#include "controller/report/bootstrap_output.hpp"
 #include "controller/report/connection.hpp"
 #include "controller/report/playbook_progress.hpp"
-#include "controller/report/verification.hpp"
+#include "controller/report/verification_output.hpp"
 #include "golden.hpp"
 #include "text.hpp"
 

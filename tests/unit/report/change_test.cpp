@@ -1,9 +1,8 @@
-#include "controller/report/change.hpp"
-
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
+#include "controller/report/change_output.hpp"
 #include "golden.hpp"
 
 using namespace pgmahout;

@@ -1,7 +1,6 @@
-#include "controller/report/completion.hpp"
-
 #include <doctest/doctest.h>
 
+#include "controller/report/completion_scripts.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

@@ -1,7 +1,6 @@
-#include "controller/report/diagnosis.hpp"
-
 #include <doctest/doctest.h>
 
+#include "controller/report/diagnosis_output.hpp"
 #include "golden.hpp"
 #include "text.hpp"
 

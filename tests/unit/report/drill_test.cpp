@@ -1,11 +1,10 @@
-#include "controller/report/drill.hpp"
-
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
 #include "controller/decide/drill/judge.hpp"
 #include "controller/report/drill_html.hpp"
+#include "controller/report/drill_output.hpp"
 #include "controller/report/drill_words.hpp"
 #include "golden.hpp"
 #include "report/sample_drill.hpp"

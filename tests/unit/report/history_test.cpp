@@ -1,10 +1,8 @@
-#include "controller/report/history.hpp"
-
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "controller/report/history.hpp"
+#include "controller/report/history_output.hpp"
 #include "golden.hpp"
 #include "report/sample_history.hpp"
 #include "text.hpp"

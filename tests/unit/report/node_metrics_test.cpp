@@ -6,7 +6,7 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "controller/report/status.hpp"
+#include "controller/report/status_output.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

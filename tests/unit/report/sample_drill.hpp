@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/drill.hpp"
+#include "model/drill_record.hpp"
 
 namespace pgmahout::test {
 

@@ -1,10 +1,9 @@
-#include "controller/report/status.hpp"
-
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "controller/report/table.hpp"
+#include "controller/report/status_output.hpp"
+#include "controller/report/text_table.hpp"
 #include "golden.hpp"
 #include "text.hpp"
 

@@ -1,9 +1,8 @@
-#include "controller/report/verification.hpp"
-
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
+#include "controller/report/verification_output.hpp"
 #include "text.hpp"
 
 using namespace pgmahout;

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "render/json.hpp"
+#include "render/manifest.hpp"
 
 namespace pgmahout::act {
 

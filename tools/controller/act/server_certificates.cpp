@@ -1,7 +1,7 @@
 #include "controller/act/server_certificates.hpp"
 
 #include "model/server_certificate.hpp"
-#include "render/tls.hpp"
+#include "render/tls_files.hpp"
 
 namespace pgmahout::act {
 

@@ -5,7 +5,7 @@
 
 #include "model/cluster.hpp"
 #include "model/error.hpp"
-#include "render/json.hpp"
+#include "render/manifest.hpp"
 
 namespace pgmahout::act {
 

@@ -3,8 +3,8 @@
 #include "controller/observe/history_json.hpp"
 #include "observe/evidence_json.hpp"
 #include "observe/inspection_json.hpp"
+#include "observe/links_json.hpp"
 #include "observe/report_json.hpp"
-#include "observe/ways_json.hpp"
 
 namespace pgmahout::agent {
 

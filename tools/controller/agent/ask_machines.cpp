@@ -9,7 +9,7 @@
 #include "controller/observe/controller_probe.hpp"
 #include "controller/observe/machine_probe.hpp"
 #include "controller/observe/package_updates.hpp"
-#include "controller/observe/ssh_route.hpp"
+#include "controller/observe/ssh_config.hpp"
 
 namespace pgmahout::agent {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "controller/model/preflight.hpp"
+#include "controller/model/machine_facts.hpp"
 #include "controller/model/update.hpp"
 #include "model/cluster.hpp"
 #include "ports/shell.hpp"

@@ -1,6 +1,6 @@
 #include "controller/agent/reach.hpp"
 
-#include "controller/observe/ssh_route.hpp"
+#include "controller/observe/ssh_config.hpp"
 #include "model/layout.hpp"
 
 namespace pgmahout::agent {

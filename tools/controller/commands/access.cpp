@@ -7,7 +7,7 @@
 #include "controller/ports/local/become.hpp"
 #include "inventory_options.hpp"
 #include "model/deployed.hpp"
-#include "observe/description.hpp"
+#include "observe/load_description.hpp"
 #include "ports/agent/client.hpp"
 #include "ports/local/network_devices.hpp"
 

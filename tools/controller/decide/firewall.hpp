@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "controller/model/site.hpp"
+#include "controller/model/site_facts.hpp"
 
 namespace pgmahout::decide {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "controller/model/site.hpp"
+#include "controller/model/site_facts.hpp"
 #include "model/error.hpp"
 
 // The decisions of the roles. Each refusal comes before the run has changed anything.

@@ -7,8 +7,8 @@
 
 #include "controller/inventory/bind.hpp"
 #include "controller/inventory/configuration.hpp"
-#include "controller/inventory/facts.hpp"
 #include "controller/inventory/file.hpp"
+#include "controller/inventory/host_facts.hpp"
 #include "controller/inventory/node_settings.hpp"
 #include "controller/inventory/rules.hpp"
 #include "model/description.hpp"

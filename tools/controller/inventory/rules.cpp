@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "controller/inventory/rules/rules.hpp"
+#include "controller/inventory/rules/rule_tables.hpp"
 
 namespace pgmahout::inventory {
 

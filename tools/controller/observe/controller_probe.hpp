@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "controller/model/preflight.hpp"
+#include "controller/model/machine_facts.hpp"
 #include "ports/shell.hpp"
 
 namespace pgmahout::observe {

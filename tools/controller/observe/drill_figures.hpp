@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "model/drill.hpp"
+#include "model/drill_record.hpp"
 
 namespace pgmahout::observe {
 

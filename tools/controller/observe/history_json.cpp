@@ -5,7 +5,7 @@
 
 #include "model/json.hpp"
 #include "model/names.hpp"
-#include "observe/journal.hpp"
+#include "observe/read_journal.hpp"
 
 namespace pgmahout::observe {
 

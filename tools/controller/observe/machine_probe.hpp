@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-#include "controller/model/preflight.hpp"
+#include "controller/model/machine_facts.hpp"
 #include "model/cluster.hpp"
 #include "ports/shell.hpp"
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "controller/model/preflight.hpp"
-#include "controller/model/site.hpp"
+#include "controller/model/machine_facts.hpp"
+#include "controller/model/site_facts.hpp"
 
 // Reads the JSON that the roles send with a question. Every function throws nlohmann's exception if
 // a part has the wrong type.

@@ -1,7 +1,7 @@
 #include "controller/plan/sentences.hpp"
 
 #include "model/stack.hpp"
-#include "plan/failover.hpp"
+#include "plan/failover_plan.hpp"
 
 namespace pgmahout::plan {
 

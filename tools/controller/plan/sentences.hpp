@@ -5,7 +5,7 @@
 
 #include "model/cluster.hpp"
 #include "model/node_state.hpp"
-#include "plan/failover.hpp"
+#include "plan/failover_plan.hpp"
 
 namespace pgmahout::plan {
 

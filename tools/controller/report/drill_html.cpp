@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "controller/report/drill.hpp"
+#include "controller/report/drill_output.hpp"
 #include "controller/report/drill_words.hpp"
 
 namespace pgmahout::report {

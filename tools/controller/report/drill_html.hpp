@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/drill.hpp"
+#include "model/drill_record.hpp"
 
 namespace pgmahout::report {
 

@@ -1,6 +1,6 @@
 #include <nlohmann/json.hpp>
 
-#include "controller/report/drill.hpp"
+#include "controller/report/drill_output.hpp"
 #include "controller/report/or_null.hpp"
 
 namespace pgmahout::report {

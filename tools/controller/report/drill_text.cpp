@@ -1,8 +1,8 @@
 #include <fmt/format.h>
 
-#include "controller/report/drill.hpp"
+#include "controller/report/drill_output.hpp"
 #include "controller/report/drill_words.hpp"
-#include "controller/report/table.hpp"
+#include "controller/report/text_table.hpp"
 
 namespace pgmahout::report {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "model/drill.hpp"
+#include "model/drill_record.hpp"
 
 // Wording shared by the drill's text and HTML reports.
 namespace pgmahout::report {

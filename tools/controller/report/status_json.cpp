@@ -1,7 +1,7 @@
 #include <nlohmann/json.hpp>
 
 #include "controller/report/or_null.hpp"
-#include "controller/report/status.hpp"
+#include "controller/report/status_output.hpp"
 
 namespace pgmahout::report {
 

@@ -4,7 +4,7 @@
 #include <array>
 #include <functional>
 
-#include "controller/report/status.hpp"
+#include "controller/report/status_output.hpp"
 #include "report/metrics_text.hpp"
 
 namespace pgmahout::report {

@@ -4,8 +4,8 @@
 
 #include "controller/report/copy_progress.hpp"
 #include "controller/report/entry.hpp"
-#include "controller/report/status.hpp"
-#include "controller/report/table.hpp"
+#include "controller/report/status_output.hpp"
+#include "controller/report/text_table.hpp"
 
 namespace pgmahout::report {
 

@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "decide/failover.hpp"
+#include "decide/failover_decision.hpp"
 
 namespace pgmahout::decide {
 

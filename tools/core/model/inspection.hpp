@@ -9,9 +9,9 @@
 #include "model/backup.hpp"
 #include "model/cluster.hpp"
 #include "model/error.hpp"
+#include "model/link.hpp"
 #include "model/node_report.hpp"
 #include "model/patroni_state.hpp"
-#include "model/way.hpp"
 
 namespace pgmahout::model {
 

@@ -7,12 +7,12 @@
 #include <vector>
 
 #include "model/error.hpp"
-#include "model/fence.hpp"
+#include "model/fence_record.hpp"
+#include "model/link.hpp"
 #include "model/node_state.hpp"
-#include "model/pause.hpp"
+#include "model/pause_record.hpp"
 #include "model/pgpool_view.hpp"
 #include "model/service_state.hpp"
-#include "model/way.hpp"
 
 namespace pgmahout::model {
 

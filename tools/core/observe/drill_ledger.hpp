@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "model/drill.hpp"
+#include "model/drill_record.hpp"
 #include "ports/sql.hpp"
 
 // The table that a drill writes its numbers into, in a schema of its own.

@@ -7,9 +7,9 @@
 
 #include "model/error.hpp"
 #include "model/inspection.hpp"
+#include "model/link.hpp"
 #include "model/system_identifier.hpp"
 #include "model/wal_position.hpp"
-#include "model/way.hpp"
 
 // The JSON encoding of model types between an agent and its callers. It is found by
 // argument-dependent lookup, so it must be in the types' namespace.

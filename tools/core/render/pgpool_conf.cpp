@@ -5,7 +5,7 @@
 #include "render/pgpool_parameters.hpp"
 #include "render/pgpool_sections.hpp"
 #include "render/quote.hpp"
-#include "render/tls.hpp"
+#include "render/tls_files.hpp"
 
 namespace pgmahout::render {
 

@@ -10,7 +10,7 @@
 #include "render/postgresql_parameters.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
-#include "render/tls.hpp"
+#include "render/tls_files.hpp"
 #include "settings/derived.hpp"
 #include "settings/timers.hpp"
 

@@ -1,7 +1,7 @@
 #include "node/act/fence.hpp"
 
 #include "model/json.hpp"
-#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
 #include "node/observe/server.hpp"
 

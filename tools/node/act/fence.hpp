@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "model/fence.hpp"
+#include "model/fence_record.hpp"
 #include "node/act/context.hpp"
 
 namespace pgmahout::act {

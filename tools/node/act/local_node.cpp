@@ -5,7 +5,7 @@
 #include "model/stack.hpp"
 #include "node/act/manager.hpp"
 #include "node/observe/config_text.hpp"
-#include "observe/description.hpp"
+#include "observe/load_description.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act {

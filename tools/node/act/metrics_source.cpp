@@ -5,7 +5,7 @@
 
 #include "decide/status/status.hpp"
 #include "node/act/ask_nodes.hpp"
-#include "node/act/evidence.hpp"
+#include "node/act/gather_evidence.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/report_self.hpp"
 #include "node/decide/failover_now.hpp"

@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "model/pause.hpp"
+#include "model/pause_record.hpp"
 #include "node/act/context.hpp"
 
 namespace pgmahout::act {

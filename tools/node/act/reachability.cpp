@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "node/observe/server.hpp"
-#include "observe/ways_json.hpp"
+#include "observe/links_json.hpp"
 #include "ports/agent/client.hpp"
 #include "ports/clock.hpp"
 

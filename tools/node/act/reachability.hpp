@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "model/way.hpp"
+#include "model/link.hpp"
 #include "node/act/context.hpp"
 
 namespace pgmahout::act {

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "model/fence.hpp"
+#include "model/fence_record.hpp"
 #include "ports/clock.hpp"
 #include "render/sudoers.hpp"
 

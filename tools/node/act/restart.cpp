@@ -5,8 +5,8 @@
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/streaming.hpp"
+#include "node/observe/lowered_limits.hpp"
 #include "node/observe/server.hpp"
-#include "node/observe/standby_limits.hpp"
 
 namespace pgmahout::act {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "decide/failover.hpp"
+#include "decide/failover_decision.hpp"
 #include "decide/present_primary.hpp"
 #include "model/stack.hpp"
 #include "node/act/ask_nodes.hpp"

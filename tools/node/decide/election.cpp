@@ -4,7 +4,7 @@
 #include <functional>
 #include <tuple>
 
-#include "decide/failover.hpp"
+#include "decide/failover_decision.hpp"
 #include "decide/present_primary.hpp"
 
 namespace pgmahout::decide {

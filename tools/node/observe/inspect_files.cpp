@@ -10,7 +10,7 @@
 #include <sstream>
 
 #include "node/observe/inspect_parts.hpp"
-#include "observe/description.hpp"
+#include "observe/load_description.hpp"
 #include "observe/sha256.hpp"
 #include "ports/files.hpp"
 #include "settings/timers.hpp"

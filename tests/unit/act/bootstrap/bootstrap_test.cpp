@@ -8,7 +8,7 @@
 
 #include "controller/act/bootstrap/host_keys.hpp"
 #include "controller/act/bootstrap/key_pair.hpp"
-#include "controller/act/bootstrap/login.hpp"
+#include "controller/act/bootstrap/login_setup.hpp"
 #include "controller/act/bootstrap/password.hpp"
 #include "controller/act/bootstrap/playbook.hpp"
 #include "ports/fake_clock.hpp"

@@ -1,9 +1,8 @@
-#include "controller/act/init/make.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
+#include "controller/act/init/make_inventory.hpp"
 #include "controller/act/init/place.hpp"
 #include "controller/inventory/load.hpp"
 #include "controller/report/made_inventory.hpp"

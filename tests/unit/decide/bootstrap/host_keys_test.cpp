@@ -1,9 +1,9 @@
-#include "controller/decide/bootstrap/host_keys.hpp"
-
 #include <doctest/doctest.h>
 
 #include <string>
 #include <vector>
+
+#include "controller/decide/bootstrap/host_key_choice.hpp"
 
 using namespace pgmahout;
 using model::HostKeyState;

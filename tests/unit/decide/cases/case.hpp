@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "decide/cases/fields.hpp"
-#include "decide/failover.hpp"
-#include "node/decide/gate.hpp"
+#include "decide/failover_decision.hpp"
+#include "node/decide/gate_decision.hpp"
 #include "node/decide/isolation.hpp"
-#include "node/decide/rejoin.hpp"
+#include "node/decide/rejoin_decision.hpp"
 
 namespace cases {
 

@@ -1,6 +1,6 @@
-#include "controller/decide/drill/nodes.hpp"
-
 #include <doctest/doctest.h>
+
+#include "controller/decide/drill/drill_lanes.hpp"
 
 using namespace pgmahout;
 using model::NodeCommit;

@@ -1,9 +1,8 @@
-#include "controller/decide/drill/proposal.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
+#include "controller/decide/drill/drill_proposal.hpp"
 #include "decide/reported.hpp"
 
 using namespace pgmahout;

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "node/decide/patroni.hpp"
+#include "node/decide/patroni_decision.hpp"
 
 namespace pgmahout::test {
 

@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "decide/observed.hpp"
-#include "node/decide/patroni.hpp"
+#include "node/decide/patroni_decision.hpp"
 
 using namespace pgmahout;
 using decide::Promotion;

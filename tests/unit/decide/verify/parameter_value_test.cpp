@@ -1,6 +1,6 @@
-#include "controller/decide/verify/parameter_value.hpp"
-
 #include <doctest/doctest.h>
+
+#include "controller/decide/verify/same_value.hpp"
 
 using pgmahout::decide::same_pgpool_value;
 using pgmahout::decide::same_postgresql_value;

@@ -1,11 +1,10 @@
-#include "controller/inventory/init/files.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <sstream>
 
-#include "controller/inventory/init/secrets.hpp"
+#include "controller/inventory/init/new_files.hpp"
+#include "controller/inventory/init/new_secrets.hpp"
 #include "controller/inventory/load.hpp"
 #include "temporary_directory.hpp"
 #include "text.hpp"

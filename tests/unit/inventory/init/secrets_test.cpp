@@ -1,5 +1,3 @@
-#include "controller/inventory/init/secrets.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -7,6 +5,7 @@
 #include <set>
 #include <sstream>
 
+#include "controller/inventory/init/new_secrets.hpp"
 #include "controller/inventory/vault.hpp"
 #include "text.hpp"
 

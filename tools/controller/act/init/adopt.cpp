@@ -7,8 +7,8 @@
 #include "controller/decide/adoption.hpp"
 #include "controller/inventory/configuration.hpp"
 #include "controller/inventory/stored_password.hpp"
-#include "controller/observe/found_server.hpp"
-#include "controller/observe/ssh_route.hpp"
+#include "controller/observe/server_probe.hpp"
+#include "controller/observe/ssh_config.hpp"
 #include "settings/derived.hpp"
 
 namespace pgmahout::act {

@@ -6,7 +6,7 @@
 #include <stop_token>
 #include <vector>
 
-#include "controller/inventory/init/files.hpp"
+#include "controller/inventory/init/new_files.hpp"
 #include "model/error.hpp"
 
 namespace pgmahout::act {

@@ -7,8 +7,8 @@
 #include <ctime>
 
 #include "controller/inventory/document.hpp"
-#include "controller/inventory/init/files.hpp"
-#include "controller/inventory/init/secrets.hpp"
+#include "controller/inventory/init/new_files.hpp"
+#include "controller/inventory/init/new_secrets.hpp"
 #include "controller/inventory/vault.hpp"
 #include "model/server_certificate.hpp"
 #include "ports/files.hpp"

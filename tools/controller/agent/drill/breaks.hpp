@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "controller/agent/drill/context.hpp"
+#include "controller/agent/drill/drill_context.hpp"
 #include "controller/model/change.hpp"
-#include "model/drill.hpp"
+#include "model/drill_record.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::agent {

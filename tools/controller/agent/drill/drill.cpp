@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "controller/decide/drill/drill_proposal.hpp"
 #include "controller/decide/drill/judge.hpp"
-#include "controller/decide/drill/proposal.hpp"
 #include "decide/status/evidence.hpp"
 #include "observe/drill_ledger.hpp"
 

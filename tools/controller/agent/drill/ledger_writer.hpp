@@ -5,8 +5,8 @@
 #include <stop_token>
 #include <vector>
 
-#include "controller/agent/drill/context.hpp"
-#include "model/drill.hpp"
+#include "controller/agent/drill/drill_context.hpp"
+#include "model/drill_record.hpp"
 
 namespace pgmahout::agent {
 

@@ -7,8 +7,8 @@
 #include <thread>
 #include <vector>
 
-#include "controller/agent/drill/context.hpp"
-#include "model/drill.hpp"
+#include "controller/agent/drill/drill_context.hpp"
+#include "model/drill_record.hpp"
 
 namespace pgmahout::agent {
 

@@ -2,8 +2,8 @@
 
 #include "controller/agent/drill/ledger_writer.hpp"
 #include "controller/agent/drill/observer.hpp"
+#include "controller/decide/drill/drill_proposal.hpp"
 #include "controller/decide/drill/ledger.hpp"
-#include "controller/decide/drill/proposal.hpp"
 #include "observe/drill_ledger.hpp"
 #include "ports/clock.hpp"
 

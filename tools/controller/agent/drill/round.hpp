@@ -3,9 +3,9 @@
 #include <vector>
 
 #include "controller/agent/drill/breaks.hpp"
-#include "controller/agent/drill/context.hpp"
+#include "controller/agent/drill/drill_context.hpp"
 #include "controller/decide/drill/judge.hpp"
-#include "model/drill.hpp"
+#include "model/drill_record.hpp"
 
 namespace pgmahout::agent {
 

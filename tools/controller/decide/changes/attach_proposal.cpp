@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "controller/decide/changes/preconditions.hpp"
-#include "decide/status/nodes.hpp"
+#include "decide/status/node_status.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::decide {

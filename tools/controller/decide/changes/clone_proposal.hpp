@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "controller/model/change.hpp"
-#include "decide/clone.hpp"
+#include "decide/clone_decision.hpp"
 #include "model/cluster.hpp"
 
 namespace pgmahout::decide {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "controller/decide/changes/preconditions.hpp"
-#include "decide/failover.hpp"
+#include "decide/failover_decision.hpp"
 #include "decide/retry.hpp"
 #include "decide/status/evidence.hpp"
 

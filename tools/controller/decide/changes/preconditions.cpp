@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "decide/failover.hpp"
-#include "decide/status/nodes.hpp"
+#include "decide/failover_decision.hpp"
+#include "decide/status/node_status.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::decide {

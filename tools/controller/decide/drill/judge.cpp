@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "controller/decide/drill/drill_lanes.hpp"
 #include "controller/decide/drill/ledger.hpp"
-#include "controller/decide/drill/nodes.hpp"
 
 namespace pgmahout::decide {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "model/drill.hpp"
+#include "model/drill_record.hpp"
 
 namespace pgmahout::decide {
 

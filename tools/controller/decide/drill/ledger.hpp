@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "model/drill.hpp"
+#include "model/drill_record.hpp"
 
 // Pure functions that evaluate a drill's ledger.
 namespace pgmahout::decide {

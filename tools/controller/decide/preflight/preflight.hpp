@@ -2,7 +2,7 @@
 
 #include <span>
 
-#include "controller/decide/preflight/rules.hpp"
+#include "controller/decide/preflight/preflight_tables.hpp"
 
 namespace pgmahout::decide {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "controller/decide/verify/parameter_value.hpp"
+#include "controller/decide/verify/same_value.hpp"
 
 namespace pgmahout::decide {
 

@@ -2,7 +2,7 @@
 
 #include <span>
 
-#include "controller/decide/verify/rule.hpp"
+#include "controller/decide/verify/verify_situation.hpp"
 
 namespace pgmahout::decide {
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "controller/inventory/init/files.hpp"
+#include "controller/inventory/init/new_files.hpp"
 #include "model/private_value.hpp"
 
 namespace pgmahout::inventory {

@@ -11,7 +11,7 @@
 #include "model/moment.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/aside.hpp"
-#include "node/act/backup/make.hpp"
+#include "node/act/backup/make_backup.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/private_server.hpp"
 #include "node/act/backup/repository.hpp"

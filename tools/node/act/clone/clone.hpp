@@ -3,7 +3,7 @@
 #include <functional>
 #include <string>
 
-#include "decide/clone.hpp"
+#include "decide/clone_decision.hpp"
 #include "node/act/clone/base_backup.hpp"
 #include "node/act/clone/workplace.hpp"
 #include "node/act/context.hpp"

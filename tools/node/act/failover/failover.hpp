@@ -2,7 +2,7 @@
 
 #include <functional>
 
-#include "decide/failover.hpp"
+#include "decide/failover_decision.hpp"
 #include "model/node_report.hpp"
 #include "node/act/context.hpp"
 

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "decide/failover.hpp"
+#include "decide/failover_decision.hpp"
 #include "model/json.hpp"
 #include "model/parse.hpp"
 #include "model/wal_file.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"

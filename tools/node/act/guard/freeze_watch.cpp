@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "decide/failover.hpp"
+#include "decide/failover_decision.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/journal.hpp"

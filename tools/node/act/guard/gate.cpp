@@ -5,10 +5,10 @@
 #include "decide/present_primary.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/arm_primary.hpp"
 #include "node/act/guard/standby_limits.hpp"
 #include "node/act/journal.hpp"
-#include "node/decide/gate.hpp"
+#include "node/decide/gate_decision.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {

@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "node/act/fence.hpp"
-#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/arm_primary.hpp"
 #include "node/act/guard/standby_limits.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 #include "node/act/repoint.hpp"
-#include "node/act/synchronous.hpp"
+#include "node/act/synchronous_standbys.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {

@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "model/way.hpp"
+#include "model/link.hpp"
 #include "node/act/context.hpp"
 
 namespace pgmahout::act {

@@ -5,7 +5,7 @@
 
 #include "model/stack.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/primary_record.hpp"
+#include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/model/heard.hpp"

@@ -4,7 +4,7 @@
 #include "model/json.hpp"
 #include "model/parse.hpp"
 #include "model/stack.hpp"
-#include "render/patroni.hpp"
+#include "render/patroni_files.hpp"
 #include "render/subject.hpp"
 
 namespace pgmahout::act::patroni {

@@ -18,7 +18,7 @@
 #include "node/act/rejoin/rejoin.hpp"
 #include "node/act/stopwatch.hpp"
 #include "node/ports/session_pool.hpp"
-#include "render/patroni.hpp"
+#include "render/patroni_files.hpp"
 #include "render/quote.hpp"
 
 namespace pgmahout::act::patroni {

@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "node/act/context.hpp"
-#include "node/decide/patroni.hpp"
+#include "node/decide/patroni_decision.hpp"
 
 namespace pgmahout::act::patroni {
 

@@ -14,7 +14,7 @@
 #include "node/act/patroni/line.hpp"
 #include "node/act/patroni/notes.hpp"
 #include "node/act/repoint.hpp"
-#include "node/decide/patroni.hpp"
+#include "node/decide/patroni_decision.hpp"
 #include "node/observe/server.hpp"
 #include "settings/timers.hpp"
 

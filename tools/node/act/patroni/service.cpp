@@ -6,7 +6,7 @@
 #include "node/act/patroni/notes.hpp"
 #include "node/observe/server.hpp"
 #include "ports/files.hpp"
-#include "render/patroni.hpp"
+#include "render/patroni_files.hpp"
 
 namespace pgmahout::act::patroni {
 

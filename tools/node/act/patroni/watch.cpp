@@ -13,7 +13,7 @@
 #include "node/act/pause.hpp"
 #include "node/act/stopwatch.hpp"
 #include "node/act/vip.hpp"
-#include "node/decide/patroni.hpp"
+#include "node/decide/patroni_decision.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act::patroni {

@@ -7,7 +7,7 @@
 #include "node/act/lost_hosts.hpp"
 #include "node/act/pgpool/automatic_failover.hpp"
 #include "node/act/pgpool/escalation.hpp"
-#include "node/act/pgpool/watchdog.hpp"
+#include "node/act/pgpool/watchdog_view.hpp"
 #include "node/decide/isolation.hpp"
 
 namespace pgmahout::act {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "decide/failover.hpp"
+#include "decide/failover_decision.hpp"
 #include "node/act/context.hpp"
 
 namespace pgmahout::act {

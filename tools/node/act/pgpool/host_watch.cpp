@@ -8,7 +8,7 @@
 #include "node/act/lost_hosts.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/pgpool/pcp.hpp"
-#include "node/act/pgpool/watchdog.hpp"
+#include "node/act/pgpool/watchdog_view.hpp"
 
 namespace pgmahout::act {
 

@@ -8,7 +8,7 @@
 #include "node/act/pgpool/automatic_failover.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/pgpool/pgpool_remedies.hpp"
-#include "node/act/pgpool/watchdog.hpp"
+#include "node/act/pgpool/watchdog_view.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::act {

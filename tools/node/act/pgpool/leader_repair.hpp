@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "decide/failover.hpp"
+#include "decide/failover_decision.hpp"
 #include "model/pgpool_view.hpp"
 #include "node/act/context.hpp"
 #include "node/act/guard/back_off.hpp"

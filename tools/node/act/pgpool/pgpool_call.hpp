@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "decide/failover.hpp"
+#include "decide/failover_decision.hpp"
 
 namespace pgmahout::act {
 

@@ -19,7 +19,7 @@
 #include "node/act/pgpool/self_attach.hpp"
 #include "node/act/pgpool/session_watch.hpp"
 #include "node/act/pgpool/vip_watch.hpp"
-#include "node/act/pgpool/watchdog.hpp"
+#include "node/act/pgpool/watchdog_view.hpp"
 #include "node/ports/echo.hpp"
 
 namespace pgmahout::act {

@@ -4,7 +4,7 @@
 
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/pgpool/pgpool_remedies.hpp"
-#include "node/act/pgpool/watchdog.hpp"
+#include "node/act/pgpool/watchdog_view.hpp"
 
 namespace pgmahout::act {
 

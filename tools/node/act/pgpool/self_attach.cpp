@@ -1,7 +1,7 @@
 #include "node/act/pgpool/self_attach.hpp"
 
 #include "node/act/pgpool/pcp.hpp"
-#include "node/act/pgpool/watchdog.hpp"
+#include "node/act/pgpool/watchdog_view.hpp"
 
 namespace pgmahout::act {
 

@@ -1,8 +1,8 @@
 #include "node/act/pgpool/vip_watch.hpp"
 
-#include "node/act/pgpool/watchdog.hpp"
+#include "node/act/pgpool/watchdog_view.hpp"
 #include "node/act/vip.hpp"
-#include "node/decide/vip.hpp"
+#include "node/decide/vip_decision.hpp"
 
 namespace pgmahout::act {
 

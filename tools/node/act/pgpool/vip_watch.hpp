@@ -2,7 +2,7 @@
 
 #include "node/act/context.hpp"
 #include "node/act/stopwatch.hpp"
-#include "node/decide/vip.hpp"
+#include "node/decide/vip_decision.hpp"
 
 namespace pgmahout::act {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "node/act/context.hpp"
-#include "node/act/rejoin/facts.hpp"
+#include "node/act/rejoin/rejoin_state.hpp"
 
 namespace pgmahout::act::rejoin {
 

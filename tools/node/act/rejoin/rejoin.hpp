@@ -1,8 +1,8 @@
 #pragma once
 
 #include "node/act/clone/base_backup.hpp"
-#include "node/act/rejoin/facts.hpp"
-#include "node/decide/rejoin.hpp"
+#include "node/act/rejoin/rejoin_state.hpp"
+#include "node/decide/rejoin_decision.hpp"
 
 namespace pgmahout::act::rejoin {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "node/act/rejoin/facts.hpp"
+#include "node/act/rejoin/rejoin_state.hpp"
 
 namespace pgmahout::act::rejoin {
 

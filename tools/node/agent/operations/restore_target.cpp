@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "node/agent/operations/nodes.hpp"
+#include "node/agent/operations/named_nodes.hpp"
 
 namespace pgmahout::agent {
 

@@ -1,0 +1,23 @@
+#include "controller/agent/drill/drill_context.hpp"
+
+#include "controller/agent/ask_agents.hpp"
+#include "model/stack.hpp"
+
+namespace pgmahout::agent {
+
+ports::SqlTarget client_target(const model::Cluster& cluster) {
+  return {.node = "the virtual IP",
+          .host = cluster.vip,
+          .port = model::traits_of(cluster).client_port,
+          .user = cluster.postgresql.superuser,
+          .passfile = "/dev/null",
+          .password = cluster.postgresql.superuser_password};
+}
+
+model::Reports poll_servers(const DrillContext& context, std::stop_token stop) {
+  constexpr ports::Duration kStatusTimeout{5000};
+  return ask_status(context.reach, context.runner, context.cluster,
+                    ports::Deadline(context.clock, kStatusTimeout, std::move(stop)));
+}
+
+}  // namespace pgmahout::agent

@@ -1,0 +1,116 @@
+#include "change_dialogue.hpp"
+
+#include <iostream>
+
+#include "commands.hpp"
+#include "controller/agent/ask_agents.hpp"
+#include "controller/decide/changes/preconditions.hpp"
+#include "controller/ports/local/standard_terminal.hpp"
+#include "controller/report/change_output.hpp"
+
+namespace pgmahout::cli {
+
+namespace {
+
+using model::ExitCode;
+
+constexpr ports::Duration kRehearsalTimeout{10000};
+
+model::Error not_allowed(const model::Proposal& proposal) {
+  return {
+      .kind = model::ErrorKind::refused,
+      .what = proposal.command + " refused, nothing was done: " + report::failed_checks(proposal),
+      .hint = "each failed check above says what to do"};
+}
+
+// Reports a change that was refused, cancelled or failed.
+ExitCode end_with(const ChangeOptions& options, const Change& change, const model::Error& error) {
+  if (!options.json) return refuse({error});
+  const auto code = exit_code(error.kind);
+  std::cout << report::change_json({.proposal = change.proposal,
+                                    .dry_run = options.dry_run,
+                                    .error = error,
+                                    .exit_code = to_int(code)});
+  return code;
+}
+
+ExitCode end_successfully(const ChangeOptions& options, const Change& change,
+                          const std::optional<model::ChangeResult>& result) {
+  if (options.json)
+    std::cout << report::change_json(
+        {.proposal = change.proposal, .dry_run = options.dry_run, .result = result});
+  else if (result)
+    std::cout << report::result_text(*result);
+  return ExitCode::ok;
+}
+
+}  // namespace
+
+model::Result<void> ask(const std::string& question, const std::stop_token& stop,
+                        const std::string& word) {
+  ports::StandardTerminal terminal(stop);
+  if (!terminal.is_terminal())
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::usage,
+        .what = "cannot ask for confirmation without a terminal",
+        .hint = "add --yes to skip the question, or --dry-run to see what would be done"});
+  const auto answer = terminal.ask(question + (word.empty() ? " [y/N] " : " Type " + word + ": "));
+  if (!answer) return std::unexpected(answer.error());
+  if (word.empty() ? *answer == "y" || *answer == "Y" || *answer == "yes" : *answer == word)
+    return {};
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::refused, .what = "cancelled, nothing was done"});
+}
+
+void add_change_options(CLI::App& command, ChangeOptions& options) {
+  add_access(command, options.access);
+  command.add_option("--facts", options.access.load.facts,
+                     "JSON file with host facts, or - for stdin");
+  command.add_flag("--dry-run", options.dry_run, "Show the plan without changing anything");
+  command.add_flag("-y,--yes", options.yes, "Do not ask for confirmation");
+  command.add_flag("--json", options.json, "Print the plan and the result as JSON");
+}
+
+void rehearse_from(Access& access, const model::Node& node, const std::stop_token& stop,
+                   model::Proposal& proposal) {
+  if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;
+  const ports::Deadline deadline(access.clock(), kRehearsalTimeout, stop);
+  proposal.preconditions.push_back(
+      decide::controls_all_nodes(node, agent::ask_links(access.reach(), node, deadline)));
+}
+
+void rehearse_at(Access& access, const model::Node& node, const std::stop_token& stop,
+                 model::Proposal& proposal) {
+  if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;
+  const ports::Deadline deadline(access.clock(), kRehearsalTimeout, stop);
+  proposal.preconditions.push_back(
+      decide::holds_if("node.controllable", agent::ask_to_rehearse(access.reach(), node, deadline),
+                       {.node = node.name}));
+}
+
+void print_step(const ChangeOptions& options, const std::string& step) {
+  if (!options.json) std::cerr << step << "\n" << std::flush;
+}
+
+model::Result<void> show_proposal(const ChangeOptions& options, const model::Proposal& proposal) {
+  if (!options.json)
+    std::cout << report::proposal_text(proposal, report::stdout_style()) << std::flush;
+  if (proposal.allowed()) return {};
+  return std::unexpected(not_allowed(proposal));
+}
+
+ExitCode confirm_and_apply(const ChangeOptions& options, const Change& change) {
+  const auto allowed = show_proposal(options, change.proposal);
+  if (!change.proposal.nothing_to_do.empty())
+    return end_successfully(options, change, std::nullopt);
+  if (!allowed) return end_with(options, change, allowed.error());
+  if (options.dry_run) return end_successfully(options, change, std::nullopt);
+  if (!options.yes)
+    if (const auto wanted = ask(change.question, change.stop, change.word); !wanted)
+      return end_with(options, change, wanted.error());
+  const auto result = change.make();
+  if (!result) return end_with(options, change, result.error());
+  return end_successfully(options, change, *result);
+}
+
+}  // namespace pgmahout::cli

@@ -1,0 +1,138 @@
+#include <iostream>
+#include <memory>
+
+#include "commands.hpp"
+#include "controller/act/init/adopt.hpp"
+#include "controller/act/init/complete.hpp"
+#include "controller/act/init/make_inventory.hpp"
+#include "controller/act/init/place.hpp"
+#include "controller/ports/local/standard_terminal.hpp"
+#include "controller/report/made_inventory.hpp"
+#include "ports/machine_shell.hpp"
+#include "ports/signal_stop.hpp"
+
+namespace pgmahout::cli {
+
+namespace {
+
+struct InitOptions {
+  std::string directory;
+  inventory::InitInput input;
+  std::optional<std::filesystem::path> vault_password_file;
+  act::AdoptServer adopt;
+  bool json = false;
+};
+
+// Placeholder until the adopted server reports its real version.
+constexpr const char* kAnyVersion = "17";
+// Long enough for a slow machine; nothing is copied.
+constexpr std::chrono::seconds kServerProbeTimeout{60};
+
+// Takes the settings of the adopted server, including its version, from the server itself.
+std::expected<void, model::Errors> describe_adopted(const InitOptions& options,
+                                                    ports::Terminal& terminal, std::stop_token stop,
+                                                    model::NewInventory& inventory) {
+  if (options.adopt.host.empty()) return {};
+  ports::SystemClock clock;
+  ports::MachineShell shell;
+  const auto done =
+      act::describe_server(inventory, options.adopt, shell, terminal,
+                           ports::Deadline(clock, kServerProbeTimeout, std::move(stop)));
+  const auto& wanted = options.input.postgresql_version;
+  if (!done || wanted.empty() || wanted == inventory.postgresql_version) return done;
+  return std::unexpected(model::Errors{
+      {.kind = model::ErrorKind::refused,
+       .what = "PostgreSQL " + inventory.postgresql_version + " runs there, not " + wanted,
+       .hint = "omit --pg-version: an adopted server keeps its version"}});
+}
+
+model::ExitCode print_made(const model::MadeInventory& made, bool json) {
+  for (const auto& warning : made.warnings) std::cerr << "pgmahout: " << warning << "\n";
+  std::cout << (json ? report::made_inventory_json(made) : report::made_inventory_text(made))
+            << std::flush;
+  if (std::cout.good()) return model::ExitCode::ok;
+  return refuse({{.kind = model::ErrorKind::incomplete,
+                  .what = "the inventory was created, but writing to standard output failed",
+                  .hint = "is its disk full?"}});
+}
+
+// The directory and the vault key are checked before the user is asked anything.
+model::ExitCode init(const InitOptions& options) {
+  const ports::SignalStop stop;
+  const auto target = act::free_directory(options.directory);
+  if (!target) return refuse({target.error()});
+  auto key = act::vault_key(options.vault_password_file);
+  if (!key) return refuse({key.error()});
+  ports::StandardTerminal terminal(stop.token());
+  inventory::InitInput begun = options.input;
+  if (!options.adopt.host.empty() && begun.postgresql_version.empty())
+    begun.postgresql_version = kAnyVersion;
+  const auto input = act::complete(begun, terminal);
+  if (!input) return refuse(input.error());
+  auto inventory = inventory::new_inventory(*input);
+  const auto described = describe_adopted(options, terminal, stop.token(), inventory);
+  if (!described) return refuse(described.error());
+  const auto made = act::make_inventory({.inventory = std::move(inventory),
+                                         .directory = options.directory,
+                                         .target = *target,
+                                         .key = *std::move(key),
+                                         .stop = stop.token()});
+  if (!made) return refuse(made.error());
+  return print_made(*made, options.json);
+}
+
+}  // namespace
+
+void add_init(CLI::App& app, Action& action) {
+  CLI::App* command = app.add_subcommand(
+      "init", "Create an inventory from options, or interactively on a terminal");
+  command->footer(
+      "example: pgmahout init inventories/mine\n"
+      "from a running PostgreSQL: pgmahout init inventories/mine --adopt postgres1 ...\n"
+      "unattended: pgmahout init inventories/mine --vip 10.0.0.180 "
+      "--nodes postgres1=10.0.0.181,postgres2=10.0.0.182,postgres3=10.0.0.183");
+  const auto options = std::make_shared<InitOptions>();
+  auto& input = options->input;
+  command->add_option("directory", options->directory, "Directory to create; never overwritten")
+      ->required();
+  command->add_option("--nodes", input.nodes,
+                      "Hosts as NAME=ADDRESS,...; the first is the initial primary");
+  command->add_option("--vip", input.vip, "Virtual IP: an unused address in the nodes' network");
+  command->add_option("--network", input.network,
+                      "Network of the nodes (default: the virtual IP's /24, or /64 for IPv6)");
+  command->add_option("--cluster-name", input.cluster_name,
+                      "Name of the cluster (default: pgmahout)");
+  command->add_option("--pg-version", input.postgresql_version,
+                      "Major version of PostgreSQL (default: 17)");
+  command->add_option("--profile", input.profile,
+                      "How soon a node counts as failed: fast, balanced (default) or safe");
+  command->add_option("--synchronous", input.synchronous,
+                      "Synchronous replication: quorum (default), priority or off");
+  command->add_option("--ssh-user", input.ssh_user, "SSH user on the hosts (default: root)");
+  command->add_option("--vault-password-file", options->vault_password_file,
+                      "File with the vault's password (default: generate a new one)");
+  auto& adopt = options->adopt;
+  command->add_option("--adopt", adopt.host,
+                      "Node whose running PostgreSQL becomes the cluster's primary");
+  command->add_option("--stack", input.stack, "Cluster manager: pgpool (default) or patroni")
+      ->excludes("--adopt");
+  command
+      ->add_option("--instance", adopt.instance,
+                   "Instance to adopt if that node runs several, such as 15/main")
+      ->needs("--adopt");
+  command
+      ->add_option("--passwords", adopt.passwords,
+                   "File of ROLE=PASSWORD lines for roles whose password is stored as SCRAM")
+      ->needs("--adopt");
+  command->add_option("--lose-slots", adopt.lost_slots, "Logical slots that a failover may lose")
+      ->delimiter(',')
+      ->needs("--adopt");
+  command
+      ->add_flag("--keep-trust", adopt.keeps_trust,
+                 "Keep the server's pg_hba.conf rules that allow logins without a password")
+      ->needs("--adopt");
+  command->add_flag("--json", options->json, "Print the result as JSON");
+  command->callback([options, &action] { action = [options] { return init(*options); }; });
+}
+
+}  // namespace pgmahout::cli

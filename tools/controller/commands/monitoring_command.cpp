@@ -1,0 +1,109 @@
+#include <filesystem>
+#include <iostream>
+#include <map>
+#include <memory>
+#include <nlohmann/json.hpp>
+
+#include "commands.hpp"
+#include "controller/act/rendered_tree.hpp"
+#include "controller/inventory/load.hpp"
+#include "inventory_options.hpp"
+#include "model/layout.hpp"
+#include "render/manifest.hpp"
+#include "render/monitoring_files.hpp"
+
+namespace pgmahout::cli {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+struct MonitoringOptions {
+  inventory::LoadOptions load;
+  std::string out;
+  std::map<std::string, std::string> watchers;  ///< hosts and their addresses
+};
+
+// The files hold no secrets, and Prometheus runs as a different user.
+void make_world_readable(const fs::path& directory, const std::vector<act::OutputFile>& files) {
+  constexpr auto kFile = static_cast<fs::perms>(0644);
+  constexpr auto kDirectory = static_cast<fs::perms>(0755);
+  std::error_code not_ours;  // files of another owner keep their mode
+  fs::permissions(directory, kDirectory, not_ours);
+  for (const auto& file : files) fs::permissions(directory / file.path, kFile, not_ours);
+}
+
+constexpr const char* kWhatNext =
+    "Copy the jobs of scrape_configs.yml into your prometheus.yml, and name alerts.yml under "
+    "rule_files.\n"
+    "inhibitions.yml goes into alertmanager.yml, dashboard.json into Grafana (Dashboards, "
+    "Import).\n";
+
+model::ExitCode write_files(const MonitoringOptions& options, const model::Cluster& cluster) {
+  std::vector<act::OutputFile> files;
+  for (const auto& file : render::monitoring_files(cluster))
+    files.push_back({.path = file.name, .content = file.content});
+  const auto written = act::write_output(options.out, files);
+  if (!written) return refuse({written.error()});
+  make_world_readable(options.out, files);
+  for (const auto& path : *written) std::cout << "wrote " << path.string() << "\n";
+  std::cout << written->size() << " of " << files.size() << " files written to " << options.out
+            << "\n"
+            << kWhatNext;
+  return model::ExitCode::ok;
+}
+
+// Prints JSON for the role that installs these files on the monitoring hosts.
+model::ExitCode print_watchers(const MonitoringOptions& options, const model::Cluster& cluster) {
+  std::vector<std::string> addresses;
+  for (const auto& [name, address] : options.watchers) addresses.push_back(address);
+  const auto layout = model::layout_of(cluster, cluster.nodes.front());
+  nlohmann::json watchers = nlohmann::json::object();
+  for (const auto& [name, address] : options.watchers) {
+    const auto files = render::watcher_files(
+        cluster, layout, {.address = address, .all = addresses, .seen_at = address});
+    if (!files) return refuse({files.error()});
+    watchers[name] = nlohmann::json::array();
+    for (const auto& file : *files) watchers[name].push_back(render::to_json(file));
+  }
+  const auto& monitoring = cluster.monitoring;
+  const nlohmann::json ports{{"prometheus", monitoring.prometheus_port},
+                             {"alertmanager", monitoring.alertmanager_port},
+                             {"alertmanager_peers", monitoring.alertmanager_peer_port}};
+  std::cout << nlohmann::json{{"ports", ports}, {"watchers", watchers}}.dump(2) << "\n";
+  return model::ExitCode::ok;
+}
+
+model::ExitCode run(const MonitoringOptions& options) {
+  if (options.out.empty() == options.watchers.empty())
+    return refuse({{.kind = model::ErrorKind::usage,
+                    .what = "specify where to write the files",
+                    .hint = "--out DIR"}});
+  const auto loaded = inventory::load(options.load);
+  if (!loaded) return refuse(loaded.error());
+  for (const auto& warning : loaded->warnings) std::cerr << "pgmahout: " << warning << "\n";
+  if (!loaded->cluster.monitoring.wanted())
+    return refuse({{.kind = model::ErrorKind::invalid,
+                    .what = "the nodes export no metrics: pgmahout_monitoring is off",
+                    .hint = "set it to exporters, and run site.yml"}});
+  return options.watchers.empty() ? write_files(options, loaded->cluster)
+                                  : print_watchers(options, loaded->cluster);
+}
+
+}  // namespace
+
+void add_monitoring(CLI::App& app, Action& action) {
+  CLI::App* command = app.add_subcommand(
+      "monitoring", "Write the files that your own Prometheus needs to monitor the cluster");
+  command->footer("example: pgmahout monitoring -i inventories/mine --out /tmp/prometheus");
+  const auto options = std::make_shared<MonitoringOptions>();
+  add_inventory_options(*command, options->load)->required();
+  command->add_option("--out", options->out, "Output directory; only changed files are written");
+  command->add_option("--facts", options->load.facts, "JSON file with host facts, or - for stdin");
+  command->add_option("--for", options->watchers,
+                      "Print the files of this Prometheus host (NAME ADDRESS) as JSON, including "
+                      "passwords; repeatable");
+  command->callback([options, &action] { action = [options] { return run(*options); }; });
+}
+
+}  // namespace pgmahout::cli

@@ -1,0 +1,130 @@
+#include <memory>
+
+#include "change_dialogue.hpp"
+#include "commands.hpp"
+#include "controller/act/bootstrap/node_package.hpp"
+#include "controller/act/bootstrap/playbook.hpp"
+#include "controller/agent/ask_machines.hpp"
+#include "controller/decide/changes/update_proposal.hpp"
+#include "decide/status/evidence.hpp"
+#include "inventory_options.hpp"
+#include "playbook_display.hpp"
+#include "ports/machine_shell.hpp"
+#include "ports/signal_stop.hpp"
+#include "status_line.hpp"
+
+namespace pgmahout::cli {
+
+namespace {
+
+constexpr const char* kUpdatePlaybook = "playbooks/rolling_update.yml";
+// Allows a slow mirror one minute for its package lists.
+constexpr ports::Duration kPackageReportTimeout = std::chrono::seconds(120);
+// More than the slowest machines and mirrors need; a longer run is stuck.
+constexpr ports::Duration kUpdateTimeout = std::chrono::hours(3);
+
+struct UpdateOptions {
+  ChangeOptions change;
+  std::filesystem::path package;
+  std::filesystem::path playbook;
+};
+
+// The command-line options to pass on to ansible-playbook.
+std::vector<std::string> words_of(const UpdateOptions& options) {
+  auto words = ansible_arguments(options.change.access.load);
+  if (!options.package.empty())
+    words.insert(words.end(),
+                 {"-e", "pgmahout_package=" + std::filesystem::absolute(options.package).string()});
+  return words;
+}
+
+/// Shows the available updates, then runs Ansible to install them.
+class UpdateCommand {
+ public:
+  UpdateCommand(const UpdateOptions& options, Access& access, std::filesystem::path site)
+      : options_(options), access_(access), site_(std::move(site)) {}
+
+  [[nodiscard]] model::ExitCode run(const model::NodePackage& own) {
+    const auto package_reports = ask_all_packages();
+    const auto reports = access_.poll(stop_.token());
+    if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
+    const Change change{
+        .proposal = decide::propose_update({access_.cluster(), reports, package_reports, own}),
+        .question = "Update these nodes, one at a time?",
+        .make = [&] { return make(); },
+        .stop = stop_.token()};
+    return confirm_and_apply(options_.change, change);
+  }
+
+ private:
+  [[nodiscard]] model::PackageReports ask_all_packages() {
+    const StatusLine status_line("checking every node and its package sources");
+    return agent::ask_packages(
+        shell_, access_.runner(), access_.cluster(),
+        ports::Deadline(access_.clock(), kPackageReportTimeout, stop_.token()));
+  }
+
+  [[nodiscard]] model::Result<model::ChangeResult> make() {
+    const auto& load = options_.change.access.load;
+    const act::PlaybookTask task{.playbook = site_,
+                                 .instead = kUpdatePlaybook,
+                                 .inventory = load.inventory,
+                                 .state = act::state_folder(load.inventory),
+                                 .vault_password_file = inventory::vault_password_file(load),
+                                 .known_hosts_file = access_.cluster().known_hosts_file,
+                                 .words = words_of(options_)};
+    PlaybookDisplay display(options_.change.json);
+    const auto run = act::run_playbook(
+        shell_, task, ports::Deadline(access_.clock(), kUpdateTimeout, stop_.token()),
+        [&](const auto& progress, auto took, auto left) { display.show(progress, took, left); });
+    display.finish();
+    if (!run) return std::unexpected(run.error());
+    if (run->exit_status != 0 || run->interrupted)
+      return std::unexpected(exit_reason("the update", *run, false));
+    const auto reports = access_.poll(stop_.token());
+    const auto* primary = decide::gather(access_.cluster(), reports).primary;
+    return model::ChangeResult{.what = "all nodes are up to date",
+                               .primary = primary == nullptr ? "" : primary->name,
+                               .took_ms = run->took_ms};
+  }
+
+  const UpdateOptions& options_;
+  Access& access_;
+  std::filesystem::path site_;
+  ports::MachineShell shell_;
+  ports::SignalStop stop_;
+};
+
+model::ExitCode update(const UpdateOptions& options) {
+  const auto& load = options.change.access.load;
+  if (load.inventory.empty())
+    return refuse({{.kind = model::ErrorKind::usage,
+                    .what = "an update must be run from the machine that has the inventory",
+                    .hint = "name the inventory with -i"}});
+  const auto site = act::find_playbook(options.playbook, load.inventory);
+  if (!site) return refuse({site.error()});
+  const auto own = act::find_node_package(options.package, site->parent_path());
+  if (!own) return refuse({own.error()});
+  const auto access = Access::open(options.change.access);
+  if (!access) return refuse(access.error());
+  return UpdateCommand(options, **access, *site).run(*own);
+}
+
+}  // namespace
+
+void add_update(CLI::App& app, Action& action) {
+  CLI::App* command = app.add_subcommand(
+      "update",
+      "Install the available minor releases of PostgreSQL, its manager and pgmahout, node by node");
+  command->footer("example: pgmahout update -i inventories/proxmox --check");
+  const auto options = std::make_shared<UpdateOptions>();
+  add_change_options(*command, options->change);
+  command->add_flag("--check", options->change.dry_run, "The same as --dry-run");
+  command->add_option("--package", options->package,
+                      "pgmahout's package for the nodes; required if the inventory names one");
+  command->add_option("--playbook", options->playbook,
+                      "Path of site.yml, with playbooks/ beside it (default: as for bootstrap)");
+  command->callback([options, &action] { action = [options] { return update(*options); }; });
+}
+
+}  // namespace pgmahout::cli

@@ -1,0 +1,267 @@
+#include "controller/inventory/init/new_files.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+
+#include "controller/inventory/init/adopted.hpp"
+#include "model/lower_case.hpp"
+#include "model/stack.hpp"
+
+namespace pgmahout::inventory {
+
+namespace {
+
+bool is_letter(char character) { return std::isalpha(static_cast<unsigned char>(character)) != 0; }
+bool is_decimal(char character) { return std::isdigit(static_cast<unsigned char>(character)) != 0; }
+
+// A word that YAML 1.1 reads as a boolean or null; compared case-insensitively.
+bool means_something_to_yaml(std::string_view text) {
+  constexpr std::array<std::string_view, 9> kWords{"y",   "n",    "yes",   "no",  "on",
+                                                   "off", "true", "false", "null"};
+  return std::ranges::find(kWords, model::lower_case(text)) != kWords.end();
+}
+
+bool is_plain_word(const std::string& text) {
+  const auto allowed = [](char c) {
+    return is_letter(c) || is_decimal(c) || c == '_' || c == '-' || c == '.';
+  };
+  return !text.empty() && is_letter(text.front()) && std::ranges::all_of(text, allowed) &&
+         !means_something_to_yaml(text);
+}
+
+// 10.0.0.180 and 10.0.0.0/24 need no quotes: with several dots they cannot be numbers.
+bool is_dotted(const std::string& text) {
+  return std::ranges::count(text, '.') == 3 &&
+         std::ranges::all_of(text, [](char c) { return is_decimal(c) || c == '.' || c == '/'; });
+}
+
+bool is_first_primary(const model::NewInventory& inventory, const model::NewNode& node) {
+  if (inventory.adopted) return node.name == inventory.adopted->node;
+  return node == inventory.nodes.front();
+}
+
+std::string hosts_text(const model::NewInventory& inventory) {
+  std::string text =
+      "---\n"
+      "# The nodes. Every host of the group postgres runs PostgreSQL and the cluster\n"
+      "# manager. pgmahout_role chooses the primary when the cluster is created and\n"
+      "# is ignored afterwards. A node keeps its pgmahout_node_id until another node\n"
+      "# is removed.\n"
+      "postgres:\n"
+      "  hosts:\n";
+  int id = 0;
+  for (const auto& node : inventory.nodes) {
+    text += fmt::format("    {}:\n      ansible_host: {}\n      pgmahout_node_id: {}\n",
+                        yaml_text(node.name), yaml_text(node.address), id);
+    if (is_first_primary(inventory, node)) text += "      pgmahout_role: primary\n";
+    ++id;
+  }
+  return text;
+}
+
+std::string connection_text(const model::NewInventory& inventory) {
+  return fmt::format(
+      "---\n"
+      "# A user with passwordless sudo. Log in to each host once with\n"
+      "# ssh, or fill ~/.ssh/known_hosts from your own records: unknown host keys\n"
+      "# are refused.\n"
+      "ansible_user: {}\n",
+      yaml_text(inventory.ssh_user));
+}
+
+std::string network_text(const model::NewInventory& inventory) {
+  return fmt::format(
+      "---\n"
+      "# The network of the nodes and the virtual address; the access rules are\n"
+      "# derived from it. Clients connect to the virtual address. It must be unused,\n"
+      "# outside any DHCP range, and allowed by any firewall that filters addresses.\n"
+      "pgmahout_network: {}\n"
+      "pgmahout_vip: {}\n",
+      yaml_text(inventory.network), yaml_text(inventory.vip));
+}
+
+std::string patroni_versions_text(const model::NewInventory& inventory) {
+  return fmt::format(
+      "---\n"
+      "# Packages of the PostgreSQL project.\n"
+      "pgmahout_repository: pgdg\n"
+      "pgmahout_postgresql_version: {}\n"
+      "# The cluster manager. playbooks/convert.yml changes it later.\n"
+      "pgmahout_stack: patroni\n",
+      inventory.postgresql_version);
+}
+
+std::string pgpool_versions_text(const model::NewInventory& inventory) {
+  if (inventory.adopted)
+    return fmt::format(
+        "---\n"
+        "# The package source and versions of the adopted server.\n"
+        "pgmahout_repository: {}\n"
+        "pgmahout_postgresql_version: {}\n"
+        "pgmahout_pgpool_version: \"{}\"\n",
+        inventory.adopted->repository, inventory.postgresql_version,
+        inventory.adopted->pgpool_version);
+  return fmt::format(
+      "---\n"
+      "# Packages of the PostgreSQL project. The Pgpool-II version must match the\n"
+      "# installed one.\n"
+      "pgmahout_repository: pgdg\n"
+      "pgmahout_postgresql_version: {}\n"
+      "pgmahout_pgpool_version: \"4.7\"\n",
+      inventory.postgresql_version);
+}
+
+std::string versions_text(const model::NewInventory& inventory) {
+  constexpr model::PerStack kText{pgpool_versions_text, patroni_versions_text};
+  return kText.of(inventory.stack)(inventory);
+}
+
+// Needed with asynchronous replication: under "required" no failover could ever happen, so the
+// rules refuse that combination.
+constexpr const char* kDurabilityText =
+    "# Asynchronous replication cannot prove that no commit is lost. A failover\n"
+    "# promotes a standby anyway and reports what may be lost.\n"
+    "pgmahout_durability: preferred\n";
+
+std::string failover_text(const model::NewInventory& inventory) {
+  return fmt::format(
+      "---\n"
+      "# The cluster's name in messages.\n"
+      "pgmahout_cluster_name: {}\n"
+      "# How soon a silent node counts as failed. fast: for machines that never\n"
+      "# pause; balanced; safe: tolerates live migrations and snapshots.\n"
+      "pgmahout_failover_profile: {}\n"
+      "# What happens when the primary's PostgreSQL crashes. quickest: restart it,\n"
+      "# or fail over if a standby would be writable sooner.\n"
+      "pgmahout_restart: quickest\n"
+      "# Maximum size of each node's WAL archive.\n"
+      "pgmahout_archive_size: 10GB\n"
+      "# There are no backups until you name a repository outside the nodes and put\n"
+      "# its keys into the vault.\n"
+      "# pgmahout_backup_target: https://s3.example.com/bucket\n"
+      "# Which standby must confirm a commit. quorum: any; priority: the first;\n"
+      "# off: none, so a failover may lose commits.\n"
+      "pgmahout_synchronous: {}\n{}",
+      yaml_text(inventory.cluster_name), inventory.profile, yaml_text(inventory.synchronous),
+      inventory.synchronous == "off" ? kDurabilityText : "");
+}
+
+// An adopted server's clients may not use TLS and must keep working.
+std::string tls_text(const model::NewInventory& inventory) {
+  return fmt::format(
+      "---\n"
+      "# required: all connections are encrypted. offered: the client chooses.\n"
+      "# The CA that signs the servers' certificates is in the vault.\n"
+      "pgmahout_tls: {}\n",
+      inventory.adopted ? "offered" : "required");
+}
+
+constexpr const char* kPoolsText =
+    "# Each Pgpool-II serves as many clients as the smallest node's memory carries\n"
+    "# (0), and keeps one connection to PostgreSQL for each.\n"
+    "pgmahout_num_init_children: 0\n"
+    "pgmahout_max_pool: 1\n";
+
+// An adopted server's access rules may depend on client addresses, which HAProxy hides.
+std::string ports_text(const model::NewInventory& inventory) {
+  std::string proxy = fmt::format(
+      "---\n"
+      "# HAProxy on every node: port 5000 leads to the primary, wherever it is, and\n"
+      "# port 5001 to a standby.\n"
+      "pgmahout_haproxy: {}\n",
+      !inventory.adopted);
+  if (!model::traits_of({.stack = inventory.stack}).has_pools) return proxy;
+  // An adopted server's pools follow the sessions that it had.
+  const char* pools = inventory.adopted ? "" : kPoolsText;
+  return proxy + pools +
+         "# Pgpool-II (port 9999) sends all queries to the primary, so that a client\n"
+         "# always sees its own writes.\n"
+         "pgmahout_balance_reads: false\n"
+         "# When all connections are in use, refuse new clients instead of queuing them.\n"
+         "pgmahout_pgpool_settings:\n"
+         "  reserved_connections: 1\n";
+}
+
+// An adopted server often has monitoring already.
+std::string monitoring_text(const model::NewInventory& inventory) {
+  return fmt::format(
+      "---\n"
+      "# Every node runs a Prometheus that watches all of them, with a page at\n"
+      "# http://NODE:9090/user/ and alerts. exporters: you have a Prometheus of your\n"
+      "# own. off: no monitoring and no alerts.\n"
+      "pgmahout_monitoring: {}\n"
+      "# Where alerts are sent. Put a webhook URL that contains a key into the vault.\n"
+      "# pgmahout_alert_receivers: ops@example.com, https://hooks.example.com/KEY\n"
+      "# pgmahout_mail_server: smtp.example.com:587\n",
+      inventory.adopted ? "off" : "prometheus");
+}
+
+constexpr const char* kDatabasesText =
+    "---\n"
+    "# A role and a database for the application. The role's password is in the\n"
+    "# vault. Add more to these lists. Extensions have a list of their own:\n"
+    "#\n"
+    "# pgmahout_extensions:\n"
+    "#   - name: pg_stat_statements\n"
+    "#     database: app\n"
+    "pgmahout_users:\n"
+    "  - name: app\n"
+    "    password: \"{{ vault_app_password }}\"\n"
+    "pgmahout_databases:\n"
+    "  - name: app\n"
+    "    owner: app\n"
+    "# The superuser can log in from the nodes only. To allow another host, add a\n"
+    "# rule to pgmahout_postgresql_hba and pgmahout_pool_hba.\n"
+    "pgmahout_superuser_from_network: false\n";
+
+}  // namespace
+
+std::string yaml_text(const std::string& text) {
+  if (is_plain_word(text) || is_dotted(text)) return text;
+  // Ansible would take braces for a reference.
+  std::string quoted =
+      text.contains("{{") || text.contains("{%") || text.contains("{#") ? "!unsafe \"" : "\"";
+  for (const char character : text) {
+    const auto byte = static_cast<unsigned char>(character);
+    constexpr unsigned char kDelete = 0x7f;
+    if (byte < ' ' || byte == kDelete) {
+      quoted += fmt::format("\\x{:02x}", byte);
+      continue;
+    }
+    if (character == '"' || character == '\\') quoted += '\\';
+    quoted += character;
+  }
+  return quoted + "\"";
+}
+
+std::string yaml_lines(const std::string& text) {
+  std::string block = "|\n";
+  for (std::size_t from = 0; from < text.size();) {
+    const std::size_t end = std::min(text.find('\n', from), text.size());
+    block += "  " + text.substr(from, end - from) + "\n";
+    from = end + 1;
+  }
+  return block;
+}
+
+std::vector<NewFile> open_files(const model::NewInventory& inventory) {
+  const std::string group = "group_vars/postgres/";
+  const auto& adopted = inventory.adopted;
+  std::vector<NewFile> files{
+      {"hosts.yml", hosts_text(inventory)},
+      {group + "connection.yml", connection_text(inventory)},
+      {group + "databases.yml", adopted ? adopted_users_text(*adopted) : kDatabasesText},
+      {group + "failover.yml", failover_text(inventory)},
+      {group + "monitoring.yml", monitoring_text(inventory)},
+      {group + "network.yml", network_text(inventory)},
+      {group + "ports.yml", ports_text(inventory)},
+      {group + "tls.yml", tls_text(inventory)},
+      {group + "versions.yml", versions_text(inventory)}};
+  if (adopted) files.push_back({group + "adopted.yml", adopted_text(*adopted)});
+  return files;
+}
+
+}  // namespace pgmahout::inventory

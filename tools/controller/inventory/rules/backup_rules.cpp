@@ -1,0 +1,70 @@
+#include <array>
+
+#include "controller/inventory/rules/rule_tables.hpp"
+#include "model/lower_case.hpp"
+#include "settings/backup_target.hpp"
+
+namespace pgmahout::inventory::rules {
+
+namespace {
+
+constexpr std::array<std::string_view, 3> kAccess{"pgmahout_backup_target", "pgmahout_backup_key",
+                                                  "pgmahout_backup_secret"};
+constexpr std::array<std::string_view, 2> kCommand{"pgmahout_postgresql_settings",
+                                                   "pgmahout_backup_target"};
+constexpr std::array<std::string_view, 3> kPlaces{"pgmahout_backup_target",
+                                                  "pgmahout_postgresql_data_directory",
+                                                  "pgmahout_postgresql_archive_directory"};
+
+void object_store_wants_keys(const RuleContext& context) {
+  const auto& backup = context.cluster().backup;
+  if (!settings::parse_object_store(backup.target)) return;
+  if (backup.key.empty())
+    context.refuse("the object store needs an access key", "set pgmahout_backup_key in a vault");
+  if (backup.secret.empty())
+    context.refuse("the object store needs the access key's secret",
+                   "set pgmahout_backup_secret in a vault");
+}
+
+void one_way_to_archive(const RuleContext& context) {
+  const auto& cluster = context.cluster();
+  if (!cluster.backup.wanted()) return;
+  for (const auto& [name, value] : cluster.postgresql.settings)
+    if (model::lower_case(name) == "archive_command" ||
+        model::lower_case(name) == "archive_library")
+      context.refuse_parameter(
+          name, name + " would keep WAL from reaching pgmahout_backup_target",
+          "remove it, or leave backups to the program that it calls and remove "
+          "pgmahout_backup_target");
+}
+
+void backups_lie_apart(const RuleContext& context) {
+  const auto& cluster = context.cluster();
+  for (const auto& directory :
+       {cluster.postgresql.data_directory, cluster.postgresql.archive_directory})
+    if ((cluster.backup.target + "/").starts_with(directory + "/"))
+      context.refuse(cluster.backup.target + " is inside " + directory,
+                     "name a directory of another machine that every node has mounted");
+  const auto host = settings::parse_backup_host(cluster.backup.target);
+  for (const auto& node : cluster.nodes)
+    if (host && (host->host == node.name || host->host == node.address))
+      context.refuse("the backups would be lost with the node " + node.name,
+                     "name a host of the inventory outside of the group postgres");
+}
+
+constexpr std::array<Rule, 3> kBackupRules{{
+    {"object-store-wants-keys", "An object store has an access key and its secret.", kAccess,
+     object_store_wants_keys},
+    {"one-way-to-archive",
+     "WAL is archived either to the backups or by the user's archive_command.", kCommand,
+     one_way_to_archive},
+    {"backups-lie-apart",
+     "Backups are stored outside the data directory and the nodes' WAL archive.", kPlaces,
+     backups_lie_apart},
+}};
+
+}  // namespace
+
+std::span<const Rule> backup_rules() { return kBackupRules; }
+
+}  // namespace pgmahout::inventory::rules

@@ -1,0 +1,159 @@
+#include <fmt/format.h>
+
+#include <array>
+#include <map>
+#include <tuple>
+
+#include "controller/inventory/rules/rule_tables.hpp"
+#include "settings/address.hpp"
+
+namespace pgmahout::inventory::rules {
+
+namespace {
+
+constexpr std::array<std::string_view, 3> kAddress{"pgmahout_address", "ansible_host",
+                                                   "pgmahout_network"};
+constexpr std::array<std::string_view, 2> kAddressOnly{"pgmahout_address", "ansible_host"};
+constexpr std::array<std::string_view, 2> kVip{"pgmahout_vip", "pgmahout_network"};
+constexpr std::array<std::string_view, 3> kVipAddress{"pgmahout_vip", "pgmahout_address",
+                                                      "ansible_host"};
+constexpr std::array<std::string_view, 17> kPorts{"pgmahout_postgresql_port",
+                                                  "pgmahout_pgpool_port",
+                                                  "pgmahout_pcp_port",
+                                                  "pgmahout_watchdog_port",
+                                                  "pgmahout_heartbeat_port",
+                                                  "pgmahout_haproxy",
+                                                  "pgmahout_write_port",
+                                                  "pgmahout_read_port",
+                                                  "pgmahout_handover_port",
+                                                  "pgmahout_stats_port",
+                                                  "pgmahout_health_port",
+                                                  "pgmahout_monitoring",
+                                                  "pgmahout_node_exporter_port",
+                                                  "pgmahout_postgres_exporter_port",
+                                                  "pgmahout_prometheus_port",
+                                                  "pgmahout_alertmanager_port",
+                                                  "pgmahout_alertmanager_peer_port"};
+
+void addresses_are_addresses(const RuleContext& context) {
+  for (const auto& node : context.cluster().nodes) {
+    if (settings::parse_address(node.address)) continue;
+    context.refuse(node, fmt::format("\"{}\" is not an IP address", node.address),
+                   "set pgmahout_address to the node's address in pgmahout_network; a name works "
+                   "only if this machine resolves it to exactly one address in that network");
+  }
+}
+
+void addresses_in_network(const RuleContext& context) {
+  const auto network = settings::parse_network(context.cluster().network);
+  for (const auto& node : context.cluster().nodes) {
+    const auto address = settings::parse_address(node.address);
+    if (!network || !address) continue;
+    if (!network->contains(*address))
+      context.refuse(
+          node, fmt::format("{} is not in the network {}", node.address, context.cluster().network),
+          "set pgmahout_address to the node's address in it, or correct pgmahout_network");
+    else if (network->is_broadcast(*address) || network->is_base(*address))
+      context.refuse(node,
+                     fmt::format("{} is the network's own or its broadcast address", node.address),
+                     "use a host's address");
+  }
+}
+
+void unique_addresses(const RuleContext& context) {
+  std::map<std::string, std::string> owners;
+  for (const auto& node : context.cluster().nodes) {
+    const auto address = settings::parse_address(node.address);
+    if (!address) continue;
+    const auto [owner, is_new] = owners.try_emplace(settings::to_string(*address), node.name);
+    if (!is_new)
+      context.refuse(node, fmt::format("{} is the address of {} too", node.address, owner->second),
+                     "give every node an address of its own");
+  }
+}
+
+void vip_in_network(const RuleContext& context) {
+  const auto network = settings::parse_network(context.cluster().network);
+  const auto vip = settings::parse_address(context.cluster().vip);
+  if (!network || !vip) return;
+  if (!network->contains(*vip))
+    context.refuse(fmt::format("{} is not in the network {}", context.cluster().vip,
+                               context.cluster().network),
+                   "choose a free address of the nodes' network");
+  else if (network->is_base(*vip) || network->is_broadcast(*vip))
+    context.refuse(
+        fmt::format("{} is the network's own or its broadcast address", context.cluster().vip),
+        "choose a free host address");
+}
+
+void vip_is_free(const RuleContext& context) {
+  const auto vip = settings::parse_address(context.cluster().vip);
+  for (const auto& node : context.cluster().nodes) {
+    if (vip && settings::parse_address(node.address) == vip)
+      context.refuse(fmt::format("{} is the address of {}", context.cluster().vip, node.name),
+                     "choose a free address of the nodes' network");
+  }
+}
+
+using Port = std::pair<std::string_view, std::uint16_t>;
+
+// Optional components count only when they are enabled.
+std::vector<Port> ports_in_use(const model::Cluster& cluster) {
+  const auto& [proxy, monitoring] = std::tie(cluster.proxy, cluster.monitoring);
+  std::vector<Port> ports{{"pgmahout_postgresql_port", cluster.postgresql.port}};
+  for (const auto& port : model::traits_of(cluster).ports)
+    ports.emplace_back(port.setting, port.number);
+  if (proxy.wanted)
+    ports.insert(ports.end(), {{"pgmahout_write_port", proxy.write_port},
+                               {"pgmahout_read_port", proxy.read_port},
+                               {"pgmahout_handover_port", proxy.handover_port},
+                               {"pgmahout_stats_port", proxy.statistics_port},
+                               {"pgmahout_health_port", proxy.health_port}});
+  if (monitoring.wanted())
+    ports.insert(ports.end(),
+                 {{"pgmahout_node_exporter_port", monitoring.node_exporter_port},
+                  {"pgmahout_postgres_exporter_port", monitoring.postgres_exporter_port}});
+  if (monitoring.has_prometheus())
+    ports.insert(ports.end(),
+                 {{"pgmahout_prometheus_port", monitoring.prometheus_port},
+                  {"pgmahout_alertmanager_port", monitoring.alertmanager_port},
+                  {"pgmahout_alertmanager_peer_port", monitoring.alertmanager_peer_port}});
+  return ports;
+}
+
+void distinct_ports(const RuleContext& context) {
+  std::map<std::uint16_t, std::string_view> owners;
+  for (const auto& [key, port] : ports_in_use(context.cluster())) {
+    const auto [owner, is_new] = owners.try_emplace(port, key);
+    if (is_new) continue;
+    RuleContext about = context;
+    about.key = key;
+    about.refuse(fmt::format("{} is the port of {} too", port, owner->second),
+                 "everything that listens on a node needs a port of its own");
+  }
+}
+
+constexpr std::array<Rule, 6> kNetworkRules{{
+    {"addresses-are-addresses",
+     "Every node has an IP address: names would need a name server "
+     "during a failover.",
+     kAddressOnly, addresses_are_addresses},
+    {"addresses-in-network",
+     "Every node has a host address of the network, from which the access rules are derived.",
+     kAddress, addresses_in_network},
+    {"unique-addresses", "No two nodes share an address.", kAddressOnly, unique_addresses},
+    {"vip-in-network",
+     "The virtual address is a host's address of the network, or no switch "
+     "would deliver its packets.",
+     kVip, vip_in_network},
+    {"vip-is-free", "The virtual address is not a node's own address.", kVipAddress, vip_is_free},
+    {"distinct-ports",
+     "The ports of a node differ, heartbeat included, so that one firewall rule means one thing.",
+     kPorts, distinct_ports},
+}};
+
+}  // namespace
+
+std::span<const Rule> network_rules() { return kNetworkRules; }
+
+}  // namespace pgmahout::inventory::rules

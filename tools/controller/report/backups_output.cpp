@@ -1,0 +1,69 @@
+#include "controller/report/backups_output.hpp"
+
+#include <fmt/chrono.h>
+
+#include <nlohmann/json.hpp>
+
+#include "controller/report/copy_progress.hpp"
+#include "controller/report/text_table.hpp"
+
+namespace pgmahout::report {
+
+namespace {
+
+std::string moment(std::int64_t time) {
+  return fmt::format("{:%Y-%m-%dT%H:%M:%SZ}", fmt::gmtime(static_cast<std::time_t>(time)));
+}
+
+std::string_view kind_of(const model::StoredBackup& backup) {
+  return model::kBackupKinds.at(static_cast<std::size_t>(backup.kind));
+}
+
+}  // namespace
+
+std::string backup_table(const model::StoredBackups& backups, const TextStyle& style) {
+  Table table{
+      .columns = {{"backup"}, {"kind"}, {"ended"}, {"took", 3}, {"data", 2}, {"stored", 1}}};
+  for (const auto& backup : backups)
+    table.rows.push_back(
+        {backup.label, std::string(kind_of(backup)) + (backup.damaged ? ", damaged pages" : ""),
+         moment(backup.ended), human_time(static_cast<std::uint64_t>(backup.ended - backup.began)),
+         human_bytes(backup.bytes), human_bytes(backup.stored_bytes)});
+  return table_text(table, style.width);
+}
+
+std::string backups_text(const model::StoredBackups& backups, const model::BackupHoles& holes,
+                         const TextStyle& style) {
+  if (backups.empty()) return "there is no backup yet\n";
+  std::string text = backup_table(backups, style) + "\nyou can restore to any moment since " +
+                     moment(backups.front().ended) + "\n";
+  for (const auto& hole : holes)
+    text += "except from " + moment(hole.from) + (hole.to == 0 ? "" : " until " + moment(hole.to)) +
+            ": WAL of that time is missing" + (hole.to == 0 ? "; make a backup\n" : "\n");
+  return text;
+}
+
+std::string backups_json(const std::string& cluster, const model::StoredBackups& backups,
+                         const model::BackupHoles& holes) {
+  nlohmann::ordered_json missing = nlohmann::ordered_json::array();
+  for (const auto& hole : holes) {
+    missing.push_back({{"from", moment(hole.from)}, {"to", nullptr}});
+    if (hole.to != 0) missing.back()["to"] = moment(hole.to);
+  }
+  nlohmann::ordered_json rows = nlohmann::ordered_json::array();
+  for (const auto& backup : backups)
+    rows.push_back({{"label", backup.label},
+                    {"kind", kind_of(backup)},
+                    {"began", moment(backup.began)},
+                    {"ended", moment(backup.ended)},
+                    {"bytes", backup.bytes},
+                    {"stored_bytes", backup.stored_bytes},
+                    {"damaged", backup.damaged}});
+  const nlohmann::ordered_json document{{"version", 1},
+                                        {"cluster", cluster},
+                                        {"backups", std::move(rows)},
+                                        {"holes", std::move(missing)}};
+  return document.dump(2) + "\n";
+}
+
+}  // namespace pgmahout::report

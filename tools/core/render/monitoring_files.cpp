@@ -1,0 +1,308 @@
+#include "render/monitoring_files.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "render/quote.hpp"
+#include "render/subject.hpp"
+#include "render/template.hpp"
+#include "settings/scalars.hpp"
+
+namespace pgmahout::render {
+
+namespace {
+
+using model::Result;
+
+std::string scrape_configs(const model::Cluster& cluster) {
+  TemplateData nodes(TemplateData::type::list);
+  for (const auto& node : cluster.nodes) {
+    const auto target = [&](std::uint16_t port) { return quote_yaml(place(node.address, port)); };
+    TemplateData row;
+    row.set("cluster", quote_yaml(cluster.name));
+    row.set("name", quote_yaml(node.name));
+    row.set("node_exporter", target(cluster.monitoring.node_exporter_port));
+    row.set("postgres_exporter", target(cluster.monitoring.postgres_exporter_port));
+    row.set("proxy", target(cluster.proxy.statistics_port));
+    nodes.push_back(row);
+  }
+  TemplateData data;
+  data.set("nodes", nodes);
+  data.set("has_proxy", cluster.proxy.wanted);
+  return fill("scrape_configs.yml", data);
+}
+
+using Words = std::vector<std::string>;
+
+// The input of the functions below.
+struct Watch {
+  const model::Cluster& cluster;
+  const model::Layout& layout;
+  const Watcher& watcher;
+
+  [[nodiscard]] std::string directory() const { return layout.etc + "/monitoring"; }
+};
+
+Service prometheus(const Watch& watch) {
+  const auto& [cluster, layout, watcher] = watch;
+  return {.name = layout.prometheus_service,
+          .description = "Prometheus, which watches all nodes",
+          .program = "/usr/bin/prometheus",
+          .options = {"--config.file=" + watch.directory() + "/prometheus.yml",
+                      "--storage.tsdb.path=/var/lib/" + layout.prometheus_service,
+                      "--storage.tsdb.retention.time=30d", "--storage.tsdb.retention.size=1GB",
+                      fmt::format("--web.listen-address=:{}", cluster.monitoring.prometheus_port),
+                      "--web.external-url=http://" +
+                          place(watcher.seen_at, cluster.monitoring.prometheus_port) + "/",
+                      "--web.user-assets=" + watch.directory() + "/page"},
+          .has_state = true,
+          .reloads = true};
+}
+
+// As long as the Alertmanagers reach each other, only one sends each notification.
+Service alertmanager(const Watch& watch) {
+  const auto& [cluster, layout, watcher] = watch;
+  const auto peer_port = cluster.monitoring.alertmanager_peer_port;
+  Words options{"--config.file=" + watch.directory() + "/alertmanager.yml",
+                "--storage.path=/var/lib/" + layout.alertmanager_service,
+                fmt::format("--web.listen-address=:{}", cluster.monitoring.alertmanager_port),
+                "--web.external-url=http://" +
+                    place(watcher.seen_at, cluster.monitoring.alertmanager_port) + "/",
+                "--cluster.listen-address=" + place(watcher.address, peer_port),
+                "--cluster.advertise-address=" + place(watcher.address, peer_port)};
+  for (const auto& other : watcher.all)
+    if (other != watcher.address) options.push_back("--cluster.peer=" + place(other, peer_port));
+  return {.name = layout.alertmanager_service,
+          .description = "Alertmanager, which tells people",
+          .program = "/usr/bin/prometheus-alertmanager",
+          .options = std::move(options),
+          .has_state = true,
+          .reloads = true};
+}
+
+RenderedFile configuration(const Watch& watch, const std::string& name, std::string content) {
+  return {.stage = Stage::monitoring,
+          .destination = watch.directory() + "/" + name,
+          .content = std::move(content),
+          .on_change = OnChange::reload_monitoring};
+}
+
+std::string content_of(const std::vector<MonitoringFile>& files, const std::string& name) {
+  return std::ranges::find(files, name, &MonitoringFile::name)->content;
+}
+
+std::string prometheus_yml(const Watch& watch, const std::vector<MonitoringFile>& files) {
+  Words alertmanagers;
+  for (const auto& address : watch.watcher.all)
+    alertmanagers.push_back(quote_yaml(place(address, watch.cluster.monitoring.alertmanager_port)));
+  TemplateData data;
+  data.set("alertmanagers", fmt::format("{}", fmt::join(alertmanagers, ", ")));
+  data.set("scrape_configs", content_of(files, "scrape_configs.yml"));
+  return fill("prometheus.yml", data);
+}
+
+TemplateData rows_of(const Words& words, const std::string& field) {
+  TemplateData rows(TemplateData::type::list);
+  for (const auto& word : words) {
+    TemplateData row;
+    row.set(field, quote_yaml(word));
+    // With Alertmanager's default Slack message, users would have to click to see the alert.
+    row.set("title", quote_yaml("{{ .Status }}: {{ .GroupLabels.cluster }}"));
+    row.set("text", quote_yaml("{{ range .Alerts }}{{ .Annotations.summary }}\n> "
+                               "{{ .Annotations.next }}\n{{ end }}"));
+    rows.push_back(row);
+  }
+  return rows;
+}
+
+void add_mail_server(const model::MailServer& mail, TemplateData& data) {
+  if (mail.address.empty()) return;
+  constexpr const char* kSubmission = ":587";
+  TemplateData server;
+  server.set("server",
+             quote_yaml(mail.address.find(':') == std::string::npos ? mail.address + kSubmission
+                                                                    : mail.address));
+  server.set("sender", quote_yaml(mail.sender));
+  if (!mail.user.empty()) {
+    server.set("user", quote_yaml(mail.user));
+    server.set("password", quote_yaml(mail.password.reveal()));
+  }
+  data.set("mail", server);
+}
+
+std::string alertmanager_yml(const Watch& watch, const std::vector<MonitoringFile>& files) {
+  const auto& monitoring = watch.cluster.monitoring;
+  Words mails;
+  Words slacks;
+  Words webhooks;
+  for (const auto& receiver : settings::words_between_commas(monitoring.receivers.reveal()))
+    (receiver.starts_with("https://hooks.slack.com/") ? slacks
+     : receiver.starts_with("http")                   ? webhooks
+                                                      : mails)
+        .push_back(receiver);
+  TemplateData data;
+  add_mail_server(monitoring.mail, data);
+  data.set("inhibitions", content_of(files, "inhibitions.yml"));
+  data.set("has_mail", !mails.empty());
+  data.set("mails", rows_of(mails, "to"));
+  data.set("has_slack", !slacks.empty());
+  data.set("slacks", rows_of(slacks, "url"));
+  data.set("has_webhooks", !webhooks.empty());
+  data.set("webhooks", rows_of(webhooks, "url"));
+  if (!monitoring.heartbeat.empty())
+    data.set("heartbeat", quote_yaml(monitoring.heartbeat.reveal()));
+  return fill("alertmanager.yml", data);
+}
+
+std::vector<RenderedFile> configurations(const Watch& watch) {
+  const auto files = monitoring_files(watch.cluster);
+  std::vector<RenderedFile> all{
+      configuration(watch, "prometheus.yml", prometheus_yml(watch, files)),
+      configuration(watch, "alerts.yml", content_of(files, "alerts.yml")),
+      configuration(watch, "page/index.html", content_of(files, "index.html")),
+      configuration(watch, "alertmanager.yml", alertmanager_yml(watch, files))};
+  all[2].on_change = OnChange::none;
+  all[3].group = "prometheus";
+  all[3].mode = "0640";
+  all[3].secret = true;
+  return all;
+}
+
+using Words = std::vector<std::string>;
+
+Service node_exporter(const Subject& subject) {
+  const auto& layout = subject.layout;
+  Words options{
+      fmt::format("--web.listen-address=:{}", subject.cluster.monitoring.node_exporter_port),
+      "--collector.disable-defaults", "--collector.textfile.directory=" + layout.metrics_directory};
+  for (const char* collector : {"textfile", "cpu", "diskstats", "filesystem", "loadavg", "meminfo",
+                                "netdev", "pressure", "time", "uname"})
+    options.push_back(fmt::format("--collector.{}", collector));
+  return {.name = layout.node_exporter_service,
+          .description = "tells Prometheus how this node and its machine are",
+          .program = "/usr/bin/prometheus-node-exporter",
+          .options = std::move(options)};
+}
+
+// Without the lock timeout each blocked scrape would leave another session behind.
+Result<Service> postgres_exporter(const Subject& subject) {
+  const auto& [cluster, node, layout] = subject;
+  Words words{"dbname=postgres",  "sslmode=disable",        "connect_timeout=2",
+              "lock_timeout=500", "statement_timeout=5000", "application_name=postgres_exporter"};
+  for (const auto& [name, value] :
+       {std::pair<std::string, std::string>("host", layout.postgresql_socket),
+        {"port", std::to_string(cluster.postgresql.port)},
+        {"user", cluster.monitoring.user}}) {
+    const auto quoted = quote_conninfo(value);
+    if (!quoted) return std::unexpected(quoted.error());
+    words.push_back(name + "=" + *quoted);
+  }
+  return Service{.name = layout.postgres_exporter_service,
+                 .description = "tells Prometheus what PostgreSQL counts",
+                 .program = "/usr/bin/prometheus-postgres-exporter",
+                 .options = {fmt::format("--web.listen-address=:{}",
+                                         cluster.monitoring.postgres_exporter_port),
+                             "--disable-settings-metrics"},
+                 .environment = fmt::format("DATA_SOURCE_NAME={}", fmt::join(words, " "))};
+}
+
+RenderedFile metrics_unit(const Subject& subject) {
+  const auto& layout = subject.layout;
+  TemplateData data;
+  data.set("program", layout.libexec + "/metrics");
+  data.set("directory", layout.metrics_directory.substr(std::string("/run/").size()));
+  data.set("name", layout.metrics_service);
+  return {.stage = Stage::monitoring,
+          .destination = "/etc/systemd/system/" + layout.metrics_service + ".service",
+          .content = fill("metrics.service", data),
+          .on_change = OnChange::restart_monitoring};
+}
+
+Watcher watcher_on(const Subject& subject) {
+  Watcher watcher{.address = subject.node.address, .all = {}, .seen_at = subject.cluster.vip};
+  for (const auto& node : subject.cluster.nodes) watcher.all.push_back(node.address);
+  return watcher;
+}
+
+}  // namespace
+
+model::Result<RenderedFile> unit_of(const Service& service) {
+  TemplateData options(TemplateData::type::list);
+  for (const auto& option : service.options) {
+    const auto quoted = quote_systemd(option);
+    if (!quoted) return std::unexpected(quoted.error());
+    TemplateData row;
+    row.set("option", *quoted);
+    options.push_back(row);
+  }
+  const auto environment = quote_systemd_value(service.environment);
+  if (!environment) return std::unexpected(environment.error());
+  TemplateData data;
+  data.set("name", service.name);
+  data.set("description", service.description);
+  data.set("program", service.program);
+  data.set("options", options);
+  if (!service.environment.empty()) data.set("environment", *environment);
+  if (service.has_state) data.set("state", service.name);
+  data.set("reloads", service.reloads);
+  return RenderedFile{.stage = Stage::monitoring,
+                      .destination = "/etc/systemd/system/" + service.name + ".service",
+                      .content = fill("monitoring.service", data),
+                      .on_change = OnChange::restart_monitoring};
+}
+
+// A JSON string is valid YAML.
+std::string quote_yaml(const std::string& text) {
+  return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+std::vector<MonitoringFile> monitoring_files(const model::Cluster& cluster) {
+  std::vector<MonitoringFile> files{{"scrape_configs.yml", scrape_configs(cluster)}};
+  for (const char* name :
+       {"alerts.yml", "alerts_test.yml", "inhibitions.yml", "dashboard.json", "index.html"})
+    files.push_back({name, embedded_text(name)});
+  return files;
+}
+
+model::Result<std::vector<RenderedFile>> watcher_files(const model::Cluster& cluster,
+                                                       const model::Layout& layout,
+                                                       const Watcher& watcher) {
+  const Watch watch{cluster, layout, watcher};
+  auto all = configurations(watch);
+  for (const auto& service : {prometheus(watch), alertmanager(watch)}) {
+    auto unit = unit_of(service);
+    if (!unit) return std::unexpected(unit.error());
+    all.push_back(*std::move(unit));
+  }
+  return all;
+}
+
+Files monitoring(const Subject& subject) {
+  std::vector<RenderedFile> all;
+  if (!subject.cluster.monitoring.wanted()) return all;
+  if (subject.node.os_family == model::OsFamily::el)
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::invalid,
+                     .what = "pgmahout_monitoring: its exporters have no package for this system",
+                     .node = subject.node.name,
+                     .hint = "set it to off; pgmahout status --prometheus reports the same"});
+  const auto statistics = postgres_exporter(subject);
+  if (!statistics) return std::unexpected(statistics.error());
+  if (subject.cluster.monitoring.has_prometheus()) {
+    auto files = watcher_files(subject.cluster, subject.layout, watcher_on(subject));
+    if (!files) return files;
+    all = *std::move(files);
+  }
+  all.push_back(metrics_unit(subject));
+  for (const auto& service : {node_exporter(subject), *statistics}) {
+    auto unit = unit_of(service);
+    if (!unit) return std::unexpected(unit.error());
+    all.push_back(*std::move(unit));
+  }
+  return all;
+}
+
+}  // namespace pgmahout::render

@@ -1,0 +1,224 @@
+#include "render/patroni_files.hpp"
+
+#include <fmt/format.h>
+
+#include "model/lower_case.hpp"
+#include "model/server_certificate.hpp"
+#include "render/quote.hpp"
+#include "render/subject.hpp"
+#include "render/template.hpp"
+#include "settings/derived.hpp"
+#include "settings/timers.hpp"
+
+namespace pgmahout::render {
+
+namespace {
+
+using nlohmann::json;
+
+constexpr const char* kEtcdCertificateFile = "/etcd.pem";
+constexpr const char* kServerScript = "/patroni_server";
+constexpr const char* kBaseFile = "/patroni_base.conf";
+
+// Patroni passes these on the server's command line, where they win over postgresql.conf.
+json shared_parameters(const model::Cluster& cluster) {
+  const auto& postgresql = cluster.postgresql;
+  json parameters{{"max_connections", settings::max_connections(cluster)},
+                  {"max_wal_senders", postgresql.max_wal_senders},
+                  {"max_replication_slots", postgresql.max_replication_slots},
+                  {"max_worker_processes", 8},
+                  {"max_prepared_transactions", 0},
+                  {"max_locks_per_transaction", 64},
+                  {"track_commit_timestamp", "off"},
+                  {"wal_keep_size", "128MB"},
+                  {"wal_level", "replica"}};
+  for (const auto& [name, value] : postgresql.settings)
+    if (parameters.contains(model::lower_case(name))) parameters[model::lower_case(name)] = value;
+  return parameters;
+}
+
+// Seconds that a crashed primary gets to restart before a failover.
+int start_timeout(model::Restart restart) {
+  if (restart == model::Restart::never) return 0;
+  return restart == model::Restart::quickest ? 2 : 300;
+}
+
+json patroni_server(const Subject& subject) {
+  const auto& [cluster, node, layout] = subject;
+  json replication{{"username", cluster.postgresql.replication_user}};
+  if (const auto authorities = model::authorities_file(cluster, layout); !authorities.empty())
+    replication.update({{"sslmode", "verify-full"}, {"sslrootcert", authorities}});
+  return {
+      {"listen", fmt::format("*:{}", cluster.postgresql.port)},
+      {"connect_address", place(node.address, cluster.postgresql.port)},
+      {"data_dir", cluster.postgresql.data_directory},
+      {"bin_dir", layout.postgresql_bin},
+      {"bin_name", {{"postgres", layout.etc + kServerScript}}},
+      {"config_dir", layout.postgresql_conf},
+      {"config_base_name", "patroni"},
+      {"custom_conf", layout.postgresql_conf + kBaseFile},
+      {"use_unix_socket", true},
+      {"parameters", {{"unix_socket_directories", layout.postgresql_socket}}},
+      {"authentication",
+       {{"superuser", {{"username", cluster.postgresql.superuser}}}, {"replication", replication}}},
+      {"basebackup", {{"checkpoint", "fast"}}},
+      {"before_stop", layout.libexec + "/guard stopping"},
+      {"pre_promote", layout.libexec + "/guard promotion"}};
+}
+
+json patroni_configuration(const Subject& subject) {
+  const auto& [cluster, node, layout] = subject;
+  const std::string authority = layout.tls + model::kMembersAuthorityFile;
+  const std::string own = layout.tls + model::kMemberCertificateFile;
+  const std::string api = place(node.address, cluster.patroni.port);
+  json hosts = json::array();
+  for (const auto& member : model::traits_of(cluster).arbiters)
+    hosts.push_back(place(member.address, cluster.patroni.etcd_port));
+  // A new primary has no standby yet, and must commit. pgmahout-heal turns this on later.
+  json first = patroni_settings(cluster);
+  first["synchronous_mode_strict"] = false;
+  return {{"scope", cluster.name},
+          {"namespace", kEtcdNamespace},
+          {"name", node.name},
+          {"log",
+           {{"format", "%(levelname)s: %(message)s"},
+            {"traceback_level", "DEBUG"},
+            {"deduplicate_heartbeat_logs", true}}},
+          {"restapi",
+           {{"listen", api},
+            {"connect_address", api},
+            {"certfile", own},
+            {"cafile", authority},
+            {"verify_client", "optional"}}},
+          {"ctl", {{"cacert", authority}, {"certfile", own}}},
+          {"etcd3",
+           {{"hosts", hosts},
+            {"protocol", "https"},
+            {"cacert", authority},
+            {"cert", own},
+            {"key", own}}},
+          {"bootstrap", {{"dcs", first}}},
+          {"watchdog", {{"mode", "off"}}},
+          {"postgresql", patroni_server(subject)}};
+}
+
+Files patroni_files(const Subject& subject) {
+  const auto& [cluster, node, layout] = subject;
+  const auto data_directory = quote_systemd_value(cluster.postgresql.data_directory);
+  const auto archive = quote_systemd_value(cluster.postgresql.archive_directory);
+  const auto name = quote_postgresql(node.name);
+  for (const auto* word : {&data_directory, &archive, &name})
+    if (!*word) return std::unexpected(word->error());
+  const std::string configuration = layout.etc + "/patroni.yml";
+  TemplateData data;
+  data.set("mounts", *data_directory + " " + *archive + " " + layout.state);
+  data.set("guard", layout.libexec + "/guard");
+  data.set("configuration", configuration);
+  data.set("log",
+           fmt::format("/var/log/postgresql/postgresql-{}-{}.log",
+                       cluster.postgresql.version.major_number, cluster.postgresql.instance));
+  data.set("name", layout.postgresql_service);
+  data.set("postgres", layout.postgresql_bin + "/postgres");
+  data.set("etcd", model::kEtcdService);
+  data.set("node", *name);
+  data.set("standby_names", layout.state + "/" + kStandbyNamesRecord);
+  return std::vector<RenderedFile>{
+      {.destination = layout.etc + kServerScript,
+       .mode = "0755",
+       .content = fill("patroni_server", data)},
+      {.destination = "/etc/systemd/system/" + layout.postgresql_service + ".service",
+       .content = fill("patroni.service", data),
+       .on_change = OnChange::daemon_reload},
+      {.stage = Stage::postgresql,
+       .destination = layout.postgresql_conf + kBaseFile,
+       .owner = "postgres",
+       .group = "postgres",
+       .content = fill("patroni_base.conf", data),
+       .on_change = OnChange::reload_postgresql},
+      // JSON is valid YAML, and its quoting keeps every name a string.
+      {.stage = Stage::postgresql,
+       .destination = configuration,
+       .content = fill("patroni.yml", {"configuration", patroni_configuration(subject).dump(2)}),
+       .on_change = OnChange::reload_postgresql}};
+}
+
+void add_etcd_files(const Subject& subject, const std::string& certificate,
+                    std::vector<RenderedFile>& files) {
+  const auto& [cluster, node, layout] = subject;
+  const std::string settings = layout.etc + "/etcd.env";
+  TemplateData data;
+  data.set("name", layout.arbiter_service);
+  data.set("settings", settings);
+  data.set("first_start", layout.etc + "/etcd_first_start.env");
+  data.set("member", node.slot_name);
+  data.set("clients", place(node.address, cluster.patroni.etcd_port));
+  data.set("peers", place(node.address, cluster.patroni.etcd_peer_port));
+  data.set("authority", layout.tls + model::kMembersAuthorityFile);
+  data.set("certificate", layout.tls + kEtcdCertificateFile);
+  for (RenderedFile file : std::initializer_list<RenderedFile>{
+           {.destination = settings, .content = fill("etcd.env", data)},
+           {.destination = "/etc/systemd/system/" + layout.arbiter_service + ".service",
+           .content = fill("etcd.service", data)},
+           {.destination = layout.tls + kEtcdCertificateFile,
+           .group = "etcd",
+           .mode = "0640",
+           .content = certificate,
+           .secret = true}}) {
+    file.stage = Stage::etcd;
+    file.on_change = OnChange::restart_etcd;
+    files.push_back(std::move(file));
+  }
+}
+
+}  // namespace
+
+json patroni_settings(const model::Cluster& cluster) {
+  const auto timers = settings::patroni_timers(cluster.failover_profile);
+  const auto& replication = cluster.replication;
+  const bool synchronous = replication.synchronous != model::Synchronous::off;
+  return {
+      {"ttl", timers.ttl},
+      {"loop_wait", timers.loop_wait},
+      {"retry_timeout", timers.retry_timeout},
+      {"primary_start_timeout", start_timeout(cluster.restart)},
+      {"failsafe_mode", true},
+
+      // The default of 1 MiB would bar all standbys after a bulk load. The gate checks for loss.
+      {"maximum_lag_on_failover", std::int64_t{1} << 40U},
+      {"synchronous_mode", synchronous ? json("quorum") : json(false)},
+      {"synchronous_mode_strict",
+       synchronous && replication.standbys_lost == model::StandbysLost::block},
+      {"synchronous_node_count", replication.confirmations},
+      {"member_slots_ttl", "24h"},
+      // Patroni would otherwise drop the slots of subscribers and other tools.
+      {"ignore_slots", {{{"type", "logical"}}, {{"type", "physical"}}}},
+      // pgmahout-heal does the rewind, because it saves the diverged WAL first.
+      {"postgresql", {{"use_pg_rewind", false}, {"parameters", shared_parameters(cluster)}}}};
+}
+
+Files patroni(const Subject& subject) {
+  const auto& [cluster, node, layout] = subject;
+  const auto authority = model::seeded_authority(settings::derived_member_seed(cluster, nullptr));
+  if (!authority) return std::unexpected(authority.error());
+  // etcd compares a peer's source address with these names, and that may be the virtual IP.
+  const auto member =
+      model::seeded_member(*authority, settings::derived_member_seed(cluster, &node),
+                           {.names = {node.address, cluster.vip}});
+  if (!member) return std::unexpected(member.error());
+  auto files = patroni_files(subject);
+  if (!files) return files;
+  const std::string certificate = member->certificate + member->key.reveal();
+  files->push_back({.stage = Stage::etcd,
+                    .destination = layout.tls + model::kMembersAuthorityFile,
+                    .content = authority->certificate});
+  files->push_back({.stage = Stage::etcd,
+                    .destination = layout.tls + model::kMemberCertificateFile,
+                    .group = "postgres",
+                    .mode = "0640",
+                    .content = certificate,
+                    .secret = true});
+  if (!layout.arbiter_service.empty()) add_etcd_files(subject, certificate, *files);
+  return files;
+}
+
+}  // namespace pgmahout::render

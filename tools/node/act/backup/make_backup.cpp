@@ -1,0 +1,91 @@
+#include "node/act/backup/make_backup.hpp"
+
+#include <ctime>
+
+#include "decide/backup/backup_node.hpp"
+#include "decide/backup/choice.hpp"
+#include "decide/backup/due.hpp"
+#include "decide/backup/holes.hpp"
+#include "node/act/ask_nodes.hpp"
+#include "node/act/backup/note.hpp"
+#include "node/act/backup/repository.hpp"
+#include "node/act/checkpoint.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+std::int64_t now(const Context& context) {
+  return std::chrono::system_clock::to_time_t(context.deadline.clock().wall_time());
+}
+
+}  // namespace
+
+std::int64_t local_minutes(std::int64_t time) {
+  constexpr std::int64_t kMinute = 60;
+  const std::time_t seconds = time;
+  std::tm wall{};
+  (void)localtime_r(&seconds, &wall);
+  return timegm(&wall) / kMinute;
+}
+
+model::Result<model::StoredBackup> make_backup(const Context& context, ports::Backups& backups,
+                                               const model::Node& primary,
+                                               ports::BackupOrder order) {
+  const auto cluster = data_identifier(context);
+  if (!cluster) return std::unexpected(cluster.error());
+  if (auto done = await_checkpoint(context, primary); !done) return std::unexpected(done.error());
+  if (primary.name != context.self.name) order.primary = &primary;
+  if (const auto done = backups.make(*cluster, order, context.deadline); !done)
+    return std::unexpected(done.error());
+  const auto kept = survey_own(context, backups);
+  if (!kept) return std::unexpected(kept.error());
+  note_last_backup(context, kept->backups);
+  if (!kept->backups.empty()) return kept->backups.back();
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::internal,
+                   .what = "the backup finished, but the repository does not list it",
+                   .node = context.self.name});
+}
+
+namespace {
+
+// Backups on a branch that a restore has abandoned do not count.
+model::Result<void> make_due_backup(const Context& context, ports::Backups& backups,
+                                    const model::Node& primary,
+                                    const model::TimelineHistory& history) {
+  const auto there = survey_own(context, backups);
+  if (!there) return std::unexpected(there.error());
+  auto kind = decide::due_backup(context.cluster.backup,
+                                 decide::backups_on_history(there->backups, history),
+                                 local_minutes(now(context)), local_minutes);
+  if (!kind && decide::has_open_hole(there->holes)) kind = model::BackupKind::difference;
+  if (!kind) {
+    note_last_backup(context, there->backups);
+    return {};
+  }
+  const auto made = make_backup(context, backups, primary, {.kind = *kind});
+  if (!made) return std::unexpected(made.error());
+  context.log.info("made the backup {}, which takes {} MiB in the repository", made->label,
+                   made->stored_bytes >> 20U);
+  return {};
+}
+
+}  // namespace
+
+model::Result<void> make_due_backup(const Context& context, ports::Backups& backups) {
+  const auto seen = poll_servers(context);
+  const auto pair = decide::choose_for_backup(seen, context.cluster.replication);
+  if (!pair) return std::unexpected(pair.error());
+  if (pair->maker != context.self.name) {
+    note_no_backup_here(context);
+    return {};
+  }
+  const model::Node& primary = *context.cluster.find(pair->primary);
+  const auto& state = *seen.at(primary.id).server;
+  auto done = make_due_backup(context, backups, primary, state.history);
+  if (!done) note_missing_backup(context, done.error().what);
+  return done;
+}
+
+}  // namespace pgmahout::act

@@ -1,0 +1,84 @@
+#include <sstream>
+
+#include "node/act/backup/aside.hpp"
+#include "node/act/backup/repository.hpp"
+#include "node/act/backup/test_restore.hpp"
+#include "node/agent/operations/named_nodes.hpp"
+#include "node/agent/operations/operations.hpp"
+#include "node/agent/operations/restore_target.hpp"
+#include "ports/agent/wire.hpp"
+
+namespace pgmahout::agent {
+
+namespace {
+
+std::vector<std::string> dump_argv(const act::Context& context, const act::Aside& aside,
+                                   const std::string& database, const std::string& tables) {
+  const auto& postgresql = context.cluster.postgresql;
+  std::vector<std::string> argv{context.layout.postgresql_bin + "/pg_dump",
+                                "--host=" + aside.directory,
+                                "--port=" + std::to_string(postgresql.port),
+                                "--username=" + postgresql.superuser,
+                                "--no-password",
+                                "--dbname=" + database};
+  std::istringstream lines(tables);
+  for (std::string table; std::getline(lines, table);) argv.push_back("--table=" + table);
+  return argv;
+}
+
+}  // namespace
+
+model::Result<nlohmann::json> restore_aside(const Request& request, const Session& session) {
+  auto order = aside_order_in(request, session);
+  if (!order) return std::unexpected(order.error());
+  const auto directory = request.text("directory");
+  if (!directory) return std::unexpected(directory.error());
+  order->directory = *directory;
+  auto place = act::backups_of(session.context);
+  const auto aside = act::restore_aside(session.context, place, *order);
+  if (!aside) return std::unexpected(aside.error());
+  return nlohmann::json{{"directory", aside->directory},
+                        {"last_commit", aside->last_commit},
+                        {"pg_ctl", session.context.layout.postgresql_bin + "/pg_ctl"}};
+}
+
+model::Result<nlohmann::json> restore_try(const Request& request, const Session& session) {
+  const auto primary = node_named(request, "primary", session.context);
+  if (!primary) return std::unexpected(primary.error());
+  auto place = act::backups_of(session.context);
+  const auto trial = act::try_restore(session.context, place,
+                                      *primary == nullptr ? session.context.self : **primary,
+                                      [&](const std::string& step) {
+                                        session.progress({{"step", step}});
+                                      });
+  if (!trial) return std::unexpected(trial.error());
+  return nlohmann::json{
+      {"moment", trial->moment}, {"seconds", trial->seconds}, {"wrong", trial->wrong}};
+}
+
+model::Result<nlohmann::json> restore_dump(const Request& request, const Session& session) {
+  const auto& context = session.context;
+  const auto database = request.text("database");
+  if (!database) return std::unexpected(database.error());
+  const auto tables = request.text("tables");
+  if (!tables) return std::unexpected(tables.error());
+  auto order = aside_order_in(request, session);
+  if (!order) return std::unexpected(order.error());
+  const auto alone = act::take_scratch(session.context);
+  if (!alone) return std::unexpected(alone.error());
+  auto place = act::backups_of(context);
+  std::string last_commit;
+  const auto done = act::with_restored_data(context, place, *order, [&](const act::Aside& aside) {
+    last_commit = aside.last_commit;
+    order->on_step("dumping " + *database);
+    const ports::Command dump{.argv = dump_argv(context, aside, *database, *tables),
+                              .on_output_line = [&](std::string_view line) {
+                                session.progress({{"line", bytes_to_text(line)}});
+                              }};
+    return model::without_value(act::run_program(context, dump));
+  });
+  if (!done) return std::unexpected(done.error());
+  return nlohmann::json{{"last_commit", last_commit}};
+}
+
+}  // namespace pgmahout::agent

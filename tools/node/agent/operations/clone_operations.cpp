@@ -1,0 +1,62 @@
+#include "decide/clone_decision.hpp"
+#include "node/act/clone/clone.hpp"
+#include "node/agent/operations/operations.hpp"
+
+namespace pgmahout::agent {
+
+namespace {
+
+std::unexpected<model::Error> invalid_request(std::string what) {
+  return std::unexpected(model::Error{.kind = model::ErrorKind::invalid, .what = std::move(what)});
+}
+
+model::Result<act::clone::Request> read_clone_request(const Request& request,
+                                                      const act::Context& context) {
+  const auto name = request.text("primary");
+  const auto replace = request.boolean("replace", false);
+  const auto start = request.boolean("start", false);
+  const auto rate = request.text("max_rate");
+  const auto from_backups = request.boolean("from_backups", false);
+  if (!from_backups) return std::unexpected(from_backups.error());
+  if (!name) return std::unexpected(name.error());
+  if (!replace) return std::unexpected(replace.error());
+  if (!start) return std::unexpected(start.error());
+  if (!rate) return std::unexpected(rate.error());
+  const model::Node* primary = context.cluster.find(*name);
+  if (primary == nullptr) return invalid_request("the cluster has no node \"" + *name + "\"");
+  if (primary->name == context.self.name)
+    return invalid_request("a node cannot be copied from itself");
+  if (!rate->empty() && !decide::is_valid_rate(*rate))
+    return invalid_request(
+        "max_rate must be a number of kB/s, or one with k or M, from 32 kB/s to 1 GB/s");
+  return act::clone::Request{.primary = *primary,
+                             .replace = *replace,
+                             .start = *start,
+                             .max_rate = *rate,
+                             .from_backups = *from_backups};
+}
+
+model::Result<nlohmann::json> foresee(const act::clone::Request& wanted, const Session& session) {
+  const auto decision = act::clone::foresee(session.context, wanted);
+  if (!decision) return std::unexpected(decision.error());
+  return nlohmann::json{{"action", to_string(decision->action)}, {"reason", decision->reason}};
+}
+
+}  // namespace
+
+model::Result<nlohmann::json> clone(const Request& request, const Session& session) {
+  auto wanted = read_clone_request(request, session.context);
+  if (!wanted) return std::unexpected(wanted.error());
+  const auto dry_run = request.boolean("dry_run", false);
+  if (!dry_run) return std::unexpected(dry_run.error());
+  if (*dry_run) return foresee(*wanted, session);
+  wanted->on_progress = [&](const act::clone::Progress& progress) {
+    session.progress({{"bytes", progress.bytes}, {"total", progress.total}});
+  };
+  const auto outcome = act::clone::run(session.context, *wanted);
+  if (!outcome) return std::unexpected(outcome.error());
+  return nlohmann::json{
+      {"changed", outcome->changed}, {"reason", outcome->reason}, {"bytes", outcome->bytes}};
+}
+
+}  // namespace pgmahout::agent

@@ -1,0 +1,51 @@
+#include "node/act/manager.hpp"
+#include "node/act/reload.hpp"
+#include "node/act/restart.hpp"
+#include "node/agent/operations/named_nodes.hpp"
+#include "node/agent/operations/operations.hpp"
+
+namespace pgmahout::agent {
+
+model::Result<nlohmann::json> start(const Request& /*request*/, const Session& session) {
+  const auto& context = session.context;
+  const bool before = context.server.postmaster().has_value();
+  if (auto done = context.server.start(context.deadline); !done)
+    return std::unexpected(done.error());
+  return nlohmann::json{{"changed", !before}};
+}
+
+// Stops the service even if no server runs, because systemd may be about to start it.
+model::Result<nlohmann::json> stop(const Request& /*request*/, const Session& session) {
+  const auto& context = session.context;
+  const bool before = context.server.postmaster().has_value();
+  if (auto done = context.server.stop(ports::StopMode::orderly, context.deadline); !done)
+    return std::unexpected(done.error());
+  return nlohmann::json{{"changed", before}};
+}
+
+model::Result<nlohmann::json> restart(const Request& request, const Session& session) {
+  const auto primary = primary_named(request, session.context);
+  if (!primary) return std::unexpected(primary.error());
+  if (auto done = act::restart_standby(session.context, **primary); !done)
+    return std::unexpected(done.error());
+  return nlohmann::json::object();
+}
+
+model::Result<nlohmann::json> reload(const Request& /*request*/, const Session& session) {
+  const auto pending = act::reload(session.context);
+  if (!pending) return std::unexpected(pending.error());
+  return nlohmann::json{{"pending", *pending}};
+}
+
+model::Result<nlohmann::json> attach(const Request& request, const Session& session) {
+  const auto node = node_named(request, "node", session.context);
+  if (!node) return std::unexpected(node.error());
+  if (*node == nullptr)
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::invalid, .what = "\"node\" must name a node"});
+  if (auto done = session.context.manager.attach(session.context, **node); !done)
+    return std::unexpected(done.error());
+  return nlohmann::json::object();
+}
+
+}  // namespace pgmahout::agent

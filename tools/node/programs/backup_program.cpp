@@ -1,0 +1,98 @@
+#include <array>
+#include <string_view>
+
+#include "node/act/backup/archiver.hpp"
+#include "node/act/backup/aside.hpp"
+#include "node/act/backup/make_backup.hpp"
+#include "node/act/backup/repository.hpp"
+#include "node/act/backup/test_restore.hpp"
+#include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/log.hpp"
+#include "node/act/tool.hpp"
+#include "node/observe/server.hpp"
+#include "pgbackrest_login.hpp"
+#include "programs.hpp"
+
+namespace pgmahout {
+
+namespace {
+
+constexpr ports::Duration kArchiverInterval{250};
+constexpr ports::Duration kLedgerInterval{60000};
+constexpr ports::Duration kRepositorySetupTimeout{60000};
+
+struct LedgerKeeper {
+  const act::Context& context;
+
+  void poll() const {
+    if (!context.server.postmaster()) return;
+    if (const auto done = act::write_ledger(context); !done)
+      context.log.warn("cannot write a ledger row: {}", to_string(done.error()));
+  }
+};
+
+model::Result<void> archive(const act::Context& context) {
+  auto backups = act::backups_of(context);
+  act::Archiver archiver(context, backups);
+  LedgerKeeper keeper{context};
+  context.runner.run(
+      {[&] { act::poll_until_stopped(archiver, context.deadline, kArchiverInterval); },
+       [&] { act::poll_until_stopped(keeper, context.deadline, kLedgerInterval); }});
+  return {};
+}
+
+// Run by site.yml: checks that the repository is usable before anything relies on it. A standby
+// only lists what the primary has created there.
+model::Result<void> prepare(const act::Context& context) {
+  const auto bounded = act::within(context, kRepositorySetupTimeout);
+  auto backups = act::backups_of(context);
+  const auto server =
+      observe::ask_server(context.sql, act::local_superuser(context), bounded.deadline);
+  if (!server) return std::unexpected(server.error());
+  const auto& cluster = server->system_identifier;
+  if (!server->in_recovery)
+    if (auto done = backups.prepare(cluster, bounded.deadline); !done) return done;
+  return model::without_value(backups.list(cluster, bounded.deadline));
+}
+
+model::Result<void> scheduled(const act::Context& context) {
+  // A killed test restore leaves a full copy of the data behind.
+  if (const auto cleared = act::take_scratch(context); !cleared)
+    context.log.info("{}", cleared.error().what);
+  auto backups = act::backups_of(context);
+  auto made = act::make_due_backup(context, backups);
+  if (made) act::make_due_trial(context, backups);
+  return made;
+}
+
+struct BackupVerb {
+  std::string_view name;
+  model::Result<void> (*body)(const act::Context& context);
+};
+
+constexpr std::array<BackupVerb, 3> kBackupVerbs{
+    {{"archive", archive}, {"prepare", prepare}, {"scheduled", scheduled}}};
+
+model::Result<void> run_backup_verb(const act::Context& context,
+                                    const std::vector<std::string>& arguments) {
+  for (const auto& verb : kBackupVerbs)
+    if (verb.name == arguments.front()) return verb.body(context);
+  return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
+                                      .what = "unknown command: " + arguments.front(),
+                                      .hint = "the commands are archive, prepare and scheduled"});
+}
+
+}  // namespace
+
+int run_backup(int argc, char** argv) {
+  // The forced command of the backup host's SSH key.
+  if (argc == 2 && std::string_view(argv[1]) == "answer") {
+    const auto log = act::make_log("backup");
+    return act::report(*log, answer_pgbackrest({}, *log).error());
+  }
+  constexpr std::chrono::hours kYears{24 * 365 * 20};
+  return act::run_tool(
+      {.name = "backup", .arguments = 1, .deadline = kYears, .body = run_backup_verb}, argc, argv);
+}
+
+}  // namespace pgmahout
