@@ -49,7 +49,7 @@ void Ledger::acknowledge(int node, int row) {
   const auto& server = *world_.servers.at(static_cast<std::size_t>(node));
   if (is_asynchronous() && newest_ && server.branch != newest_ && !had_time_to_fence(world_, node))
     return;
-  if (not_streaming_.erase(server.branch) > 0) {
+  if (unconfirmed_by_hand_.erase(server.branch) > 0) {
     begin(server.branch);
     count_losses(node);
   }
@@ -74,7 +74,7 @@ void Ledger::begin(const BranchPtr& branch) {
 void Ledger::promoted_by_hand(int node) {
   const auto& branch = world_.servers.at(static_cast<std::size_t>(node))->branch;
   branch->mark_by_hand();
-  not_streaming_.insert(branch);
+  unconfirmed_by_hand_.insert(branch);
 }
 
 // If every commit needs standbys, a primary that was replaced while cut off may run on for a
@@ -90,7 +90,7 @@ void Ledger::promoted(int node) {
     const auto& each = *world_.servers.at(static_cast<std::size_t>(other));
     // One that was replaced by hand, which asks nobody to stop it, was left behind before.
     if (before && before->is_by_hand() && each.branch != before) continue;
-    if (not_streaming_.contains(each.branch)) continue;
+    if (unconfirmed_by_hand_.contains(each.branch)) continue;
     // It waits for a first standby, and tells nobody that a commit is there for ever.
     if (!each.was_found && !each.live().names.empty()) continue;
     if (other != node && each.phase == Phase::primary && !each.hung &&
@@ -124,7 +124,7 @@ void Ledger::came_up_as_primary(int node) {
   check_fence(node);
   const auto& server = *world_.servers.at(static_cast<std::size_t>(node));
   // A branch begun by hand is wrong once a row is acknowledged on it while it lacks earlier rows.
-  if (not_streaming_.contains(server.branch)) return;
+  if (unconfirmed_by_hand_.contains(server.branch)) return;
   // A timeline whose primary was gone before anybody confirmed a commit of it never was the newest.
   if (!is_asynchronous() && newest_ && !writers_.contains(newest_) && !is_led(newest_))
     return begin(server.branch);

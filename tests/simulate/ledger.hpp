@@ -72,9 +72,9 @@ class Ledger {
   std::map<int, int> lost_;  ///< rows that each node's last promotion left behind
   BranchPtr newest_;         ///< what the last promotion began
   Time newest_since_{0};
-  std::set<BranchPtr> not_streaming_;  ///< begun by hand, and no row acknowledged on them
-  std::map<BranchPtr, int> writers_;   ///< who acknowledged first on each branch
-  bool stale_ = false;                 ///< the last row was acknowledged on another one
+  std::set<BranchPtr> unconfirmed_by_hand_;  ///< begun by hand, and no row acknowledged on them
+  std::map<BranchPtr, int> writers_;         ///< who acknowledged first on each branch
+  bool stale_ = false;                       ///< the last row was acknowledged on another one
   std::vector<std::string> broken_;
 };
 

@@ -86,7 +86,7 @@ void Postgres::stop_in_order() {
                              for (const auto& [standby, sender] : senders_)
                                if (world_.both_ways(id_, standby))
                                  world_.servers.at(static_cast<std::size_t>(standby))
-                                     ->add_observation(id_, sender.connection, branch, end);
+                                     ->receive_wal(id_, sender.connection, branch, end);
                            }
                            crash();
                            control.consistent = true;
@@ -212,11 +212,10 @@ void Postgres::deliver(int standby, int connection) {
                            [this, standby, connection] { deliver(standby, connection); });
     return;
   }
-  world_.servers.at(static_cast<std::size_t>(standby))
-      ->add_observation(id_, connection, branch, end);
+  world_.servers.at(static_cast<std::size_t>(standby))->receive_wal(id_, connection, branch, end);
 }
 
-void Postgres::add_observation(int source, int connection, const BranchPtr& from, Lsn upto) {
+void Postgres::receive_wal(int source, int connection, const BranchPtr& from, Lsn upto) {
   if (!has_receiver(connection) || hung || phase != Phase::recovery) return;
   receiver_->heard = world_.now();
   streamed = true;

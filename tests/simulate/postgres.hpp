@@ -129,7 +129,7 @@ class Postgres {
   void connect();
   void pass_on();
   void deliver(int standby, int connection);
-  void add_observation(int source, int connection, const BranchPtr& from, model::Lsn upto);
+  void receive_wal(int source, int connection, const BranchPtr& from, model::Lsn upto);
   void confirm(int standby, int connection, model::Lsn upto);
   void acknowledge();
   [[nodiscard]] bool is_confirmed(model::Lsn position) const;

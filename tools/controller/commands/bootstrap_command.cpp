@@ -306,9 +306,9 @@ model::Result<model::Secret> password_for(BootstrapWork& work) {
   const auto& options = work.options;
   if (options.password_file) return act::read_password_file(*options.password_file);
   const auto& nodes = work.cluster.nodes;
-  const auto failed = std::ranges::find_if(
+  const auto with_password = std::ranges::find_if(
       nodes, [](const model::Node& node) { return !node.ssh_password.empty(); });
-  if (failed != nodes.end() && options.login.empty()) return failed->ssh_password;
+  if (with_password != nodes.end() && options.login.empty()) return with_password->ssh_password;
   if (!work.terminal.is_terminal()) return model::Secret();
   const std::string user = options.login.empty() ? work.targets.front().ssh->user : options.login;
   return work.terminal.ask_secret("Password of " + user + " on the machines: ");
@@ -347,7 +347,8 @@ std::string setup_summary(const model::LoginOutcome& login) {
 }
 
 bool set_up(BootstrapWork& work, const model::Secret& password, const PublicKeys& keys) {
-  const act::LoginContext context{work.door, work.shell, {work.clock, kLoginTimeout, work.stop}};
+  const act::LoginContext context{
+      work.host_probe, work.shell, {work.clock, kLoginTimeout, work.stop}};
   std::vector<std::size_t> places(work.targets.size());
   for (std::size_t index = 0; index < places.size(); ++index) places[index] = index;
   auto answers = ports::at_once(work.runner, places, [&](std::size_t index) {
@@ -428,7 +429,7 @@ bool trust_hosts(BootstrapWork& work) {
   const ports::Deadline deadline(work.clock, kPreflightTimeout, work.stop);
   model::Errors errors;
   work.result.host_keys =
-      parted(act::scan_host_keys(work.door, work.runner, work.targets, deadline), errors);
+      parted(act::scan_host_keys(work.host_probe, work.runner, work.targets, deadline), errors);
   if (!errors.empty()) return work.give_up(std::move(errors));
   auto choice =
       decide::choose_host_keys(work.result.host_keys, *trust, work.cluster.known_hosts_file);
@@ -440,7 +441,7 @@ bool trust_hosts(BootstrapWork& work) {
 
 bool ensure_ansible_login(BootstrapWork& work) {
   const act::LoginContext context{
-      work.door, work.shell, {work.clock, kPreflightTimeout, work.stop}};
+      work.host_probe, work.shell, {work.clock, kPreflightTimeout, work.stop}};
   model::Errors errors;
   work.result.logins = parted(ports::at_once(work.runner, work.targets,
                                              [&](const ports::Target& target) {

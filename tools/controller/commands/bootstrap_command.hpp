@@ -39,7 +39,7 @@ struct BootstrapWork {
   std::stop_token stop;
   std::vector<ports::Target> targets;  ///< Ansible's logins, in the order of the nodes
   ports::MachineShell shell;
-  ports::ssh::SshHostProbe door;
+  ports::ssh::SshHostProbe host_probe;
   ports::ThreadRunner runner;
   model::Bootstrap result;
 

@@ -105,9 +105,9 @@ class Restart {
   [[nodiscard]] bool is_used(const model::Node& node) {
     const auto reports = access_.poll(stop_.token());
     const auto evidence = decide::gather(access_.cluster(), reports);
-    const auto* beliefs = decide::leading_views(evidence);
-    return beliefs != nullptr && evidence.streams(node) &&
-           std::ranges::any_of(*beliefs,
+    const auto* views = decide::leading_views(evidence);
+    return views != nullptr && evidence.streams(node) &&
+           std::ranges::any_of(*views,
                                [&](const auto& view) { return view.id == node.id && view.up; });
   }
 

@@ -83,29 +83,30 @@ struct ClientEndpoint {
 ClientEndpoint endpoint_of(const model::Cluster& cluster) {
   const auto& server = cluster.postgresql;
   const std::string without_users = server.superuser_from_network ? server.superuser : "USER";
-  ClientEndpoint door{
+  ClientEndpoint endpoint{
       .user = server.users.empty() ? without_users : server.users.front().name,
       .database = server.databases.empty() ? "postgres" : server.databases.front().name,
       .port = cluster.proxy.wanted ? cluster.proxy.write_port : cluster.pgpool.port,
       .place = cluster.vip.contains(':') ? "[" + cluster.vip + "]" : cluster.vip};
-  door.place += fmt::format(":{}/{}", door.port, uri_part(door.database));
-  return door;
+  endpoint.place += fmt::format(":{}/{}", endpoint.port, uri_part(endpoint.database));
+  return endpoint;
 }
 
-void add_drivers_without_libpq(const model::Cluster& cluster, const ClientEndpoint& door,
+void add_drivers_without_libpq(const model::Cluster& cluster, const ClientEndpoint& endpoint,
                                std::int64_t connect_seconds, model::ConnectionText& text) {
   const bool proxied = cluster.proxy.wanted;
   const std::string verified = encryption_words(cluster, '&');
-  const std::string url = fmt::format("postgres://{}@{}", uri_part(door.user), door.place);
+  const std::string url = fmt::format("postgres://{}@{}", uri_part(endpoint.user), endpoint.place);
   text.jdbc = fmt::format(
       "jdbc:postgresql://{}?user={}&password=********&connectTimeout={}&socketTimeout={}&"
       "tcpKeepAlive=true{}{}",
-      door.place, uri_part(door.user), connect_seconds, kStatementSeconds, verified,
+      endpoint.place, uri_part(endpoint.user), connect_seconds, kStatementSeconds, verified,
       proxied ? "&targetServerType=primary" : "");
   text.npgsql = fmt::format(
       "Host={};Port={};Database={};Username={};Timeout={};Command Timeout={};Keepalive=5{}",
-      cluster.vip, door.port, npgsql_value(door.database), npgsql_value(door.user), connect_seconds,
-      kStatementSeconds, verified.empty() ? "" : ";SSL Mode=VerifyFull;Root Certificate=ca.crt");
+      cluster.vip, endpoint.port, npgsql_value(endpoint.database), npgsql_value(endpoint.user),
+      connect_seconds, kStatementSeconds,
+      verified.empty() ? "" : ";SSL Mode=VerifyFull;Root Certificate=ca.crt");
   text.go = fmt::format("{}?connect_timeout={}{}{}", url, connect_seconds, verified,
                         proxied ? "&target_session_attrs=read-write" : "");
   text.node = fmt::format(
@@ -122,21 +123,21 @@ void add_drivers_without_libpq(const model::Cluster& cluster, const ClientEndpoi
 // through the virtual IP only with HAProxy.
 model::ConnectionText connection_text(const model::Cluster& cluster,
                                       const model::ClientTimers& timers) {
-  const ClientEndpoint door = endpoint_of(cluster);
+  const ClientEndpoint endpoint = endpoint_of(cluster);
   const bool proxied = cluster.proxy.wanted;
-  const std::string who =
-      fmt::format("dbname={} user={} {}", keyword_value(door.database), keyword_value(door.user),
-                  timer_words(timers, ' ') + encryption_words(cluster, ' '));
+  const std::string who = fmt::format("dbname={} user={} {}", keyword_value(endpoint.database),
+                                      keyword_value(endpoint.user),
+                                      timer_words(timers, ' ') + encryption_words(cluster, ' '));
   const std::string writer = " target_session_attrs=read-write";
   model::ConnectionText text{
-      .psql = psql(cluster.vip, door.port, who + (proxied ? writer : "")),
-      .uri = fmt::format("postgresql://{}:********@{}?{}{}", uri_part(door.user), door.place,
-                         timer_words(timers, '&') + encryption_words(cluster, '&'),
+      .psql = psql(cluster.vip, endpoint.port, who + (proxied ? writer : "")),
+      .uri = fmt::format("postgresql://{}:********@{}?{}{}", uri_part(endpoint.user),
+                         endpoint.place, timer_words(timers, '&') + encryption_words(cluster, '&'),
                          proxied ? "&target_session_attrs=read-write" : ""),
       .reads = proxied ? psql(cluster.vip, cluster.proxy.read_port, who) : "",
       .servers = psql(addresses(cluster), cluster.postgresql.port, who + writer),
       .authority = cluster.tls.mode == model::TlsMode::required};
-  add_drivers_without_libpq(cluster, door, timers.connect_seconds, text);
+  add_drivers_without_libpq(cluster, endpoint, timers.connect_seconds, text);
   return text;
 }
 

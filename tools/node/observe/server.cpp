@@ -21,7 +21,7 @@ namespace {
 // - A server always keeps the history file of its timeline; timeline 1 has none.
 // - The file "promote" in the data directory means that a promotion has been requested.
 // - pg_locks shows a single-key advisory lock as two halves with objsubid 1. This key is that of
-//   the failover lock (act::Turn).
+//   the failover lock (act::FailoverLock).
 constexpr const char* kAsk = R"(
 WITH last AS (
   SELECT trunc((greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0' - 1)

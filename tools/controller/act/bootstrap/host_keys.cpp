@@ -20,12 +20,12 @@ bool has_line(const std::string& content, const std::string& line) {
 
 }  // namespace
 
-std::vector<model::Result<model::HostKey>> scan_host_keys(ports::HostProbe& door,
+std::vector<model::Result<model::HostKey>> scan_host_keys(ports::HostProbe& host_probe,
                                                           ports::TaskRunner& runner,
                                                           const std::vector<ports::Target>& targets,
                                                           const ports::Deadline& deadline) {
   return ports::at_once(runner, targets, [&](const ports::Target& target) {
-    return door.host_key(target, deadline);
+    return host_probe.host_key(target, deadline);
   });
 }
 

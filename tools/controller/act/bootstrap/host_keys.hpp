@@ -11,8 +11,8 @@ namespace pgmahout::act {
 
 /// Fetches the host key of every machine, in parallel.
 [[nodiscard]] std::vector<model::Result<model::HostKey>> scan_host_keys(
-    ports::HostProbe& door, ports::TaskRunner& runner, const std::vector<ports::Target>& targets,
-    const ports::Deadline& deadline);
+    ports::HostProbe& host_probe, ports::TaskRunner& runner,
+    const std::vector<ports::Target>& targets, const ports::Deadline& deadline);
 
 /// Atomically appends the keys to the file, creating it if needed. Existing lines are kept. A
 /// symbolic link is followed, not replaced.

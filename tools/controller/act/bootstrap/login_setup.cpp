@@ -110,7 +110,7 @@ model::Result<void> set_up_key(const LoginContext& context, const LoginTask& tas
   if (task.password.empty())
     return not_possible(first, "the key does not let " + outcome.user + " in",
                         "give the password: on a terminal, or with --password-file");
-  const auto let_in = context.door.lets_in(first, context.deadline);
+  const auto let_in = context.host_probe.lets_in(first, context.deadline);
   if (!let_in) return std::unexpected(let_in.error());
   if (!*let_in)
     return not_possible(first, "neither key nor password let " + first.ssh->user + " in",
@@ -119,7 +119,7 @@ model::Result<void> set_up_key(const LoginContext& context, const LoginTask& tas
   const auto added = authorize(context, task, first);
   if (!added) return std::unexpected(added.error());
   outcome.key_added = *added;
-  const auto works = context.door.lets_in(task.target, context.deadline);
+  const auto works = context.host_probe.lets_in(task.target, context.deadline);
   if (!works) return std::unexpected(works.error());
   outcome.key_works = *works;
   if (*works) return {};
@@ -173,7 +173,7 @@ model::Result<void> set_up_sudo(const LoginContext& context, const LoginTask& ta
 model::Result<model::LoginOutcome> check_login(const LoginContext& context,
                                                const ports::Target& target) {
   model::LoginOutcome found{.node = target.node, .user = target.ssh->user};
-  const auto let_in = context.door.lets_in(target, context.deadline);
+  const auto let_in = context.host_probe.lets_in(target, context.deadline);
   if (!let_in) return std::unexpected(let_in.error());
   found.key_works = *let_in;
   if (!found.key_works) return found;

@@ -10,7 +10,7 @@ namespace pgmahout::act {
 
 /// The ports and the deadline for checking and setting up a login.
 struct LoginContext {
-  ports::HostProbe& door;
+  ports::HostProbe& host_probe;
   ports::Shell& shell;
   ports::Deadline deadline;
 };

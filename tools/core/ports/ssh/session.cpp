@@ -59,7 +59,7 @@ void acknowledge_at_once(int socket) {
 }
 
 // The system's messages for an unreachable host, which ssh passes on.
-bool is_timeout(const std::string& words) {
+bool means_unreachable(const std::string& words) {
   return words.contains("timed out") || words.contains("No route to host") ||
          words.contains("Network is unreachable");
 }
@@ -187,7 +187,7 @@ model::Error Session::not_carried(model::Error error) {
   std::optional<std::string> words;
   if (error.kind == model::ErrorKind::failed) words = carrier_->last_words();
   if (words) error.what = words->empty() ? "it exited without a message" : *words;
-  if (words && is_timeout(*words)) error.kind = model::ErrorKind::no_answer;
+  if (words && means_unreachable(*words)) error.kind = model::ErrorKind::no_answer;
   const SshEndpoint& endpoint = *target_.ssh;
   error.what =
       fmt::format("no connection to {} port {} through {}: {}", endpoint.host, endpoint.port,

@@ -33,7 +33,7 @@ struct Order {
 
 /// Stops this node, keeps it down, restores the target over its data, and tests them with a private
 /// server. Returns the time of the last commit from that server's log. After a failure, call it
-/// again or call confirm_lost().
+/// again or call give_up().
 [[nodiscard]] model::Result<std::string> prepare(const Context& context, ports::Backups& backups,
                                                  const Order& order);
 

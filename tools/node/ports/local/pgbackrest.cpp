@@ -25,7 +25,7 @@ constexpr int kNotThere = 1;
 constexpr std::size_t kLongestList = std::size_t{256} << 20U;
 
 // pgBackRest accepts neither "Z" nor a time without seconds.
-std::string with_explanation(const model::RestoreTarget& target) {
+std::string pgbackrest_target(const model::RestoreTarget& target) {
   const auto moment =
       target.by == model::RestoreTarget::By::time ? model::parse_moment(target.text) : std::nullopt;
   if (!moment) return target.text;
@@ -42,7 +42,7 @@ std::vector<std::string> target_options(const model::RestoreTarget& target) {
   std::vector<std::string> options{"--type=" +
                                    std::string(kTypes.at(static_cast<std::size_t>(target.by)))};
   if (target.by == model::RestoreTarget::By::latest) return options;
-  options.push_back("--target=" + with_explanation(target));
+  options.push_back("--target=" + pgbackrest_target(target));
   options.emplace_back("--target-action=promote");
   return options;
 }
@@ -161,10 +161,10 @@ model::Result<std::string> PgBackRest::info(const model::SystemIdentifier& clust
                                             const Deadline& deadline) {
   Command order{.argv = command(cluster)};
   append(order.argv, {"--output=json", "info"});
-  auto sent = run(order, deadline);
-  archives_[to_string(cluster)] = sent ? newest_part_in(sent->output) : "";
-  if (!sent) return std::unexpected(sent.error());
-  return std::move(sent->output);
+  auto listing = run(order, deadline);
+  archives_[to_string(cluster)] = listing ? newest_part_in(listing->output) : "";
+  if (!listing) return std::unexpected(listing.error());
+  return std::move(listing->output);
 }
 
 // Empty if the cluster has archived nothing yet.
@@ -194,20 +194,20 @@ model::Result<std::vector<model::ArchivedWal>> PgBackRest::wal(
       .argv = {"pgbackrest", "--config=" + place_.options, "--output=json", "--recurse", "repo-ls",
                "archive/" + to_string(cluster) + "/" + *part},
       .output_limit = kLongestList};
-  const auto sent = run(order, deadline);
-  if (!sent) return std::unexpected(sent.error());
-  if (sent->truncated)
+  const auto listing = run(order, deadline);
+  if (!listing) return std::unexpected(listing.error());
+  if (listing->truncated)
     return std::unexpected(
         model::Error{.what = "the repository has too many WAL files to list", .node = place_.node});
-  return parse_archive(sent->output);
+  return parse_archive(listing->output);
 }
 
 model::Result<std::vector<model::SystemIdentifier>> PgBackRest::clusters(const Deadline& deadline) {
   const Command order{
       .argv = {"pgbackrest", "--config=" + place_.options, "--output=json", "info"}};
-  const auto sent = run(order, deadline);
-  if (!sent) return std::unexpected(sent.error());
-  return clusters_in(sent->output);
+  const auto listing = run(order, deadline);
+  if (!listing) return std::unexpected(listing.error());
+  return clusters_in(listing->output);
 }
 
 Command PgBackRest::backup_here(const model::SystemIdentifier& cluster,
