@@ -78,7 +78,7 @@ def refused_content(here: Path) -> str:
     return "" if "rejects it" in said["msg"] and not os.listdir(here / "his") else str(said)
 
 
-# Modules that believe a path twice, and the directories that PostgreSQL's user may write.
+# Modules that resolve a path twice, and the directories that PostgreSQL's user may write.
 TRUSTING = re.compile(r"^ *(ansible\.builtin\.(file|copy|template|lineinfile|blockinfile|replace|get_url|unarchive)"
                       r"|ansible\.posix\.authorized_key|community\.crypto\.\w+):$", re.M)
 HIS = re.compile(r"^ *(path|dest): .*(_home|_data|data_directory|archive_directory|postgresql_conf|pgpool_log|hba_file"

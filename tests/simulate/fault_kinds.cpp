@@ -76,7 +76,7 @@ void run_failover(World& world, int host, int lost, int proposed) {
   });
 }
 
-// One that a failover has not frozen.
+// A standby that a failover has not frozen.
 bool is_standby_at_work(const Postgres& server) {
   return server.phase == Phase::recovery && !server.promoting && server.file.follows >= 0;
 }

@@ -128,7 +128,7 @@ void Scheduler::together(const std::vector<std::function<void()>>& pieces) {
       one_less();
     });
   while (left > 0) {
-    // Its turn is counted up by whoever wakes it; nobody else does.
+    // Only the fiber that wakes it advances its turn.
     give_way(*parent);
   }
   if (parent->process->killed) throw Killed{};

@@ -16,7 +16,7 @@ using Time = std::chrono::microseconds;
 /// Thrown from any wait of a killed process; the product never catches it.
 struct Killed {};
 
-/// What dies and freezes together: the fibers of one program on one host.
+/// The fibers of one program on one host. They die and freeze together.
 struct Process {
   std::string name;
   int host = -1;  ///< -1: no host, it never freezes

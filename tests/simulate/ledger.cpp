@@ -88,10 +88,10 @@ void Ledger::promoted(int node) {
     return;
   for (int other = 0; other < world_.size(); ++other) {
     const auto& each = *world_.servers.at(static_cast<std::size_t>(other));
-    // One that was replaced by hand, which asks nobody to stop it, was left behind before.
+    // A promotion by hand stops no server, so that primary was left behind earlier.
     if (before && before->is_by_hand() && each.branch != before) continue;
     if (unconfirmed_by_hand_.contains(each.branch)) continue;
-    // It waits for a first standby, and tells nobody that a commit is there for ever.
+    // It waits for a first standby, and acknowledges no commit.
     if (!each.was_found && !each.live().names.empty()) continue;
     if (other != node && each.phase == Phase::primary && !each.hung &&
         had_time_to_fence(world_, other))

@@ -73,7 +73,7 @@ class Postgres {
   /// SIGQUIT or SIGKILL, or the power is gone: nothing more is written.
   void crash();
   void reload();
-  /// What it replays ends where it is now, while it may receive more.
+  /// Replay stops at the current position. The server may still receive WAL.
   void hold_replay();
   [[nodiscard]] model::Lsn replayed() const { return std::min(end, held.value_or(end)); }
   /// The network forgets its connections: the sessions end without an answer.

@@ -121,7 +121,7 @@ Rows Session::senders(const std::vector<std::string>& columns) const {
 }
 
 // Parameters that the model lacks are accepted and ignored.
-// ALTER SYSTEM writes the whole file anew.
+// ALTER SYSTEM rewrites the whole file.
 model::Result<Rows> Session::alter(const std::string& text) const {
   if (owner_.world.hosts.at(static_cast<std::size_t>(node_)).data_full)
     return sql_error(ErrorKind::failed, "could not write to file: No space left on device", name());

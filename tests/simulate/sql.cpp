@@ -31,7 +31,7 @@ std::set<std::string> array_of(std::string_view text) {
   return items;
 }
 
-/// What a statement is known by, and what comes back.
+/// The text that identifies a statement, and its answer.
 struct Statement {
   std::string_view part;
   model::Result<Rows> (*answer)(Session& session, const ports::Query& query);

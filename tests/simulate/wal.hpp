@@ -29,7 +29,7 @@ class Branch {
   /// Whether that position of another branch is in this branch's history, so that a server there
   /// can follow.
   [[nodiscard]] bool continues(const Branch& other, model::Lsn position) const;
-  /// As PostgreSQL's history file tells it.
+  /// As in PostgreSQL's history file.
   [[nodiscard]] std::string history() const;
 
  private:

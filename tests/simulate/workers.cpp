@@ -52,7 +52,7 @@ class Worker {
   [[nodiscard]] int pipe() const { return pipe_; }
   [[nodiscard]] bool is_done() const { return next_ >= end_; }
 
-  /// What has come, of whole days; a process that ended before its time has broken one.
+  /// Reads the finished days. A process that ended early fails its current day.
   std::vector<Day> receive() {
     std::array<char, 65536> buffer{};
     const auto got = ::read(pipe_, buffer.data(), buffer.size());

@@ -1,5 +1,5 @@
 ---
-- name: Start those anew that have another unit
+- name: Restart the monitoring services
   ansible.builtin.systemd:
     name: "{{ item }}.service"
     state: restarted
@@ -7,7 +7,7 @@
   loop: "{{ __monitoring_wanted | intersect(__monitoring_running) }}"
   listen: restart_monitoring
 
-- name: Have them read their configuration again
+- name: Reload the monitoring services
   ansible.builtin.systemd:
     name: "{{ item }}.service"
     state: reloaded

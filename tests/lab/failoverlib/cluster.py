@@ -30,7 +30,7 @@ AS_POSTGRES = ("sudo", "-u", "postgres", "-H", "--")
 
 
 class Failed(Exception):
-    """What a test found; the message is for a person."""
+    """A failed test, with a message for people."""
 
 
 def run(*command: str | Path, seconds: float = 600) -> subprocess.CompletedProcess[str]:
@@ -95,7 +95,7 @@ class Cluster:
 
     @property
     def port(self) -> int:
-        """Of the ledger's first client. The second one always writes through HAProxy."""
+        """The port of the ledger's first client. The second one always writes through HAProxy."""
         return self.other_port or (5432 if self.stack == "patroni" else 9999)
 
     @property
@@ -149,7 +149,7 @@ class Cluster:
             return list(pool.map(action, names or self.names))
 
     def configure(self, more: str = "") -> None:
-        """What site.yml is to make of it: the inventory with these settings besides."""
+        """Adds these settings to the inventory, for the next run of site.yml."""
         text = ZZ_VARIANT.format(name=self.name, password=LEDGER_PASSWORD, system=SYSTEM,
                                  confirmations=len(self.nodes) // 2) + SYSTEM.settings + more
         manager = "pgmahout_stack: patroni" if self.stack == "patroni" else f'pgmahout_pgpool_version: "{SYSTEM.pgpool}"'

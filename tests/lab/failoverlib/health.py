@@ -65,7 +65,7 @@ def _view(cluster: Cluster, host: str) -> View:
 
 
 def complaints(cluster: Cluster) -> list[str]:
-    """What is wrong now, in words; empty when all is well."""
+    """The cluster's problems, one sentence each; empty if it is healthy."""
     views = dict(zip(cluster.names, cluster.everywhere(lambda host: _view(cluster, host))))
     mute = [f"{host}: PostgreSQL does not answer" for host, view in views.items()
             if not view.server]
@@ -124,7 +124,7 @@ def _watchdogs(views: dict[str, View]) -> list[str]:
 
 
 def wait_healthy(cluster: Cluster, seconds: float) -> list[str]:
-    """Waits until all is well; returns what is still wrong when the time is up."""
+    """Waits until the cluster is healthy. Returns the remaining problems if the time is up."""
     until = time.monotonic() + seconds
     while wrong := complaints(cluster):
         if time.monotonic() > until:

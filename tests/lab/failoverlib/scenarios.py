@@ -247,7 +247,7 @@ def restarted_past_the_gate(trial: Trial) -> None:
 
 
 def online_recovery(trial: Trial) -> None:
-    """A standby's data is lost, and Pgpool-II is told to make it anew, as in the tutorials."""
+    """A standby's data is lost, and Pgpool-II's online recovery rebuilds it, as in the tutorials."""
     _lose_data_and_recover(trial, trial.bystander())
 
 

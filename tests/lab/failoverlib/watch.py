@@ -89,7 +89,7 @@ class Watch:
             _end(process)
 
     def probe(self, host: str) -> None:
-        """Starts the probe of a host, anew after its boot."""
+        """Starts the probe of a host, also after a reboot."""
         _end(self._probes.pop(host, None))
         words = self.cluster.argv("exec", host, "--", *AS_POSTGRES, "python3", INSIDE, "probe",
                                   host)

@@ -20,7 +20,7 @@ class System:
 
     @property
     def home(self) -> str:
-        """Of the data and the archive."""
+        """The parent directory of the data and the archive."""
         return f"/data1/pgsql/{self.postgresql}"
 
 

@@ -1,1 +1,1 @@
-"""What clients saw of a cluster while it was hurt: who could write, when, and what was kept."""
+"""A cluster under faults as its clients see it: gaps, writers and lost rows."""

@@ -1,4 +1,4 @@
-"""Who wrote and who was what, from the probes of all hosts: their clocks are one kernel's.
+"""The writes and roles of the nodes over time, from the hosts' probes. All share one kernel's clock.
 
 An acknowledgement that was asked for and given while another node had already acknowledged
 something of the same or a newer timeline proves two writers. One that was asked for before proves
@@ -35,7 +35,7 @@ class Sample:
 
     @property
     def sender(self) -> str:
-        """From whom it streams; empty when it does not."""
+        """The server that it streams from, or empty."""
         words = self.text.split()
         return words[1].strip("-") if self.outcome == "yes" and len(words) == 2 else ""
 

@@ -26,7 +26,7 @@ class _Reader:
         return schema, home
 
     def _meaning(self, schema: Schema, home: str) -> tuple[set[str], list[Any] | None]:
-        """The types of a value, and which ones there are where that is told."""
+        """The types of a value, and its allowed values if the schema lists them."""
         schema, home = self._followed(schema, home)
         found = [self._meaning(each, home) for each in schema.get("anyOf", ())]
         types = schema.get("type", [])

@@ -28,7 +28,7 @@ def described(pgmahout: Path, place: Path) -> dict[str, Any]:
 
 
 def record(checkout: Path, pgmahout: Path, folder: Path) -> None:
-    """Those that `init` makes, and those that people were given to copy."""
+    """The inventories that `init` makes, and the examples."""
     for name, options in INIT.items():
         (folder / name).mkdir(parents=True)
         made = folder / name / "inventory"

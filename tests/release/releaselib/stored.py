@@ -8,7 +8,7 @@ from typing import Any
 from .conversations import Outcome, Talk, converse
 from .likeness import differences
 
-TRIES = 3  # a busy machine keeps answers back, and then a command rightly tells something else
+TRIES = 3  # a busy machine delays answers, and a command then rightly reports something else
 
 
 @dataclass

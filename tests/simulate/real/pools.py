@@ -163,7 +163,7 @@ class Pool:
         path = pathlib.Path(self.machine.path(f"{LOGS}/log"))
         return path.read_text("utf-8", "replace") if path.exists() else ""
 
-    # What it is told.
+    # Commands.
 
     def pretend_down(self, *nodes):
         """Its health checks of these fail from now on, and its alone."""
@@ -185,7 +185,7 @@ class Pool:
 
     def nodes(self):
         """up, waiting, down or quarantine; and whether it takes it for the primary."""
-        for _ in range(4):  # after a failover the one who answers starts anew
+        for _ in range(4):  # after a failover the PCP process restarts
             if said := self.pcp("node_info", "-a"):
                 break
             time.sleep(0.2)

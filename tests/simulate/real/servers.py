@@ -248,7 +248,7 @@ class Servers:
         first.keep()
 
     def restore(self):
-        """The first is the primary, the others stream from it, and nobody remembers anything."""
+        """The first is the primary, the others stream from it, and no state of earlier tests is left."""
         for server in self.all:
             lan.call("ip", "link", "set", server.link, "up")
             server.kill()

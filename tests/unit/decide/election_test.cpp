@@ -61,7 +61,7 @@ TEST_CASE("lineage comes before WAL: what went past the fork is out") {
   CHECK(election.candidates == std::vector{2});
   REQUIRE(election.excluded.size() == 1);
   CHECK(election.excluded.front().id == 1);
-  // One that stopped before the fork is only behind.
+  // A standby that stopped before the fork is only behind.
   CHECK(elected({silent(0), standby(1, 500), standby(2, 600, two)}).candidates ==
         std::vector{2, 1});
 }

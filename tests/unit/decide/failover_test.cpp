@@ -52,7 +52,7 @@ TEST_CASE("the node that was followed last is the primary, regardless of Pgpool-
   CHECK(decided(kZeroLost, {silent(0), silent(1), follower}).action == FailoverAction::nothing);
   const decide::PgpoolCall one{.node_id = 1, .new_main_id = 2, .old_primary_id = 1};
   CHECK(decided(one, {silent(0), silent(1), follower}).action == FailoverAction::replace);
-  // One that answers as a standby is none, and a primary that answers needs no followers.
+  // A node that answers as a standby is no primary. A primary that answers needs no followers.
   CHECK(decided(kZeroLost, {silent(0), standby(1, 600), follower}).action ==
         FailoverAction::replace);
   CHECK(decided(kZeroLost, {primary(0, history(2, {{1, 500}})), silent(1), follower}).action ==

@@ -91,7 +91,7 @@ TEST_CASE("the playbooks refuse where the primary is not certain") {
       "is fenced: cut off");
 }
 
-TEST_CASE("a primary's record is void once its server was copied anew or ran as a standby") {
+TEST_CASE("a primary's record is void once its server was cloned or ran as a standby") {
   Probed demoted = stopped_primary();
   demoted.control.value().was_standby = true;
   for (const Probed& node :
