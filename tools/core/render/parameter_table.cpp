@@ -67,8 +67,6 @@ const ParameterRow* ParameterTable::find(std::string_view name, const model::Ver
   return nullptr;
 }
 
-bool ParameterTable::known_at_all(std::string_view name) const { return !rows_of(name).empty(); }
-
 std::optional<model::Error> ParameterTable::unknown(const std::string& name,
                                                     const model::Version& at) const {
   if (find(name, at) != nullptr) return std::nullopt;

@@ -70,8 +70,6 @@ class ParameterTable {
   /// The row of that parameter at that version, or null. A node's number at the end of a name is
   /// understood where the shape has one.
   [[nodiscard]] const ParameterRow* find(std::string_view name, const model::Version& at) const;
-  /// Whether any version knows it.
-  [[nodiscard]] bool known_at_all(std::string_view name) const;
   /// An error of kind invalid when that version does not know the parameter; it names the versions
   /// that do and the name to write instead.
   [[nodiscard]] std::optional<model::Error> unknown(const std::string& name,

@@ -11,6 +11,12 @@ namespace pgmahout::report {
 
 namespace {
 
+/// A metric family that we export to Prometheus.
+struct MetricFamily {
+  std::string_view name;  ///< without "pgmahout_"
+  std::string_view help;
+};
+
 constexpr std::array kFamilies{
     MetricFamily{"quorum", "whether a watchdog sees a quorum"},
     MetricFamily{"has_primary", "whether a primary is known"},
@@ -71,8 +77,6 @@ std::string in_quotes(std::string_view text) {
 }
 
 }  // namespace
-
-std::span<const MetricFamily> metric_families() { return kFamilies; }
 
 void MetricsText::family(std::string_view name) {
   const auto found = std::ranges::find(kFamilies, name, &MetricFamily::name);

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -10,15 +9,6 @@
 
 namespace pgmahout::report {
 
-/// A metric family that we export to Prometheus.
-struct MetricFamily {
-  std::string_view name;  ///< without "pgmahout_"
-  std::string_view help;
-};
-
-/// All families, in output order.
-[[nodiscard]] std::span<const MetricFamily> metric_families();
-
 /// Labels besides "cluster", name and value.
 using Labels = std::vector<std::pair<std::string_view, std::string>>;
 
@@ -27,7 +17,7 @@ class MetricsText {
  public:
   explicit MetricsText(std::string cluster) : cluster_(std::move(cluster)) {}
 
-  /// Begins a family from metric_families(); an unknown name throws std::logic_error.
+  /// Begins a family of the table in metrics_text.cpp; an unknown name throws std::logic_error.
   void family(std::string_view name);
   void value(const Labels& labels, double number);
   /// Writes a family with a single sample.
