@@ -2,6 +2,7 @@
 # Restarts PostgreSQL, node by node, where a parameter needs it. The primary switches over to a standby first:
 #   ansible-playbook -i INVENTORY playbooks/rolling_restart.yml [-e nodes=all | -e nodes=postgres2,postgres3] [--check]
 # Nodes listed in "nodes" are restarted on every run, even if nothing is pending.
+# -e in_place=true restarts the primary without a switchover; -e allow_slot_loss=true gives its logical slots up.
 - name: Check the arguments
   hosts: localhost
   connection: local
@@ -39,6 +40,6 @@
         operation_command: >-
           {{ pgmahout_command | default('')
           or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
-        operation_words: "{{ __restart_nodes }}"
+        operation_words: "{{ __restart_nodes + (['--in-place'] if in_place | default(false) | bool else []) }}"
         operation_timeout: "{{ 400 * groups['postgres'] | length }}"
       when: __restart_nodes | length > 0

@@ -74,6 +74,16 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: the host does not answer"
           next: ssh {{ $labels.node }}
+      # What stops a failover and has an alert of its own is no obstacle: a silent host, a pause, no quorum.
+      - alert: FailoverNotReady
+        expr: max by (cluster, node, id, hinders) (pgmahout_obstacle)
+        for: 10s
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.node }}: {{ $labels.id }} stands in the way of
+            {{ if eq $labels.hinders "failover" }}a failover{{ else }}the old primary's return after a failover{{ end }}
+          next: pgmahout status explains it
       - alert: ServerDown
         expr: pgmahout_server_answers == 0 unless on (cluster, node) pgmahout_node_fenced == 1
         for: 1m
@@ -179,7 +189,7 @@ groups:
           or pgmahout_finding{severity=~"warning|critical", id=~"pgpool[.](silent|calls_down|wrong_primary)"}
           or pgmahout_finding{id="etcd.stopped"}
           or pgmahout_finding{severity=~"warning|critical", id=~"(node[.]versions|slot[.]missing|synchronous[.]off)"}
-          or pgmahout_finding{severity=~"warning|critical", id=~"(standby[.]replay_paused|vip[.]elsewhere)"}
+          or pgmahout_finding{severity=~"warning|critical", id=~"standby[.](replay_paused|delayed)|vip[.]elsewhere"}
           or pgmahout_finding{severity=~"warning|critical", id="watchdog.two_leaders"}
         for: 5m
         labels: {severity: warning}

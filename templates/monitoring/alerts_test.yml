@@ -462,6 +462,30 @@ tests:
         exp_samples:
           - {labels: "{alertname='CommitsLost'}", value: 0}
           - {labels: "{alertname='PrimaryChanged'}", value: 0}
+  - name: something hinders a failover
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
+      &s96 {series: "pgmahout_obstacle{cluster='db',node='n1',id='server.rejects',seen_by='n1',hinders='failover'}", values: 1x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 15s
+        exp_samples:
+          - {labels: "{alertname='FailoverNotReady'}", value: 0}
+  - name: something hinders a failover for a moment
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s96]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 5s
+        exp_samples: []
   - name: a backup is due and not made
     interval: 5s
     input_series: [
@@ -469,7 +493,7 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s96 {series: "pgmahout_finding{cluster='db',node='n0',id='backup.missing',severity='warning'}", values: 1x1000}]
+      &s97 {series: "pgmahout_finding{cluster='db',node='n0',id='backup.missing',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -482,7 +506,7 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s97 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
+      &s98 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s

@@ -9,3 +9,6 @@ inhibit_rules:
   - source_matchers: [alertname="NoPrimary"]
     target_matchers: [alertname=~"VirtualAddress|CommitsWait|NotStreaming|NoWayToWrite"]
     equal: [cluster]
+  - source_matchers: [alertname="FailoverNotReady"]
+    target_matchers: [alertname="Finding"]
+    equal: [cluster, node, id]

@@ -25,8 +25,10 @@ constexpr Time kWithoutRows{5'000'000};
 constexpr std::uint64_t kOfFaults = 0x6661756C74;
 constexpr std::uint64_t kFirstDayOfMajority = 1'000'000'000;
 constexpr std::uint64_t kFirstRareDay = 2'000'000'000;
+constexpr std::uint64_t kFirstDayInUse = 3'000'000'000;
 
 Beginning beginning_of(std::uint64_t number) {
+  if (number >= kFirstDayInUse) return Beginning::in_use;
   return number < kFirstRareDay ? Beginning::ordinary : Beginning::rare;
 }
 
@@ -63,6 +65,7 @@ model::Cluster cluster_of(std::uint64_t number) {
                     : number % 4 == 3 ? model::Restart::quickest
                                       : model::Restart::first;
   cluster.pgpool.version = {4, 3, 5};
+  cluster.guard_timers.disk_timeout_ms = 6000;  // so that hanging disks fit into a day
   for (int id = 0; id < hosts_of(number); ++id) cluster.nodes.push_back(node_of(id, number));
   cluster.replication.confirmations = hosts_of(number) > 3 ? 2 : 1;
   if (number % 8 == 3) {

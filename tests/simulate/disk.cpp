@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <fstream>
 #include <sstream>
+#include <stdexcept>
 
 #include "data_directory.hpp"
 
@@ -115,6 +116,14 @@ std::vector<std::string> Disk::lose_power() {
   for (const auto& [name, content] : promised_)
     if (read(name) != content) lost.push_back(name);
   return lost;
+}
+
+void Disk::put_back(const std::string& name, const std::optional<std::string>& content) {
+  if (!(content ? store_.write(name, *content) : store_.remove(name)))
+    throw std::logic_error("cannot put back " + name);
+  changed(name);
+  settle();
+  promise(name);
 }
 
 }  // namespace pgmahout::simulate

@@ -32,6 +32,8 @@ class Disk {
   /// Discards unsynced data. Returns the lost records that had been reported as durable.
   [[nodiscard]] std::vector<std::string> lose_power();
 
+  /// A snapshot brings that content back, or no record.
+  void put_back(const std::string& name, const std::optional<std::string>& content);
   /// A process syncs a file or a directory.
   static void synced(int file);
 

@@ -303,6 +303,34 @@ constexpr std::array kKinds{
                 (void)pgpool_of(world, host).pcp({"/pcp_detach_node", std::to_string(host)});
               },
               nothing},
+    // The last kDeliberateKinds begin days of their own.
+    FaultKind{
+        "a snapshot is taken, and later put back", kLongest,
+        [](World& world, int host, const Fault& fault) { world.go_back_after(host, fault.lasts); },
+        nothing},
+    FaultKind{
+        "the disk hangs", kLongest,
+        [](World& world, int host, const Fault&) { host_of(world, host).disk_hangs = true; },
+        [](World& world, int host, const Fault&) { host_of(world, host).disk_hangs = false; }},
+    FaultKind{"all disks hang", kLongest,
+              [](World& world, int, const Fault&) {
+                for (auto& host : world.hosts) host.disk_hangs = true;
+              },
+              [](World& world, int, const Fault&) {
+                for (auto& host : world.hosts) host.disk_hangs = false;
+              }},
+    FaultKind{"all servers reject our logins", kLongest,
+              [](World& world, int, const Fault&) { world.logins_broken = true; },
+              [](World& world, int, const Fault&) { world.logins_broken = false; }},
+    FaultKind{"the next node to be promoted is cut off", kLongest,
+              [](World& world, int, const Fault& fault) {
+                world.on_promotion = [&world, &fault](int winner) {
+                  cut_off(world, winner, true, true, true);
+                  world.scheduler.after(
+                      fault.lasts, [&world, winner] { cut_off(world, winner, true, true, false); });
+                };
+              },
+              [](World& world, int, const Fault&) { world.on_promotion = nullptr; }},
 };
 
 }  // namespace

@@ -17,4 +17,8 @@ struct FaultKind {
 /// Every kind; the only place to enter a new one is fault_kinds.cpp.
 [[nodiscard]] std::span<const FaultKind> fault_kinds();
 
+/// So many kinds at the end are never drawn by chance. Two of them at once can lie outside the
+/// promises.
+inline constexpr int kDeliberateKinds = 5;
+
 }  // namespace pgmahout::simulate

@@ -23,7 +23,8 @@ const FaultKind& kind_of(const Fault& fault) {
 
 // The one that matters most, twice out of three times.
 Fault draw(Random& random, int hosts, Time when) {
-  Fault fault{.when = when, .kind = random.below(static_cast<int>(fault_kinds().size()))};
+  Fault fault{.when = when,
+              .kind = random.below(static_cast<int>(fault_kinds().size()) - kDeliberateKinds)};
   if (!random.chance(60)) fault.host = random.below(hosts);
   const bool quick = random.chance(40);
   fault.lasts = random.between(kShortest, quick ? kQuick : kind_of(fault).longest);
@@ -198,6 +199,45 @@ Schedule draw_failover_of_a_living_primary(Random& random, int /*hosts*/, Time f
                   kQuick, random)};
 }
 
+// The primary's machine is put back, and boots before or after a failover has replaced it.
+Schedule draw_snapshot(Random& random, int /*hosts*/, Time from) {
+  const Fault back =
+      lasting(drawn(random, "a snapshot is taken, and later put back", kPrimary, from), kShortest,
+              4 * kClose, random);
+  if (random.chance(60)) return {back};
+  Fault off = drawn(random, "power loss", kPrimary, from + random.between(Time{0}, back.lasts));
+  off.lasts = kAllDay;
+  return {back, off};
+}
+
+// A standby is promoted after its snapshot was taken, and then put back to it.
+Schedule draw_snapshot_of_a_standby(Random& random, int /*hosts*/, Time from) {
+  return {lasting(drawn(random, "a snapshot is taken, and later put back", 1, from), 5 * kClose,
+                  7 * kClose, random),
+          drawn(random, "a node is detached", kPrimary, from + kShortest)};
+}
+
+Schedule draw_hanging_disk(Random& random, int hosts, Time from) {
+  const int host = random.chance(70) ? kPrimary : random.below(hosts);
+  return {
+      lasting(drawn(random, random.chance(80) ? "the disk hangs" : "all disks hang", host, from),
+              kClose, 10 * kClose, random)};
+}
+
+// Pgpool-II takes the primary for lost while no failover can log in anywhere.
+Schedule draw_broken_logins(Random& random, int /*hosts*/, Time from) {
+  return {drawn(random, "all servers reject our logins", kPrimary, from),
+          drawn(random, "a node is detached", kPrimary, from + kQuick)};
+}
+
+// No standby hears of the promotion. On five hosts the rest can run another failover.
+Schedule draw_unheard_successor(Random& random, int /*hosts*/, Time from) {
+  Fault loss = drawn(random, "a node is detached", kPrimary, from + kShortest);
+  return {lasting(drawn(random, "the next node to be promoted is cut off", kPrimary, from),
+                  6 * kClose, kAllDay, random),
+          random.chance(50) ? loss : drawn_from(random, kLosses, kPrimary, loss.when)};
+}
+
 struct Opening {
   int percent;
   Schedule (*draw)(Random& random, int hosts, Time from);
@@ -213,10 +253,15 @@ constexpr std::array kRareOpenings{Opening{25, draw_orphaned_lock}, Opening{25, 
                                    Opening{16, draw_failover_of_a_living_primary},
                                    Opening{17, draw_missed_failover}};
 
+constexpr std::array kOpeningsInUse{Opening{25, draw_snapshot},
+                                    Opening{10, draw_snapshot_of_a_standby},
+                                    Opening{30, draw_hanging_disk}, Opening{10, draw_broken_logins},
+                                    Opening{25, draw_unheard_successor}};
+
 // How a day begins. An ordinary one mostly begins with nothing in particular.
 Schedule draw_opening(Random& random, int hosts, Time from, Beginning beginning) {
-  const auto openings =
-      beginning == Beginning::rare ? std::span<const Opening>(kRareOpenings) : kOpenings;
+  const std::array<std::span<const Opening>, 3> all{kOpenings, kRareOpenings, kOpeningsInUse};
+  const auto openings = all.at(static_cast<std::size_t>(beginning));
   int drawn = random.below(100);
   for (const auto& opening : openings) {
     if (drawn < opening.percent) return opening.draw(random, hosts, from);
@@ -243,10 +288,40 @@ void strike(World& world, const Fault& fault) {
   });
 }
 
+// What must be so at the end of the first fault, if no other disturbs it.
+void expect_outcome(World& world, const Schedule& schedule) {
+  constexpr Time kToReplaceHanging{22'000'000};
+  const auto& fault = schedule.front();
+  const std::string name = name_of(fault);
+  if (schedule.size() == 1 && name == "the disk hangs" && fault.host == kPrimary &&
+      fault.lasts > kToReplaceHanging)
+    world.scheduler.at(fault.when + kToReplaceHanging, [&world] {
+      world.ledger.expect(world.ledger.promotions() > 0,
+                          "a primary whose disk hangs is not replaced");
+    });
+  const bool is_shared = (schedule.size() == 1 && name == "all disks hang") ||
+                         (schedule.size() == 2 && name == "all servers reject our logins");
+  if (!is_shared) return;
+  world.scheduler.at(fault.when, [&world, &fault] {
+    const auto& server = *world.servers.at(kPrimary);
+    if (server.phase != Phase::primary) return;
+    world.scheduler.after(fault.lasts, [&world, &server, before = server.incarnation] {
+      world.ledger.expect(server.incarnation == before,
+                          "the primary is stopped for a fault that all nodes have");
+    });
+  });
+}
+
 }  // namespace
 
 Schedule draw_faults(Random& random, int hosts, Time from, Time until, Beginning beginning) {
   Schedule schedule = draw_opening(random, hosts, from, beginning);
+  // With a further fault, the only other node that has a commit may be away when one goes back in
+  // time.
+  if (beginning == Beginning::in_use &&
+      (schedule.front().kind == kind_called("a snapshot is taken, and later put back") ||
+       random.chance(50)))
+    return schedule;
   const int faults = schedule.empty() ? 1 + random.below(5) : random.below(3);
   Time when = schedule.empty() ? from : schedule.back().when;
   for (int index = 0; index < faults && when < until; ++index) {
@@ -258,6 +333,7 @@ Schedule draw_faults(Random& random, int hosts, Time from, Time until, Beginning
 }
 
 void play(World& world, const Schedule& schedule) {
+  if (!schedule.empty()) expect_outcome(world, schedule);
   for (const auto& fault : schedule)
     world.scheduler.at(fault.when, [&world, &fault] { strike(world, fault); });
 }
@@ -265,10 +341,12 @@ void play(World& world, const Schedule& schedule) {
 void mend_everything(World& world) {
   world.mend_network();
   world.traps.clear();
+  world.logins_broken = false;
+  world.on_promotion = nullptr;
   world.virtual_ip.announcements_lost = false;
   for (int host = 0; host < world.size(); ++host) {
     auto& machine = world.hosts.at(static_cast<std::size_t>(host));
-    machine.state_full = machine.data_full = machine.answers_lost = false;
+    machine.state_full = machine.data_full = machine.answers_lost = machine.disk_hangs = false;
     machine.slowness = 1;
     world.resume(host);
     auto& server = *world.servers.at(static_cast<std::size_t>(host));
@@ -283,7 +361,8 @@ std::string name_of(const Fault& fault) { return kind_of(fault).name; }
 
 std::vector<std::string> fault_names() {
   std::vector<std::string> names;
-  for (const auto& kind : fault_kinds()) names.emplace_back(kind.name);
+  for (const auto& kind : fault_kinds().first(fault_kinds().size() - kDeliberateKinds))
+    names.emplace_back(kind.name);
   return names;
 }
 

@@ -22,8 +22,9 @@ struct Fault {
 
 using Schedule = std::vector<Fault>;
 
-/// Rare days begin with a situation that ordinary days hardly ever reach.
-enum class Beginning : std::uint8_t { ordinary, rare };
+/// Rare days begin with a situation that ordinary days hardly ever reach. Days in use have faults
+/// that people and storage cause.
+enum class Beginning : std::uint8_t { ordinary, rare, in_use };
 
 /// The faults of a day, some of them in the middle of what the last one set off.
 [[nodiscard]] Schedule draw_faults(Random& random, int hosts, Time from, Time until,
@@ -36,7 +37,7 @@ void play(World& world, const Schedule& schedule);
 void mend_everything(World& world);
 
 [[nodiscard]] std::string name_of(const Fault& fault);
-/// The names of all kinds.
+/// The names of all kinds that ordinary days draw.
 [[nodiscard]] std::vector<std::string> fault_names();
 
 }  // namespace pgmahout::simulate

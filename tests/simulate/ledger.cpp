@@ -125,6 +125,10 @@ void Ledger::came_up_as_primary(int node) {
   const auto& server = *world_.servers.at(static_cast<std::size_t>(node));
   // A branch begun by hand is wrong once a row is acknowledged on it while it lacks earlier rows.
   if (unconfirmed_by_hand_.contains(server.branch)) return;
+  const auto is_lost = [&](int row) { return !server.branch->holds(row, server.end); };
+  if ((!newest_ || server.branch == newest_) && !is_asynchronous() &&
+      std::ranges::any_of(acknowledged_, is_lost))
+    break_promise(fmt::format("{} comes up as primary without rows that it acknowledged", node));
   // A timeline whose primary was gone before anybody confirmed a commit of it never was the newest.
   if (!is_asynchronous() && newest_ && !writers_.contains(newest_) && !is_led(newest_))
     return begin(server.branch);

@@ -41,6 +41,10 @@ class Ledger {
   void asked_pgpool(int node);
   /// Called periodically with the current holders of the virtual IP.
   void look_at_address();
+  /// A promise that holds for one day's faults only.
+  void expect(bool is_kept, const std::string& otherwise) {
+    if (!is_kept) break_promise(otherwise);
+  }
   /// At the end, when all faults are over.
   void audit();
 

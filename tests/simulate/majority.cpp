@@ -110,6 +110,7 @@ const act::Manager& majority_manager() {
       .set_paused = nothing_to_tell<bool>,
       .forget_leaders = nothing_to_tell<>,
       .reload = nothing_to_tell<>,
+      .restart = nothing_to_tell<>,
       .inspect = [](const Context& /*context*/, model::NodeInspection& /*node*/) {}};
   return kManager;
 }

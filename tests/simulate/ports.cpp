@@ -103,6 +103,10 @@ model::Result<void> Ports::get_through(int node, const ports::Deadline& deadline
   return {};
 }
 
+void Ports::await_disk() {
+  while (own_host().disk_hangs) world.scheduler.sleep(Time{50'000});
+}
+
 void Ports::wait_out(const ports::Deadline& deadline) {
   while (!deadline.over()) world.scheduler.sleep(time_of(deadline.remaining()) + Time{1});
 }
@@ -148,6 +152,9 @@ model::Result<void> Ports::Server::stop(ports::StopMode mode, const ports::Deadl
   auto& server = owner_.own_server();
   owner_.spend(Time{10'000}, Time{60'000});
   if (mode == ports::StopMode::orderly) {
+    while (owner_.own_host().disk_hangs && !deadline.over())
+      owner_.spend(Time{50'000}, Time{50'000});
+    if (owner_.own_host().disk_hangs) return no_answer("the postmaster does not end");
     server.stop_in_order();
     while (server.runs()) {
       if (deadline.over()) return no_answer("the postmaster does not end");
@@ -157,7 +164,8 @@ model::Result<void> Ports::Server::stop(ports::StopMode mode, const ports::Deadl
     return {};
   }
   // A stopped process takes SIGKILL only, which comes after half of the time.
-  if (server.hung) owner_.wait_out(deadline.within(deadline.remaining() / 2));
+  if (server.hung && mode != ports::StopMode::kill)
+    owner_.wait_out(deadline.within(deadline.remaining() / 2));
   server.crash();
   return {};
 }
@@ -170,8 +178,16 @@ std::optional<ports::Duration> Ports::Server::last_start(const ports::Deadline& 
   return ports::Duration{500};
 }
 std::string Ports::Server::newest_wal_file() { return owner_.own_server().newest_wal_file(); }
+model::Lsn Ports::Server::wal_end(const model::WalPosition& from, std::uint64_t /*segment_bytes*/) {
+  const auto& server = owner_.own_server();
+  return server.branch->number() == from.timeline ? server.end : from.lsn;
+}
+
+void Ports::Server::write_to_disks() { owner_.await_disk(); }
+
 model::Result<void> Ports::Server::set_standby_signal(bool present) {
   owner_.spend(Time{500}, Time{10'000});
+  owner_.await_disk();
   owner_.own_server().standby_signal = present;
   return {};
 }
@@ -222,6 +238,7 @@ auto Ports::Store::change(const std::string& name, bool needs_space, const Chang
     -> decltype(change(std::declval<ports::Store&>())) {
   constexpr Time kWrittenAnyway{5'000'000};  // commit interval of ext4's journal
   owner_.spend(Time{500}, Time{10'000});
+  owner_.await_disk();
   auto& machine = owner_.own_host();
   if (needs_space && machine.state_full) return std::unexpected(Error{.what = "no space left"});
   auto done = change(machine.disk->store());

@@ -71,6 +71,8 @@ struct Ports {
     bool is_fresh_copy() override { return false; }
     std::optional<std::uint64_t> free_bytes() override;
     std::string newest_wal_file() override;
+    model::Lsn wal_end(const model::WalPosition& from, std::uint64_t segment_bytes) override;
+    void write_to_disks() override;
     std::optional<ports::Duration> last_start(const ports::Deadline& deadline) override;
     model::Result<void> set_standby_signal(bool present) override;
     std::string data_file(const std::string& name) override;
@@ -160,6 +162,8 @@ struct Ports {
   /// requests, which may come sooner.
   model::Result<void> get_through(int node, const ports::Deadline& deadline,
                                   const std::string& words);
+  /// Waits for as long as this host's disk hangs.
+  void await_disk();
   /// Waits until the deadline, like a caller that gets no answer.
   void wait_out(const ports::Deadline& deadline);
   [[nodiscard]] Postgres& own_server() { return *world.servers.at(static_cast<std::size_t>(host)); }

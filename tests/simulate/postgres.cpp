@@ -47,10 +47,32 @@ void Postgres::start() {
   const Time pause = control.consistent
                          ? world_.random.between(Time{50'000}, Time{300'000})
                          : backlog + world_.random.between(Time{200'000}, Time{2'000'000});
+  recover_for(pause);
+}
+
+// In slices, because a disk may become slow or quick meanwhile.
+void Postgres::recover_for(Time left) {
+  const Time slice = std::min(left, Time{500'000});
   const int slowness = world_.hosts.at(static_cast<std::size_t>(id_)).slowness;
-  world_.scheduler.after(pause * slowness, [this, now = incarnation] {
-    if (incarnation == now && phase == Phase::starting) come_up();
+  world_.scheduler.after(slice * slowness, [this, left, slice, now = incarnation] {
+    if (incarnation != now || phase != Phase::starting) return;
+    if (disk_hangs() || left > slice) return recover_for(disk_hangs() ? left : left - slice);
+    come_up();
   });
+}
+
+// Its next commits take positions that the standbys have filled with others.
+void Postgres::put_back(const Image& image) {
+  branch = image.branch;
+  end = image.end;
+  standby_signal = image.standby_signal;
+  control = image.control;
+  file = image.file;
+  slots = image.slots;
+}
+
+bool Postgres::disk_hangs() const {
+  return world_.hosts.at(static_cast<std::size_t>(id_)).disk_hangs;
 }
 
 void Postgres::come_up() {
@@ -126,6 +148,7 @@ void Postgres::promote(bool by_hand) {
   if (phase != Phase::recovery || promoting) return;
   promoting = true;
   by_hand_ = by_hand;
+  if (const auto then = std::exchange(world_.on_promotion, nullptr)) then(id_);
   world_.scheduler.after(world_.random.between(Time{20'000}, Time{300'000}),
                          [this, now = incarnation] {
                            if (incarnation == now && phase == Phase::recovery) leave_recovery();
@@ -133,6 +156,10 @@ void Postgres::promote(bool by_hand) {
 }
 
 void Postgres::leave_recovery() {
+  if (disk_hangs())
+    return world_.scheduler.after(Time{100'000}, [this, now = incarnation] {
+      if (incarnation == now) leave_recovery();
+    });
   if (is_full()) return crash();  // the new timeline needs a segment of its own
   receiver_.reset();
   held.reset();
@@ -158,7 +185,7 @@ void Postgres::checkpoint() {
 }
 
 void Postgres::commit(int row) {
-  if (phase != Phase::primary || hung) return;
+  if (phase != Phase::primary || hung || disk_hangs()) return;
   end.bytes += kCommit;
   branch->add(row, end);
   waiting_.push_back({row, end});
@@ -216,7 +243,7 @@ void Postgres::deliver(int standby, int connection) {
 }
 
 void Postgres::receive_wal(int source, int connection, const BranchPtr& from, Lsn upto) {
-  if (!has_receiver(connection) || hung || phase != Phase::recovery) return;
+  if (!has_receiver(connection) || hung || disk_hangs() || phase != Phase::recovery) return;
   receiver_->heard = world_.now();
   streamed = true;
   if (upto > end || from != branch) {
@@ -227,8 +254,8 @@ void Postgres::receive_wal(int source, int connection, const BranchPtr& from, Ls
   }
   received = end;
   auto& primary = *world_.servers.at(static_cast<std::size_t>(source));
-  world_.scheduler.after(link(world_) + flush(), [this, &primary, connection, upto] {
-    if (world_.reaches(id_, primary.id_)) primary.confirm(id_, connection, upto);
+  world_.scheduler.after(link(world_) + flush(), [this, &primary, connection, flushed = end] {
+    if (world_.reaches(id_, primary.id_)) primary.confirm(id_, connection, flushed);
   });
 }
 
@@ -268,8 +295,10 @@ void Postgres::connect() {
   if (live_.uses_slot &&
       !source.slots.contains(world_.cluster.nodes.at(static_cast<std::size_t>(id_)).slot_name))
     return;
-  // "requested timeline is not a child of this server's history", or it has no such WAL
-  if (!source.branch->continues(*branch, end) || (source.branch == branch && end > source.end))
+  // "requested timeline is not a child of this server's history", or it has no such WAL. A primary
+  // is asked from the beginning of a segment, so it accepts a standby that is a little ahead.
+  if (!source.branch->continues(*branch, end) ||
+      (source.branch == branch && end > source.end && source.phase != Phase::primary))
     return;
   const int connection = world_.next_session();
   receiver_ = Receiver{live_.follows, source.incarnation, connection, world_.now()};

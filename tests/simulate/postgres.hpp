@@ -42,10 +42,23 @@ class Postgres {
     std::string promoted;   ///< pgmahout.promoted
     bool uses_slot = true;  ///< primary_slot_name is its own
     std::string names;      ///< synchronous_standby_names
+    std::string claimed;    ///< pgmahout.claimed
   };
   Settings file;  ///< as ALTER SYSTEM left it
   std::set<std::string> slots;
   Time backlog{0};  ///< how long a crashed server replays WAL before it is up again
+
+  /// What a snapshot of the disk holds.
+  struct Image {
+    BranchPtr branch;
+    model::Lsn end;
+    bool standby_signal = false;
+    model::ControlData control;
+    Settings file;
+    std::set<std::string> slots;
+  };
+  [[nodiscard]] Image image() const { return {branch, end, standby_signal, control, file, slots}; }
+  void put_back(const Image& image);
 
   // The process.
   Phase phase = Phase::stopped;
@@ -101,6 +114,10 @@ class Postgres {
   /// The node that its WAL receiver streams from, or -1.
   [[nodiscard]] int source() const { return receiver_ ? receiver_->source : -1; }
   [[nodiscard]] std::optional<Time> heard() const;
+  /// How far that standby has reported its WAL to be on its disk.
+  [[nodiscard]] model::Lsn confirmed_by(int standby) const {
+    return senders_.at(standby).confirmed;
+  }
   /// The standbys that stream from it, with the time of their last reply.
   [[nodiscard]] std::map<int, Time> streaming() const;
 
@@ -124,6 +141,8 @@ class Postgres {
 
   [[nodiscard]] Time flush() const;
   [[nodiscard]] bool is_full() const;
+  [[nodiscard]] bool disk_hangs() const;
+  void recover_for(Time left);
   void come_up();
   void leave_recovery();
   void connect();

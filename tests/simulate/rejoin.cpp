@@ -7,6 +7,7 @@
 #include "node/act/repoint.hpp"
 #include "node/decide/rejoin_decision.hpp"
 #include "node/decide/repair.hpp"
+#include "node/decide/went_back.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::simulate {
@@ -46,6 +47,13 @@ void Rejoiner::rejoin(const decide::RepairDecision& mend, const model::ServerSta
   if (const auto own = observe::ask_server(context_.sql, act::local_superuser(context_),
                                            context_.deadline.within(ports::Duration{2000})))
     facts.server = *own;
+  const auto fence = act::read_fence(context_);
+  const model::Observation primary{{{.server = state}}};
+  facts.went_back =
+      (fence && *fence && (*fence)->needs_copy) ||
+      (!server.runs() && !server.control.was_standby &&
+       !decide::went_back(server.control.system_identifier, facts.history, server.end, primary)
+            .empty());
   const auto decision = decide::decide_rejoin(facts);
   context_.log.info("rejoin: {}", decision ? to_string(decision->action) + ", " + decision->reason
                                            : to_string(decision.error()));

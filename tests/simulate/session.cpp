@@ -35,6 +35,11 @@ std::unexpected<model::Error> sql_error(ErrorKind kind, std::string what, const 
 model::Result<Rows> Session::run(const ports::Query& query, const ports::Deadline& deadline) {
   owner_.spend(kQuickAnswer, kSlow);
   if (auto here = reach(deadline); !here) return std::unexpected(here.error());
+  const bool writes = query.text.starts_with("ALTER SYSTEM") || query.text == "CHECKPOINT";
+  if (writes && owner_.world.hosts.at(static_cast<std::size_t>(node_)).disk_hangs) {
+    owner_.wait_out(deadline.within(ports::Duration{5000}));
+    return sql_error(ErrorKind::no_answer, "PostgreSQL did not answer", name());
+  }
   auto rows = answer(query);
   owner_.spend(kQuickAnswer, kQuickAnswer);
   if (auto back = reach(deadline); !back) return std::unexpected(back.error());
@@ -95,7 +100,7 @@ Row Session::state() const {
            std::to_string((clock.at(now) - clock.at(heard.value_or(now))).count() / 1000)),
       text(source >= 0, source < 0 ? "" : owner_.world.address_of(source)),
       text(source >= 0, "5432"),
-      heard_note(),
+      note(model::kHeardRecord),
       fmt::format("{:.2f} 0",
                   static_cast<double>((now - owner_.world.booted(node_)).count()) / 1e6),
       text(standby && self.live().follows >= 0,
@@ -103,18 +108,21 @@ Row Session::state() const {
       text(standby && self.live().follows < 0, self.live().followed),
       flag(self.branch->number().number == 1 ||
            self.live().promoted == std::to_string(self.branch->number().number)),
-      flag(self.lock != 0)};
+      flag(self.lock != 0),
+      self.live().claimed};
 }
 
 Rows Session::senders(const std::vector<std::string>& columns) const {
   Rows rows;
   for (const auto& [standby, replied] : server().streaming()) {
     const auto& clock = owner_.world.hosts.at(static_cast<std::size_t>(standby)).clock;
+    const std::map<std::string, std::string> cells{
+        {"name", owner_.world.cluster.at(standby).name},
+        {"reply_time", std::to_string(clock.at(replied).count())},
+        {"flush_lsn", to_string(server().confirmed_by(standby))},
+        {"is_ahead", flag(server().confirmed_by(standby) > server().end)}};
     Row row;
-    for (const auto& column : columns)
-      row.emplace_back(column == "reply_time"
-                           ? std::to_string(clock.at(replied).count())
-                           : owner_.world.cluster.nodes.at(static_cast<std::size_t>(standby)).name);
+    for (const auto& column : columns) row.emplace_back(cells.at(column));
     rows.rows.push_back(std::move(row));
   }
   return rows;
@@ -129,6 +137,7 @@ model::Result<Rows> Session::alter(const std::string& text) const {
   if (text.contains("SET synchronous_standby_names")) file.names = literal_of(text);
   if (text.contains("SET pgmahout.followed")) file.followed = literal_of(text);
   if (text.contains("SET pgmahout.promoted")) file.promoted = literal_of(text);
+  if (text.contains("SET pgmahout.claimed")) file.claimed = literal_of(text);
   if (text.contains("SET primary_slot_name")) file.uses_slot = !literal_of(text).empty();
   if (text.contains("SET primary_conninfo")) {
     if (owner_.process->name == "failover" && server().phase == Phase::recovery &&
@@ -150,9 +159,9 @@ void Session::run_agent(const std::string& text) const {
   (void)start_agent(owner_.world, node_, text.substr(begin, text.find('}') + 1 - begin));
 }
 
-std::string Session::heard_note() const {
+std::string Session::note(const std::string& path) const {
   const auto& notes = owner_.world.hosts.at(static_cast<std::size_t>(node_)).notes;
-  const auto found = notes.find(model::kHeardRecord);
+  const auto found = notes.find(path.substr(path.rfind('/') + 1));
   return found == notes.end() ? "" : found->second;
 }
 
@@ -183,10 +192,14 @@ model::Result<std::unique_ptr<ports::SqlSession>> Ports::Sql::connect(
     return sql_error(ErrorKind::failed, "connection to server failed: Connection refused",
                      target.node);
   if (!server.answers())
-    return sql_error(ErrorKind::failed,
-                     server.phase == Phase::starting ? "the database system is starting up"
-                                                     : "the database system is shutting down",
-                     target.node);
+    return std::unexpected(model::Error{.what = server.phase == Phase::starting
+                                                    ? "the database system is starting up"
+                                                    : "the database system is shutting down",
+                                        .node = target.node,
+                                        .sqlstate = "57P03"});
+  if (world.logins_broken && !is_here)
+    return std::unexpected(model::Error{
+        .what = "password authentication failed", .node = target.node, .sqlstate = "28P01"});
   return std::make_unique<Session>(owner_, node);
 }
 

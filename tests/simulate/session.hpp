@@ -38,7 +38,8 @@ class Session : public ports::SqlSession {
   [[nodiscard]] ports::Row state() const;
   [[nodiscard]] ports::Rows senders(const std::vector<std::string>& columns) const;
   [[nodiscard]] std::string conninfo() const;
-  [[nodiscard]] std::string heard_note() const;
+  /// The content of a note beside the socket.
+  [[nodiscard]] std::string note(const std::string& path) const;
   model::Result<ports::Rows> alter(const std::string& text) const;
   /// COPY (SELECT 'REQUEST') TO PROGRAM: the server's own host runs its agent.
   void run_agent(const std::string& text) const;

@@ -47,6 +47,8 @@ model::Result<Rows> not_in_recovery(const Session& session) {
   return sql_error(ErrorKind::failed, "recovery is not in progress", session.name());
 }
 
+model::Result<Rows> no_rows(Session& /*session*/, const ports::Query& /*query*/) { return Rows{}; }
+
 model::Result<Rows> try_lock(Session& session, const ports::Query& query) {
   auto& server = session.server();
   auto& holder = query.text.contains("7067706f6f6c") ? server.pgpool_lock : server.lock;
@@ -107,6 +109,15 @@ constexpr std::array kStatements{
                 return Rows{.columns = {}, .rows = {session.state()}};
               }},
     Statement{"pg_try_advisory_lock", try_lock},
+    // No reader holds up a replay, every role waits for standbys, and no login is put back.
+    Statement{"pg_terminate_backend", no_rows},
+    Statement{"pg_db_role_setting", no_rows},
+    Statement{"modification > now()",
+              [](Session&, const ports::Query&) -> model::Result<Rows> { return one("f"); }},
+    Statement{"(pg_stat_file($1, true)).size",
+              [](Session& session, const ports::Query& query) -> model::Result<Rows> {
+                return one(flag(session.note(parameter(query, 0)).empty()));
+              }},
     // It always looks for the latest timeline.
     Statement{"current_setting('primary_slot_name')",
               [](Session& session, const ports::Query&) -> model::Result<Rows> {
@@ -153,7 +164,7 @@ constexpr std::array kStatements{
               }},
     Statement{"reply_time::text",
               [](Session& session, const ports::Query&) -> model::Result<Rows> {
-                return session.senders({"name", "reply_time"});
+                return session.senders({"name", "reply_time", "flush_lsn", "is_ahead"});
               }},
     Statement{"SELECT application_name FROM pg_stat_replication",
               [](Session& session, const ports::Query&) -> model::Result<Rows> {

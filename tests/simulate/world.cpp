@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "data_directory.hpp"
+#include "model/fence_record.hpp"
 #include "model/synchronous.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "pgpool.hpp"
@@ -34,7 +35,7 @@ World::World(std::uint64_t seed, const model::Cluster& made, const act::Manager&
   const auto effective = settings::effective_timers(cluster);
   if (!effective) throw std::logic_error(to_string(effective.error()));
   timers = *effective;
-  cluster.guard_timers = {};
+  cluster.guard_timers = {.disk_timeout_ms = cluster.guard_timers.disk_timeout_ms};
   cluster.postgresql.data_directory = DataDirectory::path();
   scheduler.freeze_by([this](int host) { return hosts.at(static_cast<std::size_t>(host)).paused; });
   layout.postgresql_socket = "/socket";
@@ -220,6 +221,20 @@ void World::resume(int host) {
   machine.resumed = now();
 }
 
+void World::go_back_after(int host, Time later) {
+  auto& server = *servers.at(static_cast<std::size_t>(host));
+  auto& machine = hosts.at(static_cast<std::size_t>(host));
+  scheduler.after(later, [this, host, &server, &machine, image = server.image(),
+                          primary = machine.disk->read("primary.json")] {
+    lose_power(host);
+    say(host, "is put back to a snapshot");
+    server.put_back(image);
+    machine.disk->put_back("primary.json", primary);
+    machine.disk->put_back(model::kFenceRecord, std::nullopt);
+    boot(host);
+  });
+}
+
 // systemd starts the server, and continues when the caller is killed.
 model::Result<void> World::start_service(int host, const ports::Deadline& deadline) {
   auto& server = *servers.at(static_cast<std::size_t>(host));
@@ -249,6 +264,7 @@ model::Result<void> World::start_unit(int host) {
     return std::unexpected(*passed ? (*passed)->error()
                                    : model::Error{.what = "the gate was killed"});
   }
+  while (hosts.at(static_cast<std::size_t>(host)).disk_hangs) scheduler.sleep(Time{50'000});
   // "could not write lock file": not even the postmaster begins.
   if (hosts.at(static_cast<std::size_t>(host)).data_full) {
     server.service = model::ServiceState::failed;

@@ -49,6 +49,7 @@ struct Host {
   int slowness = 1;                          ///< how much longer everything takes
   bool answers_lost = false;                 ///< of its agents
   bool lets_nobody_in = false;               ///< its sshd accepts no key
+  bool disk_hangs = false;                   ///< no write ends
   std::vector<ProcessPtr> processes;
 };
 
@@ -86,7 +87,10 @@ class World {
   Address virtual_ip;
   Ledger ledger;
   std::map<std::string, Trap> traps;
-  bool icmp_passes = true;  ///< no firewall drops it
+  std::function<void(int node)>
+      on_promotion;            ///< called once, when a server is told to promote itself
+  bool icmp_passes = true;     ///< no firewall drops it
+  bool logins_broken = false;  ///< every server rejects the logins of other hosts
 
   [[nodiscard]] Time now() const { return scheduler.now(); }
   [[nodiscard]] int size() const { return static_cast<int>(hosts.size()); }
@@ -124,6 +128,8 @@ class World {
   void end_pgpool(int host);
   void pause(int host);
   void resume(int host);
+  /// Takes a snapshot of its disks now. After that time it is switched off, and put back to it.
+  void go_back_after(int host, Time later);
   /// As systemctl start does: the gate, then the postmaster. Of a fiber of that host.
   model::Result<void> start_service(int host, const ports::Deadline& deadline);
 

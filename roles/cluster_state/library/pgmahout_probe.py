@@ -57,6 +57,10 @@ options:
     description: The server's port.
     type: int
     required: true
+  session_options:
+    description: The session's settings, as in PGOPTIONS.
+    type: str
+    default: ""
   superuser:
     description: Database role to connect as.
     type: str
@@ -442,9 +446,14 @@ def ask_server(module, superuser):
         "-u", module.params["os_user"], "--", psql, "-XAtqw", "-h", module.params["socket_directory"],
         "-p", str(module.params["port"]), "-U", superuser, "-d", "postgres", "-c", QUERY,
     ]
-    rc, out, err = module.run_command(argv, cwd="/", environ_update={"PGCONNECT_TIMEOUT": "5", "LC_ALL": "C"})
-    if rc == 0:
-        return json.loads(out)
+    # A server of another version than the inventory's may not know all options.
+    for options in (module.params["session_options"], ""):
+        rc, out, err = module.run_command(
+            argv, cwd="/", environ_update={"PGCONNECT_TIMEOUT": "5", "LC_ALL": "C", "PGOPTIONS": options})
+        if rc == 0:
+            return json.loads(out)
+        if "unrecognized configuration parameter" not in err:
+            break
     refused = "No such file or directory" in err or "Connection refused" in err
     return {} if refused else {"error": err.strip()}
 
@@ -462,6 +471,7 @@ def main():
             bin_directory=dict(type="path", required=True),
             socket_directory=dict(type="path", required=True),
             port=dict(type="int", required=True),
+            session_options=dict(type="str", default=""),
             superuser=dict(type="str", default="postgres"),
             inventory=dict(type="dict", default={}),
             os_user=dict(type="str", default="postgres"),

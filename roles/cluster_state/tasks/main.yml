@@ -6,6 +6,7 @@
     socket_directory: "{{ cluster_state_layout.postgresql_socket }}"
     port: "{{ cluster_state_cluster.postgresql.port }}"
     superuser: "{{ cluster_state_cluster.postgresql.superuser }}"
+    session_options: "{{ cluster_state_layout.session_options | default('') }}"
     paths:
       - "{{ cluster_state_cluster.postgresql.data_directory }}"
       - "{{ cluster_state_cluster.postgresql.archive_directory }}"

@@ -5,6 +5,8 @@ __guard_missing: >-
   {{ __guard_services | difference(guard_units | dict2items | selectattr('value.active', 'equalto', 'active')
   | selectattr('value.file', 'equalto', 'enabled') | map(attribute='key') | list) }}
 __guard_show_names:
+  - env
+  - "PGOPTIONS={{ guard_layout.session_options | default('') }}"
   - "{{ guard_layout.postgresql_bin }}/psql"
   - -XAtqw
   - "--host={{ guard_layout.postgresql_socket }}"

@@ -23,6 +23,8 @@ __membership_of_root:
 # The forced command of the nodes' SSH keys.
 __membership_agent: "{{ membership_layout.libexec }}/node"
 __membership_psql:
+  - env
+  - "PGOPTIONS={{ membership_layout.session_options | default('') }}"
   - "{{ membership_layout.postgresql_bin }}/psql"
   - -XAtqw
   - "--host={{ membership_layout.postgresql_socket }}"

@@ -10,6 +10,8 @@
     login_db: postgres
   become: true
   become_user: "{{ monitoring_os_user }}"
+  environment:
+    PGOPTIONS: "{{ monitoring_layout.session_options | default('') }}"
   when: inventory_hostname == monitoring_primary
 
 - name: Grant pg_monitor to the exporter
@@ -22,6 +24,8 @@
     login_db: postgres
   become: true
   become_user: "{{ monitoring_os_user }}"
+  environment:
+    PGOPTIONS: "{{ monitoring_layout.session_options | default('') }}"
   when: inventory_hostname == monitoring_primary
 
 - name: Copy the monitoring configuration

@@ -7,6 +7,8 @@ __operation_candidates:
 __operation_binary: >-
   {{ operation_command if operation_command | length > 0
   else lookup('ansible.builtin.first_found', {'files': __operation_candidates, 'skip': true}) | default('', true) }}
+__operation_may_lose_slots: >-
+  {{ allow_slot_loss | default(false) | bool and operation_name in ['switchover', 'restart', 'update'] }}
 __operation_inventories: "{{ ['--inventory'] | product(ansible_inventory_sources) | flatten }}"
 # The settings as Ansible resolved them, if the role cluster_facts stored them. Otherwise the command reads the
 # inventory itself.

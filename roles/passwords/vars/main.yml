@@ -1,5 +1,7 @@
 ---
 __passwords_psql:
+  - env
+  - "PGOPTIONS={{ passwords_layout.session_options | default('') }}"
   - "{{ passwords_layout.postgresql_bin }}/psql"
   - -XAtqw
   - "--host={{ passwords_layout.postgresql_socket }}"

@@ -26,6 +26,8 @@
     maintenance_db: postgres
   become: true
   become_user: "{{ postgresql_os_user }}"
+  environment:
+    PGOPTIONS: "{{ __postgresql_options }}"
   vars:
     __postgresql_is_new: "{{ item.name not in __postgresql_there }}"
   loop: "{{ postgresql_databases }}"

@@ -31,6 +31,19 @@
   become_user: "{{ postgresql_os_user }}"
   when: not ansible_check_mode
 
+# Patroni starts the server as a standby, and must log in before it promotes it.
+- name: Create the nodes' role
+  ansible.builtin.command:
+    argv: ["{{ postgresql_layout.postgresql_bin }}/postgres", --single, -D, "{{ __postgresql_new_data }}", postgres]
+    stdin: CREATE ROLE {{ postgresql_layout.node_role }} SUPERUSER LOGIN
+    chdir: /
+    creates: "{{ __postgresql_data_directory }}/PG_VERSION"
+  become: true
+  become_user: "{{ postgresql_os_user }}"
+  when:
+    - not ansible_check_mode
+    - __postgresql_is_run_by_manager | bool
+
 # Replaces only a missing or empty directory, never one that has gained content meanwhile.
 - name: Move the database cluster into place
   ansible.builtin.command:

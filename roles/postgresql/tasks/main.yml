@@ -32,6 +32,14 @@
   ansible.builtin.include_tasks: make_locales.yml
   when: postgresql_locales | length > 0
 
+# Patroni logs in with the nodes' role as soon as it has read the new files.
+- name: Create the nodes' role in a cluster of an earlier release
+  ansible.builtin.include_tasks: logins.yml
+  when:
+    - __postgresql_is_primary | bool
+    - __postgresql_was_running | bool
+    - __postgresql_is_run_by_manager | bool
+
 - name: Copy PostgreSQL's configuration
   ansible.builtin.include_role:
     name: rendered_files

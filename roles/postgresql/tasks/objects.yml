@@ -48,10 +48,15 @@
     login_db: postgres
   become: true
   become_user: "{{ postgresql_os_user }}"
+  environment:
+    PGOPTIONS: "{{ __postgresql_options }}"
   loop: "{{ postgresql_users | selectattr('groups') | list }}"
   loop_control:
     label: "{{ item.name }}"
   no_log: "{{ postgresql_secure_logging }}"
+
+- name: Give the cluster's own roles their rights and settings
+  ansible.builtin.include_tasks: logins.yml
 
 - name: Create the missing databases
   ansible.builtin.include_tasks: databases.yml
@@ -66,6 +71,9 @@
     login_user: "{{ postgresql_cluster.postgresql.superuser }}"
   become: true
   become_user: "{{ postgresql_os_user }}"
+  environment:
+    # An extension goes where its database's own search path says.
+    PGOPTIONS: "{{ __postgresql_options | replace('-c search_path=pg_catalog', '') }}"
   loop: "{{ postgresql_extensions }}"
   loop_control:
     label: "{{ item.name }} in {{ item.database }}"

@@ -10,7 +10,7 @@
 
 - name: Store MD5 passwords as SCRAM verifiers
   ansible.builtin.command:
-    argv: "{{ __postgresql_psql + ['--set=ON_ERROR_STOP=1'] }}"
+    argv: "{{ __postgresql_plain_psql + ['--set=ON_ERROR_STOP=1'] }}"
     stdin: |
       ALTER ROLE "{{ item.name | replace('"', '""') }}" PASSWORD '{{ item.password | string | replace("'", "''") }}';
     chdir: /

@@ -38,6 +38,7 @@ __postgresql_may_start: >-
 # For sessions that send passwords: keeps their statements out of the server's log and the statistics views. The
 # parameter of an extension is accepted even if the extension is not loaded.
 __postgresql_silent_options: >-
+  {{ __postgresql_options }}
   -c password_encryption=scram-sha-256 -c standard_conforming_strings=on -c track_activities=off -c log_statement=none
   -c log_min_duration_statement=-1 -c log_min_duration_sample=-1 -c log_transaction_sample_rate=0
   -c log_min_error_statement=panic -c debug_print_parse=off -c debug_print_rewritten=off -c debug_print_plan=off
@@ -45,7 +46,10 @@ __postgresql_silent_options: >-
 __postgresql_md5_users: >-
   {{ postgresql_users | selectattr('name', 'in', postgresql_server.md5_roles | default([]))
   | rejectattr('hashed', 'defined') | list }}
-__postgresql_psql:
+# Roles and databases may have settings of their own; these win.
+__postgresql_options: "{{ postgresql_layout.session_options | default('') }}"
+__postgresql_psql: "{{ ['env', 'PGOPTIONS=' ~ __postgresql_options] + __postgresql_plain_psql }}"
+__postgresql_plain_psql:
   - "{{ postgresql_layout.postgresql_bin }}/psql"
   - -XAtqw
   - "--host={{ postgresql_layout.postgresql_socket }}"

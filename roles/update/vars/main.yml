@@ -8,6 +8,8 @@ __update_packages: >-
   {{- names -}}
 __update_ours: "{{ update_node.packages | selectattr('name', 'equalto', 'pgmahout-node') | list | length > 0 }}"
 __update_is_in_recovery:
+  - env
+  - "PGOPTIONS={{ update_layout.session_options | default('') }}"
   - "{{ update_layout.postgresql_bin }}/psql"
   - -XAtqw
   - "--host={{ update_layout.postgresql_socket }}"

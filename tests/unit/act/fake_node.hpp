@@ -92,7 +92,10 @@ class FakeNode {
     void ask_to_stop() override { done.emplace_back("ask to stop"); }
     pgmahout::model::Result<void> stop(pgmahout::ports::StopMode mode,
                                        const pgmahout::ports::Deadline& /*deadline*/) override {
-      done.emplace_back(mode == pgmahout::ports::StopMode::immediate ? "stop at once" : "stop");
+      if (mode == pgmahout::ports::StopMode::kill)
+        done.emplace_back("kill");
+      else
+        done.emplace_back(mode == pgmahout::ports::StopMode::immediate ? "stop at once" : "stop");
       runs = false;
       return {};
     }
@@ -104,6 +107,13 @@ class FakeNode {
     bool is_fresh_copy() override { return false; }
     std::optional<std::uint64_t> free_bytes() override { return free; }
     std::string newest_wal_file() override { return wal_file; }
+    pgmahout::model::Lsn end{0x3000000};  ///< of its WAL
+    pgmahout::model::Lsn wal_end(const pgmahout::model::WalPosition& /*from*/,
+                                 std::uint64_t /*segment_bytes*/) override {
+      return end;
+    }
+    std::function<void()> while_writing = [] {};
+    void write_to_disks() override { while_writing(); }
     pgmahout::model::Result<void> set_standby_signal(bool present) override {
       standby_signal = present;
       return {};
@@ -232,14 +242,16 @@ class FakeNode {
   struct Sql : pgmahout::ports::Sql {
     bool silent = false;
     bool in_recovery = false;
-    bool frozen = false;             ///< it follows no primary
-    bool in_turn = false;            ///< a failover holds its lock
-    bool elected = false;            ///< a failover began its timeline
-    std::set<std::string> starting;  ///< nodes that turn every login away
-    std::string resume_refused;      ///< why resuming replay fails
-    std::set<std::string> standbys;  ///< nodes that are in recovery anyway
-    std::string sessions_end;        ///< the error with which Pgpool-II ends each session
-    std::string names;               ///< synchronous_standby_names
+    bool frozen = false;               ///< it follows no primary
+    bool in_turn = false;              ///< a failover holds its lock
+    bool elected = false;              ///< a failover began its timeline
+    std::set<std::string> starting;    ///< nodes that turn every login away
+    std::set<std::string> hanging;     ///< nodes that report a hanging disk
+    std::set<std::string> locked_out;  ///< roles whose logins fail
+    std::string resume_refused;        ///< why resuming replay fails
+    std::set<std::string> standbys;    ///< nodes that are in recovery anyway
+    std::string sessions_end;          ///< the error with which Pgpool-II ends each session
+    std::string names;                 ///< synchronous_standby_names
     std::map<std::string, std::string> replies;  ///< of the standbys: their reply_time
     std::map<std::string, std::string> senders;  ///< by standby: the address that it streams from
     bool locked_elsewhere = false;               ///< another node has the advisory lock
@@ -267,13 +279,16 @@ class FakeNode {
           return std::unexpected(pgmahout::model::Error{.kind = pgmahout::model::ErrorKind::failed,
                                                         .what = owner_.resume_refused});
         if (query.text.find("pg_stat_replication") != std::string::npos)
-          for (const auto& [name, time] : owner_.replies) rows.rows.push_back({name, time});
+          for (const auto& [name, time] : owner_.replies)
+            rows.rows.push_back({name, time, "0/3000000", "f"});
         else if (query.text.find("pg_postmaster_start_time()))") != std::string::npos)
           rows.rows.push_back({owner_.uptime_ms});
         else if (query.text.find("pg_try_advisory_lock") != std::string::npos)
           rows.rows.push_back({owner_.locked_elsewhere ? "f" : "t"});
         else if (query.text.contains("superuser_reserved_connections"))
           rows.rows.push_back({owner_.crowded ? "t" : "f"});
+        else if (query.text.contains("(pg_stat_file($1, true)).size"))
+          rows.rows.push_back({owner_.hanging.contains(node_) ? "f" : "t"});
         else if (query.text.starts_with("SHOW"))
           rows.rows.push_back({owner_.names});
         else
@@ -295,8 +310,11 @@ class FakeNode {
         return std::unexpected(pgmahout::model::Error{.kind = pgmahout::model::ErrorKind::no_answer,
                                                       .what = "PostgreSQL did not answer in time"});
       if (starting.contains(target.node))
+        return std::unexpected(pgmahout::model::Error{.what = "the database system is starting up",
+                                                      .sqlstate = "57P03"});
+      if (locked_out.contains(target.user))
         return std::unexpected(
-            pgmahout::model::Error{.what = "the database system is starting up"});
+            pgmahout::model::Error{.what = "permission denied for database", .sqlstate = "42501"});
       ++logins;
       return std::make_unique<Session>(*this, target.node);
     }
@@ -320,7 +338,8 @@ class FakeNode {
               std::nullopt,
               std::nullopt,
               elected ? "t" : "f",
-              in_turn ? "t" : "f"};
+              in_turn ? "t" : "f",
+              std::nullopt};
     }
   };
 

@@ -118,3 +118,27 @@ TEST_CASE("no standby answers") {
   CHECK_FALSE(election.promote);
   CHECK(election.candidates.empty());
 }
+
+TEST_CASE("on five nodes nobody takes the timeline that a silent node has claimed") {
+  const model::Replication three_confirm{.confirmations = 3};
+  model::Observation seen{
+      {silent(0), silent(1), standby(2, 100), standby(3, 100), standby(4, 100)}};
+  const auto objection = [&] {
+    const auto election = elected(seen.nodes, three_confirm);
+    REQUIRE(election.promote);
+    return decide::veto({.election = election,
+                         .before = seen,
+                         .frozen = seen,
+                         .lost_id = 0,
+                         .replication = three_confirm});
+  };
+  CHECK(objection().empty());
+  seen.nodes.at(3).server->claimed = {2};
+  seen.nodes.at(3).server->claimant = "n1";
+  CHECK(objection().contains("set out to promote n1"));
+  seen.nodes.at(1).stopped = model::StoppedServer{.timeline = {1}};
+  CHECK(objection().empty());
+  seen.nodes.at(1) = silent(1);
+  seen.nodes.at(3) = silent(3);
+  CHECK(objection().contains("most nodes take no part"));
+}

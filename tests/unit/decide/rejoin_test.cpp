@@ -80,10 +80,11 @@ TEST_CASE("a running standby in the primary's history is pointed at the primary"
   CHECK(action_for(manual) == RejoinAction::repoint);
 }
 
-TEST_CASE("a standby ahead of the primary on its own timeline is copied") {
+TEST_CASE("a standby ahead of the primary is copied, unless it has a commit more") {
   const auto same = observed::history(2, {{1, 500}});
   CHECK(action_for(running(observed::standby(0, 1000, same))) == RejoinAction::repoint);
   CHECK(action_for(running(observed::standby(0, 1001, same))) == RejoinAction::clone);
+  CHECK(is_refused(running(observed::standby(0, 1034, same)), "the primary went back in time"));
 }
 
 TEST_CASE("a stopped standby is started if its WAL is in the primary's history") {

@@ -25,9 +25,16 @@ TEST_CASE("a server that is not there") {
 namespace {
 
 ports::Rows of_a_standby(const std::string& uptime) {
-  return {.rows = {{"t", "7000000000000000001", "3", "1\t0/1000000\twhy\n2\t0/2000000\twhy\n",
-                    std::nullopt, "0/3000000", "0/3027AC0", "f", "f", "t", "1200", "192.0.2.1",
-                    "5432", "9000 8000 0\n", uptime, "192.0.2.1", std::nullopt, "f", "t"}}};
+  return {.rows = {{"t",          "7000000000000000001",
+                    "3",          "1\t0/1000000\twhy\n2\t0/2000000\twhy\n",
+                    std::nullopt, "0/3000000",
+                    "0/3027AC0",  "f",
+                    "f",          "t",
+                    "1200",       "192.0.2.1",
+                    "5432",       "9000 8000 0\n",
+                    uptime,       "192.0.2.1",
+                    std::nullopt, "f",
+                    "t",          "4 n2"}}};
 }
 
 }  // namespace
@@ -82,4 +89,20 @@ TEST_CASE("an impossible uptime gives no silence duration") {
     REQUIRE(state.has_value());
     CHECK_FALSE(state->silent_ms.has_value());
   }
+}
+
+TEST_CASE("only a server that says so is starting; any other error of its own rejects us") {
+  const auto said = [](const char* what, const char* sqlstate) {
+    return model::Error{.what = what, .sqlstate = sqlstate};
+  };
+  CHECK(ports::is_starting(said("das Datenbanksystem startet", "57P03")));
+  CHECK_FALSE(observe::rejects(said("das Datenbanksystem startet", "57P03")));
+  for (const auto& error : {said("cannot use serializable mode in a hot standby", "0A000"),
+                            said("password authentication failed", "28P01"),
+                            said("fe_sendauth: no password supplied", "")}) {
+    CHECK_FALSE(ports::is_starting(error));
+    CHECK(observe::rejects(error));
+  }
+  for (const char* what : {"Connection refused", "No route to host", "No such file or directory"})
+    CHECK_FALSE(observe::rejects(said(what, "")));
 }

@@ -13,11 +13,12 @@ TEST_CASE("the JSON document has what the playbooks read") {
   const auto hosts = render::render_hosts(cluster, "");
   REQUIRE(hosts.has_value());
   const auto json = render::to_json(cluster, *hosts);
-  CHECK(json.at("users").size() == 4);
+  CHECK(json.at("users").size() == 5);
   CHECK(json.at("users")[0].at("attributes") == nlohmann::json{"SUPERUSER"});
   CHECK(json.at("users")[1].at("attributes") == nlohmann::json{"REPLICATION"});
   CHECK(json.at("users")[2].at("groups") == nlohmann::json{"pg_monitor"});
-  CHECK(json.at("users")[3].at("password") == test::kNastyPassword);
+  CHECK(json.at("users")[3].at("name") == "pgmahout_node");
+  CHECK(json.at("users")[4].at("password") == test::kNastyPassword);
   CHECK(json.at("databases")[0] == nlohmann::json{{"name", "shop"}, {"owner", "app"}});
   CHECK(json.at("databases")[1] == nlohmann::json{{"name", "other"},
                                                   {"owner", "postgres"},

@@ -66,6 +66,7 @@ model::ClusterStatus broken_status() {
 TEST_CASE("the status for people") {
   CHECK(report::status_text(sample_status(), {.colour = false, .width = 120}) ==
         "cluster zoo: primary n0, virtual IP 192.0.2.9 on n0, n0 leads a quorum\n"
+        "a failover would work now, and the old primary would come back\n"
         "\n"
         "node  role     state      timeline  position   behind          sync    slot    Pgpool-II  "
         " watchdog  guard\n"
@@ -92,7 +93,7 @@ TEST_CASE("a pause of automatic failover stands in the head, too") {
   auto status = broken_status();
   status.findings.push_back({"failover.paused", model::Severity::warning, "", "it is PAUSED", "-"});
   const auto text = report::status_text(status, {.colour = false, .width = 120});
-  CHECK(text.find("n0 leads a quorum\nit is PAUSED\n\nnode ") != std::string::npos);
+  CHECK(text.find("\nit is PAUSED\n\nnode ") != std::string::npos);
   CHECK(report::status_text(status, {.colour = true}).find("\033[1;31mit is PAUSED\033[0m\n") !=
         std::string::npos);
 }

@@ -3,6 +3,7 @@
 #include "controller/observe/history_json.hpp"
 #include "observe/evidence_json.hpp"
 #include "observe/inspection_json.hpp"
+#include "observe/json_codec.hpp"
 #include "observe/links_json.hpp"
 #include "observe/report_json.hpp"
 
@@ -83,6 +84,15 @@ model::Result<void> ask_to_rehearse(const Reach& reach, const model::Node& node,
                                     const ports::Deadline& deadline) {
   const auto answer = call(reach, node, {{"operation", "rehearse"}}, deadline);
   if (answer || is_unknown_operation(answer.error())) return {};
+  return std::unexpected(answer.error());
+}
+
+model::Result<std::vector<std::string>> ask_unlogged(const Reach& reach, const model::Node& node,
+                                                     const ports::Deadline& deadline) {
+  const auto answer = call(reach, node, {{"operation", "unlogged"}}, deadline);
+  if (answer)
+    return observe::read_part<std::vector<std::string>>(answer->value("tables", nlohmann::json()));
+  if (is_unknown_operation(answer.error())) return {};
   return std::unexpected(answer.error());
 }
 

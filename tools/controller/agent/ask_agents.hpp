@@ -47,4 +47,10 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<void> ask_to_rehearse(const Reach& reach, const model::Node& node,
                                                   const ports::Deadline& deadline);
 
+/// The unlogged tables that the node's server knows, a line for each database. An older agent names
+/// none.
+[[nodiscard]] model::Result<std::vector<std::string>> ask_unlogged(const Reach& reach,
+                                                                   const model::Node& node,
+                                                                   const ports::Deadline& deadline);
+
 }  // namespace pgmahout::agent

@@ -4,6 +4,7 @@
 
 #include "commands.hpp"
 #include "controller/agent/ask_agents.hpp"
+#include "controller/decide/changes/left_behind.hpp"
 #include "controller/decide/changes/preconditions.hpp"
 #include "controller/ports/local/standard_terminal.hpp"
 #include "controller/report/change_output.hpp"
@@ -86,6 +87,26 @@ void rehearse_at(Access& access, const model::Node& node, const std::stop_token&
   proposal.preconditions.push_back(
       decide::holds_if("node.controllable", agent::ask_to_rehearse(access.reach(), node, deadline),
                        {.node = node.name}));
+}
+
+void add_slot_loss_option(CLI::App& command, bool& allowed) {
+  command.add_flag("--allow-slot-loss", allowed,
+                   "Change the primary even though its logical slots are lost");
+}
+
+void ask_what_stays(Access& access, const decide::Evidence& evidence, const PrimaryChange& change,
+                    const std::stop_token& stop, model::Proposal& proposal) {
+  if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;
+  const auto* asked = evidence.primary;
+  for (const auto& node : evidence.cluster.nodes)
+    if (asked == nullptr && evidence.server(node) != nullptr) asked = &node;
+  if (asked == nullptr) return;
+  const ports::Deadline deadline(access.clock(), 2 * kRehearsalTimeout, stop);
+  decide::name_what_stays({.evidence = evidence,
+                           .unlogged = agent::ask_unlogged(access.reach(), *asked, deadline),
+                           .is_orderly = change.is_orderly,
+                           .allow_slot_loss = change.allow_slot_loss},
+                          proposal);
 }
 
 void print_step(const ChangeOptions& options, const std::string& step) {

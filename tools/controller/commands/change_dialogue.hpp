@@ -7,6 +7,7 @@
 
 #include "access.hpp"
 #include "controller/model/change.hpp"
+#include "decide/status/evidence.hpp"
 #include "model/exit_code.hpp"
 
 namespace pgmahout::cli {
@@ -44,6 +45,19 @@ void rehearse_from(Access& access, const model::Node& node, const std::stop_toke
 /// The same for whether PostgreSQL on `node` can be stopped and started now.
 void rehearse_at(Access& access, const model::Node& node, const std::stop_token& stop,
                  model::Proposal& proposal);
+
+/// How a command changes the primary.
+struct PrimaryChange {
+  bool is_orderly = true;  ///< the old primary sends all its WAL before it stops
+  bool allow_slot_loss = false;
+};
+
+/// Adds --allow-slot-loss to a command that changes the primary.
+void add_slot_loss_option(CLI::App& command, bool& allowed);
+
+/// Asks what will not arrive on the new primary, and adds it to the proposal.
+void ask_what_stays(Access& access, const decide::Evidence& evidence, const PrimaryChange& change,
+                    const std::stop_token& stop, model::Proposal& proposal);
 
 /// Prints the proposal, except with --json. Errors: refused, if a precondition fails.
 [[nodiscard]] model::Result<void> show_proposal(const ChangeOptions& options,

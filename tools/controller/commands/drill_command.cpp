@@ -38,6 +38,7 @@ struct DrillOptions {
   std::vector<std::string> compare;
   bool json = false;
   bool dry_run = false;
+  bool allow_slot_loss = false;
 
   [[nodiscard]] agent::DrillOrder order() const {
     agent::DrillOrder order{.rounds = rounds, .patience = {}};
@@ -118,6 +119,12 @@ class DrillCommand {
     // Any node may be the leader after the failure, so each must be able to run the failover.
     for (const auto& node : access_.cluster().nodes)
       rehearse_from(access_, node, stop_.token(), proposal);
+    if (const auto evidence = decide::gather(access_.cluster(), reports);
+        evidence.primary != nullptr && evidence.primary->name == proposal.from)
+      ask_what_stays(access_, evidence,
+                     {.is_orderly = order.scenario == model::DrillScenario::switchover,
+                      .allow_slot_loss = options_.allow_slot_loss},
+                     stop_.token(), proposal);
     if (!options_.json) std::cout << report::proposal_text(proposal, report::stdout_style());
     if (!proposal.allowed()) return end_without(proposal, unhealthy(proposal));
     if (options_.dry_run) return end_without(proposal, std::nullopt);
@@ -266,6 +273,7 @@ void add_drill(CLI::App& app, Action& action) {
       ->add_option("--compare", options->compare,
                    "Earlier JSON report to compare with; given twice, only compares the two")
       ->allow_extra_args(false);
+  add_slot_loss_option(*command, options->allow_slot_loss);
   command->add_flag("--json", options->json, "Print the report as JSON");
   command->add_flag("--dry-run", options->dry_run, "Show the plan without changing anything");
   command->callback(

@@ -66,6 +66,7 @@ model::ExitCode failover(const FailoverOptions& options) {
                                                       .allow_data_loss = options.allow_data_loss})};
   if (const auto* lost = cluster.find(change.proposal.from))
     change.proposal.steps = plan::failover_steps(cluster, evidence.seen, *lost, change.proposal.to);
+  ask_what_stays(**access, evidence, {.is_orderly = false}, stop.token(), change.proposal);
   change.question = "Replace " + change.proposal.from + " as primary of " + cluster.name +
                     (options.allow_data_loss ? ", even if commits are lost?" : "?");
   const auto* where = executor(evidence);

@@ -20,6 +20,8 @@ constexpr ports::Duration kReattachPoll{500};
 struct RestartOptions {
   ChangeOptions change;
   std::vector<std::string> nodes;
+  bool in_place = false;
+  bool allow_slot_loss = false;
 };
 
 model::Error with_rest(model::Error error, const std::string& node, bool begun) {
@@ -39,7 +41,8 @@ class Restart {
   [[nodiscard]] model::ExitCode run() {
     const auto reports = access_.poll(stop_.token());
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
-    const decide::RestartRequest request{access_.cluster(), reports, options_.nodes};
+    const decide::RestartRequest request{access_.cluster(), reports, options_.nodes,
+                                         options_.in_place};
     const Change change{.proposal = propose(request),
                         .question = "Restart PostgreSQL on these nodes, one at a time?",
                         .make = [&] { return make(decide::restart_order(request), reports); },
@@ -55,9 +58,13 @@ class Restart {
     auto proposal = decide::propose_restart(request);
     const auto order = decide::restart_order(request);
     for (const auto* node : order.standbys) rehearse_at(access_, *node, stop_.token(), proposal);
-    const auto* leader = decide::gather(request.cluster, request.reports).leader;
-    if (order.primary != nullptr && leader != nullptr)
-      rehearse_from(access_, *leader, stop_.token(), proposal);
+    if (order.primary == nullptr) return proposal;
+    const auto evidence = decide::gather(request.cluster, request.reports);
+    if (const auto* acting = request.in_place ? order.primary : evidence.leader)
+      rehearse_from(access_, *acting, stop_.token(), proposal);
+    if (!request.in_place)
+      ask_what_stays(access_, evidence, {.allow_slot_loss = options_.allow_slot_loss},
+                     stop_.token(), proposal);
     return proposal;
   }
 
@@ -73,7 +80,22 @@ class Restart {
     if (order.primary == nullptr)
       return model::ChangeResult{.what = "restarted; all of them are streaming",
                                  .primary = primary->name};
-    return restart_primary_by_switchover(order, begun);
+    return options_.in_place ? restart_in_place(*order.primary, begun)
+                             : restart_primary_by_switchover(order, begun);
+  }
+
+  [[nodiscard]] model::Result<model::ChangeResult> restart_in_place(const model::Node& primary,
+                                                                    bool begun) {
+    print_step(options_.change, "restarting " + primary.name + " in place");
+    const auto answer =
+        agent::call(access_.reach(), primary, {{"operation", "restart-primary"}},
+                    ports::Deadline(access_.clock(), agent::kSwitchoverTimeout, stop_.token()));
+    if (!answer) return std::unexpected(with_rest(answer.error(), primary.name, begun));
+    for (const auto& node : access_.cluster().nodes)
+      if (auto done = &node == &primary ? model::Result<void>{} : wait_until_used(node); !done)
+        return std::unexpected(with_rest(done.error(), node.name, true));
+    return model::ChangeResult{.what = "restarted; " + primary.name + " is still primary",
+                               .primary = primary.name};
   }
 
   [[nodiscard]] model::Result<void> restart_standby(const model::Node& node,
@@ -159,6 +181,10 @@ void add_restart(CLI::App& app, Action& action) {
   const auto options = std::make_shared<RestartOptions>();
   command->add_option("nodes", options->nodes, "Nodes to restart (default: all)");
   add_change_options(*command, options->change);
+  command->add_flag("--in-place", options->in_place,
+                    "Restart the primary as the primary: clients wait longer, but unlogged tables "
+                    "and logical slots stay");
+  add_slot_loss_option(*command, options->allow_slot_loss);
   command->callback([options, &action] { action = [options] { return restart(*options); }; });
 }
 

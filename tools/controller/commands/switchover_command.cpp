@@ -17,6 +17,7 @@ struct SwitchoverOptions {
   std::string to;
   std::string at;
   decide::StatusLimits limits;
+  bool allow_slot_loss = false;
 };
 
 class Switchover {
@@ -56,6 +57,8 @@ class Switchover {
       proposal.steps = plan::switchover_steps(cluster, evidence.seen, *from, *to);
     leader_ = evidence.leader;
     if (leader_ != nullptr) rehearse_from(access_, *leader_, stop_.token(), proposal);
+    ask_what_stays(access_, evidence, {.allow_slot_loss = options_.allow_slot_loss}, stop_.token(),
+                   proposal);
     change_.proposal = std::move(proposal);
   }
 
@@ -114,6 +117,7 @@ void add_switchover(CLI::App& app, Action& action) {
       "on a node: pgmahout switchover --to postgres2 --at 03:30 --yes");
   const auto options = std::make_shared<SwitchoverOptions>();
   add_change_options(*command, options->change);
+  add_slot_loss_option(*command, options->allow_slot_loss);
   command->add_option("--to", options->to, "Node to become primary (default: the best candidate)");
   command->add_option("--at", options->at,
                       "Start at this local time, HH:MM or YYYY-MM-DDTHH:MM; checks and asks now, "

@@ -27,6 +27,7 @@ struct UpdateOptions {
   ChangeOptions change;
   std::filesystem::path package;
   std::filesystem::path playbook;
+  bool allow_slot_loss = false;
 };
 
 // The command-line options to pass on to ansible-playbook.
@@ -35,6 +36,7 @@ std::vector<std::string> words_of(const UpdateOptions& options) {
   if (!options.package.empty())
     words.insert(words.end(),
                  {"-e", "pgmahout_package=" + std::filesystem::absolute(options.package).string()});
+  if (options.allow_slot_loss) words.insert(words.end(), {"-e", "allow_slot_loss=true"});
   return words;
 }
 
@@ -48,11 +50,14 @@ class UpdateCommand {
     const auto package_reports = ask_all_packages();
     const auto reports = access_.poll(stop_.token());
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
-    const Change change{
+    Change change{
         .proposal = decide::propose_update({access_.cluster(), reports, package_reports, own}),
         .question = "Update these nodes, one at a time?",
         .make = [&] { return make(); },
         .stop = stop_.token()};
+    if (change.proposal.update && !change.proposal.update->gives_place.empty())
+      ask_what_stays(access_, decide::gather(access_.cluster(), reports),
+                     {.allow_slot_loss = options_.allow_slot_loss}, stop_.token(), change.proposal);
     return confirm_and_apply(options_.change, change);
   }
 
@@ -119,6 +124,7 @@ void add_update(CLI::App& app, Action& action) {
   command->footer("example: pgmahout update -i inventories/proxmox --check");
   const auto options = std::make_shared<UpdateOptions>();
   add_change_options(*command, options->change);
+  add_slot_loss_option(*command, options->allow_slot_loss);
   command->add_flag("--check", options->change.dry_run, "The same as --dry-run");
   command->add_option("--package", options->package,
                       "pgmahout's package for the nodes; required if the inventory names one");

@@ -26,9 +26,10 @@ struct Proposal {
   std::string from;  ///< the primary that steps down; empty: none
   std::string to;    ///< the node to change or promote
   std::vector<Precondition> preconditions;
-  std::vector<std::string> steps;  ///< what will be done, one sentence each
-  std::string nothing_to_do;       ///< why no change is needed; empty: one is needed
-  std::optional<Update> update;    ///< set for a package update
+  std::vector<std::string> steps;        ///< what will be done, one sentence each
+  std::string nothing_to_do;             ///< why no change is needed; empty: one is needed
+  std::optional<Update> update;          ///< set for a package update
+  std::vector<std::string> left_behind;  ///< what will not arrive on the new primary
 
   /// Whether all preconditions hold.
   [[nodiscard]] bool allowed() const {

@@ -72,7 +72,8 @@ model::UndoneWal undone(const json& line, const std::string& node) {
           .to = lsn(lost, "to"),
           .bytes = model::number<std::uint64_t>(lost, "bytes"),
           .transactions = optional_number<std::uint64_t>(lost, "transactions"),
-          .kept = text(lost, "kept")};
+          .kept = text(lost, "kept"),
+          .acknowledged = optional_number<std::uint64_t>(lost, "acknowledged").value_or(0)};
 }
 
 void take_line(const json& line, const std::string& node, model::NodeHistory& history) {
@@ -80,6 +81,8 @@ void take_line(const json& line, const std::string& node, model::NodeHistory& hi
     history.failovers.push_back(certified(line, node));
   else if (is_promotion(line))
     history.promotions.push_back({place(line, node), text(line, "node")});
+  else if (line.contains("began"))
+    history.planned.push_back({place(line, node), timeline(line, "began"), text(line, "asked_by")});
   else if (line.contains("refused"))
     history.refusals.push_back({place(line, node), text(line, "refused")});
   else

@@ -16,23 +16,24 @@ namespace {
 
 using nlohmann::ordered_json;
 
+constexpr std::size_t kProposalMargin = 6;
+
 // Counts the preconditions that hold, and lists the others.
 std::string conditions_text(const std::vector<model::Precondition>& conditions,
                             const TextStyle& style) {
-  constexpr std::size_t kMargin = 6;
   const auto holding = std::ranges::count_if(conditions, &model::Precondition::holds);
   std::string text;
   if (holding > 0)
     text = entry_text({.mark = {"ok", Tone::good},
                        .what = fmt::format("{} check{}", holding, holding == 1 ? "" : "s")},
-                      kMargin, style);
+                      kProposalMargin, style);
   for (const auto& condition : conditions)
     if (!condition.holds)
       text += entry_text({.mark = {"FAIL", Tone::bad},
                           .what = "expected: " + condition.what,
                           .evidence = {condition.evidence},
                           .next = condition.next},
-                         kMargin, style);
+                         kProposalMargin, style);
   return text;
 }
 
@@ -116,6 +117,13 @@ std::string proposal_text(const model::Proposal& proposal, const TextStyle& styl
   if (!proposal.nothing_to_do.empty()) return text + proposal.nothing_to_do + "\n";
   text += conditions_text(proposal.preconditions, style);
   if (proposal.update) text += packages_text(*proposal.update, style.width);
+  if (!proposal.left_behind.empty())
+    text += entry_text(
+        {.mark = {"lost", Tone::bad},
+         .what = "this will not arrive on the new primary:",
+         .evidence = proposal.left_behind,
+         .next = proposal.command == "restart" ? "pgmahout restart --in-place keeps it" : ""},
+        kProposalMargin, style);
   if (!proposal.allowed()) return text;
   for (std::size_t index = 0; index < proposal.steps.size(); ++index)
     text += fmt::format("{:>4}. {}\n", index + 1, proposal.steps[index]);
@@ -156,6 +164,7 @@ std::string change_json(const ChangeReport& report) {
                         {"steps", proposal.steps},
                         {"result", result_of(report.result)},
                         {"error", error_of(report.error)}};
+  if (!proposal.left_behind.empty()) document["left_behind"] = proposal.left_behind;
   if (proposal.update) document["update"] = update_json(*proposal.update);
   return document.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
 }

@@ -171,6 +171,7 @@ ordered_json change_to_json(const model::TimelineChange& change) {
   json["from"] = or_null(change.from);
   json["to"] = or_null(change.to);
   json["why"] = or_null(change.why);
+  if (change.origin == TimelineOrigin::switchover) json["asked_by"] = or_null(change.asked_by);
   json["loss"] = nullptr;
   if (change.loss) json["loss"] = model::name_of(*change.loss);
   json["proof"] = or_null(change.proof);

@@ -74,6 +74,11 @@ std::string status_json(const model::ClusterStatus& status, int exit_code) {
       {"last_change", change_of(status.last_change)},
       {"last_backup", or_null(status.last_backup)},
       {"last_trial", or_null(status.last_trial)},
+      {"readiness",
+       {{"failover", status.readiness.no_failover.empty()},
+        {"no_failover", or_null(status.readiness.no_failover)},
+        {"rejoin", !status.primary.empty() && status.readiness.no_rejoin.empty()},
+        {"no_rejoin", or_null(status.readiness.no_rejoin)}}},
       {"nodes", nodes},
       {"findings", findings}};
   // Findings quote the servers, whose encoding may not be UTF-8.

@@ -122,6 +122,7 @@ std::string status_prometheus(const ClusterStatus& status) {
   metrics.one("has_primary", {}, status.primary.empty() ? 0 : 1);
   add_nodes(metrics, status);
   add_findings(metrics, status.findings);
+  add_obstacles(metrics, status.findings, "");
   return metrics.text();
 }
 

@@ -27,6 +27,19 @@ std::string pause_line(const ClusterStatus& status, const TextStyle& style) {
   return in_tone(text.substr(0, text.size() - 1), Tone::bad, style) + "\n";
 }
 
+// Without a primary the findings say all.
+std::string readiness_lines(const ClusterStatus& status, const TextStyle& style) {
+  if (status.primary.empty()) return "";
+  const auto& [no_failover, no_rejoin] = status.readiness;
+  std::string text = no_failover.empty() ? "a failover would work now"
+                                         : "a failover would NOT work now: " + no_failover;
+  if (!no_rejoin.empty())
+    text += "; the old primary would NOT come back by itself: " + no_rejoin;
+  else if (no_failover.empty())
+    text += ", and the old primary would come back";
+  return indented(text, 0, "", style.width);
+}
+
 std::string head(const ClusterStatus& status) {
   std::string text =
       fmt::format("cluster {}: primary {}, virtual IP {} on {}, {}\n", status.cluster,
@@ -86,8 +99,8 @@ std::string finding_text(const model::Finding& finding, const TextStyle& style) 
 }  // namespace
 
 std::string status_text(const ClusterStatus& status, const TextStyle& style) {
-  std::string text = head(status) + pause_line(status, style) + "\n" +
-                     table_text(table_of(status), style.width) + "\n";
+  std::string text = head(status) + readiness_lines(status, style) + pause_line(status, style) +
+                     "\n" + table_text(table_of(status), style.width) + "\n";
   for (const auto& finding : status.findings) text += finding_text(finding, style);
   return text + (status.findings.empty() ? "all is well\n" : "");
 }

@@ -31,6 +31,21 @@ bool knows_another_primary(const PgpoolCall& call, const model::Observation& obs
   return known == observation.nodes.end() || !known->is_standby();
 }
 
+// Why a living primary must not be stopped, or empty. Roles and their settings reach the standbys,
+// so an error that one of them has too would be the successor's.
+std::string reason_to_leave_running(const model::NodeState& lost,
+                                    const model::Observation& observation,
+                                    const model::Replication& replication) {
+  const auto& nodes = observation.nodes;
+  if (lost.accepts_writes() && std::ranges::none_of(nodes, &model::NodeState::is_standby))
+    return lost.name + " accepts writes, and no standby answers";
+  if (!lost.rejects) return "";
+  if (std::ranges::count_if(nodes, &model::NodeState::rejects) == 1 &&
+      !too_few_standbys(observation, lost.id, replication))
+    return "";
+  return lost.name + " is alive, and a successor might have its error too: " + lost.silence->what;
+}
+
 // A standby that is promoted takes the timeline after its own. If that is the primary's, nothing
 // tells their WAL apart afterwards. A server promoted by hand is undone in another way.
 bool is_ahead_of_all_standbys(const model::NodeState& primary,
@@ -153,6 +168,8 @@ FailoverDecision decide_failover(const PgpoolCall& call, const model::Observatio
   if (is_ahead_of_all_standbys(*lost, observation))
     return {.action = FailoverAction::wait,
             .reason = lost->name + " accepts writes, and no standby has reached its timeline yet"};
+  if (auto reason = reason_to_leave_running(*lost, observation, replication); !reason.empty())
+    return {.action = FailoverAction::wait, .reason = std::move(reason)};
   if (const auto heard = heard_elsewhere(observation, fresh_ms))
     return {.action = FailoverAction::wait,
             .reason = heard->witness->name + " still hears " + heard->silent->name +

@@ -64,6 +64,7 @@ struct GuardTimers {
   int fence_after_ms = 0;
   int stop_bound_ms = 0;
   int promotion_wait_ms = 0;
+  int disk_timeout_ms = 0;
 
   bool operator==(const GuardTimers&) const = default;
 };
@@ -130,6 +131,10 @@ struct Extension {
   std::string name;
   std::string database;
 };
+
+/// The superuser role of the nodes' own programs. People never use it, so its password and its
+/// settings are ours.
+inline constexpr const char* kNodeRole = "pgmahout_node";
 
 /// The PostgreSQL configuration of all nodes. Only the fields of Node differ between them.
 struct Postgresql {

@@ -50,6 +50,14 @@ struct NotedPromotion {
   bool operator==(const NotedPromotion&) const = default;
 };
 
+/// A change of primary that a user asked for.
+struct PlannedChange {
+  JournalPlace place;
+  Timeline timeline;     ///< that it began
+  std::string asked_by;  ///< "user@host"; empty: unknown
+  bool operator==(const PlannedChange&) const = default;
+};
+
 /// A failover that promoted no node.
 struct RefusedFailover {
   JournalPlace place;
@@ -67,6 +75,7 @@ struct UndoneWal {
   std::uint64_t bytes = 0;
   std::optional<std::uint64_t> transactions;  ///< nullopt: they could not be counted
   std::string kept;                           ///< the directory with a copy; empty: none
+  std::uint64_t acknowledged = 0;  ///< of the transactions, those that standbys had confirmed
 
   bool operator==(const UndoneWal&) const = default;
 };
@@ -100,6 +109,7 @@ struct NodeHistory {
   std::string since;                ///< time of the oldest entry read; empty: none
   bool complete = false;            ///< the journal starts at `since`: no older entry was discarded
   std::int64_t not_understood = 0;  ///< lines and files that are torn or of another version
+  std::vector<PlannedChange> planned;
 
   bool operator==(const NodeHistory&) const = default;
 };
@@ -113,6 +123,7 @@ enum class TimelineOrigin : std::uint8_t {
   failover,
   by_hand,  ///< a standby was promoted without pgmahout
   unknown,  ///< no certificate was found, but one may be on an unavailable node
+  switchover,
 };
 
 /// One timeline of the cluster, and the change of primary that began it.
@@ -134,6 +145,7 @@ struct TimelineChange {
   std::vector<UndoneWal> undone;  ///< WAL past the fork that nodes discarded
   int refused_before = 0;         ///< failovers refused since the previous change
   std::string last_refusal;       ///< the reason of the last one
+  std::string asked_by;           ///< of a switchover; empty: unknown
 
   bool operator==(const TimelineChange&) const = default;
 };

@@ -22,6 +22,13 @@ enum class Severity : std::uint8_t {
 /// "note", "warning", "unknown", "critical".
 [[nodiscard]] std::string_view to_string(Severity severity);
 
+/// What a finding stands in the way of.
+enum class Hinders : std::uint8_t {
+  nothing,
+  failover,  ///< of the whole cluster, or with this node's help
+  rejoin,    ///< the old primary's return after a failover
+};
+
 /// A problem or a remark in the cluster's status.
 struct Finding {
   std::string id;  ///< stable, "standby.not_streaming"
@@ -29,6 +36,7 @@ struct Finding {
   std::string node;  ///< empty: the whole cluster
   std::string what;
   std::string next;  ///< what to do, or which service repairs it
+  Hinders hinders = Hinders::nothing;
 };
 
 /// The observed role of a node.
@@ -64,6 +72,12 @@ struct NodeStatus {
   std::vector<Link> links;                       ///< its SSH and SQL checks of the nodes
 };
 
+/// What would happen if the primary were lost now. Each text is a cause; empty: it would work.
+struct Readiness {
+  std::string no_failover;
+  std::string no_rejoin;
+};
+
 /// A snapshot of the cluster's state.
 struct ClusterStatus {
   std::string cluster;
@@ -79,6 +93,7 @@ struct ClusterStatus {
   std::string last_backup;            ///< kind and time, or "none yet"; empty: no repository
   std::string manager = "Pgpool-II";  ///< see StackTraits
   std::string arbiter = "watchdog";
+  Readiness readiness;
 };
 
 /// The worst of the findings; note when there is none.

@@ -50,9 +50,11 @@ json replication_to_json(const model::Replication& replication) {
 }
 
 json guard_timers_to_json(const model::GuardTimers& timers) {
-  return {{"fence_after_ms", timers.fence_after_ms},
-          {"stop_bound_ms", timers.stop_bound_ms},
-          {"promotion_wait_ms", timers.promotion_wait_ms}};
+  json object{{"fence_after_ms", timers.fence_after_ms},
+              {"stop_bound_ms", timers.stop_bound_ms},
+              {"promotion_wait_ms", timers.promotion_wait_ms}};
+  if (timers.disk_timeout_ms > 0) object["disk_timeout_ms"] = timers.disk_timeout_ms;
+  return object;
 }
 
 json postgresql_to_json(const model::Postgresql& postgresql) {
@@ -190,7 +192,9 @@ model::Replication replication_from_json(const json& object) {
 model::GuardTimers guard_timers_from_json(const json& object) {
   return {.fence_after_ms = number<int>(object, "fence_after_ms"),
           .stop_bound_ms = number<int>(object, "stop_bound_ms"),
-          .promotion_wait_ms = number<int>(object, "promotion_wait_ms")};
+          .promotion_wait_ms = number<int>(object, "promotion_wait_ms"),
+          .disk_timeout_ms =
+              object.contains("disk_timeout_ms") ? number<int>(object, "disk_timeout_ms") : 0};
 }
 
 void add_contents(const json& object, model::Postgresql& postgresql) {

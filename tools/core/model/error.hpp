@@ -37,6 +37,7 @@ struct Error {
   std::string command;                  ///< what was being run; never holds a secret
   std::string hint;                     ///< what to do next; empty: no advice
   std::optional<SourcePosition> where;  ///< the place in the input, when input is at fault
+  std::string sqlstate;  ///< if PostgreSQL reported the error; it does not leave the process
 
   bool operator==(const Error&) const = default;
 };

@@ -5,10 +5,11 @@
 namespace pgmahout::model {
 
 std::string to_text(const Fence& fence) {
-  const nlohmann::json record{{"reason", fence.reason},      {"operation", fence.operation},
-                              {"since", fence.since},        {"isolated", fence.isolated},
-                              {"released", fence.released},  {"held", fence.held},
-                              {"gives_way", fence.gives_way}};
+  nlohmann::json record{{"reason", fence.reason},      {"operation", fence.operation},
+                        {"since", fence.since},        {"isolated", fence.isolated},
+                        {"released", fence.released},  {"held", fence.held},
+                        {"gives_way", fence.gives_way}};
+  if (fence.needs_copy) record["needs_copy"] = true;
   return to_line(record) + "\n";
 }
 
@@ -25,7 +26,8 @@ Fence parse_fence(const std::string& text) {
             .isolated = record.value("isolated", false),
             .released = record.value("released", false),
             .held = record.value("held", false),
-            .gives_way = record.value("gives_way", false)};
+            .gives_way = record.value("gives_way", false),
+            .needs_copy = record.value("needs_copy", false)};
   } catch (const nlohmann::json::exception&) {
     return {.reason = "its record cannot be read", .operation = "", .since = ""};
   }

@@ -19,9 +19,11 @@ struct Fence {
   bool held = false;      ///< the user wants it down: nothing starts it until the user releases it
   bool gives_way =
       false;  ///< its data will be replaced by the next primary's, whatever they contain
+  /// Its WAL is not what its timeline's number says, so only a new copy makes it a standby.
+  bool needs_copy = false;
 
   /// Whether its server may start again only as a standby.
-  [[nodiscard]] bool keeps_down() const { return held || (!isolated && !released); }
+  [[nodiscard]] bool keeps_down() const { return held || needs_copy || (!isolated && !released); }
 };
 
 /// The record's text.

@@ -31,8 +31,8 @@ inline constexpr std::array<std::string_view, 2> kNames<StandbysLost>{"block", "
 template <>
 inline constexpr std::array<std::string_view, 3> kNames<Loss>{"none", "unknown", "certain"};
 template <>
-inline constexpr std::array<std::string_view, 4> kNames<TimelineOrigin>{"initdb", "failover",
-                                                                        "by_hand", "unknown"};
+inline constexpr std::array<std::string_view, 5> kNames<TimelineOrigin>{
+    "initdb", "failover", "by_hand", "unknown", "switchover"};
 template <>
 inline constexpr std::array<std::string_view, 3> kNames<Rejoin>{"rewind", "clone", "manual"};
 template <>

@@ -58,7 +58,10 @@ struct ServerReport {
   std::string synchronous_names;  ///< synchronous_standby_names as it is in force
   std::vector<StandbyRow> standbys;
   std::vector<SlotUse> slots;
-  std::vector<std::string> in_clear;  ///< unencrypted clients: "app from 10.0.0.7"
+  std::vector<std::string> in_clear;       ///< unencrypted clients: "app from 10.0.0.7"
+  std::int64_t apply_delay_ms = 0;         ///< recovery_min_apply_delay
+  std::vector<std::string> config_errors;  ///< that a reload would hit
+  std::vector<std::string> unconfirmed;    ///< whose commits wait for no standby: "role app"
 };
 
 /// The last change of primary in a node's journal.
@@ -104,6 +107,22 @@ struct PendingRestore {
   std::string of;          ///< the system identifier of that timeline
 };
 
+/// Something that a node's services could not do, or had to put back.
+struct Trouble {
+  std::string topic;  ///< one of the names below
+  std::string what;
+  std::string next;   ///< empty: the usual next step
+  std::string since;  ///< by the node's clock
+};
+
+inline constexpr const char* kFailoverTrouble = "failover";
+inline constexpr const char* kRejoinTrouble = "rejoin";
+inline constexpr const char* kStartTrouble = "start";
+inline constexpr const char* kDiskTrouble = "disk";
+inline constexpr const char* kFilesTrouble = "files";
+inline constexpr const char* kLoginsTrouble = "logins";
+inline constexpr const char* kPutBackTrouble = "put-back";
+
 /// One node's status report. A part that could not be queried holds the error.
 struct NodeReport {
   std::string agent_version;
@@ -124,6 +143,8 @@ struct NodeReport {
   std::optional<int> pool_free;  ///< clients that Pgpool-II can still take; none: it does not run
   std::vector<std::string> keeps_out;           ///< why this sshd would reject the nodes' user
   std::map<std::string, std::string> settings;  ///< see deployed_settings; older nodes report none
+  bool rejects = false;                         ///< the server runs, and answers with an error
+  std::vector<Trouble> troubles;
 };
 
 /// A snapshot of the reports of all nodes, by id.

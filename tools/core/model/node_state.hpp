@@ -36,6 +36,8 @@ struct ServerState {
   std::string follows;
   std::string followed_host;  ///< while frozen: the server that it followed before
   std::string followed;
+  Timeline claimed;      ///< the timeline that the last failover set out to begin; 0: unknown
+  std::string claimant;  ///< the node that it was about to promote
 
   /// The end of its WAL. After a restart without a primary `receive` falls back to the start of a
   /// segment, behind `replay`, so the greater one counts.
@@ -55,6 +57,7 @@ struct StoppedServer {
   bool standby_signal = false;
   bool fenced = false;       ///< it starts again only as a standby
   Timeline timeline;         ///< the newest that it knows; 0: unknown
+  Lsn end;                   ///< of its WAL on that timeline; 0: unknown
   std::string follows_host;  ///< the server in its primary_conninfo
   std::string follows;
 };
@@ -66,6 +69,7 @@ struct NodeState {
   std::optional<ServerState> server;
   std::optional<Error> silence;          ///< why a question to the node got no answer
   std::optional<StoppedServer> stopped;  ///< only where the node's agent was asked
+  bool rejects = false;                  ///< the silence is an error of a server that is alive
 
   [[nodiscard]] bool accepts_writes() const { return server && !server->in_recovery; }
   [[nodiscard]] bool is_standby() const { return server && server->in_recovery; }

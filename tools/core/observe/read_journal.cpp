@@ -81,6 +81,7 @@ bool is_primary_change(const nlohmann::json& line) {
   const auto operation = model::field<std::string>(line, "operation", "");
   if (operation == "failover")
     return line.contains("certificate") || line.contains("refused") || is_promotion(line);
+  if (operation == "switchover") return line.contains("began");
   return operation == "rejoin" && line.contains("lost");
 }
 

@@ -26,6 +26,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TestRestoreNote, at, moment, seconds, wrong)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PendingRestore, moment, ready, left, of)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fence, reason, operation, since, isolated, released, held)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Pause, reason, since)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Trouble, topic, what, next, since)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BackendView, id, up, primary)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WatchdogView, quorum, leader, leader_host)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(NodeReport, agent_version, postmaster, server, fence, pause,
@@ -49,7 +50,15 @@ void each_later_part(Report& report, const Visit& visit) {
   visit("trial", report.trial);
   visit("going_back", report.going_back);
   visit("pool_free", report.pool_free);
-  if (report.server) visit("in_clear", report.server->in_clear);
+  visit("rejects", report.rejects);
+  visit("troubles", report.troubles);
+  if (report.fence) visit("needs_copy", report.fence->needs_copy);
+  if (report.server) {
+    visit("in_clear", report.server->in_clear);
+    visit("apply_delay_ms", report.server->apply_delay_ms);
+    visit("config_errors", report.server->config_errors);
+    visit("unconfirmed", report.server->unconfirmed);
+  }
   if (report.last_change) visit("last_gap_ms", report.last_change->gap_ms);
 }
 
@@ -85,6 +94,7 @@ model::StoppedServer stopped_server_of(const nlohmann::json& answer) {
       .fenced = exact_field_if_any<bool>(answer, "fenced"),
       .timeline = {exact_field_if_any<std::uint32_t>(answer, "timeline")},
       .follows_host = exact_field_if_any<std::string>(answer, "follows_host")};
+  if (answer.contains("end_lsn")) server.end = answer["end_lsn"].get<model::Lsn>();
   if (answer.contains("system_identifier"))
     server.system_identifier = answer["system_identifier"].get<model::SystemIdentifier>();
   return server;
@@ -138,6 +148,7 @@ nlohmann::json server_to_json(const model::StoppedServer& server) {
                         {"fenced", server.fenced}};
   if (server.system_identifier) answer["system_identifier"] = *server.system_identifier;
   if (server.timeline.number != 0) answer["timeline"] = server.timeline.number;
+  if (server.end.bytes != 0) answer["end_lsn"] = server.end;
   if (server.standby_signal) answer["follows_host"] = server.follows_host;
   return answer;
 }

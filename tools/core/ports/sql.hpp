@@ -23,6 +23,11 @@ struct SqlTarget {
   std::string passfile;          ///< empty: libpq's own rules
   model::Secret password;        ///< empty: by passfile, or none is needed
   std::string authorities_file;  ///< CA file; empty: unverified TLS if the server offers it
+  std::string options;  ///< settings::session_options(); empty: the role's own settings apply
+  /// Tried if the server rejects `user`. With it, template1 stands in for a database that is gone
+  /// or closed.
+  std::string spare_user;
+  bool replication = false;  ///< log in as a standby does
 };
 
 /// One statement. Its parameters $1, $2 ... are sent separately, never interpolated.
@@ -32,6 +37,7 @@ struct Query {
   /// Prepare the statement, because it is repeated on the same connection: planning takes five
   /// times as long as executing it. Only without parameters.
   bool is_repeated = false;
+  bool is_once = false;  ///< a pool of sessions does not prepare it
 };
 
 using Row = std::vector<std::optional<std::string>>;
@@ -54,6 +60,10 @@ class SqlSession {
   /// Runs one statement in its own transaction. Kind failed: the server rejected it. Kind
   /// no_answer: it timed out, and may still take effect.
   [[nodiscard]] virtual model::Result<Rows> run(const Query& query, const Deadline& deadline) = 0;
+
+  /// Whether the spare user or template1 stood in. Such a session must not be kept: it would block
+  /// CREATE DATABASE.
+  [[nodiscard]] virtual bool is_makeshift() const { return false; }
 };
 
 /// Talks to PostgreSQL or Pgpool-II.
@@ -71,6 +81,11 @@ class Sql {
                                                      std::span<const Query> queries,
                                                      const Deadline& deadline);
 };
+
+/// Whether the server is starting up or shutting down. It may answer shortly.
+[[nodiscard]] inline bool is_starting(const model::Error& error) {
+  return error.sqlstate == "57P03";
+}
 
 /// One statement alone.
 [[nodiscard]] model::Result<Rows> query(Sql& sql, const SqlTarget& target, const Query& query,

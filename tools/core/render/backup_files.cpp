@@ -127,7 +127,7 @@ model::Result<TemplateData> words_of_host(const Subject& subject, const std::str
                          {"data", postgresql.data_directory},
                          {"port", std::to_string(postgresql.port)},
                          {"socket", subject.layout.postgresql_socket},
-                         {"superuser", postgresql.superuser}});
+                         {"superuser", model::kNodeRole}});
   if (!words) return words;
   TemplateData nodes(TemplateData::type::list);
   for (const auto& node : subject.cluster.nodes) {

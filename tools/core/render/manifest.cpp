@@ -7,6 +7,7 @@
 #include "model/stack.hpp"
 #include "model/synchronous.hpp"
 #include "render/roles.hpp"
+#include "settings/session_settings.hpp"
 
 namespace pgmahout::render {
 
@@ -130,9 +131,11 @@ json to_json(const model::Cluster& cluster, const std::vector<RenderedHost>& hos
     for (const auto& file : host.files) files.push_back(to_json(file));
     json node = to_json(*host.node);
     node["synchronous_standby_names"] = model::synchronous_names(cluster, *host.node);
-    by_name[host.node->name] = {{"layout", to_json(model::layout_of(cluster, *host.node))},
-                                {"node", std::move(node)},
-                                {"files", std::move(files)}};
+    auto layout = to_json(model::layout_of(cluster, *host.node));
+    layout["session_options"] = settings::session_options(cluster);
+    layout["node_role"] = model::kNodeRole;
+    by_name[host.node->name] = {
+        {"layout", std::move(layout)}, {"node", std::move(node)}, {"files", std::move(files)}};
   }
   return {{"cluster", model::to_json(cluster)},
           {"stack",

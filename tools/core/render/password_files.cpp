@@ -1,6 +1,7 @@
 #include "render/quote.hpp"
 #include "render/subject.hpp"
 #include "render/template.hpp"
+#include "settings/derived.hpp"
 
 namespace pgmahout::render {
 
@@ -17,7 +18,7 @@ struct Entry {
   std::uint16_t port;
   std::string database;  ///< empty in .pcppass, which has no such field
   std::string user;
-  const Secret& password;
+  Secret password;
 };
 
 Result<std::string> line(const Entry& entry) {
@@ -67,6 +68,8 @@ std::vector<Entry> pgpass_entries(const model::Cluster& cluster) {
     entries.push_back(
         {host, postgresql.port, "*", postgresql.replication_user, postgresql.replication_password});
     entries.push_back({host, postgresql.port, "*", pgpool.user, pgpool.password});
+    entries.push_back(
+        {host, postgresql.port, "*", model::kNodeRole, settings::derived_node_password(cluster)});
   }
   for (const auto& host : pool_hosts(cluster)) {
     entries.push_back(

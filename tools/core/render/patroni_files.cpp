@@ -48,22 +48,21 @@ json patroni_server(const Subject& subject) {
   json replication{{"username", cluster.postgresql.replication_user}};
   if (const auto authorities = model::authorities_file(cluster, layout); !authorities.empty())
     replication.update({{"sslmode", "verify-full"}, {"sslrootcert", authorities}});
-  return {
-      {"listen", fmt::format("*:{}", cluster.postgresql.port)},
-      {"connect_address", place(node.address, cluster.postgresql.port)},
-      {"data_dir", cluster.postgresql.data_directory},
-      {"bin_dir", layout.postgresql_bin},
-      {"bin_name", {{"postgres", layout.etc + kServerScript}}},
-      {"config_dir", layout.postgresql_conf},
-      {"config_base_name", "patroni"},
-      {"custom_conf", layout.postgresql_conf + kBaseFile},
-      {"use_unix_socket", true},
-      {"parameters", {{"unix_socket_directories", layout.postgresql_socket}}},
-      {"authentication",
-       {{"superuser", {{"username", cluster.postgresql.superuser}}}, {"replication", replication}}},
-      {"basebackup", {{"checkpoint", "fast"}}},
-      {"before_stop", layout.libexec + "/guard stopping"},
-      {"pre_promote", layout.libexec + "/guard promotion"}};
+  return {{"listen", fmt::format("*:{}", cluster.postgresql.port)},
+          {"connect_address", place(node.address, cluster.postgresql.port)},
+          {"data_dir", cluster.postgresql.data_directory},
+          {"bin_dir", layout.postgresql_bin},
+          {"bin_name", {{"postgres", layout.etc + kServerScript}}},
+          {"config_dir", layout.postgresql_conf},
+          {"config_base_name", "patroni"},
+          {"custom_conf", layout.postgresql_conf + kBaseFile},
+          {"use_unix_socket", true},
+          {"parameters", {{"unix_socket_directories", layout.postgresql_socket}}},
+          {"authentication",
+           {{"superuser", {{"username", model::kNodeRole}}}, {"replication", replication}}},
+          {"basebackup", {{"checkpoint", "fast"}}},
+          {"before_stop", layout.libexec + "/guard stopping"},
+          {"pre_promote", layout.libexec + "/guard promotion"}};
 }
 
 json patroni_configuration(const Subject& subject) {

@@ -96,7 +96,8 @@ HbaBlock local(const model::Cluster& cluster, const Roles& role) {
   const bool mapped = cluster.postgresql.superuser != "postgres";
   HbaBlock block{
       .title = "The node's own tools and users",
-      .lines = {{"local", "all", role.superuser, "", "peer", mapped ? "map=pgmahout" : ""}}};
+      .lines = {{"local", "all", role.superuser, "", "peer", mapped ? "map=pgmahout" : ""},
+                {"local", "all", model::kNodeRole, "", "peer", "map=pgmahout"}}};
   if (cluster.monitoring.wanted())
     block.lines.push_back({"local", "postgres", role.monitoring, "", "peer", "map=pgmahout"});
   if (!has_local_rules(cluster)) block.lines.push_back(local_users());
@@ -111,7 +112,9 @@ HbaBlock nodes(const model::Cluster& cluster, const Roles& role) {
     block.lines.push_back({"host", "all", role.superuser, address, kScram, ""});
     block.lines.push_back({"host", "all", role.pgpool, address, kScram, ""});
     block.lines.push_back({"host", "replication", role.replication, address, kScram, ""});
+    block.lines.push_back({"host", "all", model::kNodeRole, address, kScram, ""});
   }
+  block.lines.push_back({"host", "all", model::kNodeRole, "all", "reject", ""});
   return block;
 }
 
@@ -175,6 +178,7 @@ Result<std::string> ident(const model::Cluster& cluster, const Roles& role) {
   TemplateData data;
   data.set("superuser", role.superuser);
   data.set("mapped", cluster.postgresql.superuser != "postgres");
+  data.set("node_role", model::kNodeRole);
   data.set("monitoring", role.monitoring);
   data.set("monitored", cluster.monitoring.wanted());
   return fill("pg_ident.conf", data);

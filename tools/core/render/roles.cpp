@@ -1,6 +1,7 @@
 #include "render/roles.hpp"
 
 #include "model/stack.hpp"
+#include "settings/derived.hpp"
 #include "settings/encodings.hpp"
 
 namespace pgmahout::render {
@@ -11,7 +12,8 @@ std::vector<model::DatabaseUser> roles_of(const model::Cluster& cluster) {
       {postgresql.superuser, postgresql.superuser_password, {"SUPERUSER"}, {}},
       {postgresql.replication_user, postgresql.replication_password, {"REPLICATION"}, {}},
       // pg_monitor: without it pg_stat_replication shows Pgpool-II no state and no lag.
-      {cluster.pgpool.user, cluster.pgpool.password, {}, {"pg_monitor"}}};
+      {cluster.pgpool.user, cluster.pgpool.password, {}, {"pg_monitor"}},
+      {model::kNodeRole, settings::derived_node_password(cluster), {"SUPERUSER"}, {}}};
   roles.insert(roles.end(), postgresql.users.begin(), postgresql.users.end());
   return roles;
 }

@@ -6,6 +6,7 @@
 #include <array>
 #include <set>
 #include <stdexcept>
+#include <utility>
 
 namespace pgmahout::report {
 
@@ -46,6 +47,7 @@ constexpr std::array kFamilies{
     MetricFamily{"slot_lost", "whether a replication slot has lost WAL that it needs"},
     MetricFamily{"slot_limit_bytes", "the most WAL that is kept for a slot"},
     MetricFamily{"failover_possible", "whether a standby could take over as primary now"},
+    MetricFamily{"obstacle", "something that hinders a failover or the old primary's return"},
     MetricFamily{"failover_loss_bytes", "WAL that would be lost with the primary now"},
     MetricFamily{"last_change_timestamp_seconds", "when the primary changed last"},
     MetricFamily{"last_change_gap_seconds", "time without a primary during the last change"},
@@ -114,6 +116,21 @@ void add_findings(MetricsText& metrics, const std::vector<model::Finding>& findi
                      {"severity", std::string(to_string(finding.severity))},
                      {"node", finding.node}},
                     1);
+}
+
+void add_obstacles(MetricsText& metrics, const std::vector<model::Finding>& findings,
+                   const std::string& seen_by) {
+  bool is_first = true;
+  for (const auto& finding : findings) {
+    if (finding.hinders == model::Hinders::nothing) continue;
+    if (std::exchange(is_first, false)) metrics.family("obstacle");
+    metrics.value(
+        {{"id", finding.id},
+         {"node", finding.node},
+         {"seen_by", seen_by},
+         {"hinders", finding.hinders == model::Hinders::failover ? "failover" : "rejoin"}},
+        1);
+  }
 }
 
 }  // namespace pgmahout::report

@@ -34,4 +34,9 @@ class MetricsText {
 /// Adds the number of findings and a sample for each.
 void add_findings(MetricsText& metrics, const std::vector<model::Finding>& findings);
 
+/// Adds a sample for each finding that hinders something, as the node `seen_by` knows it (empty:
+/// all).
+void add_obstacles(MetricsText& metrics, const std::vector<model::Finding>& findings,
+                   const std::string& seen_by);
+
 }  // namespace pgmahout::report

@@ -115,4 +115,9 @@ model::Secret derived_member_seed(const model::Cluster& cluster, const model::No
                                : "pgmahout: the member " + node->name + " at " + node->address);
 }
 
+model::Secret derived_node_password(const model::Cluster& cluster) {
+  return derived_secret(cluster, "pgmahout: the password of the nodes beside " +
+                                     cluster.postgresql.superuser_password.reveal());
+}
+
 }  // namespace pgmahout::settings

@@ -37,4 +37,7 @@ namespace pgmahout::settings {
 [[nodiscard]] model::Secret derived_member_seed(const model::Cluster& cluster,
                                                 const model::Node* node);
 
+/// The password of model::kNodeRole. It changes whenever the inventory's superuser password does.
+[[nodiscard]] model::Secret derived_node_password(const model::Cluster& cluster);
+
 }  // namespace pgmahout::settings

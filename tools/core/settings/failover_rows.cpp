@@ -117,6 +117,17 @@ constexpr std::array kFailoverRows{
             .doc = "Milliseconds from the last known contact with the old primary until a standby "
                    "may be promoted, if the old primary may still be acknowledging commits. It "
                    "must exceed the slowest fence by 500. 0: the profile's value, which does."},
+    Setting{.key = "pgmahout_disk_timeout_ms",
+            .scope = Scope::cluster,
+            .type = IntegerType{0, kLongestWaitMs,
+                                [](Target& t, std::int64_t v) {
+                                  t.cluster->guard_timers.disk_timeout_ms = static_cast<int>(v);
+                                }},
+            .default_text = "0",
+            .doc = "Milliseconds that one small write to the disk of the data or the WAL may take. "
+                   "After that the disk counts as hanging, and a primary on it is replaced. Raise "
+                   "it if backups of the virtual machine freeze its disks for longer. 0: the "
+                   "profile's value."},
 };
 
 }  // namespace

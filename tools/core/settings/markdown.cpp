@@ -62,9 +62,9 @@ double in_seconds(std::chrono::milliseconds time) {
 }
 
 std::string guard_columns(const Timers& timers) {
-  return fmt::format("{:g} | {:g} | {:g} | {:g}", in_seconds(timers.fence_after),
+  return fmt::format("{:g} | {:g} | {:g} | {:g} | {:g}", in_seconds(timers.fence_after),
                      in_seconds(timers.stop_bound), in_seconds(slowest_fence(timers)),
-                     in_seconds(timers.promotion_wait));
+                     in_seconds(timers.promotion_wait), in_seconds(timers.disk_timeout));
 }
 
 std::string timer_table() {
@@ -90,8 +90,8 @@ std::string timer_table() {
       "| profile | tolerated pause | slowest detection | check period | checked after | check "
       "timeout | retries | "
       "retry delay | watchdog interval | heartbeat | deadtime | fence after | stop bound | slowest "
-      "fence | promotion wait |\n"
-      "|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|\n";
+      "fence | promotion wait | disk timeout |\n"
+      "|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|\n";
   for (const auto& [name, profile] : kProfiles) {
     const Timers t = timers_of(profile);
     text += fmt::format(

@@ -36,6 +36,7 @@ constexpr Timers kFast{.health_check_period = seconds{30},
                        .fence_after = milliseconds{500},
                        .stop_bound = milliseconds{1000},
                        .promotion_wait = milliseconds{6000},
+                       .disk_timeout = milliseconds{15000},
                        .between_calm_polls = seconds{1},
                        .between_logins = seconds{30},
                        .between_rehearsals = seconds{40}};
@@ -62,6 +63,7 @@ constexpr Timers kBalanced{.health_check_period = seconds{30},
                            .fence_after = milliseconds{1000},
                            .stop_bound = milliseconds{2000},
                            .promotion_wait = milliseconds{16000},
+                           .disk_timeout = milliseconds{30000},
                            .between_calm_polls = seconds{2},
                            .between_logins = seconds{60},
                            .between_rehearsals = seconds{180}};
@@ -88,6 +90,7 @@ constexpr Timers kSafe{.health_check_period = seconds{30},
                        .fence_after = milliseconds{2000},
                        .stop_bound = milliseconds{3000},
                        .promotion_wait = milliseconds{31000},
+                       .disk_timeout = milliseconds{60000},
                        .between_calm_polls = seconds{1},
                        .between_logins = seconds{60},
                        .between_rehearsals = seconds{180}};
@@ -187,6 +190,7 @@ model::Result<Timers> effective_timers(const model::Cluster& cluster) {
   replace(timers.fence_after, cluster.guard_timers.fence_after_ms);
   replace(timers.stop_bound, cluster.guard_timers.stop_bound_ms);
   replace(timers.promotion_wait, cluster.guard_timers.promotion_wait_ms);
+  replace(timers.disk_timeout, cluster.guard_timers.disk_timeout_ms);
   return timers;
 }
 

@@ -64,6 +64,8 @@ struct Timers {
   /// The wait from the last known contact with the old primary to a promotion, if the old primary
   /// is not confirmed stopped.
   std::chrono::milliseconds promotion_wait;
+  /// How long one small write may take before its disk counts as hanging, not as slow.
+  std::chrono::milliseconds disk_timeout;
   /// How often a guard polls all servers while every one is in its role. A host or server that
   /// fails is noticed without this poll: by pings, and by the guard on its own node.
   std::chrono::seconds between_calm_polls;

@@ -33,14 +33,22 @@ model::Observation poll_servers(const Context& context, ports::Duration patience
   })};
 }
 
+model::NodeState ask_through_agent(const Context& context, const model::Node& node,
+                                   ports::Duration patience) {
+  const auto answer = ask_agent(within(context, patience), node, {{"operation", "observe"}});
+  auto state =
+      answer ? observe::server_from_json(*answer).value_or(model::NodeState{}) : model::NodeState{};
+  state.name = node.name;
+  state.id = node.id;
+  if (state.stopped)
+    state.stopped->follows = observe::name_at(context.cluster, state.stopped->follows_host);
+  return state;
+}
+
 std::optional<model::StoppedServer> ask_stopped_server(const Context& context,
                                                        const model::Node& node,
                                                        ports::Duration patience) {
-  const auto answer = ask_agent(within(context, patience), node, {{"operation", "observe"}});
-  if (!answer) return std::nullopt;
-  auto server = observe::server_from_json(*answer).value_or(model::NodeState{}).stopped;
-  if (server) server->follows = observe::name_at(context.cluster, server->follows_host);
-  return server;
+  return ask_through_agent(context, node, patience).stopped;
 }
 
 model::Timeline ask_timeline(const Context& context, const model::Node& node,

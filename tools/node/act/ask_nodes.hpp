@@ -29,6 +29,11 @@ namespace pgmahout::act {
                                               ports::Duration patience = ports::Duration{2000},
                                               const std::set<int>& silent = {});
 
+/// Asks another node's agent about its server, which may run or not. Neither `server` nor `stopped`
+/// is set if the agent does not answer in time, or if the answer is malformed.
+[[nodiscard]] model::NodeState ask_through_agent(const Context& context, const model::Node& node,
+                                                 ports::Duration patience);
+
 /// Asks another node's agent about its stopped server. Nothing if the server runs, if the agent
 /// does not answer in time, or if the answer is malformed: a guess could let a second primary up.
 [[nodiscard]] std::optional<model::StoppedServer> ask_stopped_server(const Context& context,

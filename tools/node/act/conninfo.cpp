@@ -43,12 +43,10 @@ std::string primary_conninfo_of(const Context& context, const model::Node& stand
 }
 
 std::string superuser_conninfo(const Context& context, const model::Node& primary) {
-  return fmt::format(
-             "host={} port={} user={} dbname=postgres passfile={} options='-c statement_timeout=0' "
-             "{}",
-             conninfo_value(primary.address), context.cluster.postgresql.port,
-             conninfo_value(context.cluster.postgresql.superuser),
-             conninfo_value(passfile(context)), kAlive) +
+  const auto target = as_accepted(context, superuser_at(context, primary));
+  return fmt::format("host={} port={} user={} dbname={} passfile={} {}",
+                     conninfo_value(target.host), target.port, conninfo_value(target.user),
+                     conninfo_value(target.database), conninfo_value(target.passfile), kAlive) +
          verified(context);
 }
 

@@ -18,7 +18,7 @@ namespace pgmahout::act {
 [[nodiscard]] std::string primary_conninfo_of(const Context& context, const model::Node& standby,
                                               const model::Node& primary);
 
-/// The connection string for pg_rewind: superuser, passfile, no statement timeout.
+/// The connection string for pg_rewind: a superuser that the primary accepts.
 [[nodiscard]] std::string superuser_conninfo(const Context& context, const model::Node& primary);
 
 }  // namespace pgmahout::act

@@ -1,6 +1,7 @@
 #include "node/act/context.hpp"
 
 #include "ports/agent/client.hpp"
+#include "settings/session_settings.hpp"
 
 namespace pgmahout::act {
 
@@ -46,17 +47,38 @@ ports::SqlTarget superuser_at(const Context& context, const model::Node& node) {
   return {.node = node.name,
           .host = node.address,
           .port = context.cluster.postgresql.port,
-          .user = context.cluster.postgresql.superuser,
+          .user = model::kNodeRole,
           .passfile = passfile(context),
-          .authorities_file = authorities_file(context)};
+          .authorities_file = authorities_file(context),
+          .options = settings::session_options(context.cluster),
+          .spare_user = context.cluster.postgresql.superuser};
 }
 
 ports::SqlTarget local_superuser(const Context& context) {
-  return {.node = context.self.name,
-          .host = context.layout.postgresql_socket,
-          .port = context.cluster.postgresql.port,
-          .user = context.cluster.postgresql.superuser,
-          .passfile = passfile(context)};
+  auto target = superuser_at(context, context.self);
+  target.host = context.layout.postgresql_socket;
+  target.authorities_file.clear();
+  return target;
+}
+
+ports::SqlTarget role_at(const Context& context, const model::Node& node, const std::string& role) {
+  auto target = superuser_at(context, node);
+  target.user = role;
+  target.options.clear();
+  target.spare_user.clear();
+  return target;
+}
+
+// The same failure awaits the program, which reports it better.
+ports::SqlTarget as_accepted(const Context& context, ports::SqlTarget target) {
+  constexpr ports::Duration kAcceptedLoginTimeout{5000};
+  const auto rows =
+      ports::query(context.sql, target, {.text = "SELECT session_user, current_database()"},
+                   context.deadline.within(kAcceptedLoginTimeout));
+  if (!rows) return target;
+  target.user = rows->rows.at(0).at(0).value_or("");
+  target.database = rows->rows.at(0).at(1).value_or("");
+  return target;
 }
 
 ports::Target agent_of(const Context& context, const model::Node& node) {

@@ -53,11 +53,20 @@ struct Context {
 /// A copy of the context with other settings of the same nodes. `cluster` must outlive it.
 [[nodiscard]] Context with_cluster(const Context& context, const model::Cluster& cluster);
 
-/// The node's PostgreSQL over the network, as the superuser, with the password from ~/.pgpass.
+/// The node's PostgreSQL over the network, as the nodes' role with the password from ~/.pgpass. The
+/// inventory's superuser stands in while that role is missing or broken.
 [[nodiscard]] ports::SqlTarget superuser_at(const Context& context, const model::Node& node);
 
-/// This node's PostgreSQL over its Unix-domain socket, as the superuser.
+/// This node's PostgreSQL over its Unix-domain socket, as the same roles.
 [[nodiscard]] ports::SqlTarget local_superuser(const Context& context);
+
+/// The node's PostgreSQL over the network, as another program logs in with that role.
+[[nodiscard]] ports::SqlTarget role_at(const Context& context, const model::Node& node,
+                                       const std::string& role);
+
+/// The user and database with which the server accepts that target now. PostgreSQL's own programs
+/// try only one of each.
+[[nodiscard]] ports::SqlTarget as_accepted(const Context& context, ports::SqlTarget target);
 
 /// The node's agent, over SSH with the key that is restricted to it.
 [[nodiscard]] ports::Target agent_of(const Context& context, const model::Node& node);

@@ -27,6 +27,10 @@ model::Result<bool> write_record(const Context& context, Fence fence) {
   const auto standing = context.store.read(model::kFenceRecord);
   if (fence.isolated && standing && is_kept_down(*standing)) return true;
   fence.held = fence.held || (standing && is_held(*standing));
+  if (standing && *standing && model::parse_fence(**standing).needs_copy) {
+    fence.needs_copy = true;
+    fence.reason = model::parse_fence(**standing).reason;
+  }
   fence.since = ports::timestamp(context.deadline.clock());
   const auto before = context.store.exchange(model::kFenceRecord, to_text(fence));
   if (!before) return std::unexpected(before.error());
@@ -126,6 +130,10 @@ model::Result<FenceOutcome> fence(const Context& context, const Fence& fence,
   return outcome;
 }
 
+model::Result<void> note_fence(const Context& context, const Fence& fence) {
+  return model::without_value(write_record(context, fence));
+}
+
 // The node may have been promoted since the user saw it as a standby. One of two writable nodes is
 // stopped immediately: its further writes are discarded anyway, and an orderly stop would wait for
 // standbys.
@@ -182,7 +190,7 @@ model::Result<bool> release(const Context& context, const std::string& operation
 model::Result<bool> unfence_after(const Context& context, const std::string& operation) {
   const auto record = fence_of(context, operation);
   if (!record) return std::unexpected(record.error());
-  if (!*record || is_held(*record)) return false;
+  if (!*record || is_held(*record) || model::parse_fence(**record).needs_copy) return false;
   return context.store.remove_if(model::kFenceRecord, **record);
 }
 

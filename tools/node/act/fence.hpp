@@ -30,6 +30,9 @@ struct FenceOutcome {
 [[nodiscard]] model::Result<FenceOutcome> fence(const Context& context, const Fence& fence,
                                                 ports::StopMode mode);
 
+/// Only writes the record, for a caller inside the server's unit, which a stop would end.
+[[nodiscard]] model::Result<void> note_fence(const Context& context, const Fence& fence);
+
 /// Fences this node at the user's request. Neither a failover nor the guard lifts this fence, and
 /// the node does not become a standby before let_go(). A node that accepts writes is stopped
 /// (immediately) only if `beside`, the second writable node that the user saw (null: none), still

@@ -1,11 +1,13 @@
 #include "node/act/gather_evidence.hpp"
 
 #include <functional>
+#include <ranges>
 #include <sstream>
 
 #include "model/json.hpp"
 #include "model/scrub.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/troubles.hpp"
 #include "node/observe/log_tail.hpp"
 #include "node/observe/machine_evidence.hpp"
 #include "node/observe/server_evidence.hpp"
@@ -181,6 +183,27 @@ model::NodeEvidence gather_evidence(const Context& context, bool files) {
   context.runner.run(parts);
   scrub(evidence, known_secrets(context));
   return evidence;
+}
+
+std::string last_fatal(const Context& context) {
+  constexpr std::size_t kRecentLines = 12;
+  auto tail = postgresql_tail(context);
+  if (!tail) return "";
+  scrub_lines(tail->lines, known_secrets(context));
+  for (const auto& line : tail->lines | std::views::reverse | std::views::take(kRecentLines)) {
+    const auto at = std::min(line.find("FATAL:  "), line.find("PANIC:  "));
+    // Every stop ends sessions in this way.
+    const bool is_usual = line.contains("terminating ") || line.contains("the database system is ");
+    if (at != std::string::npos && !is_usual) return line.substr(at);
+  }
+  return "";
+}
+
+void note_failed_rejoin(const Context& context, model::Error error) {
+  if (const auto fatal = error.kind == model::ErrorKind::refused ? "" : last_fatal(context);
+      !fatal.empty())
+    error.what += "; PostgreSQL's log ends with " + fatal;
+  note_trouble(context, model::kRejoinTrouble, error);
 }
 
 }  // namespace pgmahout::act

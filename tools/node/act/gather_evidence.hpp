@@ -17,4 +17,11 @@ namespace pgmahout::act {
 /// The passwords in the text of a .pgpass or .pcppass: the last fields, unescaped.
 [[nodiscard]] std::vector<model::Secret> passwords_in(const std::string& passfile);
 
+/// The reason for a failed start or stream at the end of PostgreSQL's log, without secrets; empty
+/// if there is none.
+[[nodiscard]] std::string last_fatal(const Context& context);
+
+/// Tells `status` why this node is no standby yet.
+void note_failed_rejoin(const Context& context, model::Error error);
+
 }  // namespace pgmahout::act

@@ -39,6 +39,8 @@ struct Manager {
   Done (*forget_leaders)(const Context&);
   /// Makes the manager reload its configuration.
   Done (*reload)(const Context&);
+  /// Restarts the primary's server as the primary, while the manager is paused.
+  Done (*restart)(const Context&);
   /// Adds the manager's state to a node's inspection for verify.
   void (*inspect)(const Context&, model::NodeInspection&);
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "decide/status/readiness.hpp"
 #include "decide/status/status.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/gather_evidence.hpp"
@@ -57,6 +58,7 @@ model::NodeMetrics MetricsSource::gather() {
                             .synchronous_needed = confirms ? cluster.replication.confirmations : 0,
                             .pool_size = settings::pool_size(cluster),
                             .disks = disks_of(context)};
+  values.obstacles = decide::obstacles_seen_by(cluster, context.self, report_);
   if (report_.server) {
     values.vitals = observe::ask_vitals(context.sql, local_superuser(context), context.deadline);
     if (!report_.server->state.in_recovery)

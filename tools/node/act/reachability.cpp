@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/stack.hpp"
 #include "node/observe/server.hpp"
 #include "observe/links_json.hpp"
 #include "ports/agent/client.hpp"
@@ -54,11 +55,26 @@ model::Link try_agent_login(const Context& context, ports::Shell& shell, const m
   return link;
 }
 
+// The logins of our tools, of a standby and of Pgpool-II's checks, up to the first that fails.
+model::Result<void> try_logins(const Context& context, const model::Node& node) {
+  std::vector targets{superuser_at(context, node),
+                      role_at(context, node, context.cluster.postgresql.replication_user)};
+  targets.front().options.clear();  // Patroni and pgBackRest send none
+  targets.back().replication = true;
+  if (model::traits_of(context.cluster).has_pools)
+    targets.push_back(role_at(context, node, context.cluster.pgpool.user));
+  const auto deadline = context.deadline.within(kLinkLoginTimeout);
+  for (const auto& target : targets)
+    if (const auto session = context.sql.connect(target, deadline); !session)
+      return std::unexpected(session.error());
+  return {};
+}
+
 model::Link try_sql_login(const Context& context, const model::Node& node) {
-  const auto session =
-      context.sql.connect(superuser_at(context, node), context.deadline.within(kLinkLoginTimeout));
+  const auto session = try_logins(context, node);
   model::Link link{.to = node.name, .by = "sql", .tried = uptime(context)};
-  if (session || observe::is_refused(session.error())) return link;
+  if (session || observe::is_refused(session.error()) || ports::is_starting(session.error()))
+    return link;
   link.obstacle = session.error().what;
   link.next = "run site.yml: it writes pg_hba.conf there, and ~postgres/.pgpass on every node";
   link.silent = !observe::turns_away(session.error());

@@ -12,8 +12,8 @@ namespace pgmahout::act {
 [[nodiscard]] model::Link test_agent_login(const Context& context, ports::Shell& shell,
                                            const model::Node& node);
 
-/// Tests whether this node can query that node's PostgreSQL, with a new login by passfile. A
-/// stopped server does not count as an obstacle.
+/// Tests whether this node can query that node's PostgreSQL and stream from it, with new logins by
+/// passfile. A stopped or starting server does not count as an obstacle.
 [[nodiscard]] model::Link test_sql_login(const Context& context, const model::Node& node);
 
 /// Both tests for every node, in parallel. Takes a few seconds at most.

@@ -11,10 +11,12 @@
 #include "node/act/backup/note.hpp"
 #include "node/act/cluster_restore/prepare.hpp"
 #include "node/act/fence.hpp"
+#include "node/act/gather_evidence.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/reachability.hpp"
+#include "node/act/troubles.hpp"
 #include "node/act/vip.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/server_report.hpp"
@@ -61,6 +63,17 @@ std::optional<int> sessions_left(const Context& context) {
   return std::max(0, *free - static_cast<int>(settings::reserved_sessions(context.cluster)));
 }
 
+// If the gate has let the server pass, only its log says why it does not run.
+std::vector<model::Trouble> troubles_of(const Context& context, const model::NodeReport& report) {
+  auto troubles = noted_troubles(context);
+  if (report.postmaster || report.fence ||
+      std::ranges::count(troubles, model::kStartTrouble, &model::Trouble::topic) > 0)
+    return troubles;
+  if (auto fatal = last_fatal(context); !fatal.empty())
+    troubles.push_back({.topic = model::kStartTrouble, .what = "its log ends with " + fatal});
+  return troubles;
+}
+
 std::optional<model::BackupNote> backup_if_wanted(const Context& context) {
   if (!context.cluster.backup.wanted()) return std::nullopt;
   return noted_backups(context);
@@ -74,7 +87,7 @@ std::optional<model::ChangeNote> last_change_in(std::string_view journal) {
     const auto begin = journal.size() < 2 || end == std::string_view::npos ? 0 : end + 1;
     const auto line = model::parse_json(journal.substr(begin));
     journal = journal.substr(0, begin);
-    if (!line.is_object() || !line.contains("certificate")) continue;
+    if (!line.is_object() || !(line.contains("certificate") || line.contains("corrects"))) continue;
     return model::ChangeNote{.at = model::field<std::string>(line, "at", ""),
                              .from = model::field<std::string>(line, "from", ""),
                              .to = model::field<std::string>(line, "to", ""),
@@ -103,8 +116,11 @@ void renew_report(const Context& context, model::NodeReport& report, ports::Dura
   report.pause = pause_if_known(context);
   report.holds_vip = vip_is_here(context);
   report.pool_free = sessions_left(context);
+  report.links = recorded_links(context);
   context.runner.run({[&] { report.server = report_server(bounded); },
                       [&] { report.watchdog = context.manager.leadership(bounded); }});
+  report.rejects = report.postmaster && !report.server && observe::rejects(report.server.error());
+  report.troubles = troubles_of(context, report);
 }
 
 model::NodeReport report_own_side(const Context& context, observe::Units units,
@@ -113,7 +129,6 @@ model::NodeReport report_own_side(const Context& context, observe::Units units,
   model::NodeReport report{
       .agent_version = PGMAHOUT_VERSION,
       .last_change = last_change(context),
-      .links = recorded_links(context),
       .backup = backup_if_wanted(context),
       .trial = noted_trial(context),
       .going_back = cluster_restore::prepared(context),

@@ -2,8 +2,14 @@
 
 #include <algorithm>
 
+#include "decide/failover_decision.hpp"
+#include "model/json.hpp"
+#include "model/stack.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/manager.hpp"
+#include "node/act/pause.hpp"
 #include "node/act/streaming.hpp"
 #include "node/observe/lowered_limits.hpp"
 #include "node/observe/server.hpp"
@@ -99,6 +105,19 @@ model::Result<void> check_others_stream(const Context& context, ports::SqlSessio
                    .hint = "see pgmahout status"});
 }
 
+constexpr const char* kInPlaceReason = "the primary restarts in place";
+
+// A pause with our reason was left by an interrupted run, and ends with this one.
+model::Result<void> pause_all(const Context& context, std::vector<const model::Node*>& paused) {
+  for (const auto& node : context.cluster.nodes) {
+    const auto answer = ask_agent(within(context, kRestartStopTimeout), node,
+                                  {{"operation", "pause"}, {"reason", kInPlaceReason}});
+    if (!answer) return std::unexpected(answer.error());
+    if (model::field<std::string>(*answer, "reason", "") == kInPlaceReason) paused.push_back(&node);
+  }
+  return {};
+}
+
 model::Result<void> start_and_follow(const Context& context, const model::Node& primary) {
   if (auto done = context.server.start(context.deadline); !done) return done;
   return wait_until_streaming(context, context.self, primary);
@@ -124,6 +143,52 @@ model::Result<void> restart_standby(const Context& context, const model::Node& p
   auto done = start_and_follow(steady, primary);
   if (!done && done.error().kind == model::ErrorKind::failed)
     done.error().kind = model::ErrorKind::incomplete;
+  return done;
+}
+
+model::Result<void> stop_and_start(const Context& context) {
+  auto done =
+      context.server.stop(ports::StopMode::orderly, context.deadline.within(kRestartStopTimeout));
+  if (done) done = context.server.start(context.deadline);
+  const auto writes = [&] {
+    return poll_server(context, context.self, kRestartQueryTimeout).accepts_writes();
+  };
+  if (!done ||
+      ports::wait_until(writes, context.deadline.within(kRestartStopTimeout), ports::Duration{100}))
+    return done;
+  return std::unexpected(model::Error{.kind = model::ErrorKind::incomplete,
+                                      .what = "it does not accept writes after its restart",
+                                      .node = context.self.name,
+                                      .hint = "see pgmahout status"});
+}
+
+model::Result<void> restart_in_place(const Context& asked) {
+  if (auto may =
+          decide::may_step_down(asked.self.name, poll_servers(asked), asked.cluster.replication);
+      !may)
+    return may;
+  // Otherwise the shutdown does this work while clients cannot write.
+  if (const auto done =
+          ports::query(asked.sql, local_superuser(asked), {.text = "CHECKPOINT"}, asked.deadline);
+      !done)
+    return std::unexpected(done.error());
+  Context context = asked;
+  context.deadline = ports::Deadline(asked.deadline.clock(), std::chrono::minutes{10});
+  Journal(context, "restart").note({{"primary", context.self.name}});
+  std::vector<const model::Node*> paused;
+  auto done = pause_all(context, paused);
+  if (done)
+    done = context.manager.restart(within(context, kRestartStopTimeout + kRestartStartTimeout));
+  for (const auto* node : paused) {
+    const auto resumed =
+        ask_agent(within(context, kRestartStopTimeout), *node, {{"operation", "resume"}});
+    if (done && !resumed)
+      done = std::unexpected(
+          model::Error{.kind = model::ErrorKind::incomplete,
+                       .what = "automatic failover stays paused: " + resumed.error().what,
+                       .node = node->name,
+                       .hint = "pgmahout resume"});
+  }
   return done;
 }
 

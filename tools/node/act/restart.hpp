@@ -15,4 +15,12 @@ namespace pgmahout::act {
 [[nodiscard]] model::Result<void> restart_standby(const Context& context,
                                                   const model::Node& primary);
 
+/// Manager::restart for a server that runs as a service of its own.
+[[nodiscard]] model::Result<void> stop_and_start(const Context& context);
+
+/// Restarts the primary as the primary, which keeps its unlogged tables and logical slots.
+/// Automatic failover is paused on all nodes meanwhile. It ends that pause even if the caller goes
+/// away.
+[[nodiscard]] model::Result<void> restart_in_place(const Context& asked);
+
 }  // namespace pgmahout::act

@@ -137,7 +137,8 @@ model::Result<void> may_begin(const Context& context, const model::Node& from) {
 }  // namespace
 
 model::Result<const model::Node*> switch_over(const Context& context, const model::Node& from,
-                                              const model::Node* to, const OnStep& on_step) {
+                                              const model::Node* to, const OnStep& on_step,
+                                              const std::string& asked_by) {
   // Two users may ask at once, or a prompt may be answered hours later, and a second order would
   // move the primary again. The lock is held until the first switchover has finished.
   const auto alone =
@@ -152,6 +153,8 @@ model::Result<const model::Node*> switch_over(const Context& context, const mode
   journal.note({{"from", from.name}, {"to", to == nullptr ? "" : to->name}});
   const auto primary = switchover.replace(to);
   if (!primary) return primary;
+  if (const auto state = ask_server(context, **primary, kSwitchoverQueryTimeout))
+    journal.note({{"began", state->timeline.number}, {"asked_by", asked_by}});
   if (auto done = switchover.wait_until_all_stream(**primary); !done)
     return std::unexpected(done.error());
   return primary;

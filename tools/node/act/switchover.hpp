@@ -20,6 +20,7 @@ using OnStep = std::function<void(const std::string&)>;
 [[nodiscard]] model::Result<const model::Node*> switch_over(const Context& context,
                                                             const model::Node& from,
                                                             const model::Node* to,
-                                                            const OnStep& on_step);
+                                                            const OnStep& on_step,
+                                                            const std::string& asked_by = "");
 
 }  // namespace pgmahout::act

@@ -35,7 +35,7 @@ constexpr std::array<std::string_view, 8> kDumpFields{"timeline", "database", "t
                                                       "target",   "marked",   "primary", "lost"};
 constexpr std::array<std::string_view, 2> kLeadFields{"from", "moment"};
 constexpr std::array<std::string_view, 1> kRestartFields{"primary"};
-constexpr std::array<std::string_view, 2> kSwitchoverFields{"from", "to"};
+constexpr std::array<std::string_view, 3> kSwitchoverFields{"from", "to", "asked_by"};
 constexpr std::array<std::string_view, 1> kVipFields{"from"};
 constexpr std::chrono::hours kBackupTime{24};
 constexpr std::chrono::seconds kBackupsTime{60};
@@ -62,7 +62,7 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 49> kOperations{{
+constexpr std::array<Operation, 51> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
@@ -92,6 +92,7 @@ constexpr std::array<Operation, 49> kOperations{{
     {"release", Caller::node, kUnfenceFields, kFenceTime, release},
     {"reload", Caller::node, {}, kReloadTime, reload},
     {"restart", Caller::node, kRestartFields, kRestartTime, restart},
+    {"restart-primary", Caller::node, {}, kLeadTime, restart_primary},
     {"restore-aside", Caller::controller, kRestoreFields, kBackupTime, restore_aside},
     {"restore-dump", Caller::controller, kDumpFields, kBackupTime, restore_dump},
     {"restore-give-up", Caller::controller, kRestartFields, kBackupTime, restore_give_up},
@@ -107,6 +108,7 @@ constexpr std::array<Operation, 49> kOperations{{
     {"switchover", Caller::node, kSwitchoverFields, kSwitchoverTime, switchover},
     {"timeline", Caller::node, {}, kObserveTime, timeline},
     {"unfence", Caller::node, kUnfenceFields, kFenceTime, unfence},
+    {"unlogged", Caller::node, {}, kInspectTime, unlogged},
     {"vip-drop", Caller::node, {}, kVipTime, vip_drop},
     {"vip-take", Caller::node, kVipFields, kVipTime, vip_take},
     {"wal-so-far", Caller::node, {}, kLastWalTime, wal_so_far},

@@ -134,6 +134,21 @@ std::string promoted_before(const VetoQuestion& question) {
   return "";
 }
 
+// A majority must store the claim, or the next failover could miss it.
+std::string claim_objection(const VetoQuestion& question) {
+  const auto& nodes = question.frozen.nodes;
+  if (!needs_claims(nodes.size(), question.replication)) return "";
+  if (const auto* claimant = open_claim(question))
+    return "an earlier failover set out to promote " + claimant->name +
+           ", and no standby has heard from it since: another would take the same timeline";
+  const auto standbys = std::ranges::count_if(nodes, &NodeState::is_standby);
+  // Those are most of the standbys, or with the fenced primary most of the nodes.
+  const auto lost = question.lost_is_fenced ? 1 : 0;
+  return 2 * standbys + lost >= std::ssize(nodes)
+             ? ""
+             : "most nodes take no part in this failover, and could run another";
+}
+
 // These nodes know nothing of the failover, and would tell the old primary's gate that there was
 // none. A standby that answered at first and is silent now is among them.
 std::set<int> uninformed_nodes(const VetoQuestion& question) {
@@ -198,6 +213,7 @@ Election elect(const ElectionQuestion& question) {
   election.candidates = best_first(standbys, question.proposed_id);
   const auto best = position_of(question, election.candidates.front());
   election.verdict = judge_loss(question, best, answered);
+  election.has_all_wal = question.old_primary_end && reaches(best, *question.old_primary_end);
   if (election.verdict.loss != model::Loss::none &&
       question.replication.durability == model::Durability::required)
     return without_promotion(election, "it cannot be proven that nothing acknowledged is lost: " +
@@ -207,7 +223,26 @@ Election elect(const ElectionQuestion& question) {
   return election;
 }
 
+bool needs_claims(std::size_t nodes, const model::Replication& replication) {
+  return nodes > 3 && replication.is_strict();
+}
+
+const NodeState* open_claim(const VetoQuestion& question) {
+  const auto& nodes = question.before.nodes;
+  const auto& winner = question.frozen.at(question.election.candidates.front());
+  for (const auto& standby : question.frozen.nodes) {
+    if (!standby.server || standby.server->claimed <= winner.server->timeline) continue;
+    const auto claimant = std::ranges::find(nodes, standby.server->claimant, &NodeState::name);
+    if (claimant == nodes.end() || question.dropped.contains(claimant->id)) continue;
+    const bool stayed_behind =
+        claimant->stopped && claimant->stopped->timeline < standby.server->claimed;
+    if (!question.frozen.at(claimant->id).is_standby() && !stayed_behind) return &*claimant;
+  }
+  return nullptr;
+}
+
 std::string veto(const VetoQuestion& question) {
+  if (auto reason = claim_objection(question); !reason.empty()) return reason;
   if (question.election.verdict.loss != model::Loss::none)
     if (auto reason = promoted_before(question); !reason.empty()) return reason;
   auto reason = too_few_hosts(question.replication, uninformed_nodes(question).size(),

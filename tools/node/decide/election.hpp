@@ -36,6 +36,7 @@ struct Election {
   std::vector<int> candidates;  ///< ids, the best first
   std::vector<Excluded> excluded;
   model::LossVerdict verdict;
+  bool has_all_wal = false;  ///< the best has the old primary's shutdown checkpoint
 
   bool operator==(const Election&) const = default;
 };
@@ -64,7 +65,16 @@ struct VetoQuestion {
   std::string just_started;  ///< a node that was down at first and is coming up
   bool lost_is_fenced = false;
   bool lost_was_fenced_before = false;  ///< by an earlier failover or by its guard
+  std::set<int> dropped;  ///< candidates that this failover is sure not to have promoted
 };
+
+/// Whether a proven failover can leave out the winner of the one before. Both would then take the
+/// same timeline, and nothing could tell their WAL apart. So each stores its claim on the standbys
+/// before it promotes. On three nodes the two always share the winner.
+[[nodiscard]] bool needs_claims(std::size_t nodes, const model::Replication& replication);
+
+/// A node that may have begun the timeline which the winner would begin, or null.
+[[nodiscard]] const model::NodeState* open_claim(const VetoQuestion& question);
 
 /// Why the winner must not be promoted, or empty. These rules keep a second primary out where the
 /// confirmations cannot.

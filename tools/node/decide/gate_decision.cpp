@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "decide/present_primary.hpp"
+#include "node/decide/went_back.hpp"
 
 namespace pgmahout::decide {
 
@@ -137,6 +138,11 @@ class Gate {
 GateDecision decide_gate(const GateQuestion& question) {
   if (question.fence) return {GateAction::stay, "it is fenced: " + *question.fence};
   if (question.as_standby) return {GateAction::open, "it starts in recovery"};
+  if (question.end)
+    if (auto reason =
+            went_back(question.system_identifier, question.history, *question.end, question.seen);
+        !reason.empty())
+      return {GateAction::outdated, std::move(reason)};
   // The WAL of a starting server may show that a newer timeline is a promotion by hand.
   if (!question.starting.empty())
     return {GateAction::wait, question.starting + " is just starting, and has not answered yet"};

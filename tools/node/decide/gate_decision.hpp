@@ -24,13 +24,15 @@ struct GateQuestion {
   std::string starting;              ///< another node whose server is just starting
   /// The servers that have been starting for long, with the timeline of their data; 0: unknown.
   std::map<std::string, model::Timeline> still_starting;
+  std::optional<model::Lsn> end;  ///< of its WAL; nothing: unknown
 };
 
 enum class GateAction : std::uint8_t {
-  open,   ///< the server may start
-  wait,   ///< not known yet: ask again
-  fence,  ///< another node is the primary: the server stays down until it rejoins
-  stay,   ///< it is fenced already
+  open,      ///< the server may start
+  wait,      ///< not known yet: ask again
+  fence,     ///< another node is the primary: the server stays down until it rejoins
+  stay,      ///< it is fenced already
+  outdated,  ///< it went back in time: the server stays down until it is copied afresh
 };
 
 struct GateDecision {
@@ -44,6 +46,9 @@ struct GateDecision {
 ///
 /// A would-be primary is fenced if another node is primary or on a newer timeline, or if it lacks
 /// confirmed commits. A node that keeps its standbys was not replaced, whatever the timelines say.
+///
+/// It is outdated if another node has more of its own WAL. Its standbys would confirm new commits
+/// by their old positions.
 ///
 /// It waits while:
 /// - another server is just starting;

@@ -1,6 +1,7 @@
 #include "node/decide/rejoin_decision.hpp"
 
 #include "decide/refuse.hpp"
+#include "node/decide/went_back.hpp"
 
 namespace pgmahout::decide {
 
@@ -94,6 +95,12 @@ Decision about_diverged(const RejoinFacts& facts) {
   if (facts.policy == model::Rejoin::manual)
     return refuse(what + ", and pgmahout_rejoin is manual",
                   "look at what it has; then let it be rewound or copied afresh");
+  if (is_ahead(facts) && falls_short(facts.primary.write, position_of(facts).lsn) &&
+      !is_rival(facts) && !facts.gives_way)
+    return refuse("it came to " + where(position_of(facts)) + ", and " + facts.primary_name +
+                      " only to " + to_string(facts.primary.write) +
+                      ": the primary went back in time",
+                  "its guard stops it; if it has not, find out which has the right data");
   const std::string obstacle = no_way_to_rewind(facts);
   if (!obstacle.empty()) return copy(facts, obstacle);
   return decision(RejoinAction::rewind, what);
@@ -161,6 +168,8 @@ Decision about_cluster(const RejoinFacts& facts) {
                       std::to_string(facts.primary.timeline.number),
                   "another node was promoted since: name the newest primary");
   if (facts.server && !facts.server->in_recovery) return about_writable(facts);
+  // pg_rewind would find nothing to do, and leave what it has written since in the others' WAL.
+  if (facts.went_back) return copy(facts, "it went back in time as a primary");
   if (facts.rewind_cut_off) return about_diverged(facts);
   return facts.server ? about_running(facts) : about_stopped(facts);
 }

@@ -19,6 +19,7 @@ struct RejoinFacts {
   bool rewind_failed = false;    ///< a rewind has just failed
   bool gives_way = false;        ///< Fence::gives_way: its data may be another cluster's
   bool wal_is_gone = false;      ///< the primary lacks the WAL that this node needs
+  bool went_back = false;        ///< as a primary it lost WAL that it had sent
   std::optional<model::ControlData> control;  ///< nothing: there is no database cluster
   std::optional<model::ServerState> server;   ///< the running server's answer
   model::WalPosition end;                     ///< the end of the WAL in the data directory
@@ -52,6 +53,7 @@ struct RejoinDecision {
 /// The next step, or an error of kind refused with a way out. It refuses to touch:
 /// - another cluster's data;
 /// - a node on a newer timeline than the primary, unless the primary keeps its standbys;
+/// - a standby with more WAL than the primary on their common timeline;
 /// - one of two primaries on the same timeline, when nothing shows which is right.
 [[nodiscard]] model::Result<RejoinDecision> decide_rejoin(const RejoinFacts& facts);
 

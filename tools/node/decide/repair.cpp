@@ -1,6 +1,7 @@
 #include "node/decide/repair.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "decide/present_primary.hpp"
 
@@ -63,6 +64,23 @@ RepairDecision decide_running(const model::ServerState& self, const model::NodeS
   return rejoin(primary, question, "it does not stream");
 }
 
+// A primary that was put back to a snapshot from its time as a standby starts as one. Its standbys
+// go on following it, and no failover has a lost node to replace.
+bool is_followed_in_vain(const model::NodeState& self, const model::Observation& seen) {
+  const auto is_idle = [](const model::NodeState& node) {
+    return node.is_standby() && !node.server->promoting && !node.server->in_turn;
+  };
+  if (!std::ranges::all_of(seen.nodes, is_idle)) return false;
+  const auto rank = [](const model::NodeState& node) {
+    return std::tuple(node.server->timeline, node.server->position().lsn, node.id);
+  };
+  // Two nodes may follow each other. The one with less WAL gives way.
+  const auto followers = std::ranges::count_if(seen.nodes, [&](const model::NodeState& node) {
+    return node.server->follows == self.name && (seen.nodes.size() > 2 || rank(node) > rank(self));
+  });
+  return 2 * followers >= std::ssize(seen.nodes);
+}
+
 // A primary that is started outside systemd comes up in recovery, because the guard keeps a
 // standby.signal in its directory. Only its own guard can notice that.
 RepairDecision decide_leaderless(const model::NodeState& self, const RepairQuestion& question) {
@@ -70,6 +88,8 @@ RepairDecision decide_leaderless(const model::NodeState& self, const RepairQuest
   if (follows_no_node && question.led && question.leaderless_ms >= kReplacementWaitMs)
     return {RepairAction::restart,
             "it was primary, runs in recovery and follows nobody, and no node is primary", -1};
+  if (question.leaderless_ms >= kReplacementWaitMs && is_followed_in_vain(self, question.seen))
+    return {RepairAction::fence, "the other nodes follow it, but it is a standby itself", -1};
   // While this node accepts writes, the rightful primary's gate stays shut.
   if (self.accepts_writes() && lacks_what_was_confirmed(self, question.seen, question.replication))
     return {RepairAction::fence,

@@ -42,6 +42,7 @@ struct NodeMetrics {
   std::optional<FailoverNow> failover;  ///< only a primary knows
   std::vector<DiskSpace> disks;
   std::optional<ClusterStatus> all;  ///< the whole cluster; only the leader reports it
+  std::vector<Finding> obstacles;    ///< by its own report, which is fresher
 };
 
 }  // namespace pgmahout::model

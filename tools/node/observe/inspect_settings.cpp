@@ -5,6 +5,7 @@
 #include "node/observe/inspect_parts.hpp"
 #include "node/observe/server_evidence.hpp"
 #include "node/observe/sql_values.hpp"
+#include "settings/session_settings.hpp"
 
 namespace pgmahout::observe {
 
@@ -18,14 +19,19 @@ constexpr const char* kServer =
 
 // primary_conninfo may hold a password, so its value stays on the node. The tcp_ parameters show
 // the values of this session's socket, which a Unix-domain socket lacks; reset_val has the
-// server's. The last column is the condition of kPendingRestart.
+// server's. Where our session hides the server's value, the files stand in for it. The last column
+// is the condition of kPendingRestart.
 constexpr const char* kParameters = R"(
   SELECT name,
-         CASE WHEN name = 'primary_conninfo' THEN '' WHEN name LIKE 'tcp\_%' THEN reset_val
-              ELSE setting END,
-         unit, vartype, source, sourcefile,
+         CASE WHEN name = 'primary_conninfo' THEN '' WHEN filed IS NOT NULL THEN filed
+              WHEN name LIKE 'tcp\_%' THEN reset_val ELSE setting END,
+         unit, vartype, CASE WHEN filed IS NULL THEN source ELSE 'configuration file' END,
+         coalesce(file, sourcefile),
          pending_restart AND (pg_is_in_recovery() OR name !~ '^recovery_target')
-    FROM pg_settings)";
+    FROM pg_settings LEFT JOIN (
+           SELECT DISTINCT ON (1) lower(name) AS filed_name, setting AS filed, sourcefile AS file
+             FROM pg_file_settings ORDER BY 1, seqno DESC) AS files
+         ON source = 'client' AND filed_name = lower(name))";
 
 constexpr const char* kAutoParameters = R"(
   SELECT DISTINCT name FROM pg_file_settings
@@ -54,12 +60,6 @@ void read_parameters(const Rows& rows, ServerSettings& state) {
   }
 }
 
-std::vector<std::string> read_texts(const Rows& rows) {
-  std::vector<std::string> texts;
-  for (const ports::Row& cells : rows.rows) texts.push_back(RowReader(cells).text());
-  return texts;
-}
-
 ServerSettings read_settings(const std::vector<Rows>& answers) {
   ServerSettings state;
   for (const ports::Row& cells : answers.at(0).rows) {
@@ -69,8 +69,8 @@ ServerSettings read_settings(const std::vector<Rows>& answers) {
   }
   state.archiver = read_archiver(answers.at(1));
   read_parameters(answers.at(2), state);
-  state.auto_parameters = read_texts(answers.at(3));
-  state.config_errors = read_texts(answers.at(4));
+  state.auto_parameters = first_column(answers.at(3));
+  state.config_errors = first_column(answers.at(4));
   for (const ports::Row& cells : answers.at(5).rows) {
     RowReader row(cells);
     const std::string role = row.text();
@@ -88,9 +88,10 @@ model::Result<ServerSettings> inspect_server_settings(const InspectRequest& requ
   const ports::SqlTarget target{.node = request.node,
                                 .host = layout.postgresql_socket,
                                 .port = request.postgresql_port,
-                                .user = request.superuser,
+                                .user = model::kNodeRole,
                                 .passfile = layout.postgres_home + "/.pgpass",
-                                .password = {}};
+                                .options = settings::session_options(outline_of(request)),
+                                .spare_user = request.superuser};
   std::vector<ports::Query> queries;
   for (const char* text : kQueries) queries.push_back({.text = text, .parameters = {}});
   const auto answers = sql.run(target, queries, deadline);

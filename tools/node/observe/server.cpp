@@ -68,7 +68,8 @@ SELECT in_recovery,
          coalesce(current_setting('pgmahout.promoted', true) = timeline::text, false) AS elected,
        EXISTS (SELECT FROM pg_locks
                 WHERE locktype = 'advisory' AND objsubid = 1 AND classid = x'70676d61'::int::oid
-                  AND objid = x'686f7574'::int::oid) AS in_turn
+                  AND objid = x'686f7574'::int::oid) AS in_turn,
+         current_setting('pgmahout.claimed', true) AS claimed
   FROM state)";
 
 // Also parses LSNs and similar values, and remembers the first malformed cell.
@@ -141,6 +142,9 @@ model::Result<model::ServerState> parse_server_state(const ports::Rows& rows) {
   state.followed_host = row.text();
   state.elected = row.flag();
   state.in_turn = row.flag();
+  const std::string claim = row.text();  // "TIMELINE NODE"
+  state.claimed = {model::leading_number<std::uint32_t>(claim).value_or(0)};
+  state.claimant = claim.substr(claim.find(' ') + 1);
   if (row.failure()) return std::unexpected(*row.failure());
   return state;
 }
@@ -164,6 +168,13 @@ bool turns_away(const model::Error& error) {
          !says_one_of(error, kFromThere);
 }
 
+// A local postmaster creates its socket a moment after its start.
+bool rejects(const model::Error& error) {
+  if (error.kind != model::ErrorKind::failed) return false;
+  if (!error.sqlstate.empty()) return !ports::is_starting(error);
+  return turns_away(error) && !error.what.contains("No such file or directory");
+}
+
 bool is_out_of_reach(const model::Error& error) {
   return error.kind == model::ErrorKind::no_answer || says_one_of(error, kOutOfReach);
 }
@@ -180,6 +191,7 @@ model::NodeState node_state(const model::Cluster& cluster, const model::Node& no
   model::NodeState seen{.name = node.name, .id = node.id};
   if (!answer) {
     seen.silence = answer.error();
+    seen.rejects = rejects(answer.error());
     return seen;
   }
   seen.server = *answer;

@@ -21,10 +21,12 @@ namespace pgmahout::observe {
 /// documents.
 [[nodiscard]] model::Result<model::ServerState> parse_server_state(const ports::Rows& rows);
 
-/// Whether the server itself rejected the connection, as it does while starting up or shutting
-/// down; it may answer shortly. Server messages are localized, so this is detected by the absence
-/// of the known network errors.
+/// Whether the server itself ended the login or the statement: it is starting, or it rejects us.
+/// Not all such errors have an SQLSTATE, so this is detected by the absence of network errors.
 [[nodiscard]] bool turns_away(const model::Error& error);
+
+/// Whether the server is alive and answers with an error. Waiting does not help.
+[[nodiscard]] bool rejects(const model::Error& error);
 
 /// Whether the host is unreachable: there was no answer, or the local kernel reports it, as it does
 /// when ARP requests go unanswered.

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "node/observe/config_errors.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/sql_values.hpp"
+#include "node/observe/unconfirmed.hpp"
 
 namespace pgmahout::observe {
 
@@ -18,7 +20,8 @@ constexpr const char* kSelf = R"(
               WHEN pg_last_wal_receive_lsn() <= pg_last_wal_replay_lsn() THEN 0
               ELSE (extract(epoch FROM clock_timestamp() - pg_last_xact_replay_timestamp())
                     * 1000)::bigint END,
-         current_setting('synchronous_standby_names'))";
+         current_setting('synchronous_standby_names'),
+         extract(epoch FROM current_setting('recovery_min_apply_delay')::interval)::bigint * 1000)";
 
 // Lag is measured from the current write position, which only a primary has.
 constexpr const char* kStandbys = R"(
@@ -30,7 +33,7 @@ constexpr const char* kStandbys = R"(
          pg_wal_lsn_diff(here, flush_lsn)::bigint
     FROM pg_stat_replication,
          (SELECT CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_lsn() END) AS own (here)
-   WHERE application_name <> 'pg_basebackup'
+   WHERE application_name NOT IN ('pg_basebackup', 'pgmahout')
    ORDER BY application_name)";
 
 constexpr const char* kSlotsInUse = R"(
@@ -53,6 +56,7 @@ void read_self(const ports::Rows& rows, model::ServerReport& report) {
   report.replay_paused = row.flag();
   report.replay_age_ms = row.optional_number();
   report.synchronous_names = row.text();
+  report.apply_delay_ms = row.number();
 }
 
 // A standby may report a position beyond the one read at the start of the query. The lag is clamped
@@ -110,8 +114,14 @@ model::Result<model::ServerReport> ask_server_report(ports::Sql& sql,
   if (!slots) return std::unexpected(slots.error());
   const auto in_clear = (*session)->run({.text = kInClear}, deadline);
   if (!in_clear) return std::unexpected(in_clear.error());
-  model::ServerReport report{.state = *state};
-  for (const ports::Row& row : in_clear->rows) report.in_clear.push_back(row.at(0).value_or(""));
+  const auto errors = (*session)->run({.text = kErrorsBeforeReload}, deadline);
+  if (!errors) return std::unexpected(errors.error());
+  const auto unconfirmed = ask_unconfirmed(**session, deadline);
+  if (!unconfirmed) return std::unexpected(unconfirmed.error());
+  model::ServerReport report{.state = *state,
+                             .in_clear = first_column(*in_clear),
+                             .config_errors = first_column(*errors),
+                             .unconfirmed = *unconfirmed};
   read_self(*self, report);
   report.standbys = read_standbys(*standbys);
   report.slots = read_slots_in_use(*slots);

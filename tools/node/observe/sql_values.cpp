@@ -22,4 +22,10 @@ std::string cell(const ports::Rows& rows, const ports::Row& row, const std::stri
   return index < row.size() ? row[index].value_or("") : std::string();
 }
 
+std::vector<std::string> first_column(const ports::Rows& rows) {
+  std::vector<std::string> texts;
+  for (const ports::Row& cells : rows.rows) texts.push_back(RowReader(cells).text());
+  return texts;
+}
+
 }  // namespace pgmahout::observe

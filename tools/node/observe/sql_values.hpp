@@ -29,4 +29,7 @@ class RowReader {
 [[nodiscard]] std::string cell(const ports::Rows& rows, const ports::Row& row,
                                const std::string& column);
 
+/// The first cell of each row.
+[[nodiscard]] std::vector<std::string> first_column(const ports::Rows& rows);
+
 }  // namespace pgmahout::observe

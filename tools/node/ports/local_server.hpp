@@ -16,6 +16,7 @@ namespace pgmahout::ports {
 enum class StopMode : std::uint8_t {
   orderly,    ///< "fast": sessions are ended, the shutdown checkpoint is sent to the standbys
   immediate,  ///< no checkpoint; SIGKILL for processes that remain
+  kill,       ///< SIGKILL for all: a process that logs its end would wait for a hanging disk
 };
 
 /// The processes and files of the local PostgreSQL server, whether it answers or not. Queries go
@@ -60,6 +61,12 @@ class LocalServer {
   [[nodiscard]] virtual std::optional<std::uint64_t> free_bytes() = 0;
   /// The name of the WAL file that was written last; empty if unknown.
   [[nodiscard]] virtual std::string newest_wal_file() = 0;
+  /// How far the WAL of a stopped server reaches on that timeline. A record begins at `from`.
+  [[nodiscard]] virtual model::Lsn wal_end(const model::WalPosition& from,
+                                           std::uint64_t segment_bytes) = 0;
+  /// Writes a few bytes to the disks of the WAL and the data, and returns when they have answered,
+  /// be it with an error. No deadline can end that wait.
+  virtual void write_to_disks() = 0;
   /// With standby.signal the server always starts in recovery. Durable on return.
   [[nodiscard]] virtual model::Result<void> set_standby_signal(bool present) = 0;
   /// The text of a file of the data directory; empty when there is none.

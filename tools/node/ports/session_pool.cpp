@@ -17,14 +17,14 @@ class SessionPool::BorrowedSession : public SqlSession {
   BorrowedSession(SessionPool& owner, SqlTarget target, Session session, bool is_old)
       : owner_(owner), target_(std::move(target)), session_(std::move(session)), is_old_(is_old) {}
   ~BorrowedSession() override {
-    if (session_) owner_.keep(target_, std::move(session_));
+    if (session_ && !session_->is_makeshift()) owner_.keep(target_, std::move(session_));
   }
   BorrowedSession(const BorrowedSession&) = delete;
   BorrowedSession& operator=(const BorrowedSession&) = delete;
 
   [[nodiscard]] model::Result<Rows> run(const Query& query, const Deadline& deadline) override {
     auto repeated = query;
-    repeated.is_repeated = query.parameters.empty();
+    repeated.is_repeated = query.parameters.empty() && !query.is_once;
     return ask(repeated, deadline);
   }
 

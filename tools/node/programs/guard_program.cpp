@@ -3,6 +3,7 @@
 #include <string_view>
 
 #include "health_port.hpp"
+#include "node/act/login_keeper.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/patroni/promotion.hpp"
 #include "node/act/patroni/service.hpp"
@@ -36,37 +37,52 @@ model::Result<void> watch(const act::Context& context) {
   return ended;
 }
 
+// For site.yml, which reads the log line.
+model::Result<void> put_back_logins(const act::Context& context) {
+  const auto statements = act::LoginKeeper(context).put_back();
+  if (statements && *statements > 0) context.log.info("changed: {} statements", *statements);
+  return model::without_value(statements);
+}
+
+model::Result<void> heal(const act::Context& context) {
+  model::Result<void> ended;
+  context.runner.run({[&] {
+                        ended = context.manager.heal(
+                            context, [] { return std::make_unique<ports::MachineShell>(); });
+                      },
+                      [&] { act::keep_prerequisites(context); }});
+  return ended;
+}
+
 struct Verb {
   std::string_view name;
   model::Result<void> (*body)(const act::Context& context);
 };
 
-// "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services. The others are
-// for Patroni and its unit.
-constexpr std::array<Verb, 8> kVerbs{
-    {{"gate",
-      [](const act::Context& context) {
-        return context.manager.pass_gate(act::within(context, kGate));
-      }},
-     {"promotion", act::patroni::pass_promotion_gate},
-     {"stopping", act::patroni::stop_for_switchover},
-     {"started", act::patroni::await_server},
-     {"restart", act::patroni::restart_server},
-     {"reload", act::patroni::reload_service},
-     {"watch", watch},
-     {"heal", [](const act::Context& context) {
-        return context.manager.heal(context,
-                                    [] { return std::make_unique<ports::MachineShell>(); });
-      }}}};
+// "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services, and site.yml runs
+// "logins". The others are for Patroni and its unit.
+constexpr std::array<Verb, 9> kVerbs{{{"gate",
+                                       [](const act::Context& context) {
+                                         return context.manager.pass_gate(
+                                             act::within(context, kGate));
+                                       }},
+                                      {"promotion", act::patroni::pass_promotion_gate},
+                                      {"stopping", act::patroni::stop_for_switchover},
+                                      {"started", act::patroni::await_server},
+                                      {"restart", act::patroni::restart_server},
+                                      {"reload", act::patroni::reload_service},
+                                      {"watch", watch},
+                                      {"heal", heal},
+                                      {"logins", put_back_logins}}};
 
 model::Result<void> run(const act::Context& context, const std::vector<std::string>& arguments) {
   for (const auto& verb : kVerbs)
     if (verb.name == arguments.front()) return verb.body(context);
-  return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
-                                      .what = "unknown command: " + arguments.front(),
-                                      .hint =
-                                          "the commands are gate, watch and heal; with Patroni "
-                                          "also promotion, stopping, started, restart and reload"});
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::usage,
+                   .what = "unknown command: " + arguments.front(),
+                   .hint = "the commands are gate, watch, heal and logins; with Patroni "
+                           "also promotion, stopping, started, restart and reload"});
 }
 
 }  // namespace

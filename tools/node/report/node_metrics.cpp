@@ -178,6 +178,7 @@ std::string node_metrics(const NodeMetrics& values) {
   if (values.vitals) add_vitals(*values.vitals, writer);
   if (values.report.last_change) add_last_change(*values.report.last_change, writer);
   add_capacity_and_backups(values, writer);
+  add_obstacles(writer.metrics(), values.obstacles, values.node);
   if (values.all) add_findings(writer.metrics(), values.all->findings);
   return writer.metrics().text();
 }

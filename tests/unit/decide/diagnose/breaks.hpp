@@ -16,6 +16,8 @@ struct Broken {
 
 /// Faults of machines, servers and the primary role.
 [[nodiscard]] std::vector<Broken> broken_servers();
+/// What people do to a database that is in use.
+[[nodiscard]] std::vector<Broken> broken_in_use();
 /// Replication, Pgpool-II and the rest.
 [[nodiscard]] std::vector<Broken> broken_replication();
 [[nodiscard]] std::vector<Broken> broken_services();

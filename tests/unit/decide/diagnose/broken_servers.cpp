@@ -24,6 +24,12 @@ Broken start_broken(const std::string& id, const std::string& line) {
           {"server.stopped"}};
 }
 
+Broken troubled(const std::string& id, const char* topic) {
+  return {id, "n0", [topic](Diagnosed& reported) {
+            reported.node(0).troubles = {{.topic = topic, .what = "that"}};
+          }};
+}
+
 }  // namespace
 
 std::vector<Broken> broken_servers() {
@@ -153,4 +159,28 @@ std::vector<Broken> broken_servers() {
       {"primary.none", "",
        [](Diagnosed& reported) { reported.server(0).state = reported.server(1).state; }},
   };
+}
+
+std::vector<Broken> broken_in_use() {
+  return {
+      troubled("disk.hangs", model::kDiskTrouble),
+      troubled("logins.broken", model::kLoginsTrouble),
+      troubled("logins.put_back", model::kPutBackTrouble),
+      troubled("data.stray_files", model::kFilesTrouble),
+      {"server.config_errors", "n1",
+       [](Diagnosed& reported) { reported.server(1).config_errors = {"a.conf:3: syntax error"}; }},
+      {"replication.delayed", "n1",
+       [](Diagnosed& reported) { reported.server(1).apply_delay_ms = 1000; }},
+      {"commits.unconfirmed", "",
+       [](Diagnosed& reported) { reported.server(0).unconfirmed = {"role app"}; }},
+      {"node.went_back", "n1",
+       [](Diagnosed& reported) {
+         reported.end(1);
+         reported.node(1).fence =
+             model::Fence{.reason = "it went back in time", .needs_copy = true};
+       }},
+      {"server.rejects", "n1", [](Diagnosed& reported) {
+         reported.node(1).server = std::unexpected(model::Error{.what = "permission denied"});
+         reported.node(1).rejects = true;
+       }}};
 }

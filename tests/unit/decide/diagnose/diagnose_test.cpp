@@ -15,7 +15,7 @@ namespace {
 
 std::vector<Broken> everything_broken() {
   auto all = broken_servers();
-  for (auto more : {broken_replication(), broken_services()})
+  for (auto more : {broken_in_use(), broken_replication(), broken_services()})
     all.insert(all.end(), more.begin(), more.end());
   return all;
 }

@@ -198,3 +198,22 @@ TEST_CASE("a cluster that went back did so in one step, whatever was tried befor
   all.at("n3")->server = model::ServerTimeline{{6}, false, true};
   CHECK(merged(all).remarks.empty());
 }
+
+TEST_CASE("a planned change reads as one, with who asked") {
+  auto all = after_a_failover();
+  all.at("n3")->planned = {{.timeline = {2}, .asked_by = "ann@desk"}};
+  const auto change = merged(all).timelines.back();
+  CHECK(change.origin == TimelineOrigin::switchover);
+  CHECK(change.why == "ann@desk asked for it");
+  CHECK(change.loss == Loss::none);
+}
+
+TEST_CASE("the proof is corrected if the old primary returns with confirmed commits") {
+  auto all = after_a_failover();
+  all.at("n1")->undone = {undone_wal(kFirstFork, 256)};
+  CHECK(merged(all).timelines.back().loss == Loss::none);
+  all.at("n1")->undone.front().acknowledged = 2;
+  const auto change = merged(all).timelines.back();
+  CHECK(change.loss == Loss::certain);
+  CHECK(change.proof.starts_with("corrected: n1 came back with 2 commits"));
+}

@@ -6,9 +6,9 @@
 #include "controller/act/bootstrap/password.hpp"
 #include "controller/decide/adoption.hpp"
 #include "controller/inventory/configuration.hpp"
-#include "controller/inventory/stored_password.hpp"
 #include "controller/observe/server_probe.hpp"
 #include "controller/observe/ssh_config.hpp"
+#include "model/stored_password.hpp"
 #include "settings/derived.hpp"
 
 namespace pgmahout::act {
@@ -79,7 +79,7 @@ model::Errors objections_to_passwords(const model::FoundServer& found, const Pas
   model::Errors errors;
   for (const auto& [name, password] : given) {
     const auto role = std::ranges::find(found.roles, name, &model::FoundRole::name);
-    if (role == found.roles.end() || !inventory::is_password_of(name, role->stored, password))
+    if (role == found.roles.end() || !model::is_password_of(name, role->stored, password))
       errors.push_back({.kind = ErrorKind::invalid,
                         .what = "the password given for " + name +
                                 " does not match the role's password on the server",
@@ -96,7 +96,7 @@ model::Result<void> ask_for_password(const model::FoundRole& role, ports::Termin
     const auto typed = terminal.ask_secret(why + question);
     if (!typed) return std::unexpected(typed.error());
     if (typed->empty()) return {};
-    if (inventory::is_password_of(role.name, role.stored, *typed)) {
+    if (model::is_password_of(role.name, role.stored, *typed)) {
       passwords[role.name] = *typed;
       return {};
     }

@@ -2,6 +2,7 @@
 
 #include "controller/agent/ask_agents.hpp"
 #include "model/stack.hpp"
+#include "settings/session_settings.hpp"
 
 namespace pgmahout::agent {
 
@@ -11,7 +12,8 @@ ports::SqlTarget client_target(const model::Cluster& cluster) {
           .port = model::traits_of(cluster).client_port,
           .user = cluster.postgresql.superuser,
           .passfile = "/dev/null",
-          .password = cluster.postgresql.superuser_password};
+          .password = cluster.postgresql.superuser_password,
+          .options = settings::session_options(cluster)};
 }
 
 model::Reports poll_servers(const DrillContext& context, std::stop_token stop) {

@@ -36,7 +36,7 @@ RestartOrder order_of(const RestartRequest& request, const Evidence& evidence) {
   }
   std::ranges::stable_partition(order.standbys,
                                 [&](const auto* node) { return is_away(evidence, *node); });
-  if (order.primary != nullptr) order.successor = best_candidate(evidence);
+  if (order.primary != nullptr && !request.in_place) order.successor = best_candidate(evidence);
   return order;
 }
 
@@ -84,7 +84,7 @@ model::Proposal propose_restart(const RestartRequest& request) {
       one_primary(evidence),        others_stream_meanwhile(request, evidence),
       no_node_is_fenced(evidence),  all_are_guarded(evidence),
       no_failover_at_work(evidence)};
-  if (order.primary != nullptr) {
+  if (order.primary != nullptr && !request.in_place) {
     proposal.from = order.primary->name;
     if (order.successor != nullptr) proposal.to = order.successor->name;
     for (const auto& condition :
@@ -92,6 +92,9 @@ model::Proposal propose_restart(const RestartRequest& request) {
       proposal.preconditions.push_back(condition);
   }
   proposal.steps = steps_of(order, model::traits_of(request.cluster).manager);
+  if (order.primary != nullptr && request.in_place)
+    proposal.steps.push_back("pause automatic failover, restart " + order.primary->name +
+                             " as the primary, and resume: clients wait until it is back");
   return proposal;
 }
 

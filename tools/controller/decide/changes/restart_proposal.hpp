@@ -14,6 +14,7 @@ struct RestartRequest {
   const model::Cluster& cluster;
   const model::Reports& reports;
   std::vector<std::string> names;  ///< empty: on all of them
+  bool in_place = false;           ///< the primary restarts as the primary
 };
 
 /// The order of a restart: first the nodes that are stopped or do not stream, then the other
@@ -21,8 +22,8 @@ struct RestartRequest {
 /// standby.
 struct RestartOrder {
   std::vector<const model::Node*> standbys;
-  const model::Node* primary = nullptr;  ///< null: it is not among them
-  const model::Node* successor = nullptr;
+  const model::Node* primary = nullptr;    ///< null: it is not among them
+  const model::Node* successor = nullptr;  ///< null also if the primary restarts in place
 
   bool operator==(const RestartOrder&) const = default;
 };

@@ -23,6 +23,8 @@ constexpr std::array kExplanations{
     // A full disk stops the server and everything that depends on it.
     Explanation{"disk.full", "disk.nearly_full", kSame}, Explanation{"disk.full", "server.", kSame},
     Explanation{"disk.full", "archive.failing", kSame}, Explanation{"disk.full", "primary.", kSame},
+    Explanation{"disk.hangs", "server.", kSame}, Explanation{"disk.hangs", "pgpool.", kSame},
+    Explanation{"disk.hangs", "slot.", kSame}, Explanation{"node.went_back", "slot.", kSame},
     Explanation{"disk.nearly_full", "archive.failing", kSame},
     Explanation{"crash.", "server.stopped", kSame},
     Explanation{"crash.", "server.start_failed", kSame},

@@ -55,6 +55,7 @@ class Merge {
     in_order();
     judge_origins();
     name_primaries();
+    take_planned_changes();
     mark_present();
     take_undone_wal();
     count_refusals();
@@ -236,6 +237,26 @@ class Merge {
     return nullptr;
   }
 
+  // A switchover runs a failover, which wrote the certificate.
+  void take_planned_changes() {
+    for (const auto& planned : lines_of(histories_, &model::NodeHistory::planned))
+      for (auto& each : timelines()) {
+        if (each.timeline != planned.timeline || each.abandoned) continue;
+        each.origin = TimelineOrigin::switchover;
+        each.asked_by = planned.asked_by;
+        each.why = (planned.asked_by.empty() ? "a user" : planned.asked_by) + " asked for it";
+      }
+  }
+
+  // The proof holds only if no node has lost what it had confirmed.
+  static void correct(TimelineChange& change, const model::UndoneWal& wal) {
+    if (wal.acknowledged == 0) return;
+    change.loss = model::Loss::certain;
+    change.proof = fmt::format(
+        "corrected: {} came back with {} commits that standbys had confirmed, and that {} lacks",
+        wal.place.node, wal.acknowledged, change.to.empty() ? "its successor" : change.to);
+  }
+
   // An interrupted rejoin records the same WAL again, so keep only the last record.
   void take_undone_wal() {
     std::map<std::tuple<std::string, model::Timeline, model::Lsn, model::Lsn>, model::UndoneWal>
@@ -243,12 +264,14 @@ class Merge {
     for (const auto& wal : lines_of(histories_, &model::NodeHistory::undone))
       last.insert_or_assign({wal.place.node, wal.timeline, wal.from, wal.to}, wal);
     for (const auto& [key, wal] : last) {
-      if (auto* change = undone_by(wal))
+      if (auto* change = undone_by(wal)) {
         change->undone.push_back(wal);
-      else
+        correct(*change, wal);
+      } else {
         result_.remarks.push_back(fmt::format(
             "{} gave up {} bytes of WAL of timeline {} from {} on, which no change here explains",
             wal.place.node, wal.bytes, wal.timeline.number, to_string(wal.from)));
+      }
     }
   }
 

@@ -33,6 +33,18 @@ Outcome judge_links(const Situation& situation) {
   });
 }
 
+Outcome judge_unconfirmed(const Situation& situation) {
+  if (situation.cluster.replication.synchronous == model::Synchronous::off) return {};
+  return each_node(situation, [](const Answered& answered) {
+    Outcome outcome;
+    const auto& server = answered.state.report.server;
+    if (!server || server->state.in_recovery) return outcome;
+    for (const auto& who : server->unconfirmed)
+      outcome.add(model::Verdict::warn, "the commits of " + who + " wait for no standby");
+    return outcome;
+  });
+}
+
 // The worst case over all nodes: any may be the isolated primary, and any may be promoted.
 struct Race {
   double end = 0;  // of the primary, in seconds after it was heard last
@@ -90,6 +102,10 @@ constexpr auto kFailoverChecks = std::to_array<Rule>({
      "every node can fence, stop and start the others over SSH, and log in to their PostgreSQL",
      "pgmahout status says what to do about each; site.yml writes keys, passwords and sudoers",
      judge_links, InDiagnose::covered},
+    {"failover.unconfirmed", "the commits of every role and database wait for standbys",
+     "a failover may lose their last commits; if that is not meant: ALTER ROLE or ALTER DATABASE "
+     "... RESET synchronous_commit",
+     judge_unconfirmed, InDiagnose::covered},
     {"failover.timers", "a primary that is cut off stops before a standby is promoted",
      "run site.yml, which renders matching timers and restarts the services that use others",
      judge_timers, InDiagnose::inventory_differs, model::Stack::pgpool},

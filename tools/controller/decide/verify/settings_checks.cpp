@@ -37,7 +37,8 @@ void judge_live(const std::string& name, const std::string& rendered,
                 const model::LiveParameter& live, Outcome& outcome) {
   if (server_chooses(name, rendered) || hidden_by_session(live)) return;
   if (same_postgresql_value(rendered, live) || same_canonical(name, rendered, live)) return;
-  std::string text = name + " is " + shown_value(name, live.value) + live.unit +
+  const bool has_unit = live.value.find_first_not_of("-.0123456789") != std::string::npos;
+  std::string text = name + " is " + shown_value(name, live.value) + (has_unit ? "" : live.unit) +
                      ", the file says " + shown_value(name, rendered);
   text += live.pending_restart ? "; waits for a restart" : "; set by " + live.source;
   if (!live.source_file.empty()) text += " " + live.source_file;
@@ -75,9 +76,10 @@ Outcome judge_pending_restart(const Situation& situation) {
 
 // State that clone and ALTER SYSTEM keep in postgresql.auto.conf: never rendered, never drift.
 bool is_state(const std::string& name) {
-  constexpr std::array<std::string_view, 6> kState{
+  constexpr std::array<std::string_view, 7> kState{
       "primary_conninfo",         "primary_slot_name", "synchronous_standby_names",
-      "recovery_target_timeline", "pgmahout.followed", "pgmahout.promoted"};
+      "recovery_target_timeline", "pgmahout.followed", "pgmahout.promoted",
+      "pgmahout.claimed"};
   return std::ranges::find(kState, name) != kState.end();
 }
 

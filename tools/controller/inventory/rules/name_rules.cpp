@@ -65,6 +65,10 @@ void usable_role_names(const RuleContext& context) {
           .refuse(fmt::format("the role name {} holds a colon, which pool_passwd cannot carry",
                               role.name),
                   "choose a name without a colon");
+    if (role.name == model::kNodeRole)
+      about(context, role.key)
+          .refuse(fmt::format("the nodes' own programs use the role {}", role.name),
+                  "choose another name");
     if (role.name.starts_with("pg_") || role.name == "public" || role.name == "none")
       about(context, role.key)
           .refuse(fmt::format("PostgreSQL reserves the role name {}", role.name),

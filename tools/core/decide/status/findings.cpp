@@ -17,6 +17,7 @@ namespace pgmahout::decide {
 namespace {
 
 using model::BackupNote;
+using model::Hinders;
 using model::Severity;
 
 // The only way to make a finding, so that each has a row in the rule book and thus a diagnosis.
@@ -43,6 +44,39 @@ class Findings {
 
 // Servers.
 
+const model::Trouble* trouble_of(const model::NodeReport& report, std::string_view topic) {
+  const auto found = std::ranges::find(report.troubles, topic, &model::Trouble::topic);
+  return found == report.troubles.end() ? nullptr : &*found;
+}
+
+// Adds why the node's own services could not end that state, and what they advise.
+void explain(model::Finding& finding, const model::NodeReport& report, std::string_view topic,
+             const std::string& lead) {
+  const auto* trouble = trouble_of(report, topic);
+  if (trouble == nullptr) return;
+  finding.what += "; " + lead + trouble->what;
+  if (!trouble->next.empty()) finding.next = trouble->next;
+}
+
+// A pause is no longer the reason once it is over. Of several refusals the leader's is the latest.
+void explain_missing_primary(const Evidence& evidence, model::Finding& finding) {
+  if (!evidence.nodes_where(&Evidence::is_paused).empty()) {
+    finding.what += "; automatic failover is paused";
+    finding.next =
+        "pgmahout failover promotes a standby now; pgmahout resume leaves it to the cluster";
+    return;
+  }
+  const model::Node* refusing = nullptr;
+  for (const model::Node& node : evidence.cluster.nodes)
+    if (const auto* report = evidence.report(node);
+        report != nullptr && trouble_of(*report, model::kFailoverTrouble) &&
+        (refusing == nullptr || &node == evidence.leader))
+      refusing = &node;
+  if (refusing != nullptr)
+    explain(finding, *evidence.report(*refusing), model::kFailoverTrouble,
+            refusing->name + " says: ");
+}
+
 void add_silent_nodes(const Evidence& evidence, Findings& findings) {
   for (const model::Node& node : evidence.cluster.nodes) {
     if (!evidence.is_silent(node)) continue;
@@ -67,8 +101,7 @@ void add_primaries(const Evidence& evidence, Findings& findings) {
         findings.add("primary.none", "",
                      writers.empty() ? "no node that answers is primary: clients cannot write"
                                      : writers.front() + " accepts writes, but is a stale primary");
-    finding.next = "journalctl -u " + model::traits_of(evidence.cluster).failover_log +
-                   " -u pgmahout-heal on the leading node shows what the failover waits for";
+    explain_missing_primary(evidence, finding);
   }
 }
 
@@ -76,23 +109,62 @@ void add_stopped(const model::Node& node, const model::NodeReport& report, Findi
   if (const auto& fence = report.fence) {
     if (report.going_back) return;  // backup.going_back reports this, with the right next step
     const std::string since = " since " + fence->since + ": " + fence->reason;
-    if (fence->held)
+    if (fence->held) {
       findings.add("node.held", node.name, "it is held down" + since);
-    else
-      findings.add("node.fenced", node.name, "it is fenced" + since);
+      return;
+    }
+    auto& finding =
+        findings.add(fence->needs_copy ? FindingId("node.went_back") : FindingId("node.fenced"),
+                     node.name, "it is fenced" + since);
+    explain(finding, report, model::kRejoinTrouble, "it cannot rejoin: ");
+    if (!fence->keeps_down()) explain(finding, report, model::kStartTrouble, "");
+  } else if (!report.server && report.rejects) {
+    findings
+        .add("server.rejects", node.name,
+             "its PostgreSQL answers with an error: " + report.server.error().what)
+        .hinders = Hinders::failover;
   } else if (!report.server && report.postmaster) {
     findings.add("server.silent", node.name,
                  "its PostgreSQL runs but does not answer: " + report.server.error().what);
   } else if (!report.server) {
-    findings.add("server.stopped", node.name, "its PostgreSQL does not run");
+    explain(findings.add("server.stopped", node.name, "its PostgreSQL does not run"), report,
+            model::kStartTrouble, "");
   }
+}
+
+void add_troubles(const model::Node& node, const model::NodeReport& report, Findings& findings) {
+  if (const auto* disk = trouble_of(report, model::kDiskTrouble))
+    findings.add("disk.hangs", node.name, disk->what + ", since " + disk->since).hinders =
+        Hinders::failover;
+  if (const auto* logins = trouble_of(report, model::kLoginsTrouble))
+    findings
+        .add("logins.broken", node.name, "it cannot put back the cluster's logins: " + logins->what)
+        .hinders = Hinders::failover;
+  if (const auto* put_back = trouble_of(report, model::kPutBackTrouble))
+    findings.add("logins.put_back", node.name,
+                 "at " + put_back->since + " it put back " + put_back->what);
+  if (const auto* files = trouble_of(report, model::kFilesTrouble))
+    findings.add("data.stray_files", node.name, "postgres cannot read and write " + files->what)
+        .hinders = Hinders::rejoin;
+  if (!report.server || report.server->config_errors.empty()) return;
+  // These two make a reload apply nothing at all.
+  const auto stops_reload = [](const std::string& error) {
+    return error.ends_with("syntax error") ||
+           error.ends_with("unrecognized configuration parameter");
+  };
+  const auto& errors = report.server->config_errors;
+  findings.add("server.config_errors", node.name, "its configuration has errors: " + listed(errors))
+      .hinders = std::ranges::any_of(errors, stops_reload) ? Hinders::failover : Hinders::rejoin;
 }
 
 void find_in_servers(const Evidence& evidence, Findings& findings) {
   add_silent_nodes(evidence, findings);
   if (evidence.any_node_answers()) add_primaries(evidence, findings);
   for (const model::Node& node : evidence.cluster.nodes)
-    if (const auto* report = evidence.report(node)) add_stopped(node, *report, findings);
+    if (const auto* report = evidence.report(node)) {
+      add_stopped(node, *report, findings);
+      add_troubles(node, *report, findings);
+    }
 }
 
 // Replication.
@@ -125,9 +197,16 @@ void add_standby(const Evidence& evidence, const model::Node& node, const Status
   const auto* row = evidence.row(node);
   const auto* server = evidence.server(node);
   if (evidence.is_idle_standby(node))
-    findings.add("standby.not_streaming", node.name,
-                 "it does not stream from " + evidence.primary->name + ": " +
-                     not_streaming_reason(evidence, node));
+    explain(findings.add("standby.not_streaming", node.name,
+                         "it does not stream from " + evidence.primary->name + ": " +
+                             not_streaming_reason(evidence, node)),
+            *evidence.report(node), model::kRejoinTrouble, "it cannot rejoin: ");
+  if (server != nullptr && server->apply_delay_ms > 0)
+    findings.add(
+        "standby.delayed", node.name,
+        "it replays " + std::to_string(server->apply_delay_ms / 1000) +
+            " s late: a failover lifts that delay, and clients may wait until it has replayed " +
+            whole_mebibytes(row == nullptr ? 0 : row->lag_bytes.value_or(0)));
   if (server != nullptr && server->replay_paused)
     findings.add("standby.replay_paused", node.name, "its replay is paused");
   if (row != nullptr && row->lag_bytes.value_or(0) > limits.lag_bytes)
@@ -157,6 +236,10 @@ void add_confirmations(const Evidence& evidence, const model::ServerReport& prim
                        Findings& findings) {
   const auto& wanted = evidence.cluster.replication;
   if (wanted.synchronous == model::Synchronous::off) return;
+  if (!primary.unconfirmed.empty())
+    findings.add("commits.unconfirmed", "",
+                 "a failover may lose the last commits of " + listed(primary.unconfirmed) +
+                     ": they wait for no standby");
   const auto confirming = std::ranges::count_if(primary.standbys, confirms_commits);
   if (primary.synchronous_names.empty())
     findings.add("synchronous.off", evidence.primary->name,
@@ -338,7 +421,9 @@ void find_in_guard(const Evidence& evidence, Findings& findings) {
 // timeout counts only if the other route to the same node gets an answer.
 bool has_own_finding(const Evidence& evidence, const model::NodeReport& from, const model::Node& to,
                      const model::Link& link) {
-  if (link.by == "sql" && evidence.server(to) == nullptr) return true;
+  if (link.by == "sql" && evidence.server(to) == nullptr &&
+      (link.silent || !evidence.is_silent(to)))
+    return true;
   return link.silent && std::ranges::all_of(from.links, [&](const model::Link& each) {
            return each.to != link.to || each.silent;
          });
@@ -375,6 +460,15 @@ std::string ssh_remedy(const Evidence& evidence, const model::Node& node, const 
   return "on " + node.name + ", " + lines + "; then reload its sshd";
 }
 
+// Only a primary can change a role.
+std::string sql_remedy(const Evidence& evidence, const model::Node& node, const model::Link& link) {
+  if (evidence.primary != nullptr || !link.obstacle.contains("password")) return link.next;
+  return "start the old primary, which puts the passwords back; if it is gone, write the present "
+         "password of " +
+         evidence.cluster.postgresql.superuser + " on " + node.name +
+         " into ~postgres/.pgpass on every node";
+}
+
 void find_in_links(const Evidence& evidence, Findings& findings) {
   for (const model::Node& node : evidence.cluster.nodes) {
     if (const auto ssh = closed_to(evidence, node, "ssh"); !ssh.from.empty()) {
@@ -383,12 +477,15 @@ void find_in_links(const Evidence& evidence, Findings& findings) {
                                        " could not stop or start it, since " + ssh.link.since +
                                        ": " + ssh.link.obstacle);
       finding.next = ssh_remedy(evidence, node, ssh.link);
+      // A failover does without SSH, but a rejoin needs sudo and room for its records.
+      if (!ssh.link.turned_away && !ssh.link.silent) finding.hinders = Hinders::rejoin;
     }
     if (const auto sql = closed_to(evidence, node, "sql"); !sql.from.empty()) {
       auto& finding = findings.add("way.questions", node.name,
                                    "its PostgreSQL does not let " + listed(sql.from) +
                                        " in, since " + sql.link.since + ": " + sql.link.obstacle);
-      finding.next = sql.link.next;
+      finding.next = sql_remedy(evidence, node, sql.link);
+      finding.hinders = Hinders::failover;
     }
   }
 }

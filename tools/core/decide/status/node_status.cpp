@@ -16,6 +16,7 @@ std::string state_of_standby(const model::ServerState& server, const model::Stan
 
 std::string state_without_server(const model::NodeReport& report) {
   if (!report.postmaster) return report.fence ? "fenced" : "stopped";
+  if (report.rejects) return "rejects us";
   return report.server.error().kind == model::ErrorKind::no_answer ? "not answering" : "starting";
 }
 

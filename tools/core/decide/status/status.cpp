@@ -4,6 +4,7 @@
 
 #include "decide/status/findings.hpp"
 #include "decide/status/node_status.hpp"
+#include "decide/status/readiness.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::decide {
@@ -59,6 +60,7 @@ model::ClusterStatus judge_status(const model::Cluster& cluster, const model::Re
                               .last_backup = last_backup(evidence),
                               .manager = model::traits_of(cluster).manager,
                               .arbiter = model::traits_of(cluster).arbiter};
+  status.readiness = judge_readiness(evidence, status.findings);
   for (const model::Node& node : cluster.nodes) status.nodes.push_back(node_status(evidence, node));
   return status;
 }

@@ -11,6 +11,8 @@
 #include <string_view>
 #include <vector>
 
+#include "ports/postgres/libpq_open.hpp"
+
 namespace pgmahout::ports::postgres {
 
 namespace {
@@ -18,87 +20,32 @@ namespace {
 // One open connection by libpq.
 class Connection : public SqlSession {
  public:
-  [[nodiscard]] static model::Result<Connection> open(const SqlTarget& target,
-                                                      const Deadline& deadline);
+  Connection(PgConnection connection, std::string node, bool is_makeshift);
   [[nodiscard]] model::Result<Rows> run(const Query& query, const Deadline& deadline) override;
+  [[nodiscard]] bool is_makeshift() const override { return is_makeshift_; }
 
  private:
-  struct Finish {
-    void operator()(PGconn* connection) const { PQfinish(connection); }
-  };
-
   using Warnings = std::vector<std::string>;
 
-  Connection(PGconn* connection, std::string node);
   static void on_notice(void* warnings, const PGresult* notice);
-  [[nodiscard]] model::Result<void> finish_connecting(const Deadline& deadline);
   [[nodiscard]] bool send(const Query& query);
   [[nodiscard]] model::Result<void> keep_plan(const Query& query, const Deadline& deadline);
   [[nodiscard]] model::Result<void> flush(const Query& query, const Deadline& deadline);
   [[nodiscard]] model::Result<Rows> collect(const Query& query, const Deadline& deadline);
   [[nodiscard]] model::Error server_error(const std::string& command) const;
-  [[nodiscard]] model::Error silent(const std::string& command, const Deadline& deadline) const;
   void wait(short events, const Deadline& deadline) const;
 
   std::string node_;
-  bool opened_ = false;
+  bool is_makeshift_;
   std::map<std::string, std::string> plans_;  ///< by statement: its name in the server
   std::unique_ptr<Warnings> warnings_;        // libpq keeps its address
-  std::unique_ptr<PGconn, Finish> pg_;
+  PgConnection pg_;
 };
 
 struct FreeResult {
   void operator()(PGresult* result) const { PQclear(result); }
 };
 using PgResult = std::unique_ptr<PGresult, FreeResult>;
-
-std::string trimmed(const char* text) {
-  std::string message = text == nullptr ? "" : text;
-  while (!message.empty() && (message.back() == '\n' || message.back() == ' ')) message.pop_back();
-  for (char& c : message)
-    if (c == '\n') c = ' ';
-  return message;
-}
-
-// A server-side timeout too, so that a statement does not continue after its client has gone.
-std::string server_options(const Deadline& deadline) {
-  return "-c statement_timeout=" + std::to_string(deadline.remaining().count() + 1);
-}
-
-using Setting = std::pair<const char*, std::string>;
-
-std::vector<Setting> settings_of(const SqlTarget& target, const Deadline& deadline) {
-  std::vector<Setting> settings{{"host", target.host},
-                                {"port", std::to_string(target.port)},
-                                {"user", target.user},
-                                {"dbname", target.database},
-                                {"application_name", "pgmahout"},
-                                {"options", server_options(deadline)},
-                                {"keepalives_idle", "5"},
-                                {"keepalives_interval", "2"},
-                                {"keepalives_count", "3"},
-                                {"tcp_user_timeout", "10000"}};
-  if (!target.passfile.empty()) settings.emplace_back("passfile", target.passfile);
-  if (!target.password.empty()) settings.emplace_back("password", target.password.reveal());
-  if (!target.authorities_file.empty()) {
-    settings.emplace_back("sslmode", "verify-full");
-    settings.emplace_back("sslrootcert", target.authorities_file);
-  }
-  return settings;
-}
-
-PGconn* start(const SqlTarget& target, const Deadline& deadline) {
-  const auto settings = settings_of(target, deadline);
-  std::vector<const char*> names;
-  std::vector<const char*> values;
-  for (const auto& [name, value] : settings) {
-    names.push_back(name);
-    values.push_back(value.c_str());
-  }
-  names.push_back(nullptr);
-  values.push_back(nullptr);
-  return PQconnectStartParams(names.data(), values.data(), 0);
-}
 
 std::optional<std::string> cell(const PGresult* result, int row, int column) {
   if (PQgetisnull(result, row, column) != 0) return std::nullopt;
@@ -123,8 +70,12 @@ bool is_good(const PGresult* result) {
   return status == PGRES_TUPLES_OK || status == PGRES_COMMAND_OK;
 }
 
-Connection::Connection(PGconn* connection, std::string node)
-    : node_(std::move(node)), warnings_(std::make_unique<Warnings>()), pg_(connection) {
+Connection::Connection(PgConnection connection, std::string node, bool is_makeshift)
+    : node_(std::move(node)),
+      is_makeshift_(is_makeshift),
+      warnings_(std::make_unique<Warnings>()),
+      pg_(std::move(connection)) {
+  PQsetnonblocking(pg_.get(), 1);
   PQsetNoticeReceiver(pg_.get(), on_notice, warnings_.get());
 }
 
@@ -133,24 +84,15 @@ void Connection::on_notice(void* warnings, const PGresult* notice) {
   const char* severity = PQresultErrorField(notice, PG_DIAG_SEVERITY_NONLOCALIZED);
   if (severity != nullptr && std::string_view(severity) == "WARNING")
     static_cast<Warnings*>(warnings)->push_back(
-        trimmed(PQresultErrorField(notice, PG_DIAG_MESSAGE_PRIMARY)));
+        on_one_line(PQresultErrorField(notice, PG_DIAG_MESSAGE_PRIMARY)));
   std::cerr << PQresultErrorMessage(notice);  // pgmahout sanitises this stream
 }
 
 // If the connection broke after the statement was sent, it may still have taken effect.
 model::Error Connection::server_error(const std::string& command) const {
-  const bool broke = opened_ && PQstatus(pg_.get()) == CONNECTION_BAD;
+  const bool broke = PQstatus(pg_.get()) == CONNECTION_BAD;
   return {.kind = broke ? model::ErrorKind::no_answer : model::ErrorKind::failed,
-          .what = trimmed(PQerrorMessage(pg_.get())),
-          .node = node_,
-          .command = command};
-}
-
-model::Error Connection::silent(const std::string& command, const Deadline& deadline) const {
-  const bool stopped = deadline.stopped();
-  return {.kind = stopped ? model::ErrorKind::interrupted : model::ErrorKind::no_answer,
-          .what = stopped ? "stopped while waiting for PostgreSQL"
-                          : "PostgreSQL did not answer in time",
+          .what = on_one_line(PQerrorMessage(pg_.get())),
           .node = node_,
           .command = command};
 }
@@ -160,37 +102,13 @@ void Connection::wait(short events, const Deadline& deadline) const {
   poll(&entry, 1, deadline.poll_timeout());
 }
 
-// libpq changes the socket when it tries the next address or encryption method, so fetch it each
-// time. libpq requires that PQconnectPoll is called only when the socket is ready.
-model::Result<void> Connection::finish_connecting(const Deadline& deadline) {
-  PostgresPollingStatusType status = PGRES_POLLING_WRITING;
-  while (true) {
-    if (status == PGRES_POLLING_OK) return {};
-    if (status == PGRES_POLLING_FAILED || PQstatus(pg_.get()) == CONNECTION_BAD)
-      return std::unexpected(server_error("connect"));
-    if (deadline.over()) return std::unexpected(silent("connect", deadline));
-    const short events = status == PGRES_POLLING_WRITING ? POLLOUT : POLLIN;
-    pollfd entry{.fd = PQsocket(pg_.get()), .events = events, .revents = 0};
-    if (poll(&entry, 1, deadline.poll_timeout()) > 0) status = PQconnectPoll(pg_.get());
-  }
-}
-
-model::Result<Connection> Connection::open(const SqlTarget& target, const Deadline& deadline) {
-  Connection connection(start(target, deadline), target.node);
-  if (auto done = connection.finish_connecting(deadline); !done)
-    return std::unexpected(done.error());
-  PQsetnonblocking(connection.pg_.get(), 1);
-  connection.opened_ = true;
-  return connection;
-}
-
 model::Result<void> Connection::flush(const Query& query, const Deadline& deadline) {
   while (true) {
     const int pending = PQflush(pg_.get());
     if (pending == 0) return {};
     if (pending < 0 || PQconsumeInput(pg_.get()) == 0)
       return std::unexpected(server_error(query.text));
-    if (deadline.over()) return std::unexpected(silent(query.text, deadline));
+    if (deadline.over()) return std::unexpected(unanswered(node_, query.text, deadline));
     wait(POLLIN | POLLOUT, deadline);
   }
 }
@@ -200,16 +118,18 @@ model::Result<Rows> Connection::collect(const Query& query, const Deadline& dead
   std::optional<model::Error> failure;
   while (true) {
     while (PQisBusy(pg_.get()) != 0) {
-      if (deadline.over()) return std::unexpected(silent(query.text, deadline));
+      if (deadline.over()) return std::unexpected(unanswered(node_, query.text, deadline));
       wait(POLLIN, deadline);
       if (PQconsumeInput(pg_.get()) == 0) return std::unexpected(server_error(query.text));
     }
     const PgResult result(PQgetResult(pg_.get()));
     if (!result) break;
-    if (is_good(result.get()))
+    if (is_good(result.get())) {
       rows = rows_of(result.get());
-    else
+    } else {
       failure = server_error(query.text);
+      failure->sqlstate = on_one_line(PQresultErrorField(result.get(), PG_DIAG_SQLSTATE));
+    }
   }
   if (failure) return std::unexpected(*failure);
   rows.warnings = *warnings_;
@@ -248,13 +168,37 @@ model::Result<Rows> Connection::run(const Query& query, const Deadline& deadline
   return collect(query, deadline);
 }
 
+// The database does not exist, or accepts no connections.
+bool is_about_database(const model::Error& error) {
+  return error.sqlstate == "3D000" || error.sqlstate == "55000";
+}
+
+// The role may not log in, has another password or has lost its rights. libpq itself gives up when
+// the passfile lacks the role.
+bool is_about_user(const model::Error& error) {
+  return error.sqlstate.starts_with("28") || error.sqlstate == "42501" ||
+         error.what.contains("no password supplied");
+}
+
 }  // namespace
 
+// The error of the first login is reported: that login is the one to repair.
 model::Result<std::unique_ptr<SqlSession>> LibpqSql::connect(const SqlTarget& target,
                                                              const Deadline& deadline) {
-  auto connection = Connection::open(target, deadline);
-  if (!connection) return std::unexpected(connection.error());
-  return std::make_unique<Connection>(std::move(*connection));
+  SqlTarget tried = target;
+  auto login = log_in(tried, deadline);
+  const auto first = login.failure;
+  while (login.failure && !target.spare_user.empty()) {
+    if (is_about_user(*login.failure) && tried.user != target.spare_user)
+      tried.user = target.spare_user;
+    else if (is_about_database(*login.failure) && tried.database != "template1")
+      tried.database = "template1";
+    else
+      break;
+    login = log_in(tried, deadline);
+  }
+  if (login.failure) return std::unexpected(*first);
+  return std::make_unique<Connection>(std::move(login.connection), target.node, first.has_value());
 }
 
 }  // namespace pgmahout::ports::postgres

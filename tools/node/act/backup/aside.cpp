@@ -158,4 +158,12 @@ ports::SqlTarget superuser_of(const Context& context, const Aside& aside) {
   return target;
 }
 
+ports::Command client_of(const Context& context, const Aside& aside,
+                         std::vector<std::string> argv) {
+  const auto target = as_accepted(context, superuser_of(context, aside));
+  argv.insert(argv.end(), {"--host=" + target.host, "--port=" + std::to_string(target.port),
+                           "--username=" + target.user, "--no-password"});
+  return {.argv = std::move(argv), .environment = {{"PGOPTIONS", target.options}}};
+}
+
 }  // namespace pgmahout::act

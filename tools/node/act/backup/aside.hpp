@@ -45,4 +45,8 @@ struct Aside {
 /// The superuser connection to the server on the restored data.
 [[nodiscard]] ports::SqlTarget superuser_of(const Context& context, const Aside& aside);
 
+/// That client program of PostgreSQL, logged in to the same server with our settings.
+[[nodiscard]] ports::Command client_of(const Context& context, const Aside& aside,
+                                       std::vector<std::string> argv);
+
 }  // namespace pgmahout::act

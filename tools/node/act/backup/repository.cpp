@@ -33,7 +33,7 @@ ports::local::PgBackRest backups_of(const Context& context) {
            .data_directory = context.cluster.postgresql.data_directory,
            .socket = context.layout.postgresql_socket,
            .port = context.cluster.postgresql.port,
-           .superuser = context.cluster.postgresql.superuser}};
+           .superuser = model::kNodeRole}};
 }
 
 model::Result<model::SystemIdentifier> data_identifier(const Context& context) {

@@ -46,15 +46,12 @@ bool can_check_tables(const Context& context, const Aside& aside) {
 
 // Checks every table and index, then the page checksums, which needs the server stopped.
 model::Result<void> check_all(const Context& context, const Aside& aside) {
-  const auto& postgresql = context.cluster.postgresql;
   const std::string& programs = context.layout.postgresql_bin;
-  if (can_check_tables(context, aside))
-    if (auto done = run_here(
-            context, {programs + "/pg_amcheck", "--all", "--install-missing",
-                      "--host=" + aside.directory, "--port=" + std::to_string(postgresql.port),
-                      "--username=" + postgresql.superuser, "--no-password"});
-        !done)
-      return done;
+  if (can_check_tables(context, aside)) {
+    const auto check =
+        client_of(context, aside, {programs + "/pg_amcheck", "--all", "--install-missing"});
+    if (const auto done = run_program(context, check); !done) return std::unexpected(done.error());
+  }
   PrivateServer server(context, aside.directory);
   if (auto done =
           server.stop(ports::StopMode::orderly, context.deadline.within(kTestServerStopTimeout));

@@ -21,10 +21,11 @@ std::string name_of(std::string_view line) {
   return name;
 }
 
-// A recovery target left by an earlier point-in-time recovery would stop replication there.
+// A recovery target left by an earlier point-in-time recovery would stop replication there. A delay
+// is that of the node from which the file was copied.
 bool is_about_replication(const std::string& name) {
   return name == "primary_conninfo" || name == "primary_slot_name" ||
-         name.starts_with("recovery_target");
+         name.starts_with("recovery_target") || name == "recovery_min_apply_delay";
 }
 
 // The configuration file's own quoting: quotes and backslashes doubled.

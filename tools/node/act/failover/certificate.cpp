@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "decide/status/evidence.hpp"
 #include "model/names.hpp"
+#include "node/observe/unconfirmed.hpp"
 
 namespace pgmahout::act {
 
@@ -36,6 +38,20 @@ nlohmann::json to_json(const Certificate& certificate) {
     json["gap_ms"] = milliseconds(*certificate.heard, certificate.ended);
   }
   return json;
+}
+
+model::LossVerdict for_all_commits(const Context& context, const model::Node& primary,
+                                   model::LossVerdict confirmed) {
+  constexpr ports::Duration kUnconfirmedTimeout{2000};
+  if (confirmed.loss != model::Loss::none) return confirmed;
+  const auto deadline = context.deadline.within(kUnconfirmedTimeout);
+  const auto session = context.sql.connect(superuser_at(context, primary), deadline);
+  const auto who =
+      session ? observe::ask_unconfirmed(**session, deadline) : std::unexpected(session.error());
+  if (!who) confirmed.reason += "; it is unknown whether all roles wait for standbys";
+  if (!who || who->empty()) return confirmed;
+  return {model::Loss::unknown, confirmed.reason + "; but the commits of " + decide::listed(*who) +
+                                    " wait for no standby"};
 }
 
 }  // namespace pgmahout::act

@@ -6,6 +6,7 @@
 
 #include "model/loss.hpp"
 #include "model/wal_position.hpp"
+#include "node/act/context.hpp"
 #include "ports/clock.hpp"
 
 namespace pgmahout::act {
@@ -26,5 +27,10 @@ struct Certificate {
 /// primary to the end of the failover. An idle primary sends only every few seconds, so this is an
 /// upper bound.
 [[nodiscard]] nlohmann::json to_json(const Certificate& certificate);
+
+/// The verdict on all commits, given one on those that standbys have confirmed. It asks the new
+/// primary whether some roles or databases commit without waiting.
+[[nodiscard]] model::LossVerdict for_all_commits(const Context& context, const model::Node& primary,
+                                                 model::LossVerdict confirmed);
 
 }  // namespace pgmahout::act

@@ -178,6 +178,7 @@ class FailoverRun {
   bool fenced_first_ = false;  ///< this failover was the first to fence the lost node
   bool is_fenced_ = false;     ///< this failover has stopped the lost node
   int winner_ = -1;
+  model::Timeline claim_;  ///< that the winner will begin
 };
 
 FailoverRun::FailoverRun(const Context& context, const decide::PgpoolCall& call,
@@ -232,7 +233,9 @@ model::Observation FailoverRun::observe_locked() const {
     }
     if (session != nullptr && !dropped_.contains(node.id) && !unfrozen_.contains(node.id))
       answer = observe::ask_server(*session, context_.deadline.within(poll_timeout_));
-    return with_former_primary(observe::node_state(context_.cluster, node, answer));
+    auto state = with_former_primary(observe::node_state(context_.cluster, node, answer));
+    state.rejects = false;  // the lock decides who takes part
+    return state;
   };
   model::Observation seen{ports::at_once(context_.runner, context_.cluster.nodes, ask)};
   for (const auto& each : seen.nodes) context_.log.info("compared {}", observe::to_string(each));
@@ -261,7 +264,7 @@ model::Result<void> FailoverRun::run(const MayReplace& may_replace) {
 // is restarted in place, and the proof may need it. Waiting costs less than a refusal.
 bool FailoverRun::is_waited_for(const model::NodeState& each) const {
   if (each.id == call_.node_id || !each.silence) return false;
-  if (observe::turns_away(*each.silence)) return true;
+  if (ports::is_starting(*each.silence)) return true;
   return observe::is_refused(*each.silence) &&
          decide::too_few_standbys(seen_, call_.node_id, context_.cluster.replication);
 }
@@ -320,6 +323,11 @@ model::Result<void> FailoverRun::replace() {
   const auto nodes = context_.cluster.nodes.size();
   const auto objection = decide::too_few_hosts(replication, silent_hosts().size(), nodes);
   if (!objection.empty()) return refuse(objection);
+  // All may only be busy. A fence would then stop the one server that can go on.
+  const auto& silence = seen_.at(call_.node_id).silence;
+  if (silence && silence->kind == model::ErrorKind::no_answer &&
+      std::ranges::none_of(seen_.nodes, &model::NodeState::is_standby))
+    return refuse("no standby answers");
   auto lock = FailoverLock::take(context_, seen_, call_.node_id);
   if (!lock) return std::unexpected(lock.error());
   lock_ = std::move(*lock);
@@ -360,6 +368,10 @@ std::string FailoverRun::veto_reason(const decide::Election& election,
     each.stopped = ask_stopped_server(context_, node(each.id), kStoppedServerTimeout);
     if (!each.stopped && came_up(node(each.id))) question.just_started = each.name;
   }
+  question.dropped = dropped_;
+  if (const auto* claimant = decide::open_claim(question))
+    question.before.nodes.at(static_cast<std::size_t>(claimant->id)).stopped =
+        ask_stopped_server(context_, node(claimant->id), kStoppedServerTimeout);
   question.silent_hosts = silent_hosts();
   return decide::veto(question);
 }
@@ -382,6 +394,7 @@ model::Result<void> FailoverRun::elect_and_promote() {
     const auto election = elect(frozen);
     if (const auto reason = veto_reason(election, frozen); !reason.empty()) return refuse(reason);
     winner_ = election.candidates.front();
+    claim_ = {frozen.at(winner_).server->timeline.number + 1};
     new_history_.reset();
     context_.log.info("node={} is elected: {}", node(winner_).name, election.reason);
     const auto done = carry_out(plan::promote(winner_, call_.node_id, frozen));
@@ -418,8 +431,12 @@ model::Error FailoverRun::refusal(const std::string& reason) const {
 Certificate FailoverRun::certificate(const decide::Election& election, int winner) const {
   return {.from = node(call_.node_id).name,
           .to = node(winner).name,
-          .why = decision_.reason,
-          .verdict = election.verdict,
+          .why = decision_.old_primary_answers
+                     ? "a change was ordered while " + node(call_.node_id).name + " accepted writes"
+                     : decision_.reason,
+          .verdict = election.has_all_wal
+                         ? election.verdict
+                         : for_all_commits(context_, node(winner), election.verdict),
           .history = new_history_,
           .heard = silence_.last_heard(),
           .began = began_,
@@ -427,9 +444,10 @@ Certificate FailoverRun::certificate(const decide::Election& election, int winne
 }
 
 void FailoverRun::certify(const decide::Election& election, int winner) const {
+  const auto made = certificate(election, winner);
   context_.log.info("node={} is primary now; lost: {} ({})", node(winner).name,
-                    model::name_of(election.verdict.loss), election.verdict.reason);
-  journal_.note(to_json(certificate(election, winner)));
+                    model::name_of(made.verdict.loss), made.verdict.reason);
+  journal_.note(to_json(made));
 }
 
 // How each step of a failover's plans is done.
@@ -558,11 +576,11 @@ bool FailoverRun::came_up(const model::Node& silent) const {
   model::NodeState state;
   const auto poll = [&] {
     state = poll_server(context_, silent, kLostHostTimeout);
-    return !state.silence || !observe::turns_away(*state.silence);
+    return !state.silence || !ports::is_starting(*state.silence);
   };
   const bool settled =
       ports::wait_until(poll, context_.deadline.within(kLateStartWait), ports::Duration{50});
-  return !settled || state.accepts_writes();
+  return !settled || state.accepts_writes() || state.rejects;
 }
 
 model::Result<void> FailoverRun::release_lost() {
@@ -635,7 +653,14 @@ model::Result<void> FailoverRun::wait_until_silent() {
 model::Result<void> FailoverRun::promote_winner(int id) {
   if (auto done = lock_.renew(id, dropped_, context_.deadline.within(kFreezeTimeout)); !done)
     return done;
-  return promote(context_, *lock_.at(id), node(id), [&] { let_others_follow(); });
+  if (!decide::needs_claims(context_.cluster.nodes.size(), context_.cluster.replication))
+    return promote(context_, *lock_.at(id), node(id), [&] { let_others_follow(); });
+  const auto claimed =
+      lock_.claim(claim_, node(id), dropped_, context_.deadline.within(kFreezeTimeout));
+  if (!claimed) return claimed;
+  // They must follow the claimant by then, or its gate could not let it finish the job.
+  let_others_follow();
+  return promote(context_, *lock_.at(id), node(id), [] {});
 }
 
 // Commits wait until a standby follows, which takes longer than the promotion. So both run at once.

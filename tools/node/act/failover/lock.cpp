@@ -1,5 +1,6 @@
 #include "node/act/failover/lock.hpp"
 
+#include <array>
 #include <vector>
 
 namespace pgmahout::act {
@@ -7,7 +8,11 @@ namespace pgmahout::act {
 namespace {
 
 // The key is "pgmahout" in ASCII. It must be the same in every version.
-constexpr const char* kTryLock = "SELECT pg_try_advisory_lock(x'70676d61686f7574'::bigint)";
+// Each database has its own advisory locks, and another failover may have come in by template1.
+constexpr const char* kTryLock = R"(
+  SELECT CASE WHEN pg_try_advisory_lock(x'70676d61686f7574'::bigint) THEN NOT EXISTS (
+    SELECT FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 1 AND pid <> pg_backend_pid()
+       AND classid = x'70676d61'::int::oid AND objid = x'686f7574'::int::oid) END)";
 constexpr ports::Duration kLockTimeout{3000};
 constexpr ports::Duration kPause{100};
 
@@ -65,6 +70,23 @@ model::Result<void> FailoverLock::renew(int first, const std::set<int>& dropped,
     if (const auto done = session->run(nothing, deadline); !done)
       return std::unexpected(done.error());
   }
+  return {};
+}
+
+model::Result<void> FailoverLock::claim(model::Timeline timeline, const model::Node& winner,
+                                        const std::set<int>& dropped,
+                                        const ports::Deadline& deadline) {
+  const auto claim = ports::sql_literal(std::to_string(timeline.number) + " " + winner.name);
+  const std::array<ports::Query, 3> queries{
+      {{.text = "SET pgmahout.claimed = ''"},
+       {.text = "ALTER SYSTEM SET pgmahout.claimed = " + claim},
+       {.text = "SELECT pg_reload_conf()"}}};
+  for (const auto& [id, session] : sessions_)
+    for (const auto& query : queries) {
+      if (dropped.contains(id)) break;
+      if (const auto done = session->run(query, deadline); !done)
+        return std::unexpected(done.error());
+    }
   return {};
 }
 

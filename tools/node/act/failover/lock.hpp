@@ -27,6 +27,12 @@ class FailoverLock {
   [[nodiscard]] model::Result<void> renew(int first, const std::set<int>& dropped,
                                           const ports::Deadline& deadline);
 
+  /// Stores on every such standby that `winner` is about to begin that timeline. The error names
+  /// the node.
+  [[nodiscard]] model::Result<void> claim(model::Timeline timeline, const model::Node& winner,
+                                          const std::set<int>& dropped,
+                                          const ports::Deadline& deadline);
+
  private:
   std::map<int, std::unique_ptr<ports::SqlSession>> sessions_;
 };

@@ -7,7 +7,9 @@
 #include "node/act/fence.hpp"
 #include "node/act/guard/arm_primary.hpp"
 #include "node/act/guard/standby_limits.hpp"
+#include "node/act/guard/time_travel.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/troubles.hpp"
 #include "node/decide/gate_decision.hpp"
 #include "node/observe/server.hpp"
 
@@ -20,14 +22,21 @@ constexpr ports::Duration kGatePoll{500};
 // Longer than a standby with complete WAL needs. Other standbys come up only beside a primary.
 constexpr ports::Duration kStartingPeerWait{10000};
 
+// No failover promotes sooner than this after the gate has seen its standbys unfrozen.
+constexpr ports::Duration kDecisionLifetime{2000};
+
 bool is_starting(const model::NodeState& node) {
-  return !node.stopped && node.silence && observe::turns_away(*node.silence);
+  return !node.stopped && node.silence && ports::is_starting(*node.silence);
 }
 
 // Asks the server, and the agent if the server does not run. A server that starts between the two
-// questions answers neither, so it is asked again.
+// questions answers neither, so it is asked again. The agent's login needs no password, so it also
+// stands in for a server that rejects us.
 model::NodeState ask_peer(const Context& context, const model::Node& node) {
   auto state = poll_server(context, node, kPeerQueryTimeout);
+  if (state.rejects)
+    if (auto told = ask_through_agent(context, node, 2 * kPeerQueryTimeout); told.server)
+      return told;
   if (state.silence && observe::is_refused(*state.silence)) {
     state.stopped = ask_stopped_server(context, node, 2 * kPeerQueryTimeout);
     if (state.stopped) return state;
@@ -69,13 +78,6 @@ void ask_slow_starters(const Context& context, decide::GateQuestion& question) {
           ask_timeline(context, *context.cluster.find(peer.name), 2 * kPeerQueryTimeout);
 }
 
-// Timeline 1 has no history file. A missing file means an unknown history.
-model::TimelineHistory read_history(const Context& context, model::Timeline timeline) {
-  const auto text = context.server.data_file("pg_wal/" + history_file_name(timeline));
-  const auto history = model::parse_history(timeline, text);
-  return history ? *history : model::TimelineHistory{.timeline = timeline};
-}
-
 // A server without a primary record and without standby.signal would come up as primary too. It is
 // new, or it died right after its promotion.
 model::Result<decide::GateQuestion> local_facts(const Context& context,
@@ -93,8 +95,10 @@ model::Result<decide::GateQuestion> local_facts(const Context& context,
       *record && decide::was_primary(**record, control, context.server.is_fresh_copy());
   question.as_standby = context.server.has_standby_signal() && !armed;
   question.has_led = armed;
-  question.history = read_history(
+  question.history = local_history(
       context, std::max(control.timeline(), armed ? (*record)->timeline : model::Timeline{}));
+  if (!question.as_standby && !question.fence)
+    question.end = local_wal_end(context, control, question.history);
   return question;
 }
 
@@ -133,6 +137,22 @@ model::Result<void> fence_for(const Context& context, const std::string& reason)
       fence(context, {.reason = reason, .operation = journal.id()}, ports::StopMode::immediate));
 }
 
+decide::GateDecision await_decision(const Context& context, decide::GateQuestion& question) {
+  decide::GateDecision decision;
+  const auto patience = context.deadline.within(kStartingPeerWait);
+  const auto settled = [&] {
+    if (!question.fence && !question.as_standby) ask_peers(context, question);
+    if (patience.over()) ask_slow_starters(context, question);
+    decision = decide::decide_gate(question);
+    context.log.info("gate: {}", decision.reason);
+    if (decision.action != decide::GateAction::wait) return true;
+    note_trouble(context, model::kStartTrouble, closed(context, decision));
+    return false;
+  };
+  (void)ports::wait_until(settled, context.deadline, kGatePoll);
+  return decision;
+}
+
 }  // namespace
 
 model::Result<void> pass_gate(const Context& context) {
@@ -140,22 +160,23 @@ model::Result<void> pass_gate(const Context& context) {
   if (!control) return std::unexpected(control.error());
   auto question = local_facts(context, *control);
   if (!question) return std::unexpected(question.error());
-  decide::GateDecision decision;
-  const auto patience = context.deadline.within(kStartingPeerWait);
-  const auto settled = [&] {
-    if (!question->fence && !question->as_standby) ask_peers(context, *question);
-    if (patience.over()) ask_slow_starters(context, *question);
-    decision = decide::decide_gate(*question);
-    context.log.info("gate: {}", decision.reason);
-    return decision.action != decide::GateAction::wait;
-  };
-  (void)ports::wait_until(settled, context.deadline, kGatePoll);
+  auto decision = await_decision(context, *question);
   if (decision.action == decide::GateAction::open) {
+    const auto decided = context.deadline.clock().now();
     keep_standby_limits(context, *control, question->as_standby);
-    return open_gate(context, *question);
+    if (auto done = open_gate(context, *question); !done) return done;
+    end_trouble(context, model::kStartTrouble);
+    if (question->as_standby || context.deadline.clock().since(decided) < kDecisionLifetime)
+      return {};
+    // The disk has hung meanwhile, and another node may have been promoted.
+    decision = await_decision(context, *question);
+    if (decision.action == decide::GateAction::open) return {};
+    if (auto done = context.server.set_standby_signal(true); !done) return done;
   }
   if (decision.action == decide::GateAction::fence)
     if (auto done = fence_for(context, decision.reason); !done) return done;
+  if (decision.action == decide::GateAction::outdated)
+    if (auto done = fence_as_outdated(context, decision.reason); !done) return done;
   return std::unexpected(closed(context, decision));
 }
 

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <mutex>
 
+#include "model/wal_position.hpp"
 #include "ports/clock.hpp"
 
 namespace pgmahout::act {
@@ -17,6 +18,9 @@ struct ServerObservation {
   std::int64_t behind = 0;   ///< as standby: bytes of WAL received and not yet replayed
   std::int64_t without_primary_ms = 0;  ///< as standby: time since the primary's last message
   ports::TimePoint when;
+  bool is_cut_off = false;  ///< as standby: it does not stream from the node that it follows
+  /// As primary: the standbys had confirmed its WAL up to here. Timeline 0: unknown.
+  model::WalPosition confirmed;
 };
 
 /// Shares that observation with the thread that sees the server exit. Clients are waiting then, and

@@ -3,12 +3,15 @@
 #include <algorithm>
 
 #include "node/act/fence.hpp"
+#include "node/act/gather_evidence.hpp"
 #include "node/act/guard/arm_primary.hpp"
 #include "node/act/guard/standby_limits.hpp"
+#include "node/act/guard/time_travel.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 #include "node/act/repoint.hpp"
 #include "node/act/synchronous_standbys.hpp"
+#include "node/act/troubles.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {
@@ -86,6 +89,8 @@ void NodeRoleRepair::poll() {
   if (settled >= kSlowPollingDelay) poller_.rest();
   if (has_role) check_synchronous_names(decision.action == RepairAction::lead);
   if (has_role) in_role_(settled, decision.primary);
+  if (has_role) end_trouble(context_, model::kRejoinTrouble);
+  if (decision.primary >= 0) end_trouble(context_, model::kFailoverTrouble);
   if (decision.action == RepairAction::follow) {
     drop_orphan_slots(settled);
     release_limits(settled);
@@ -108,6 +113,7 @@ decide::RepairDecision NodeRoleRepair::decide_now() {
                                   .replication = context_.cluster.replication,
                                   .self = context_.self.id};
   add_fence(context_, question);
+  stop_if_gone_back(poller_.asking(), question.seen);
   question.unheard = unheard_.poll(question.seen, context_.self.id, now());
   auto decision = decide::decide_repair(question);
   const auto& self = question.seen.at(context_.self.id).server;
@@ -209,6 +215,7 @@ void NodeRoleRepair::rejoin(const model::Node& primary, const decide::RepairDeci
     rejoin_.reset();
     return;
   }
+  note_failed_rejoin(context_, outcome.error());
   context_.log.error("not a standby of {} yet, retrying in {} ms: {}", primary.name,
                      rejoin_.failed(now()).count(), to_string(outcome.error()));
 }

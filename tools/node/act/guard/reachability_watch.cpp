@@ -13,6 +13,8 @@ namespace {
 constexpr ports::Duration kSecondTestDelay{3000};
 // Short, so that a recovery shows soon.
 constexpr ports::Duration kFailedLinkInterval{4000};
+// One statement or one line of pg_hba.conf can end these logins, and they cost little.
+constexpr ports::Duration kSqlLinkInterval{20000};
 // After a rejected login. With the first two attempts that makes four in ten minutes. fail2ban bans
 // a host after five, in some setups on every port, including PostgreSQL's.
 constexpr ports::Duration kRejectedLoginInterval{200000};
@@ -93,6 +95,7 @@ bool ReachabilityWatch::has_turn(const model::Node& node) const {
 bool ReachabilityWatch::is_due(const model::Link* noted, const model::Node& node) const {
   if (noted == nullptr) return true;
   const auto since = context_.deadline.clock().uptime() - ports::Duration{noted->tried};
+  if (noted->by == "sql") return since >= pause_after(*noted, kSqlLinkInterval);
   return since >= pause_after(*noted, between_turns_) && (!noted->is_open() || has_turn(node));
 }
 

@@ -4,12 +4,15 @@
 #include <utility>
 
 #include "model/stack.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/arm_primary.hpp"
+#include "node/act/guard/time_travel.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/model/heard.hpp"
 #include "node/observe/server.hpp"
+#include "node/observe/sql_values.hpp"
 
 namespace pgmahout::act {
 
@@ -30,6 +33,12 @@ constexpr ports::Duration kStandbyReplyLifetime{2000};
 // booting.
 constexpr ports::Duration kFirstStandbyGrace{15000};
 
+constexpr ports::Duration kOvertakerTimeout{500};
+
+constexpr const char* kStandbyReplies =
+    "SELECT application_name, reply_time::text, flush_lsn, flush_lsn > pg_current_wal_lsn()"
+    "  FROM pg_stat_replication WHERE state = 'streaming'";
+
 ports::Duration since(ports::TimePoint then, ports::TimePoint now) {
   return std::chrono::duration_cast<ports::Duration>(now - then);
 }
@@ -47,6 +56,9 @@ struct ServerWatch::Answer {
   std::map<std::string, std::string> replies;  ///< of its standbys
   /// It waits for no standby. The watch asks only until the primary is accepted and found.
   bool commits_alone = false;
+  bool rejects = false;
+  std::vector<model::Lsn> flushed;  ///< by its standbys
+  bool is_overtaken = false;        ///< a standby reports more WAL than it has written
 };
 
 ServerWatch::ServerWatch(const Context& context, const settings::Timers& timers,
@@ -98,7 +110,10 @@ void ServerWatch::poll() {
   if (std::exchange(had_signal_, has_signal) && !has_signal) promoted_by_ = now() + kAcceptanceWait;
   if (has_signal && is_at_rest()) return;
   const Context bounded = within(context_, kServerAnswerTimeout);
-  if (const auto answer = ask(bounded)) record_answer(bounded, *answer);
+  const auto answer = ask(bounded);
+  if (answer) record_answer(bounded, *answer);
+  if (answer && answer->is_overtaken)
+    stop_if_gone_back(context_, poll_servers(context_, kOvertakerTimeout));
   if (!was_primary_) return;
   if (!decide::may_be_replaced(contact(bounded), context_.cluster.replication)) safe_ = now();
   act_on(decide::decide_vital(signs(), patience_));
@@ -123,16 +138,14 @@ std::optional<ServerWatch::Answer> ServerWatch::ask(const Context& bounded) {
   }
   const auto session = sessions_.connect(local_superuser(bounded), bounded.deadline);
   const auto unless_silent = [&](const model::Error& error) {
+    answer.rejects = observe::rejects(error);
     return error.kind == model::ErrorKind::no_answer ? std::nullopt : std::optional(answer);
   };
   if (!session) return unless_silent(session.error());
   const auto state = ask_state(**session, bounded.deadline);
   if (!state) return unless_silent(state.error());
   if (state->in_recovery) return Answer{.state = *state, .replies = {}};
-  const auto rows = (*session)->run({"SELECT application_name, reply_time::text"
-                                     "  FROM pg_stat_replication WHERE state = 'streaming'",
-                                     {}},
-                                    bounded.deadline);
+  const auto rows = (*session)->run({.text = kStandbyReplies}, bounded.deadline);
   if (!rows) return unless_silent(rows.error());
   if (!is_accepted_ || !is_found_) {
     const auto names = (*session)->run({"SHOW synchronous_standby_names", {}}, bounded.deadline);
@@ -140,8 +153,17 @@ std::optional<ServerWatch::Answer> ServerWatch::ask(const Context& bounded) {
     answer.commits_alone = names->rows.at(0).at(0).value_or("").empty();
   }
   answer.state = *state;
-  for (const auto& row : rows->rows)
-    answer.replies[row.at(0).value_or("")] = row.at(1).value_or("");
+  for (const auto& cells : rows->rows) {
+    observe::RowReader row(cells);
+    const std::string name = row.text();
+    answer.replies[name] = row.text();
+    const auto flushed = model::parse_lsn(row.text());
+    if (!flushed || context_.cluster.find(name) == nullptr) continue;
+    if (row.flag())
+      answer.is_overtaken = true;
+    else
+      answer.flushed.push_back(*flushed);
+  }
   return answer;
 }
 
@@ -159,6 +181,12 @@ model::Result<model::ServerState> ServerWatch::ask_state(ports::SqlSession& sess
 
 void ServerWatch::record_answer(const Context& bounded, const Answer& answer) {
   answered_ = now();
+  // An error changes no role, so HAProxy goes on sending clients there.
+  if (auto last = last_observation_.get(); answer.rejects && last.postmaster == postmaster_) {
+    last.when = answered_;
+    last.standbys_heard = standbys_heard();
+    last_observation_.set(last);
+  }
   if (!answer.state) return;
   const auto& state = *answer.state;
   if (was_primary_ == state.in_recovery) safe_ = now();
@@ -172,7 +200,8 @@ void ServerWatch::record_answer(const Context& bounded, const Answer& answer) {
         {.postmaster = postmaster_,
          .behind = static_cast<std::int64_t>(state.position().lsn.bytes - state.replay.bytes),
          .without_primary_ms = (context_.deadline.clock().uptime() - heard_).count(),
-         .when = answered_});
+         .when = answered_,
+         .is_cut_off = !state.receiving || state.sender_host != state.follows_host});
   }
   record_replies(answer);
   // A primary stays accepted when it loses its standbys: its commits then wait, and so may its
@@ -183,12 +212,24 @@ void ServerWatch::record_answer(const Context& bounded, const Answer& answer) {
                          .is_primary = true,
                          .standbys_heard = standbys_heard(),
                          .is_accepted = is_accepted_,
-                         .when = answered_});
+                         .when = answered_,
+                         .confirmed = confirmed_by(answer)});
   if (!has_own_gate_) return;
   if (is_accepted_) primary_ = state;
   const auto armed = arm_primary(bounded, {state.system_identifier, state.timeline});
   if (!armed)
     context_.log.error("cannot record this node as primary: {}", to_string(armed.error()));
+}
+
+model::WalPosition ServerWatch::confirmed_by(const Answer& answer) const {
+  const auto& replication = context_.cluster.replication;
+  auto flushed = answer.flushed;
+  if (replication.synchronous == model::Synchronous::off || replication.confirmations < 1 ||
+      std::ssize(flushed) < replication.confirmations)
+    return {};
+  std::ranges::sort(flushed, std::greater{});
+  return {answer.state->timeline,
+          flushed.at(static_cast<std::size_t>(replication.confirmations) - 1)};
 }
 
 // The time never moves backwards: a clock adjustment makes the last message look older than it is.

@@ -40,6 +40,7 @@ class ServerWatch {
                                                             const ports::Deadline& deadline) const;
   void record_answer(const Context& bounded, const Answer& answer);
   void record_replies(const Answer& answer);
+  [[nodiscard]] model::WalPosition confirmed_by(const Answer& answer) const;
   void note_heard(const model::ServerState& standby);
   [[nodiscard]] int standbys_heard() const;
   [[nodiscard]] decide::Contact contact(const Context& bounded) const;

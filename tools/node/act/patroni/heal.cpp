@@ -6,9 +6,11 @@
 #include "model/synchronous.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
+#include "node/act/gather_evidence.hpp"
 #include "node/act/guard/back_off.hpp"
 #include "node/act/guard/crash_watch.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/guard/time_travel.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/line.hpp"
@@ -17,6 +19,7 @@
 #include "node/act/pause.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 #include "node/act/stopwatch.hpp"
+#include "node/act/troubles.hpp"
 #include "node/ports/session_pool.hpp"
 #include "render/patroni_files.hpp"
 #include "render/quote.hpp"
@@ -51,6 +54,7 @@ class Upkeep {
     }
     const auto* leader = context_.cluster.find(key->value);
     const auto seen = poll_servers(with_sql_port(bounded, sessions_), kUpkeepInterval);
+    stop_if_gone_back(with_sql_port(bounded, sessions_), seen);
     if (leader == nullptr || !seen.at(leader->id).accepts_writes()) return not_streaming_.restart();
     const auto streams = [&](const model::NodeState& node) {
       return node.streams_from(leader->name);
@@ -59,6 +63,8 @@ class Upkeep {
     const bool leads = leader->id == self.id;
     const auto not_streaming = not_streaming_.poll(!leads && !streams(self), now());
     if (self.server) report(leave_names_to_patroni());
+    end_trouble(context_, model::kFailoverTrouble);
+    if (leads || streams(self)) end_trouble(context_, model::kRejoinTrouble);
     const bool keeps_removed = drop_slots_of_removed(bounded);
     if (!leads) first_postmaster_ = std::nullopt;
     if (leads) {
@@ -201,6 +207,7 @@ class Upkeep {
                                       .on_progress = [](const clone::Progress&) {}});
     not_streaming_.restart();
     if (outcome) return retry_.reset();
+    note_failed_rejoin(context_, outcome.error());
     context_.log.error("not a standby of {} yet, retrying in {} ms: {}", leader.name,
                        retry_.failed(now()).count(), to_string(outcome.error()));
   }

@@ -133,6 +133,7 @@ const Manager& patroni_manager() {
       .set_paused = patroni::set_paused,
       .forget_leaders = patroni::forget_leaders,
       .reload = patroni::reload_service,
+      .restart = patroni::restart_server,
       .inspect = patroni::inspect};
   return kManager;
 }

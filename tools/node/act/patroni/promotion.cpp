@@ -14,6 +14,7 @@
 #include "node/act/patroni/line.hpp"
 #include "node/act/patroni/notes.hpp"
 #include "node/act/repoint.hpp"
+#include "node/act/troubles.hpp"
 #include "node/decide/patroni_decision.hpp"
 #include "node/observe/server.hpp"
 #include "settings/timers.hpp"
@@ -60,7 +61,7 @@ bool others_have_no_data(const Context& context) {
 class PromotionGate {
  public:
   PromotionGate(const Context& context, const settings::Timers& timers, const nlohmann::json& sync,
-                std::optional<decide::Line> line)
+                std::optional<decide::Line> line, bool is_switchover)
       : context_(context),
         timers_(timers),
         voters_(voters_of(context, sync)),
@@ -70,7 +71,8 @@ class PromotionGate {
                      .why = "Patroni elected it",
                      .began = now()},
         silent_(lost_hosts(context)),
-        fed_(now()) {}
+        fed_(now()),
+        is_switchover_(is_switchover) {}
 
   [[nodiscard]] model::Result<void> pass() {
     for (; !context_.deadline.over(); context_.deadline.sleep(
@@ -79,8 +81,11 @@ class PromotionGate {
       poll();
       if (is_first_start()) return {};
       const auto decision = decide_now();
-      if (decision.verdict != certificate_.verdict)
+      if (decision.verdict != certificate_.verdict) {
         context_.log.info("promotion: {}", decision.verdict.reason);
+        note_trouble(context_, model::kFailoverTrouble,
+                     {.what = "it may not be promoted yet: " + decision.verdict.reason});
+      }
       certificate_.verdict = decision.verdict;
       if (!decision.better.empty()) recommend(decision.better);
       if (decision.action == decide::Promotion::give_way) break;
@@ -171,6 +176,11 @@ class PromotionGate {
   [[nodiscard]] model::Result<void> leave_certificate() {
     repoint_standbys();
     certificate_.ended = now();
+    // Patroni stops the old primary in order before a switchover, so all of its WAL has arrived.
+    if (is_switchover_)
+      certificate_.why = "a change was ordered while " + certificate_.from + " accepted writes";
+    else
+      certificate_.verdict = for_all_commits(context_, context_.self, certificate_.verdict);
     if (const auto done =
             context_.store.write(kPromotionRecord, model::to_line(to_json(certificate_)));
         !done)
@@ -185,6 +195,7 @@ class PromotionGate {
   Certificate certificate_;
   std::set<int> silent_;
   ports::TimePoint fed_;  ///< the old primary may have had contact with a standby until then
+  bool is_switchover_;
   model::Observation seen_;
   model::Observation kept_;  ///< becomes before_ when it is old enough
   model::Observation before_;
@@ -203,7 +214,10 @@ model::Result<void> pass_promotion_gate(const Context& context) {
   };
   if (!ports::wait_until(has_read, context.deadline, kReplayQuiet))
     return std::unexpected(sync ? line.error() : sync.error());
-  return PromotionGate(context, *timers, model::parse_json(sync->value), *line).pass();
+  const auto order = model::parse_json(read_key(context, "failover").value_or(Key{}).value);
+  const bool is_switchover = !model::field<std::string>(order, "leader", "").empty();
+  return PromotionGate(context, *timers, model::parse_json(sync->value), *line, is_switchover)
+      .pass();
 }
 
 model::Result<void> allow_loss(const Context& context) {

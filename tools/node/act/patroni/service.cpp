@@ -1,9 +1,12 @@
 #include "node/act/patroni/service.hpp"
 
 #include "model/json.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
+#include "node/act/guard/time_travel.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/notes.hpp"
+#include "node/decide/went_back.hpp"
 #include "node/observe/server.hpp"
 #include "ports/files.hpp"
 #include "render/patroni_files.hpp"
@@ -69,6 +72,22 @@ std::optional<std::string> files_read_at(const Context& context) {
   return rows ? rows->rows.at(0).at(0) : std::nullopt;
 }
 
+// Patroni's crash recovery would write its own WAL where the other nodes have the lost one.
+std::string sign_of_outdated_primary(const Context& context, const model::ControlData& control) {
+  if (control.was_standby || context.server.postmaster() || context.server.is_fresh_copy())
+    return "";
+  const model::Observation others{
+      ports::at_once(context.runner, peers(context), [&](const model::Node* node) {
+        const auto state = poll_server(context, *node, kQueryTimeout / 3);
+        return state.server || observe::is_out_of_reach(*state.silence)
+                   ? state
+                   : ask_through_agent(context, *node, kQueryTimeout);
+      })};
+  const auto history = local_history(context, control.timeline());
+  return decide::went_back(control.system_identifier, history,
+                           local_wal_end(context, control, history), others);
+}
+
 model::Result<model::PatroniState> inspect_patroni(const Context& context) {
   const auto own = ask_patroni(context, "GET", "/patroni");
   if (!own) return std::unexpected(own.error());
@@ -98,7 +117,16 @@ model::Result<void> pass_start_gate(const Context& context) {
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "Patroni may not start: " + (*fence)->reason,
                                         .hint = "see pgmahout status"});
-  return model::without_value(context.server.control_data(context.deadline));
+  const auto control = context.server.control_data(context.deadline);
+  if (!control) return std::unexpected(control.error());
+  const auto reason = sign_of_outdated_primary(context, *control);
+  if (reason.empty()) return {};
+  if (auto done = note_fence(context, {.reason = reason, .operation = "gate", .needs_copy = true});
+      !done)
+    return done;
+  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                      .what = "Patroni may not start: " + reason,
+                                      .hint = "see pgmahout status"});
 }
 
 // A paused Patroni starts no server by itself. Only a standby is started explicitly: a primary may

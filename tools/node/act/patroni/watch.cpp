@@ -5,7 +5,9 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/connections.hpp"
 #include "node/act/guard/back_off.hpp"
+#include "node/act/guard/disk_watch.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/guard/replay_watch.hpp"
 #include "node/act/guard/server_watch.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/lost_hosts.hpp"
@@ -251,6 +253,13 @@ class AddressKeeper {
   BackOff announcement_{ports::Duration{1000}, ports::Duration{300000}};
 };
 
+// Patroni would keep the key while it tries to restart the server.
+void give_up_key(const Context& context) {
+  const auto key = read_key(context, "leader");
+  if (key && key->value == context.self.name)
+    (void)ask_etcd(context, "lease/revoke", {{"ID", key->lease}});
+}
+
 }  // namespace
 
 model::Result<void> watch(const Context& context, ports::Echo& echo,
@@ -262,9 +271,11 @@ model::Result<void> watch(const Context& context, ports::Echo& echo,
                            [&](const Context& /*bounded*/) { return keys.holds_key(); });
   LeaseWatch lease(context, *timers, keys, echo);
   AddressKeeper address(context, keys);
+  DiskWatch disk(context, *timers, last_observation, give_up_key);
+  ReplayWatch replay(context, last_observation);
   context.log.info("watching {}", context.layout.postgresql_service);
   context.runner.run({[&] { poll_until_stopped(keys, context.deadline, kLeaderKeyInterval); },
-                      [&] { server_watch.run(); },
+                      [&] { server_watch.run(); }, [&] { disk.run(); }, [&] { replay.run(); },
                       [&] { poll_until_stopped(lease, context.deadline, kWatchInterval); },
                       [&] { poll_until_stopped(address, context.deadline, kWatchInterval); }});
   return {};

@@ -8,6 +8,8 @@
 #include "node/act/failover/failover.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/pgpool/pcp.hpp"
+#include "node/act/troubles.hpp"
+#include "node/observe/server.hpp"
 #include "settings/derived.hpp"
 
 namespace pgmahout::act {
@@ -22,19 +24,25 @@ constexpr const char* kIsCrowded =
 
 constexpr ports::Duration kOldPrimaryPollTimeout{1000};
 
-// The same clients would fill its successor, and every change ends all sessions.
-model::Result<void> unless_crowded(const Context& context, const model::Node& primary) {
-  if (!is_crowded(context, primary)) return {};
-  return std::unexpected(model::Error{
-      .kind = model::ErrorKind::refused,
-      .what = "nobody is promoted: " + primary.name + " has only run out of connections",
-      .hint = "end idle sessions, or raise pgmahout_max_connections; pgmahout switchover replaces "
-              "it anyway"});
+// Longer than Pgpool-II's checks and votes take.
+constexpr const char* kWasJustMended =
+    "SELECT size > 0 AND modification > now() - interval '20 s' FROM pg_stat_file($1, true)";
+
+bool is_true_at(const Context& context, const model::Node& node, const ports::Query& question) {
+  const auto rows = ports::query(context.sql, superuser_at(context, node), question,
+                                 context.deadline.within(kSessionCountTimeout));
+  return rows && rows->rows.at(0).at(0) == "t";
+}
+
+model::Error only_rejects(const model::Node& node, const std::string& what, std::string hint) {
+  return {.kind = model::ErrorKind::refused,
+          .what = "nobody is promoted: " + node.name + " has only " + what,
+          .hint = std::move(hint) + "; pgmahout switchover replaces it anyway"};
 }
 
 model::Result<void> unless_paused(const Context& context, const decide::PgpoolCall& call) {
   const auto may_replace = [&](const model::Node& primary) {
-    return unless_crowded(context, primary);
+    return check_admits_pgpool(context, primary);
   };
   if (!is_paused(context)) return failover(context, call, may_replace);
   return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
@@ -60,16 +68,25 @@ void attach_if_primary(const Context& context, const model::Node& lost) {
 }  // namespace
 
 // Pgpool-II closes its own connections before it calls failover, so these count as taken.
-bool is_crowded(const Context& context, const model::Node& node) {
+model::Result<void> check_admits_pgpool(const Context& context, const model::Node& node) {
   const auto pooled = settings::pool_size(context.cluster) * context.cluster.pgpool.max_pool;
-  const auto rows =
-      ports::query(context.sql, superuser_at(context, node), {kIsCrowded, {std::to_string(pooled)}},
-                   context.deadline.within(kSessionCountTimeout));
-  return rows && rows->rows.at(0).at(0) == "t";
+  if (is_true_at(context, node, {kIsCrowded, {std::to_string(pooled)}}))
+    return std::unexpected(only_rejects(node, "run out of connections",
+                                        "end idle sessions, or raise pgmahout_max_connections"));
+  const auto login = context.sql.connect(role_at(context, node, context.cluster.pgpool.user),
+                                         context.deadline.within(kSessionCountTimeout));
+  if (!login && observe::rejects(login.error()))
+    return std::unexpected(
+        only_rejects(node, "rejected Pgpool-II: " + login.error().what, "see pgmahout status"));
+  if (is_true_at(context, node, {kWasJustMended, {trouble_path(context, model::kPutBackTrouble)}}))
+    return std::unexpected(
+        only_rejects(node, "had a broken login, which is put back", "see pgmahout status"));
+  return {};
 }
 
 model::Result<void> automatic_failover(const Context& context, const decide::PgpoolCall& call) {
   auto done = unless_paused(context, call);
+  if (!done) note_trouble(context, model::kFailoverTrouble, done.error());
   const auto* lost = context.cluster.find(call.node_id);
   // After any other error a promotion may still be under way.
   if (!done && done.error().kind == model::ErrorKind::refused && lost != nullptr)

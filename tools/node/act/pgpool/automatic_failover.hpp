@@ -5,9 +5,10 @@
 
 namespace pgmahout::act {
 
-/// Whether clients hold nearly all connections of that node's server. Pgpool-II's checks are then
-/// refused like any client, and it takes the server for lost. False if the server does not answer.
-[[nodiscard]] bool is_crowded(const Context& context, const model::Node& node);
+/// An error if that node's server works but rejects Pgpool-II's checks, or did a moment ago.
+/// Pgpool-II then takes it for lost. A successor would have the same roles and the same clients.
+[[nodiscard]] model::Result<void> check_admits_pgpool(const Context& context,
+                                                      const model::Node& node);
 
 /// A failover that Pgpool-II or a guard starts. It is refused while this node is paused.
 [[nodiscard]] model::Result<void> automatic_failover(const Context& context,

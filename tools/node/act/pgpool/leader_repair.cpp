@@ -163,7 +163,8 @@ void LeaderRepair::repair_view(const model::Observation& seen) {
   primary_unknown_.restart();
   context_.log.warn("Pgpool-II does not know that {} is primary", primary->name);
   // A restart would move the virtual IP, and the next Pgpool-II could not log in either.
-  rescans_ = is_crowded(context_, *context_.cluster.find(primary->name)) ? 0 : rescans_ + 1;
+  rescans_ =
+      check_admits_pgpool(context_, *context_.cluster.find(primary->name)) ? rescans_ + 1 : 0;
   if (rescans_ <= kMostRescans) return force_pgpool_rescan(context_, primary->id, *views);
   rescans_ = 0;
   (void)kill_and_restart_pgpool(context_, "Pgpool-II did not find the primary");

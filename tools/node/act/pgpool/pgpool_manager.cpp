@@ -2,12 +2,14 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/guard/crash_watch.hpp"
+#include "node/act/guard/disk_watch.hpp"
 #include "node/act/guard/freeze_watch.hpp"
 #include "node/act/guard/gate.hpp"
 #include "node/act/guard/last_observation.hpp"
 #include "node/act/guard/node_role_repair.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/guard/reachability_watch.hpp"
+#include "node/act/guard/replay_watch.hpp"
 #include "node/act/guard/server_watch.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pgpool/early_leader.hpp"
@@ -20,6 +22,7 @@
 #include "node/act/pgpool/session_watch.hpp"
 #include "node/act/pgpool/vip_watch.hpp"
 #include "node/act/pgpool/watchdog_view.hpp"
+#include "node/act/restart.hpp"
 #include "node/ports/echo.hpp"
 
 namespace pgmahout::act {
@@ -58,9 +61,16 @@ void watch_others(const Context& context, const settings::Timers& timers, ports:
   poll_until_stopped(others, context.deadline, kPingInterval);
 }
 
+// Pgpool-II writes its status file at every failover, and must not lead while that would hang.
+// systemd starts it again, so it is killed as often.
+void end_pgpool(const Context& context) {
+  if (context.pgpool.runs()) (void)context.pgpool.end();
+}
+
 // The service pgmahout-guard. It never promotes. Until it is stopped, it
 // - restarts the local server after a crash, or has it replaced;
-// - stops a server that is cut off or hangs;
+// - stops a server that is cut off or hangs, or whose disk does;
+// - clears the way for the replay of a standby that does not stream;
 // - pings the other hosts and reports unreachable ones to the local watchdog.
 // `last_observation` always holds its latest observation of the server.
 // One thread per task: a query to a hung server must not delay noticing its exit.
@@ -72,11 +82,13 @@ model::Result<void> watch(const Context& context, ports::Echo& echo,
   ServerWatch server_watch(context, *timers, last_observation);
   FreezeWatch freeze(context, last_observation);
   VipWatch vip(context);
+  DiskWatch disk(context, *timers, last_observation, end_pgpool);
+  ReplayWatch replay(context, last_observation);
   context.log.info("watching {}", context.layout.postgresql_service);
   context.runner.run(
       {[&] { poll_until_stopped(crash_watch, context.deadline, kCrashWatchInterval); },
-       [&] { server_watch.run(); }, [&] { freeze.run(); },
-       [&] { poll_until_stopped(vip, context.deadline, kVipWatchInterval); },
+       [&] { server_watch.run(); }, [&] { freeze.run(); }, [&] { disk.run(); },
+       [&] { replay.run(); }, [&] { poll_until_stopped(vip, context.deadline, kVipWatchInterval); },
        [&] {
          if (numbers_nodes(context.cluster)) watch_others(context, *timers, echo);
        }});
@@ -192,6 +204,7 @@ const Manager& pgpool_manager() {
       // Pgpool-II finds the primary by querying the servers.
       .forget_leaders = [](const Context& /*context*/) { return Manager::Done{}; },
       .reload = reload_pgpool,
+      .restart = stop_and_start,
       // observe::inspect() queries Pgpool-II, with the ports and passwords of the controller's
       // request.
       .inspect = [](const Context& /*context*/, model::NodeInspection& /*node*/) {}};

@@ -20,10 +20,10 @@ constexpr ports::Duration kWakeDelay{1000};
 
 ports::SqlTarget through_pgpool(const Context& context) {
   const auto& pgpool = context.cluster.pgpool;
-  auto target = local_superuser(context);
+  auto target = role_at(context, context.self, pgpool.user);
   target.host = kLoopback;
   target.port = pgpool.port;
-  target.user = pgpool.user;
+  target.authorities_file.clear();
   return target;
 }
 

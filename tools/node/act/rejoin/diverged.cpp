@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "model/parse.hpp"
 #include "model/wal_file.hpp"
+#include "node/act/guard/confirmed.hpp"
 #include "ports/clock.hpp"
 #include "ports/files.hpp"
 
@@ -36,12 +38,18 @@ std::vector<std::string> waldump_argv(const Context& context, const TimelineRang
 // pg_waldump always exits with an error at the end of WAL, unless it was given an earlier --end.
 Scan scan(const Context& context, const TimelineRange& stretch, model::Lsn start) {
   Scan found;
+  const auto confirmed = recorded_confirmed(context);
   std::string words;
   const ports::Command command{
       .argv = waldump_argv(context, stretch, start),
       .environment = {{"LC_ALL", "C"}},
       .on_output_line =
-          [&](std::string_view line) { found.commits += is_commit(line, stretch.from) ? 1U : 0U; },
+          [&](std::string_view line) {
+            if (!is_commit(line, stretch.from)) return;
+            ++found.commits;
+            if (confirmed.timeline == stretch.timeline && ends_by(line, confirmed.lsn))
+              ++found.confirmed;
+          },
       .on_error_line = [&](std::string_view line) { words.append(line).append("\n"); },
       .output_limit = 4096};
   const auto result = context.shell.run({.node = context.self.name}, command, context.deadline);
@@ -100,6 +108,15 @@ bool is_commit(std::string_view line, model::Lsn from) {
   return lsn && *lsn >= from;
 }
 
+// "rmgr: Transaction len (rec/tot):     34/    34, tx: ..., lsn: 0/03000060, ..."
+bool ends_by(std::string_view line, model::Lsn position) {
+  const auto lsn = lsn_behind(line, "lsn: ");
+  const auto slash = line.find('/', line.find("):"));
+  if (!lsn || slash == std::string_view::npos) return false;
+  line.remove_prefix(std::min(line.find_first_not_of(' ', slash + 1), line.size()));
+  return lsn->bytes + model::leading_number<std::uint32_t>(line).value_or(0) <= position.bytes;
+}
+
 std::optional<model::Lsn> wal_end_from_error(std::string_view errors) {
   constexpr std::string_view kLastRecord = "error in WAL record at ";
   const auto found = errors.find(kLastRecord);
@@ -127,6 +144,7 @@ Diverged measure(const Context& context, const model::ControlData& control,
     const bool known = found.end.has_value();
     if (known && *found.end > diverged.end.lsn) diverged.end = {stretch.timeline, *found.end};
     if (diverged.transactions) *diverged.transactions += found.commits;
+    diverged.acknowledged += found.confirmed;
     // The WAL ends further on, but the part in between is unreadable.
     if (!known && diverged.end.lsn > stretch.from) diverged.transactions.reset();
   }

@@ -14,6 +14,7 @@ struct Diverged {
   std::uint64_t bytes = 0;  ///< from the fork to the end
   /// Committed after the fork; empty: the WAL is unreadable.
   std::optional<std::uint64_t> transactions;
+  std::uint64_t acknowledged = 0;  ///< of those, the ones that standbys had confirmed
 
   bool operator==(const Diverged&) const = default;
 };
@@ -22,6 +23,7 @@ struct Diverged {
 struct Scan {
   std::optional<model::Lsn> end;  ///< of the last record; nothing: there was none
   std::uint64_t commits = 0;
+  std::uint64_t confirmed = 0;  ///< of the commits
 };
 
 /// The WAL range of one timeline within a history. `to` is empty for the current timeline.
@@ -39,6 +41,9 @@ struct TimelineRange {
 
 /// Whether a line of pg_waldump is a commit record at or after `from`.
 [[nodiscard]] bool is_commit(std::string_view line, model::Lsn from);
+
+/// Whether the record of that line of pg_waldump ends at or before that position.
+[[nodiscard]] bool ends_by(std::string_view line, model::Lsn position);
 
 /// The end of WAL according to pg_waldump's final error; empty if it found no record.
 [[nodiscard]] std::optional<model::Lsn> wal_end_from_error(std::string_view errors);

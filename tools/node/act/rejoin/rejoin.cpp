@@ -65,6 +65,7 @@ nlohmann::json to_json(const Lost& lost, const Diverged& diverged) {
                       {"transactions", nullptr},
                       {"kept", lost.kept}};
   if (lost.transactions) json["transactions"] = *lost.transactions;
+  if (diverged.acknowledged > 0) json["acknowledged"] = diverged.acknowledged;
   return json;
 }
 
@@ -228,7 +229,8 @@ model::Result<void> Run::stop() {
 }
 
 model::Result<void> Run::keep_diverged(const RejoinState& observed) {
-  const auto& [facts, diverged, before] = observed;
+  auto [facts, diverged, before] = observed;
+  if (facts.gives_way) diverged.acknowledged = 0;  // the restore's own record names that loss
   if (before || !outcome_.lost.kept.empty() || !undoes_something(outcome_.action)) return {};
   outcome_.lost = {.bytes = diverged.bytes, .transactions = diverged.transactions};
   if (diverged.bytes == 0) return {};
@@ -239,6 +241,11 @@ model::Result<void> Run::keep_diverged(const RejoinState& observed) {
   if (!kept) return std::unexpected(kept.error());
   outcome_.lost.kept = *kept;
   journal_.note({{"lost", to_json(outcome_.lost, diverged)}});
+  if (diverged.acknowledged > 0)
+    journal_.note({{"corrects", "the last failover"},
+                   {"from", context_.self.name},
+                   {"to", request_.primary.name},
+                   {"loss", "certain"}});
   context_.log.warn("discarding changes that {} does not have: {}; kept in {}",
                     request_.primary.name, in_words(outcome_.lost),
                     kept->empty() ? "the backups" : *kept);

@@ -7,6 +7,8 @@
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
+#include "node/act/guard/time_travel.hpp"
+#include "node/decide/went_back.hpp"
 #include "node/observe/data_directory.hpp"
 #include "node/observe/server.hpp"
 #include "ports/files.hpp"
@@ -112,11 +114,22 @@ model::Result<void> add_node_facts(const Context& context, RejoinState& observed
   const auto fence = read_fence(context);
   if (!fence) return std::unexpected(fence.error());
   facts.gives_way = *fence && (*fence)->gives_way;
+  facts.went_back = *fence && (*fence)->needs_copy;
   const auto cut_off = find_cut_off_rewind(context);
   if (!cut_off) return std::unexpected(cut_off.error());
   observed.before = *cut_off;
   facts.rewind_cut_off = cut_off->has_value();
   return {};
+}
+
+bool ends_before_the_fork(const Context& context, const decide::RejoinFacts& facts) {
+  if (facts.postmaster_runs || facts.rewind_cut_off || facts.unused_copy ||
+      facts.control->was_standby)
+    return false;
+  const model::Observation primary{{{.server = facts.primary}}};
+  return !decide::went_back(facts.control->system_identifier, facts.history,
+                            local_wal_end(context, *facts.control, facts.history), primary)
+              .empty();
 }
 
 model::Result<void> add_primary_facts(const Context& context, const model::Node& primary,
@@ -147,6 +160,7 @@ model::Result<RejoinState> gather_facts(const Context& context, const model::Nod
   else
     observed.diverged.end = facts.control->checkpoint;
   facts.end = observed.diverged.end;
+  facts.went_back = facts.went_back || ends_before_the_fork(context, facts);
   return observed;
 }
 

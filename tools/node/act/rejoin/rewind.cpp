@@ -3,6 +3,7 @@
 #include "node/act/checkpoint.hpp"
 #include "node/act/conninfo.hpp"
 #include "node/act/rejoin/missing_wal.hpp"
+#include "settings/session_settings.hpp"
 
 namespace pgmahout::act::rejoin {
 
@@ -11,9 +12,10 @@ namespace {
 model::Result<ports::ShellResult> run_here(
     const Context& context, std::vector<std::string> argv,
     std::function<void(std::string_view)> on_error_line = {}) {
-  const ports::Command command{.argv = std::move(argv),
-                               .environment = {{"LC_ALL", "C"}},
-                               .on_error_line = std::move(on_error_line)};
+  const ports::Command command{
+      .argv = std::move(argv),
+      .environment = {{"LC_ALL", "C"}, {"PGOPTIONS", settings::session_options(context.cluster)}},
+      .on_error_line = std::move(on_error_line)};
   return run_program(context, command);
 }
 
@@ -39,8 +41,11 @@ model::Result<void> recover(const Context& context) {
   if (auto done = context.server.set_standby_signal(false); !done) return done;
   const auto done = run_here(context, recovery_argv(context));
   if (auto back = context.server.set_standby_signal(true); !back) return back;
-  if (!done) return std::unexpected(done.error());
-  return {};
+  if (done) return {};
+  // Recovery comes before the login, so it is complete even if template1 was dropped.
+  const auto control = context.server.control_data(context.deadline);
+  if (control && control->consistent) return {};
+  return std::unexpected(done.error());
 }
 
 std::vector<std::string> rewind_argv(const Context& context, const model::Node& primary) {

@@ -12,15 +12,9 @@ namespace pgmahout::agent {
 
 namespace {
 
-std::vector<std::string> dump_argv(const act::Context& context, const act::Aside& aside,
-                                   const std::string& database, const std::string& tables) {
-  const auto& postgresql = context.cluster.postgresql;
-  std::vector<std::string> argv{context.layout.postgresql_bin + "/pg_dump",
-                                "--host=" + aside.directory,
-                                "--port=" + std::to_string(postgresql.port),
-                                "--username=" + postgresql.superuser,
-                                "--no-password",
-                                "--dbname=" + database};
+std::vector<std::string> dump_argv(const act::Context& context, const std::string& database,
+                                   const std::string& tables) {
+  std::vector<std::string> argv{context.layout.postgresql_bin + "/pg_dump", "--dbname=" + database};
   std::istringstream lines(tables);
   for (std::string table; std::getline(lines, table);) argv.push_back("--table=" + table);
   return argv;
@@ -71,10 +65,10 @@ model::Result<nlohmann::json> restore_dump(const Request& request, const Session
   const auto done = act::with_restored_data(context, place, *order, [&](const act::Aside& aside) {
     last_commit = aside.last_commit;
     order->on_step("dumping " + *database);
-    const ports::Command dump{.argv = dump_argv(context, aside, *database, *tables),
-                              .on_output_line = [&](std::string_view line) {
-                                session.progress({{"line", bytes_to_text(line)}});
-                              }};
+    auto dump = act::client_of(context, aside, dump_argv(context, *database, *tables));
+    dump.on_output_line = [&](std::string_view line) {
+      session.progress({{"line", bytes_to_text(line)}});
+    };
     return model::without_value(act::run_program(context, dump));
   });
   if (!done) return std::unexpected(done.error());

@@ -48,13 +48,18 @@ model::Result<nlohmann::json> switchover(const Request& request, const Session& 
   if (*from == nullptr || *from == *to)
     return std::unexpected(model::Error{.kind = model::ErrorKind::invalid,
                                         .what = "\"from\" must name another node than \"to\""});
+  const auto asked_by = request.text("asked_by");
+  if (!asked_by) return std::unexpected(asked_by.error());
   // Check again, because the caller may have waited for confirmation since its own check. Otherwise
   // Pgpool-II would stop serving clients before the problem shows.
   if (const auto ready = act::check_agents_reachable(session.context); !ready)
     return std::unexpected(ready.error());
-  const auto primary = act::switch_over(session.context, **from, *to, [&](const std::string& step) {
-    session.progress({{"step", step}});
-  });
+  const auto primary = act::switch_over(
+      session.context, **from, *to,
+      [&](const std::string& step) {
+        session.progress({{"step", step}});
+      },
+      *asked_by);
   if (!primary) return std::unexpected(primary.error());
   return nlohmann::json{{"primary", (*primary)->name}};
 }

@@ -7,6 +7,7 @@
 #include "node/observe/write_probe.hpp"
 #include "node/ports/postgres/libpq_login.hpp"
 #include "observe/inspection_json.hpp"
+#include "settings/session_settings.hpp"
 
 namespace pgmahout::agent {
 
@@ -61,7 +62,8 @@ model::Result<nlohmann::json> probe_write(const Request& request, const Session&
                                 .port = model::traits_of(cluster).login_port,
                                 .user = cluster.postgresql.superuser,
                                 .passfile = "/dev/null",
-                                .password = model::Secret(*password)};
+                                .password = model::Secret(*password),
+                                .options = settings::session_options(cluster)};
   const auto transaction = observe::write_through(session.context.sql, target, deadline);
   if (!transaction) return std::unexpected(transaction.error());
   return nlohmann::json{{"transaction", *transaction}};

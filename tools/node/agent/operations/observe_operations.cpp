@@ -1,5 +1,6 @@
 #include "node/act/fence.hpp"
 #include "node/act/gather_evidence.hpp"
+#include "node/act/guard/time_travel.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/reachability.hpp"
@@ -10,6 +11,7 @@
 #include "node/observe/data_directory.hpp"
 #include "node/observe/history_files.hpp"
 #include "node/observe/server.hpp"
+#include "node/observe/unlogged.hpp"
 #include "observe/evidence_json.hpp"
 #include "observe/links_json.hpp"
 #include "observe/read_journal.hpp"
@@ -19,10 +21,9 @@ namespace pgmahout::agent {
 
 namespace {
 
-model::Timeline newest_timeline(const act::Context& context) {
-  const auto control = context.server.control_data(context.deadline);
-  const auto in_wal = observe::newest_timeline_in(context.cluster.postgresql.data_directory);
-  return control ? std::max(control->timeline(), in_wal) : model::Timeline{};
+model::Timeline newest_timeline(const act::Context& context, const model::ControlData& control) {
+  return std::max(control.timeline(),
+                  observe::newest_timeline_in(context.cluster.postgresql.data_directory));
 }
 
 // The host that a stopped standby will follow, from postgresql.auto.conf; empty if none.
@@ -79,7 +80,12 @@ model::Result<nlohmann::json> observe_node(const Request& /*request*/, const Ses
   model::StoppedServer server{.system_identifier = seen->system_identifier,
                               .has_data = seen->content == observe::DirectoryContent::cluster,
                               .standby_signal = context.server.has_standby_signal()};
-  if (server.has_data) server.timeline = newest_timeline(context);
+  if (const auto control = server.has_data ? context.server.control_data(context.deadline)
+                                           : std::unexpected(model::Error{})) {
+    server.timeline = newest_timeline(context, *control);
+    server.end =
+        act::local_wal_end(context, *control, act::local_history(context, server.timeline));
+  }
   if (server.standby_signal) server.follows_host = followed_by_file(context.server);
   const auto fence = act::read_fence(context);
   server.fenced = fence && *fence && (*fence)->keeps_down();
@@ -87,7 +93,9 @@ model::Result<nlohmann::json> observe_node(const Request& /*request*/, const Ses
 }
 
 model::Result<nlohmann::json> timeline(const Request& /*request*/, const Session& session) {
-  return nlohmann::json{{"timeline", newest_timeline(session.context).number}};
+  const auto& context = session.context;
+  const auto control = context.server.control_data(context.deadline);
+  return nlohmann::json{{"timeline", control ? newest_timeline(context, *control).number : 0}};
 }
 
 model::Result<nlohmann::json> status(const Request& /*request*/, const Session& session) {
@@ -127,6 +135,14 @@ model::Result<nlohmann::json> links(const Request& /*request*/, const Session& s
   const auto tried = act::test_reachability(session.context);
   act::record_links(session.context, tried);
   return nlohmann::json{{"ways", observe::links_to_json(tried)}};
+}
+
+model::Result<nlohmann::json> unlogged(const Request& /*request*/, const Session& session) {
+  const auto& context = session.context;
+  const auto lines =
+      observe::ask_unlogged(context.sql, act::local_superuser(context), context.deadline);
+  if (!lines) return std::unexpected(lines.error());
+  return nlohmann::json{{"tables", *lines}};
 }
 
 }  // namespace pgmahout::agent

@@ -199,4 +199,12 @@ namespace pgmahout::agent {
 /// {"committed":{"took_us","timeline"}} for each test commit
 [[nodiscard]] model::Result<nlohmann::json> watch(const Request& request, const Session& session);
 
+/// {} -> {"tables": ["DATABASE: TABLE, ..."]}
+[[nodiscard]] model::Result<nlohmann::json> unlogged(const Request& request,
+                                                     const Session& session);
+
+/// {} -> {}. Restarts the primary without a change of roles, while failover is paused.
+[[nodiscard]] model::Result<nlohmann::json> restart_primary(const Request& request,
+                                                            const Session& session);
+
 }  // namespace pgmahout::agent

@@ -48,4 +48,10 @@ model::Result<nlohmann::json> attach(const Request& request, const Session& sess
   return nlohmann::json::object();
 }
 
+model::Result<nlohmann::json> restart_primary(const Request& /*request*/, const Session& session) {
+  if (auto done = act::restart_in_place(session.context); !done)
+    return std::unexpected(done.error());
+  return nlohmann::json::object();
+}
+
 }  // namespace pgmahout::agent

@@ -1,8 +1,10 @@
 #include "node/ports/local/systemd_server.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <poll.h>
 #include <sys/inotify.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -11,8 +13,12 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+#include <iterator>
+#include <set>
+#include <vector>
 
 #include "model/parse.hpp"
+#include "node/ports/local/wal_end.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::ports::local {
@@ -159,13 +165,14 @@ model::Result<void> SystemdServer::stop_orderly(const Deadline& deadline) {
 // SIGQUIT makes the postmaster stop its children and exit at once. If it still runs after half of
 // the time, it is killed. So are its children: frozen ones would keep Patroni waiting for an
 // answer.
-model::Result<void> SystemdServer::stop_at_once(const Deadline& deadline) {
+model::Result<void> SystemdServer::stop_at_once(StopMode mode, const Deadline& deadline) {
   if (const auto pid = postmaster()) {
-    kill(*pid, SIGQUIT);
-    if (!gone_within(deadline.within(deadline.remaining() / 2))) {
-      std::ifstream children(fmt::format("/proc/{0}/task/{0}/children", *pid));
-      for (int child = 0; children >> child;) kill(child, SIGKILL);
+    if (mode != StopMode::kill) kill(*pid, SIGQUIT);
+    if (mode == StopMode::kill || !gone_within(deadline.within(deadline.remaining() / 2))) {
+      std::ifstream list(fmt::format("/proc/{0}/task/{0}/children", *pid));
+      const std::vector<int> children(std::istream_iterator<int>(list), {});
       kill(*pid, SIGKILL);
+      for (const int child : children) kill(child, SIGKILL);
     }
   }
   if (gone_within(deadline)) return {};
@@ -178,7 +185,7 @@ model::Result<void> SystemdServer::stop_at_once(const Deadline& deadline) {
 
 model::Result<void> SystemdServer::stop(StopMode mode, const Deadline& deadline) {
   if (mode == StopMode::orderly) return stop_orderly(deadline);
-  return stop_at_once(deadline);
+  return stop_at_once(mode, deadline);
 }
 
 model::Result<void> SystemdServer::keep_down(const Deadline& deadline) {
@@ -235,6 +242,24 @@ std::string SystemdServer::newest_wal_file() {
     written = time;
   }
   return newest;
+}
+
+model::Lsn SystemdServer::wal_end(const model::WalPosition& from, std::uint64_t segment_bytes) {
+  return local::wal_end(fs::path(place_.data_directory) / "pg_wal", from, segment_bytes);
+}
+
+// Copies and backups leave out files with this prefix.
+void SystemdServer::write_to_disks() {
+  std::set<dev_t> written;
+  for (const std::string& directory : {place_.data_directory, place_.data_directory + "/pg_wal"}) {
+    struct stat status {};
+    if (stat(directory.c_str(), &status) != 0 || !written.insert(status.st_dev).second) continue;
+    const std::string path = directory + "/pgsql_tmp.pgmahout";
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg)
+    const FileDescriptor file(
+        open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
+    if (file.is_open() && pwrite(file.get(), "\n", 1, 0) == 1) fdatasync(file.get());
+  }
 }
 
 model::Result<void> SystemdServer::set_standby_signal(bool present) {

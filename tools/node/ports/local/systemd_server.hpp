@@ -42,6 +42,9 @@ class SystemdServer : public LocalServer {
   [[nodiscard]] bool is_fresh_copy() override;
   [[nodiscard]] std::optional<std::uint64_t> free_bytes() override;
   [[nodiscard]] std::string newest_wal_file() override;
+  [[nodiscard]] model::Lsn wal_end(const model::WalPosition& from,
+                                   std::uint64_t segment_bytes) override;
+  void write_to_disks() override;
   [[nodiscard]] model::Result<void> set_standby_signal(bool present) override;
   [[nodiscard]] std::string data_file(const std::string& name) override;
   [[nodiscard]] model::Result<void> leave_note(const std::string& name,
@@ -54,7 +57,7 @@ class SystemdServer : public LocalServer {
   [[nodiscard]] model::Result<void> systemctl(const std::string& verb, const Deadline& deadline);
   [[nodiscard]] bool gone_within(const Deadline& deadline);
   [[nodiscard]] model::Result<void> stop_orderly(const Deadline& deadline);
-  [[nodiscard]] model::Result<void> stop_at_once(const Deadline& deadline);
+  [[nodiscard]] model::Result<void> stop_at_once(StopMode mode, const Deadline& deadline);
 
   Shell& shell_;
   ServerPlace place_;

@@ -1,8 +1,8 @@
-#include "controller/inventory/stored_password.hpp"
+#include "model/stored_password.hpp"
 
 #include <doctest/doctest.h>
 
-using pgmahout::inventory::is_password_of;
+using pgmahout::model::is_password_of;
 using pgmahout::model::Secret;
 
 // As PostgreSQL 15 has stored them for the role app.
@@ -23,4 +23,11 @@ TEST_CASE("a password stored in another form never matches") {
   for (const char* stored : {"", "md5", "SCRAM-SHA-256$", "SCRAM-SHA-256$0:a$b:c",
                              "SCRAM-SHA-256$4096:$:", "SCRAM-SHA-256$4096:====$====:===="})
     CHECK_FALSE(is_password_of("app", Secret(stored), Secret("")));
+}
+
+TEST_CASE("a verifier that we make fits its password and no other") {
+  const auto verifier =
+      pgmahout::model::scram_verifier(pgmahout::model::Secret("pencil"), "a salt of 16 byt");
+  CHECK(pgmahout::model::is_password_of("ann", verifier, pgmahout::model::Secret("pencil")));
+  CHECK_FALSE(pgmahout::model::is_password_of("ann", verifier, pgmahout::model::Secret("pen")));
 }

@@ -1,4 +1,4 @@
-#include "controller/inventory/stored_password.hpp"
+#include "model/stored_password.hpp"
 
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
@@ -7,11 +7,10 @@
 #include <array>
 #include <string_view>
 
-#include "controller/inventory/vault_crypto.hpp"
 #include "model/byte_text.hpp"
 #include "model/parse.hpp"
 
-namespace pgmahout::inventory {
+namespace pgmahout::model {
 
 namespace {
 
@@ -30,8 +29,8 @@ std::string digest(const EVP_MD* kind, std::string_view text) {
   return {sum.begin(), sum.begin() + size};
 }
 
-std::string client_key(const std::string& password, const std::string& salt, int rounds) {
-  constexpr std::string_view kClientKey = "Client Key";
+std::string scram_key(std::string_view name, const std::string& password, const std::string& salt,
+                      int rounds) {
   std::array<unsigned char, 32> salted{};
   std::array<unsigned char, EVP_MAX_MD_SIZE> key{};
   unsigned int size = 0;
@@ -39,10 +38,14 @@ std::string client_key(const std::string& password, const std::string& salt, int
       PKCS5_PBKDF2_HMAC(password.data(), static_cast<int>(password.size()), as_bytes(salt),
                         static_cast<int>(salt.size()), rounds, EVP_sha256(),
                         static_cast<int>(salted.size()), salted.data()) == 1 &&
-      HMAC(EVP_sha256(), salted.data(), static_cast<int>(salted.size()), as_bytes(kClientKey),
-           kClientKey.size(), key.data(), &size) != nullptr;
+      HMAC(EVP_sha256(), salted.data(), static_cast<int>(salted.size()), as_bytes(name),
+           name.size(), key.data(), &size) != nullptr;
   OPENSSL_cleanse(salted.data(), salted.size());
   return done ? std::string(key.begin(), key.begin() + size) : std::string();
+}
+
+std::string stored_key(const std::string& password, const std::string& salt, int rounds) {
+  return digest(EVP_sha256(), scram_key("Client Key", password, salt, rounds));
 }
 
 bool fits_verifier(std::string_view verifier, const std::string& password) {
@@ -60,7 +63,7 @@ bool fits_verifier(std::string_view verifier, const std::string& password) {
       model::from_base64(verifier.substr(colon + 1, dollar - colon - 1)).value_or("");
   const std::string wanted =
       model::from_base64(verifier.substr(dollar + 1, last - dollar - 1)).value_or("");
-  return !wanted.empty() && digest(EVP_sha256(), client_key(password, salt, rounds)) == wanted;
+  return !wanted.empty() && stored_key(password, salt, rounds) == wanted;
 }
 
 }  // namespace
@@ -73,4 +76,11 @@ bool is_password_of(const std::string& role, const model::Secret& stored,
   return kept.starts_with(kScramMark) && fits_verifier(kept, password.reveal());
 }
 
-}  // namespace pgmahout::inventory
+Secret scram_verifier(const Secret& password, const std::string& salt) {
+  constexpr int kRounds = 4096;
+  return Secret(std::string(kScramMark) + std::to_string(kRounds) + ":" + to_base64(salt) + "$" +
+                to_base64(stored_key(password.reveal(), salt, kRounds)) + ":" +
+                to_base64(scram_key("Server Key", password.reveal(), salt, kRounds)));
+}
+
+}  // namespace pgmahout::model

@@ -1,0 +1,110 @@
+#include <doctest/doctest.h>
+
+#include "controller/decide/changes/left_behind.hpp"
+#include "decide/status/status.hpp"
+#include "reported.hpp"
+
+using namespace pgmahout;
+
+namespace {
+
+model::Readiness readiness_of(const Reported& reported) {
+  return decide::judge_status(reported.cluster, reported.reports).readiness;
+}
+
+model::Proposal change_to_n1(const Reported& reported, bool is_orderly, bool allow_slot_loss) {
+  model::Proposal proposal{.to = "n1"};
+  const auto evidence = decide::gather(reported.cluster, reported.reports);
+  decide::name_what_stays({.evidence = evidence,
+                           .unlogged = std::vector<std::string>{"shop: cache"},
+                           .is_orderly = is_orderly,
+                           .allow_slot_loss = allow_slot_loss},
+                          proposal);
+  return proposal;
+}
+
+}  // namespace
+
+TEST_CASE("a healthy cluster would fail over, and its primary would come back") {
+  CHECK(readiness_of({}).no_failover.empty());
+  CHECK(readiness_of({}).no_rejoin.empty());
+}
+
+TEST_CASE("each obstacle to a failover is named as its cause") {
+  Reported reported;
+  std::string cause;
+  SUBCASE("paused") {
+    reported.node(2).pause = model::Pause{};
+    cause = "paused";
+  }
+  SUBCASE("a standby is gone") {
+    reported.silence(2);
+    cause = "n2 does not answer";
+  }
+  SUBCASE("its disk hangs") {
+    reported.node(1).troubles = {{.topic = model::kDiskTrouble, .what = "no end"}};
+    cause = "n1: no end";
+  }
+  SUBCASE("it cannot reload") {
+    reported.server(1).config_errors = {"a.conf:3: syntax error"};
+    cause = "a.conf:3";
+  }
+  SUBCASE("a login is broken") {
+    reported.node(0).troubles = {{.topic = model::kLoginsTrouble, .what = "locked"}};
+    cause = "locked";
+  }
+  SUBCASE("it cannot vote") {
+    reported.node(1).watchdog = std::unexpected(model::Error{});
+    cause = "no quorum";
+  }
+  CHECK(readiness_of(reported).no_failover.contains(cause));
+}
+
+TEST_CASE("each obstacle to the old primary's return is named, and the failover still works") {
+  Reported reported;
+  std::string cause;
+  SUBCASE("by hand") {
+    reported.cluster.rejoin = model::Rejoin::manual;
+    cause = "manual";
+  }
+  SUBCASE("a stray file") {
+    reported.node(1).troubles = {{.topic = model::kFilesTrouble, .what = "/data/x"}};
+    cause = "/data/x";
+  }
+  SUBCASE("it would not start") {
+    reported.server(0).config_errors = {"a.conf:3: syntax error"};
+    cause = "a.conf:3";
+  }
+  CHECK(readiness_of(reported).no_rejoin.contains(cause));
+  CHECK(readiness_of(reported).no_failover.empty());
+}
+
+TEST_CASE("status shows why a rejoin fails, and the advice that came with it") {
+  Reported reported;
+  reported.stop(1);
+  reported.forget(1);
+  reported.node(1).fence = model::Fence{.reason = "replaced"};
+  reported.node(1).troubles = {
+      {.topic = model::kRejoinTrouble, .what = "no room", .next = "make room"}};
+  const auto findings = decide::judge_status(reported.cluster, reported.reports).findings;
+  const auto fenced = std::ranges::find(findings, "node.fenced", &model::Finding::id);
+  REQUIRE(fenced != findings.end());
+  CHECK(fenced->what.ends_with("it cannot rejoin: no room"));
+  CHECK(fenced->next == "make room");
+}
+
+TEST_CASE("a change of primary names what stays behind, and a logical slot must be given up") {
+  Reported reported;
+  reported.server(0).unconfirmed = {"role app"};
+  CHECK(change_to_n1(reported, true, false).left_behind ==
+        std::vector<std::string>{"the rows of the unlogged tables in shop: cache"});
+  CHECK(change_to_n1(reported, false, false).left_behind.back().contains("role app"));
+  model::SlotUse slot{.name = "subscriber"};
+  slot.logical = true;
+  reported.server(0).slots.push_back(slot);
+  CHECK_FALSE(change_to_n1(reported, true, false).allowed());
+  CHECK(change_to_n1(reported, true, true).allowed());
+  CHECK(change_to_n1(reported, true, true).left_behind.back() == "the logical slot subscriber");
+  reported.server(1).slots.push_back(slot);
+  CHECK(change_to_n1(reported, true, false).allowed());
+}

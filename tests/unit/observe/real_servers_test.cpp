@@ -1,0 +1,201 @@
+// What only a real primary and a real standby can show. tests/sessions/run starts them.
+#include <doctest/doctest.h>
+
+#include <cstdlib>
+#include <random>
+
+#include "../act/fake_node.hpp"
+#include "node/act/login_keeper.hpp"
+#include "node/observe/server.hpp"
+#include "node/observe/server_evidence.hpp"
+#include "node/observe/server_report.hpp"
+#include "node/observe/sql_values.hpp"
+#include "node/observe/unlogged.hpp"
+#include "node/observe/vitals.hpp"
+#include "node/observe/write_probe.hpp"
+#include "node/ports/local/wal_end.hpp"
+#include "ports/postgres/libpq_sql.hpp"
+
+using namespace pgmahout;
+
+namespace {
+
+constexpr std::uint16_t kRealPrimary = 5001;
+constexpr std::uint16_t kRealStandby = 5002;
+
+// Each value of a switch or an enumeration, both ends of a number, and texts that some parameter
+// accepts. The server refuses the others.
+constexpr const char* kUnusualValues = R"(
+  SELECT name, value FROM (
+    SELECT name, boot_val, unnest(CASE vartype
+      WHEN 'bool' THEN '{on,off}' WHEN 'enum' THEN enumvals
+      WHEN 'string' THEN '{"",nonsense,"SQL, DMY",Pacific/Kiritimati,SJIS,Australia,C.UTF-8,nobody}'
+      ELSE ARRAY[min_val, max_val, '1'] END) AS value
+      FROM pg_settings WHERE context IN ('user', 'superuser')
+    UNION VALUES ('role', '', 'nobody'), ('session_authorization', '', 'nobody')) AS tried
+   WHERE value IS DISTINCT FROM boot_val ORDER BY 1, 2)";
+
+// What Pgpool-II, Patroni, pgBackRest and the exporter ask, in short.
+constexpr const char* kQuestionOfOthers = R"(
+  SELECT pg_is_in_recovery(), current_user, current_setting('client_encoding'), 'a\b', 0.1::float8,
+         timestamptz '2026-03-01 12:00Z', 'pg_class'::regclass, NULL = NULL, '{NULL}'::text[],
+         (SELECT count(state) FROM pg_stat_replication), current_setting('transaction_read_only'),
+         pg_sleep(0.002))";
+
+class RealServers {
+ public:
+  RealServers() {
+    const char* home = std::getenv("PGMAHOUT_TEST_SERVERS");  // NOLINT(concurrency-mt-unsafe)
+    REQUIRE(home != nullptr);
+    node_.layout.postgresql_socket = home;
+    auto& postgresql = node_.cluster.postgresql;
+    postgresql.port = kRealPrimary;
+    postgresql.superuser = "postgres";
+    postgresql.replication_user = "repl";
+    node_.cluster.pgpool.user = "pool";
+    for (const auto port : {kRealPrimary, kRealStandby})
+      admins_[port] =
+          sql_.connect({.host = home, .port = port, .user = "postgres", .database = "template1"},
+                       soon())
+              .value();
+    postgresql.version.major_number = std::stoi(ask("SHOW server_version_num")) / 10000;
+    REQUIRE(put_back().has_value());
+  }
+
+  [[nodiscard]] std::string home() const { return node_.layout.postgresql_socket; }
+  [[nodiscard]] model::Result<ports::Rows> run(const std::string& text,
+                                               std::uint16_t port = kRealPrimary) {
+    return admins_.at(port)->run({.text = text}, soon());
+  }
+  std::string ask(const std::string& text, std::uint16_t port = kRealPrimary) {
+    const auto rows = run(text, port);
+    REQUIRE_MESSAGE(rows.has_value(), text);
+    return rows->rows.empty() ? "" : observe::first_column(*rows).front();
+  }
+  void await_replay() {
+    const std::string replayed =
+        "SELECT pg_last_wal_replay_lsn() >= '" + ask("SELECT pg_current_wal_lsn()") + "'";
+    REQUIRE(ports::wait_until([&] { return ask(replayed, kRealStandby) == "t"; }, soon(),
+                              ports::Duration{1}));
+  }
+  [[nodiscard]] model::Result<std::size_t> put_back() {
+    const auto context = act::with_sql_port(node_.context(), sql_);
+    return act::LoginKeeper(context).put_back();
+  }
+
+  /// Everything in the answers to our own questions that does not change by itself.
+  [[nodiscard]] std::string our_answers(std::uint16_t port) {
+    auto target = act::local_superuser(node_.context());
+    target.port = port;
+    const auto report = observe::ask_server_report(sql_, target, soon());
+    if (!report) return report.error().what;
+    const auto& state = report->state;
+    return fmt::format(
+        "{} {} {} {} {} {} {} {} | {} | {} {} {}", state.in_recovery, state.timeline.number,
+        state.receiving, state.system_identifier.value, report->version, report->standbys.size(),
+        report->config_errors, report->apply_delay_ms,
+        observe::ask_unlogged(sql_, target, soon()).value_or(std::vector<std::string>{"fails"}),
+        observe::ask_vitals(sql_, target, soon()).has_value(),
+        observe::ask_server_evidence(sql_, target, soon()).has_value(),
+        observe::write_through(sql_, target, soon()).has_value());
+  }
+
+  /// Another program logs in with that role, and sends no options.
+  [[nodiscard]] std::string answers_to(const std::string& role, std::uint16_t port) {
+    const auto rows = ports::query(sql_, {.host = home(), .port = port, .user = role},
+                                   {.text = kQuestionOfOthers}, soon());
+    if (!rows) return rows.error().what;
+    std::string cells;
+    for (const auto& cell : rows->rows.at(0)) cells += cell.value_or("null") + " ";
+    return cells;
+  }
+
+  [[nodiscard]] std::vector<std::string> all_answers(bool also_of_others) {
+    await_replay();
+    std::vector<std::string> answers;
+    for (const auto port : {kRealPrimary, kRealStandby}) answers.push_back(our_answers(port));
+    for (const auto port : {kRealPrimary, kRealStandby})
+      for (const char* role : {"pool", model::kNodeRole})
+        if (also_of_others) answers.push_back(answers_to(role, port));
+    return answers;
+  }
+
+ private:
+  [[nodiscard]] ports::Deadline soon() { return {clock_, ports::Duration{60000}}; }
+
+  FakeNode node_;
+  ports::SystemClock clock_;
+  ports::postgres::LibpqSql sql_;
+  std::map<std::uint16_t, std::unique_ptr<ports::SqlSession>> admins_;
+};
+
+}  // namespace
+
+TEST_SUITE("real servers" * doctest::skip()) {
+  TEST_CASE("no setting of a role or a database changes an answer") {
+    RealServers servers;
+    servers.ask("CREATE ROLE nobody");
+    servers.ask("GRANT nobody TO pool");
+    const auto usual = servers.all_answers(true);
+    CHECK(usual.at(0).starts_with("false 1 false"));
+    CHECK(usual.at(1).starts_with("true 1 true"));
+    std::set<std::string> tried;
+    const auto values = servers.run(kUnusualValues).value();
+    for (const auto& row : values.rows) {
+      const std::string name = row.at(0).value();
+      const std::string setting = name + " = " + ports::sql_literal(row.at(1).value());
+      if (!servers.run("ALTER ROLE ALL SET " + setting)) continue;
+      servers.ask("ALTER DATABASE postgres SET " + setting);
+      tried.insert(name);
+      // No setting of a role can say "none" for these. status names them.
+      const auto answers = servers.all_answers(!name.ends_with("_preload_libraries"));
+      for (std::size_t at = 0; at < answers.size(); ++at)
+        CHECK_MESSAGE(answers[at] == usual[at], setting);
+      servers.ask("ALTER ROLE ALL RESET ALL");
+      servers.ask("ALTER DATABASE postgres RESET ALL");
+    }
+    MESSAGE(tried.size(), " parameters");
+    CHECK(tried.size() > 150);
+  }
+
+  TEST_CASE("what an administrator takes from our roles is put back") {
+    RealServers servers;
+    const auto usual = servers.all_answers(true);
+    for (const char* statement :
+         {"REVOKE ALL ON DATABASE postgres FROM PUBLIC, pool", "ALTER ROLE pool NOLOGIN",
+          "ALTER ROLE pool CONNECTION LIMIT 0", "ALTER ROLE pgmahout_node NOSUPERUSER",
+          "ALTER ROLE pgmahout_node NOLOGIN", "DROP ROLE pgmahout_node",
+          "ALTER DATABASE postgres ALLOW_CONNECTIONS false",
+          "ALTER DATABASE postgres CONNECTION LIMIT 0", "REVOKE pg_monitor FROM pool",
+          "ALTER ROLE pool IN DATABASE postgres SET quote_all_identifiers = on",
+          "DROP DATABASE postgres WITH (FORCE)"}) {
+      CAPTURE(std::string(statement));
+      servers.ask(statement);
+      CHECK(servers.all_answers(true) != usual);
+      CHECK(servers.put_back().value_or(0) > 0);
+      CHECK(servers.all_answers(true) == usual);
+      CHECK(servers.put_back() == std::size_t{0});
+    }
+  }
+
+  TEST_CASE("the end of the WAL in its files is where the server says") {
+    constexpr std::uint64_t kSegment = 1U << 20U;
+    RealServers servers;
+    std::mt19937 random(1);  // NOLINT(cert-msc32-c,cert-msc51-cpp): the same on every run
+    const auto position = [&](const char* question) {
+      return model::parse_lsn(servers.ask(question)).value();
+    };
+    for (int round = 0; round < 400; ++round) {
+      if (round % 40 == 0) servers.ask("CHECKPOINT");
+      const auto bytes = random() % (std::uint64_t{2} << (random() % 22));
+      servers.ask(fmt::format("SELECT pg_logical_emit_message(true, '', repeat('x', {}))", bytes));
+      if (random() % 8 == 0) servers.ask("SELECT pg_switch_wal()");
+      const auto from = position("SELECT checkpoint_lsn FROM pg_control_checkpoint()");
+      const auto before = position("SELECT pg_current_wal_flush_lsn()");
+      const auto end =
+          ports::local::wal_end(servers.home() + "/primary/pg_wal", {{1}, from}, kSegment);
+      CHECK(end.bytes >= before.bytes);
+      CHECK(end.bytes <= position("SELECT pg_current_wal_lsn()").bytes);
+    }
+  }
+}

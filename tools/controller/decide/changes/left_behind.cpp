@@ -1,0 +1,58 @@
+#include "controller/decide/changes/left_behind.hpp"
+
+#include "controller/decide/changes/preconditions.hpp"
+
+namespace pgmahout::decide {
+
+namespace {
+
+// The primary's, or without one any standby's: they share the catalogs.
+const model::ServerReport* any_server(const Evidence& evidence) {
+  if (evidence.primary != nullptr) return evidence.server(*evidence.primary);
+  for (const model::Node& node : evidence.cluster.nodes)
+    if (const auto* server = evidence.server(node)) return server;
+  return nullptr;
+}
+
+// From PostgreSQL 17 on a user can have a slot copied to the standbys.
+std::vector<std::string> slots_lost(const Evidence& evidence, const model::ServerReport& primary,
+                                    const std::string& successor) {
+  const auto* node = evidence.cluster.find(successor);
+  const auto* next = node == nullptr ? nullptr : evidence.server(*node);
+  std::vector<std::string> names;
+  for (const auto& slot : primary.slots)
+    if (slot.logical &&
+        (next == nullptr || std::ranges::count(next->slots, slot.name, &model::SlotUse::name) == 0))
+      names.push_back(slot.name);
+  return names;
+}
+
+}  // namespace
+
+void name_what_stays(const LeftBehindQuestion& question, model::Proposal& proposal) {
+  const auto& evidence = question.evidence;
+  const auto* server = any_server(evidence);
+  if (server == nullptr || !proposal.nothing_to_do.empty()) return;
+  auto& lines = proposal.left_behind;
+  if (!question.unlogged)
+    lines.push_back("the rows of unlogged tables, if there are any: " +
+                    question.unlogged.error().what);
+  for (const auto& tables : question.unlogged.value_or(std::vector<std::string>{}))
+    lines.push_back("the rows of the unlogged tables in " + tables);
+  if (!question.is_orderly && !server->unconfirmed.empty())
+    lines.push_back("the last commits of " + listed(server->unconfirmed) +
+                    ", which wait for no standby");
+  if (evidence.primary == nullptr) {
+    lines.emplace_back("the old primary's logical slots, if it has any");
+    return;
+  }
+  const auto slots = slots_lost(evidence, *server, proposal.to);
+  if (slots.empty()) return;
+  const std::string named =
+      (slots.size() == 1 ? "the logical slot " : "the logical slots ") + listed(slots);
+  lines.push_back(named);
+  proposal.preconditions.push_back(
+      holds_unless("slots.arrive", question.allow_slot_loss ? "" : named + " would be lost"));
+}
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,23 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "controller/model/change.hpp"
+#include "decide/status/evidence.hpp"
+
+namespace pgmahout::decide {
+
+/// A change of primary, by what replication does not carry.
+struct LeftBehindQuestion {
+  const Evidence& evidence;
+  model::Result<std::vector<std::string>> unlogged;  ///< "DATABASE: TABLE, ..."
+  bool is_orderly = true;  ///< the old primary sends all its WAL before it stops
+  bool allow_slot_loss = false;
+};
+
+/// Adds to the proposal what will not arrive. While the primary runs, a logical slot that would be
+/// lost is a precondition too.
+void name_what_stays(const LeftBehindQuestion& question, model::Proposal& proposal);
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,99 @@
+#include "decide/status/readiness.hpp"
+
+#include "decide/failover_decision.hpp"
+#include "decide/status/findings.hpp"
+#include "model/layout.hpp"
+#include "model/stack.hpp"
+
+namespace pgmahout::decide {
+
+namespace {
+
+using model::Finding;
+using model::Hinders;
+
+std::string as_cause(const Finding& finding) {
+  return (finding.node.empty() ? "" : finding.node + ": ") + finding.what;
+}
+
+template <typename Test>
+std::string first_cause(const std::vector<Finding>& findings, const Test& test) {
+  const auto found = std::ranges::find_if(findings, test);
+  return found == findings.end() ? "" : as_cause(*found);
+}
+
+// Why a failover could not count on that standby, or empty. One that does not stream still proves
+// what it has.
+std::string standby_obstacle(const Evidence& evidence, const std::vector<Finding>& findings,
+                             const model::Node& node) {
+  auto cause = first_cause(findings, [&](const Finding& each) {
+    return each.node == node.name &&
+           (each.hinders == Hinders::failover || each.id == "patroni.silent");
+  });
+  if (!cause.empty() || evidence.seen.at(node.id).is_standby()) return cause;
+  return node.name + (evidence.is_silent(node) ? " does not answer" : " does not run as a standby");
+}
+
+// The primary's own vote is gone then.
+std::string missing_votes(const Evidence& evidence) {
+  const auto voters = model::traits_of(evidence.cluster).arbiters;
+  const auto votes = std::ranges::count_if(voters, [&](const model::Node& node) {
+    const auto* report = evidence.report(node);
+    const auto service = model::layout_of(evidence.cluster, node).arbiter_service;
+    return &node != evidence.primary && report != nullptr && report->watchdog &&
+           report->watchdog->quorum && std::ranges::none_of(report->units, [&](const auto& unit) {
+             return unit.name == service && unit.active != "active";
+           });
+  });
+  if (2 * votes > std::ssize(voters)) return "";
+  return "the other nodes would have " + std::to_string(votes) + " of " +
+         std::to_string(voters.size()) + " votes, which is no quorum";
+}
+
+std::string no_failover(const Evidence& evidence, const std::vector<Finding>& findings) {
+  if (evidence.primary == nullptr) return "there is no primary";
+  if (!evidence.nodes_where(&Evidence::is_paused).empty()) return "automatic failover is paused";
+  if (auto cause =
+          first_cause(findings, [](const Finding& each) { return each.id == "logins.broken"; });
+      !cause.empty())
+    return cause;
+  std::vector<std::string> obstacles;
+  for (const model::Node& node : evidence.cluster.nodes)
+    if (auto cause = standby_obstacle(evidence, findings, node);
+        &node != evidence.primary && !cause.empty())
+      obstacles.push_back(std::move(cause));
+  const auto others = static_cast<int>(evidence.cluster.nodes.size()) - 1;
+  if (too_few_standbys(others - static_cast<int>(obstacles.size()), others,
+                       evidence.cluster.replication))
+    return obstacles.empty() ? "there is no standby" : obstacles.front();
+  return missing_votes(evidence);
+}
+
+// Any standby may be the next primary, from which the old one is rewound.
+std::string no_rejoin(const Evidence& evidence, const std::vector<Finding>& findings) {
+  if (evidence.primary == nullptr) return "";
+  if (evidence.cluster.rejoin == model::Rejoin::manual) return "pgmahout_rejoin is manual";
+  return first_cause(findings, [&](const Finding& each) {
+    const bool is_of_primary = each.node == evidence.primary->name;
+    return each.hinders == Hinders::rejoin ||
+           (is_of_primary && (each.id == "node.unguarded" || each.id == "server.config_errors"));
+  });
+}
+
+}  // namespace
+
+model::Readiness judge_readiness(const Evidence& evidence, const std::vector<Finding>& findings) {
+  return {.no_failover = no_failover(evidence, findings),
+          .no_rejoin = no_rejoin(evidence, findings)};
+}
+
+std::vector<Finding> obstacles_seen_by(const model::Cluster& cluster, const model::Node& node,
+                                       const model::NodeReport& report) {
+  model::Reports reports{{cluster.nodes.size(), std::unexpected(model::not_asked())}};
+  reports.nodes.at(static_cast<std::size_t>(node.id)) = report;
+  auto findings = status_findings(gather(cluster, reports), {});
+  std::erase_if(findings, [](const Finding& each) { return each.hinders == Hinders::nothing; });
+  return findings;
+}
+
+}  // namespace pgmahout::decide

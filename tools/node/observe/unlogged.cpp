@@ -1,0 +1,39 @@
+#include "node/observe/unlogged.hpp"
+
+#include "node/observe/sql_values.hpp"
+
+namespace pgmahout::observe {
+
+namespace {
+
+constexpr const char* kOpenDatabases =
+    "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 ORDER BY datname";
+
+constexpr const char* kUnloggedTables = R"(
+  SELECT array_to_string(names[:10], ', ') ||
+         CASE WHEN cardinality(names) > 10 THEN ' and ' || cardinality(names) - 10 || ' more' ELSE '' END
+    FROM (SELECT array_agg(oid::regclass::text ORDER BY oid::regclass::text) AS names
+            FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r') AS found
+   WHERE names IS NOT NULL)";
+
+}  // namespace
+
+model::Result<std::vector<std::string>> ask_unlogged(ports::Sql& sql,
+                                                     const ports::SqlTarget& server,
+                                                     const ports::Deadline& deadline) {
+  const auto databases = ports::query(sql, server, {.text = kOpenDatabases}, deadline);
+  if (!databases) return std::unexpected(databases.error());
+  std::vector<std::string> lines;
+  auto target = server;
+  for (const auto& database : first_column(*databases)) {
+    target.database = database;
+    const auto tables = ports::query(sql, target, {.text = kUnloggedTables}, deadline);
+    if (!tables)
+      lines.push_back(database + ": unknown, because " + tables.error().what);
+    else if (!tables->rows.empty())
+      lines.push_back(database + ": " + first_column(*tables).front());
+  }
+  return lines;
+}
+
+}  // namespace pgmahout::observe
