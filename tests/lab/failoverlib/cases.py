@@ -5,10 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from failoverlib import (
+    administered,
     drills,
     during_failover,
     faultfile,
+    going_back,
     handover,
+    held_up,
+    left_behind,
     operations,
     policies,
     scenarios,
@@ -86,6 +90,29 @@ SCENARIOS = (
     Case(scenarios.online_recovery, "standby"),
     Case(scenarios.online_recovery_of_the_old_primary, "standby"),
     Case(scenarios.restarted_past_the_gate),
+    Case(administered.in_use_serializable_for_all, "standby", row="U1"),
+    Case(administered.in_use_connect_revoked, row="U2"),
+    Case(administered.in_use_superuser_password_changed, "standby", row="U3"),
+    Case(administered.in_use_own_roles_locked, "standby", row="U3"),
+    Case(administered.in_use_database_postgres_dropped, "standby", row="U2"),
+    Case(administered.in_use_every_login_fails, row="U2"),
+    Case(administered.in_use_standby_rejects_us, row="U3"),
+    Case(administered.in_use_stray_file, "standby", row="U3"),
+    Case(administered.in_use_typing_error, row="U3"),
+    Case(held_up.in_use_reports_on_the_standbys, "standby", row="U4"),
+    Case(held_up.in_use_delayed_standby, "standby", row="U5"),
+    Case(held_up.in_use_disk_hangs, "standby", row="U6"),
+    Case(held_up.in_use_disk_hangs, "primary", row="U6", called="in_use_disk_of_the_leader_hangs"),
+    Case(held_up.in_use_disk_is_slow, row="U6"),
+    Case(held_up.in_use_all_disks_hang, row="U6"),
+    Case(going_back.in_use_primary_put_back, "standby", row="U7"),
+    Case(going_back.in_use_primary_put_back_while_paused, "standby", row="U7"),
+    Case(going_back.in_use_primary_put_back_past_the_gate, "standby", row="U7"),
+    Case(going_back.in_use_only_witness_put_back, "standby", row="U8"),
+    Case(left_behind.in_use_unlogged_table, row="U9"),
+    Case(left_behind.in_use_logical_slot, row="U10", settings="pgmahout_postgresql_settings: {wal_level: logical}\n"),
+    Case(left_behind.in_use_role_that_does_not_wait, "standby", row="U11"),
+    Case(left_behind.in_use_planned_change, row="U12"),
     Case(operations.status_of_a_cluster),
     Case(operations.switchover),
     Case(operations.failover_by_hand_while_paused),
@@ -120,6 +147,7 @@ ON_REQUEST = (Case(operations.twenty_switchovers), Case(stacks.parameters_change
 # damaged it. Each adds about a minute to every run of ./test.
 EACH_COMMIT = ("postmaster_killed", "switchover", "power_loss_primary_not_leader",
                "power_loss_primary_and_leader", "partition_primary", "f06_standby_promoted_by_hand",
+               "in_use_serializable_for_all", "in_use_disk_hangs", "in_use_primary_put_back",
                "lost_rows_are_seen", "two_writers_are_seen")
 
 # Scenarios with these prefixes apply only to the stack pgpool.

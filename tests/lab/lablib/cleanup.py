@@ -17,7 +17,7 @@ from lablib.shell import progress
 
 def take_down(lab: Lab) -> None:
     """Remove every process, mount, namespace, interface, cgroup and file of a lab."""
-    disk.thaw_shared(lab)
+    disk.thaw_all(lab)
     cgroups.kill(cgroups.group(lab.prefix))
     _kill_in_namespaces(lab)
     disk.release(lab.root)

@@ -159,3 +159,6 @@ def _add_faults(verb: Callable[..., argparse.ArgumentParser]) -> None:
     verb("diskfull", "fill the disk that PATH lies on", lambda o, _: faults.disk_full(
         lab_of(o), o.host, o.path), host="1").add_argument("path", metavar="PATH")
     verb("diskfree", "end diskfull", lambda o, _: faults.disk_free(lab_of(o), o.host), host="1")
+    verb("diskhang", "every write to the host's disk waits",
+         lambda o, _: faults.disk_hang(lab_of(o), o.host), host="1")
+    verb("diskwake", "end diskhang", lambda o, _: faults.disk_wake(lab_of(o), o.host), host="1")

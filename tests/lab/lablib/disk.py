@@ -21,6 +21,7 @@ from lablib.shell import run
 
 DISK_BYTES = 20 << 30
 _FILLER = "filler"
+_HANGS = "hangs"
 _NSPAWN_LOCKS = Path("/run/systemd/nspawn/locks")
 _CHUNKS = (1 << 30, 64 << 20, 1 << 20, 64 << 10, 4096)
 
@@ -41,8 +42,10 @@ def shared(lab: Lab) -> Path:
     return lab.root / "hosts" / "_shared"
 
 
-def thaw_shared(lab: Lab) -> None:
+def thaw_all(lab: Lab) -> None:
     """A process that waits for a frozen file system cannot be killed."""
+    for mark in lab.root.glob(f"hosts/*/{_HANGS}"):
+        wake(mark.parent)
     if is_mounted(shared(lab)):
         run(["fsfreeze", "--unfreeze", shared(lab)], check=False)
 
@@ -191,6 +194,25 @@ def _grow(handle: int, size: int) -> bool:
 def free(lab: Lab, host: Host) -> None:
     """Give the blocks back that fill took."""
     (lab.dir(host) / "disk" / _FILLER).unlink(missing_ok=True)
+
+
+def hang(lab: Lab, host: Host) -> None:
+    """Make every write to a host's disk wait. Reads go on, as they do from a cache."""
+    if not hangs(lab, host):
+        (lab.dir(host) / _HANGS).touch()
+        run(["fsfreeze", "--freeze", lab.dir(host) / "disk"])
+
+
+def wake(directory: Path) -> None:
+    """End hang for the host of that directory. Until then its waiting processes cannot be killed."""
+    if (directory / _HANGS).exists():
+        run(["fsfreeze", "--unfreeze", directory / "disk"], check=False)
+        (directory / _HANGS).unlink()
+
+
+def hangs(lab: Lab, host: Host) -> bool:
+    """Whether hang holds a host's disk."""
+    return (lab.dir(host) / _HANGS).exists()
 
 
 def is_filled(lab: Lab, host: Host) -> bool:

@@ -117,3 +117,17 @@ def disk_free(lab: Lab, name: str) -> None:
     """Give a full disk its blocks back."""
     with working(lab):
         disk.free(lab, need(lab).plan.host(name))
+
+
+def disk_hang(lab: Lab, name: str) -> None:
+    """Let a host's disk stop answering, while its processes and its network live on."""
+    with working(lab):
+        host = need(lab).plan.host(name)
+        hosts.need_awake(lab, host)
+        disk.hang(lab, host)
+
+
+def disk_wake(lab: Lab, name: str) -> None:
+    """Let a hanging disk answer again."""
+    with working(lab):
+        disk.wake(lab.dir(need(lab).plan.host(name)))

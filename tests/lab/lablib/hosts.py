@@ -152,6 +152,7 @@ def power_loss(lab: Lab, host: Host) -> None:
     pid = init_pid(lab, host)
     if pid is not None:
         os.kill(pid, signal.SIGKILL)
+    disk.wake(lab.dir(host))
     cgroups.kill(group(lab, host))
     network.unplug(lab, host)
 
@@ -159,6 +160,7 @@ def power_loss(lab: Lab, host: Host) -> None:
 def power_off(lab: Lab, host: Host) -> None:
     """Shut a host down as `poweroff` does and wait until it is off."""
     begun = asked = time.monotonic()
+    disk.wake(lab.dir(host))
     _ask_to_power_off(lab, host)
     while cgroups.pids(group(lab, host)):
         if time.monotonic() > begun + POWEROFF_SECONDS:

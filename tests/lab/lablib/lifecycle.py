@@ -129,6 +129,8 @@ def _faults(lab: Lab, state: State, host: Host) -> list[str]:
     if host.name in state.netem:
         found.append("netem " + " ".join(f"{key}={value:g}" for key, value
                                          in state.netem[host.name].items()))
+    if disk.hangs(lab, host):
+        found.append("disk hangs")
     return found + (["disk full"] if disk.is_filled(lab, host) else [])
 
 

@@ -1,0 +1,93 @@
+"""What holds up a replay or a disk, while every process and the network live."""
+
+from __future__ import annotations
+
+import subprocess
+import time
+from contextlib import ExitStack
+
+from failoverlib import told
+from failoverlib.cluster import AS_POSTGRES, HANGS, Failed, wait_for
+from failoverlib.faultfile import start_of
+from failoverlib.operations import expect
+from failoverlib.trial import Trial
+
+DISK_TIMEOUT = 15  # seconds, of the fast profile
+IS_HELD_UP = "SELECT wait_event ~ '^(relation|RecoveryConflict)' FROM pg_stat_activity WHERE backend_type = 'startup'"
+
+
+def _set(trial: Trial, host: str, change: str) -> None:
+    trial.cluster.sql(host, f"ALTER SYSTEM {change}")
+    trial.cluster.sql(host, "SELECT pg_reload_conf()")
+
+
+def in_use_reports_on_the_standbys(trial: Trial) -> None:
+    """Both replays wait for a reader's lock or snapshot, and would do so for ever."""
+    cluster = trial.cluster
+    cluster.psql(trial.primary, "ledger", "CREATE TABLE reported (i int)")
+    with ExitStack() as reports:
+        for host in trial.standbys:
+            _set(trial, host, "SET max_standby_streaming_delay = -1")
+            words = cluster.argv("exec", host, "--", *AS_POSTGRES, "psql", "-X", "-d", "ledger", "-c",
+                                 "SELECT count(*), pg_sleep(600) FROM reported")
+            report = reports.enter_context(subprocess.Popen(words, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+            reports.callback(report.kill)
+        sleeps = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+        wait_for(lambda: all(cluster.sql(host, sleeps) == "1" for host in trial.standbys), HANGS)
+        cluster.psql(trial.primary, "ledger", "DROP TABLE reported")
+        if not wait_for(lambda: all(cluster.sql(host, IS_HELD_UP) == "t" for host in trial.standbys), 30):
+            raise Failed("the reports do not hold up the replay")
+        trial.power_off(trial.primary)
+        trial.wait_for_writes()
+    for host in trial.standbys:
+        _set(trial, host, "RESET max_standby_streaming_delay")
+    trial.boot(trial.primary)
+
+
+def in_use_delayed_standby(trial: Trial) -> None:
+    """After the failover it is the only standby, so commits wait until it streams."""
+    cluster, delayed = trial.cluster, trial.standbys[-1]
+    _set(trial, delayed, "SET recovery_min_apply_delay = '1h'")
+    # Patroni takes the setting back by itself.
+    is_kept = cluster.stack != "patroni"
+    if is_kept:
+        told.expect_finding(trial, "standby.delayed", delayed, "3600 s late", "recovery_min_apply_delay = 0")
+    trial.power_off(trial.primary)
+    trial.wait_for_writes()
+    if is_kept and cluster.primary() != delayed:
+        is_back = wait_for(lambda: cluster.sql(delayed, "SHOW recovery_min_apply_delay") == "1h", 60)
+        expect(trial, is_back, f"{delayed} has lost its delay for good")
+    trial.boot(trial.primary)
+    _set(trial, delayed, "SET recovery_min_apply_delay = 0")
+    told.expect_ready(trial)
+
+
+def in_use_disk_hangs(trial: Trial) -> None:
+    """The primary cannot store a fence, and must write nothing when its disk wakes."""
+    cluster, host = trial.cluster, trial.primary
+    trial.fault(f"the disk of {host} hangs", lambda: cluster.lab("diskhang", host))
+    trial.wait_for_writes()
+    told.expect_status(trial, f"something is wrong with {host}", lambda status: any(
+        each["node"] == host and each["id"] in ("disk.hangs", "node.silent") for each in status["findings"]))
+    trial.repair(host, "it wakes", lambda: cluster.lab("diskwake", host))
+    told.expect_ready(trial)
+    told.expect_replaced(trial)
+
+
+def _hang_for(trial: Trial, hosts: tuple[str, ...], seconds: float) -> None:
+    cluster, started = trial.cluster, start_of(trial)
+    trial.fault(f"the disks of {' '.join(hosts)} hang", lambda: [cluster.lab("diskhang", host) for host in hosts])
+    time.sleep(seconds)
+    trial.repair("", "they wake", lambda: [cluster.lab("diskwake", host) for host in reversed(hosts)])
+    trial.wait_for_writes()
+    told.expect_ready(trial)
+    told.expect_kept(trial, started)
+
+
+def in_use_disk_is_slow(trial: Trial) -> None:
+    _hang_for(trial, (trial.primary,), DISK_TIMEOUT / 2)
+
+
+def in_use_all_disks_hang(trial: Trial) -> None:
+    """As when the hosts share their storage. No successor would do better."""
+    _hang_for(trial, trial.cluster.names, 2 * DISK_TIMEOUT)
