@@ -86,11 +86,14 @@ def in_use_primary_put_back_past_the_gate(trial: Trial) -> None:
         trial.wait_for_writes()
         time.sleep(FORGOTTEN_SECONDS)
         trial.fault("the server is stopped", lambda: cluster.on(host, "systemctl", "stop", cluster.unit, seconds=90))
+        # A paused Patroni leaves it running.
+        cluster.try_on(host, *AS_POSTGRES, pg_ctl, "stop", "-D", data)
         put_back()
     cluster.on(host, "rm", "-f", f"{data}/standby.signal", f"{data}/postmaster.pid")
     cluster.try_on(host, *AS_POSTGRES, pg_ctl, "start", "-D", data, "-l", "/tmp/by-hand.log", "-o",
                    f"-c config_file={configuration}")
     told.expect_finding(trial, "node.went_back", host, "went back in time")
+    cluster.try_on(host, "systemctl", "start", "--no-block", cluster.unit)
     told.follow(trial, "resume")
     trial.wait_for_writes()
     told.expect_ready(trial)
