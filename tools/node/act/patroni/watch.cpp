@@ -257,7 +257,7 @@ class AddressKeeper {
 void give_up_key(const Context& context) {
   const auto key = read_key(context, "leader");
   if (key && key->value == context.self.name)
-    (void)ask_etcd(context, "lease/revoke", {{"ID", key->lease}});
+    std::ignore = ask_etcd(context, "lease/revoke", {{"ID", key->lease}});
 }
 
 }  // namespace

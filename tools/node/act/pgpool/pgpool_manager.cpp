@@ -64,7 +64,7 @@ void watch_others(const Context& context, const settings::Timers& timers, ports:
 // Pgpool-II writes its status file at every failover, and must not lead while that would hang.
 // systemd starts it again, so it is killed as often.
 void end_pgpool(const Context& context) {
-  if (context.pgpool.runs()) (void)context.pgpool.end();
+  if (context.pgpool.runs()) std::ignore = context.pgpool.end();
 }
 
 // The service pgmahout-guard. It never promotes. Until it is stopped, it
