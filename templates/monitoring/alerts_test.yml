@@ -469,7 +469,7 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s96 {series: "pgmahout_obstacle{cluster='db',node='n1',id='server.rejects',seen_by='n1',hinders='failover'}", values: 1x1000}]
+      &s96 {series: "pgmahout_obstacle{cluster='db',node='n1',id='disk.hangs',hinders='failover'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 15s
