@@ -50,6 +50,8 @@ def in_use_logical_slot(trial: Trial) -> None:
     told.follow(trial, "switchover", "--allow-slot-loss")
     told.expect_replaced(trial)
     told.expect_ready(trial)
+    cluster.sql(trial.primary, "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"
+                               " WHERE slot_type = 'logical'")
 
 
 def in_use_role_that_does_not_wait(trial: Trial) -> None:

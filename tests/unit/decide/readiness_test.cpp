@@ -106,5 +106,5 @@ TEST_CASE("a change of primary names what stays behind, and a logical slot must 
   CHECK(change_to_n1(reported, true, true).allowed());
   CHECK(change_to_n1(reported, true, true).left_behind.back() == "the logical slot subscriber");
   reported.server(1).slots.push_back(slot);
-  CHECK(change_to_n1(reported, true, false).allowed());
+  CHECK_FALSE(change_to_n1(reported, true, false).allowed());
 }

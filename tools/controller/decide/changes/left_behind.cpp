@@ -14,16 +14,11 @@ const model::ServerReport* any_server(const Evidence& evidence) {
   return nullptr;
 }
 
-// From PostgreSQL 17 on a user can have a slot copied to the standbys.
-std::vector<std::string> slots_lost(const Evidence& evidence, const model::ServerReport& primary,
-                                    const std::string& successor) {
-  const auto* node = evidence.cluster.find(successor);
-  const auto* next = node == nullptr ? nullptr : evidence.server(*node);
+// A slot of the same name on the successor may be left from its own time as primary.
+std::vector<std::string> logical_slots(const model::ServerReport& primary) {
   std::vector<std::string> names;
   for (const auto& slot : primary.slots)
-    if (slot.logical &&
-        (next == nullptr || std::ranges::count(next->slots, slot.name, &model::SlotUse::name) == 0))
-      names.push_back(slot.name);
+    if (slot.logical) names.push_back(slot.name);
   return names;
 }
 
@@ -46,7 +41,7 @@ void name_what_stays(const LeftBehindQuestion& question, model::Proposal& propos
     lines.emplace_back("the old primary's logical slots, if it has any");
     return;
   }
-  const auto slots = slots_lost(evidence, *server, proposal.to);
+  const auto slots = logical_slots(*server);
   if (slots.empty()) return;
   const std::string named =
       (slots.size() == 1 ? "the logical slot " : "the logical slots ") + listed(slots);
