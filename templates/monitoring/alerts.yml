@@ -74,7 +74,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: the host does not answer"
           next: ssh {{ $labels.node }}
-      # What stops a failover and has an alert of its own is no obstacle: a silent host, a pause, no quorum.
+      # A silent host, a pause and a lost quorum stop a failover too, but have alerts of their own.
       - alert: FailoverNotReady
         expr: max by (cluster, node, id, hinders) (pgmahout_obstacle)
         for: 10s

@@ -288,7 +288,7 @@ void strike(World& world, const Fault& fault) {
   });
 }
 
-// What must be so at the end of the first fault, if no other disturbs it.
+// Checks the outcome of the first fault, if no other disturbs it.
 void expect_outcome(World& world, const Schedule& schedule) {
   constexpr Time kToReplaceHanging{22'000'000};
   const auto& fault = schedule.front();

@@ -48,7 +48,7 @@ class Postgres {
   std::set<std::string> slots;
   Time backlog{0};  ///< how long a crashed server replays WAL before it is up again
 
-  /// What a snapshot of the disk holds.
+  /// A snapshot of the disk.
   struct Image {
     BranchPtr branch;
     model::Lsn end;

@@ -1,4 +1,4 @@
-// What only a real primary and a real standby can show. tests/sessions/run starts them.
+// These tests need a real primary and a real standby. tests/sessions/run starts both.
 #include <doctest/doctest.h>
 
 #include <cstdlib>
@@ -35,7 +35,7 @@ constexpr const char* kUnusualValues = R"(
     UNION VALUES ('role', '', 'nobody'), ('session_authorization', '', 'nobody')) AS tried
    WHERE value IS DISTINCT FROM boot_val ORDER BY 1, 2)";
 
-// What Pgpool-II, Patroni, pgBackRest and the exporter ask, in short.
+// Stands in for the questions of Pgpool-II, Patroni and pgBackRest.
 constexpr const char* kQuestionOfOthers = R"(
   SELECT pg_is_in_recovery(), current_user, current_setting('client_encoding'), 'a\b', 0.1::float8,
          timestamptz '2026-03-01 12:00Z', 'pg_class'::regclass, NULL = NULL, '{NULL}'::text[],

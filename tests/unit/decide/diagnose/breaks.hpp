@@ -16,7 +16,7 @@ struct Broken {
 
 /// Faults of machines, servers and the primary role.
 [[nodiscard]] std::vector<Broken> broken_servers();
-/// What people do to a database that is in use.
+/// Faults that people cause in a database in use.
 [[nodiscard]] std::vector<Broken> broken_in_use();
 /// Replication, Pgpool-II and the rest.
 [[nodiscard]] std::vector<Broken> broken_replication();

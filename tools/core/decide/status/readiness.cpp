@@ -22,8 +22,8 @@ std::string first_cause(const std::vector<Finding>& findings, const Test& test) 
   return found == findings.end() ? "" : as_cause(*found);
 }
 
-// Why a failover could not count on that standby, or empty. One that does not stream still proves
-// what it has.
+// Why a failover could not count on that standby, or empty. A standby that does not stream
+// still counts for the proof.
 std::string standby_obstacle(const Evidence& evidence, const std::vector<Finding>& findings,
                              const model::Node& node) {
   auto cause = first_cause(findings, [&](const Finding& each) {
