@@ -101,6 +101,11 @@ def run(command, *words):
     return done.returncode, done.stdout + done.stderr
 
 
+def status_of(command, inventory):
+    """Nine logins at once take a small machine longer than status waits by default."""
+    return run(command, "status", "-i", inventory, "--deadline", "40")
+
+
 def complaint(ended, code, *said):
     """What is wrong with how it ended; empty when nothing is."""
     well = ended[0] == code and all(words in ended[1] for words in said)
@@ -115,7 +120,7 @@ def led(command, gate):
     for name, arguments, changes in (("jump", "-J gate", ()), ("two-jumps", "-o ProxyJump=gate-again,gate", ()),
                                      ("proxy-command", proxy, ()), ("host-alias", "", alias)):
         before = gate.logins()
-        wrong = complaint(run(command, "status", "-i", gate.inventory(name, arguments, *changes)), OK)
+        wrong = complaint(status_of(command, gate.inventory(name, arguments, *changes)), OK)
         if not wrong and gate.logins() < before + len(NODES):
             wrong = f"{gate.logins() - before} logins at the jump host"
         yield f"status by {name}", wrong
@@ -124,7 +129,7 @@ def led(command, gate):
 def stopped(command, gate):
     """The error names the cause if a jump host is down, refuses the login or has another key."""
     def status(name, arguments):
-        return run(command, "status", "-i", gate.inventory(name, arguments))
+        return status_of(command, gate.inventory(name, arguments))
     yield "status, dead jump host", complaint(status("dead", "-J dead"), NO_ANSWER,
                                               "through the jump host dead: ", "Connection refused")
     yield "status, refused by the jump host", complaint(status("stranger", "-J stranger"), NO_ANSWER,
@@ -146,12 +151,12 @@ def pinned(command, gate):
     inventory = gate.inventory("pinned", "-J gate")
     file.write_text(re.sub("AAAA[^ ]+", other, right), encoding="utf-8")
     yield "status, another key behind the jump host", complaint(
-        run(command, "status", "-i", inventory), NO_ANSWER, "the host key is not the one pinned in")
+        status_of(command, inventory), NO_ANSWER, "the host key is not the one pinned in")
     for name, arguments in (("behind the jump host", "-J gate"), ("with an alias", "-J gate -o HostKeyAlias=db_1")):
         file.write_text("", encoding="utf-8")
         inventory = gate.inventory("pinned", arguments)
         run(command, "bootstrap", "-i", inventory, "--yes", "--accept-new-host-keys")
-        wrong = complaint(run(command, "status", "-i", inventory), OK)
+        wrong = complaint(status_of(command, inventory), OK)
         port = list(gate.nodes.ports.values())[0]
         ssh = run("ssh", "-F", gate.config, *arguments.split(), "-o", f"UserKnownHostsFile={file}", "-o", "BatchMode=yes",
                   "-i", gate.nodes.folder / "user", "-p", port, "root@127.0.0.1", "true")
