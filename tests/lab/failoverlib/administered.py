@@ -89,9 +89,10 @@ def in_use_every_login_fails(trial: Trial) -> None:
     trial.fault("all roles load a library that is not there", lambda: cluster.sql(
         trial.primary, "ALTER ROLE ALL SET session_preload_libraries = no_such_library"))
     told.expect_not_ready(trial, "failover", "no_such_library")
+    login = told.expect_finding(trial, "way.questions", trial.primary, "no_such_library", "PGOPTIONS").partition(": ")[2]
     time.sleep(ALARM_SECONDS)
     trial.repair("", "the setting is taken back", lambda: cluster.on(
-        trial.primary, *AS_POSTGRES, "env", "PGOPTIONS=-c session_preload_libraries=", "psql", "-Xc", "ALTER ROLE ALL RESET ALL"))
+        trial.primary, *AS_POSTGRES, "sh", "-c", f"{login} -Xc 'ALTER ROLE ALL RESET ALL'"))
     trial.wait_for_writes()
     told.expect_ready(trial)
     told.expect_kept(trial, started)

@@ -15,6 +15,7 @@ from failoverlib import (
     left_behind,
     operations,
     policies,
+    remedies,
     scenarios,
     stacks,
     surroundings,
@@ -113,6 +114,12 @@ SCENARIOS = (
     Case(left_behind.in_use_logical_slot, row="U10", settings="pgmahout_postgresql_settings: {wal_level: logical}\n"),
     Case(left_behind.in_use_role_that_does_not_wait, "standby", row="U11"),
     Case(left_behind.in_use_planned_change, row="U12"),
+    *(Case(scenario, "primary") for scenario in (
+        remedies.remedies_of_a_standby, remedies.remedies_of_lost_standbys, remedies.remedies_of_logins,
+        remedies.remedies_by_site, remedies.remedies_pgpool_by_hand, remedies.remedies_pgpool_stopped,
+        remedies.remedies_patroni_etcd)),
+    Case(remedies.remedies_pgpool_passwords_by_the_old_primary, "standby"),
+    Case(remedies.remedies_pgpool_passwords_by_hand, "standby"),
     Case(operations.status_of_a_cluster),
     Case(operations.switchover),
     Case(operations.failover_by_hand_while_paused),
@@ -147,14 +154,14 @@ ON_REQUEST = (Case(operations.twenty_switchovers), Case(stacks.parameters_change
 # damaged it. Each adds about a minute to every run of ./test.
 EACH_COMMIT = ("postmaster_killed", "switchover", "power_loss_primary_not_leader",
                "power_loss_primary_and_leader", "partition_primary", "f06_standby_promoted_by_hand",
-               "in_use_serializable_for_all", "in_use_disk_hangs", "in_use_primary_put_back",
+               "in_use_serializable_for_all", "in_use_primary_put_back",
                "lost_rows_are_seen", "two_writers_are_seen")
 
 # Scenarios with these prefixes apply only to the stack pgpool.
 OF_PGPOOL = ("failover_killed", "failover_by_two", "escalation", "vip_left", "online_recovery", "attached_by_hand",
              "page_of_operations", "diagnosed", "two_writers_are_seen", "asynchronous_primary_sees_a_freeze",
-             "asynchronous_primary_returns")
-ONLY_FOR = {"pgpool": OF_PGPOOL, "patroni": ("patroni_",)}
+             "asynchronous_primary_returns", "remedies_pgpool")
+ONLY_FOR = {"pgpool": OF_PGPOOL, "patroni": ("patroni_", "remedies_patroni")}
 OF_OTHERS = tuple(prefix for stack, prefixes in ONLY_FOR.items() if stack != STACK for prefix in prefixes)
 
 # Includes the faults that are described in files.

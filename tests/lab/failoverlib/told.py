@@ -30,13 +30,19 @@ def expect_status(trial: Trial, what: str, holds: Callable[[dict], bool], second
     return last[0].document()
 
 
-def expect_finding(trial: Trial, name: str, node: str, cause: str = "", remedy: str = "") -> None:
-    """The finding must have those words in its cause and in its remedy. The caller then follows the remedy."""
+def expect_finding(trial: Trial, name: str, node: str, cause: str = "", remedy: str = "") -> str:
+    """The finding must have those words in its cause and in its remedy. Returns the remedy, for the caller to follow."""
     def is_it(finding: dict) -> bool:
         return (finding["id"], finding["node"] or "") == (name, node) and cause in finding["what"] \
             and remedy in finding["next"]
 
-    expect_status(trial, f"{name} {node} {cause}", lambda status: any(map(is_it, status["findings"])))
+    status = expect_status(trial, f"{name} {node} {cause}", lambda status: any(map(is_it, status["findings"])))
+    return next((each["next"] for each in status.get("findings", []) if is_it(each)), "")
+
+
+def expect_gone(trial: Trial, name: str, node: str) -> None:
+    expect_status(trial, f"no more {name} {node}", lambda status: not any(
+        (each["id"], each["node"] or "") == (name, node) for each in status["findings"]))
 
 
 def expect_not_ready(trial: Trial, for_what: str, cause: str) -> None:

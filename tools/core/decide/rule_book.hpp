@@ -334,7 +334,7 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "start pgmahout-etcd on more nodes, or repair the network between them"},
     {"etcd.stopped", "etcd.stopped", model::Severity::warning, "etcd on {node} does not run",
      "its service is not active", "the next lost host may cost the quorum",
-     "journalctl -u pgmahout-etcd on {node}"},
+     "systemctl start pgmahout-etcd on {node}; journalctl -u pgmahout-etcd says why it stopped"},
     {"patroni.silent", "patroni.silent", model::Severity::warning,
      "Patroni on {node} does not answer", "its REST API does not answer",
      "the node can neither vote nor be promoted", "systemctl status pgmahout-patroni on {node}"},

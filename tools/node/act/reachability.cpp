@@ -70,13 +70,23 @@ model::Result<void> try_logins(const Context& context, const model::Node& node) 
   return {};
 }
 
+// site.yml mends the way to the server and the proof of identity (class 28), but no role's setting.
+std::string login_remedy(const model::Error& error) {
+  if (error.sqlstate.empty() || error.sqlstate.starts_with("28"))
+    return "run site.yml: it writes pg_hba.conf there, and ~postgres/.pgpass on every node";
+  if (error.sqlstate == "58P01")  // a library is missing
+    return "install that library, or reset the setting that loads it; this logs in without it: "
+           "PGOPTIONS='-c session_preload_libraries= -c local_preload_libraries=' psql";
+  return "remove the cause that the error names";
+}
+
 model::Link try_sql_login(const Context& context, const model::Node& node) {
   const auto session = try_logins(context, node);
   model::Link link{.to = node.name, .by = "sql", .tried = uptime(context)};
   if (session || observe::is_refused(session.error()) || ports::is_starting(session.error()))
     return link;
   link.obstacle = session.error().what;
-  link.next = "run site.yml: it writes pg_hba.conf there, and ~postgres/.pgpass on every node";
+  link.next = login_remedy(session.error());
   link.silent = !observe::turns_away(session.error());
   return link;
 }

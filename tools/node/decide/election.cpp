@@ -140,7 +140,9 @@ std::string claim_objection(const VetoQuestion& question) {
   if (!needs_claims(nodes.size(), question.replication)) return "";
   if (const auto* claimant = open_claim(question))
     return "an earlier failover set out to promote " + claimant->name +
-           ", and no standby has heard from it since: another would take the same timeline";
+           ", and no standby has heard from it since: another would take the same timeline; "
+           "start it; if it is gone for good, run on each standby: "
+           "ALTER SYSTEM SET pgmahout.claimed = '', then SELECT pg_reload_conf()";
   const auto standbys = std::ranges::count_if(nodes, &NodeState::is_standby);
   // Those are most of the standbys, or with the fenced primary most of the nodes.
   const auto lost = question.lost_is_fenced ? 1 : 0;
