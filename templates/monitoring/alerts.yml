@@ -199,10 +199,20 @@ groups:
 
       # Worth knowing.
       - alert: PrimaryChanged
-        expr: time() - pgmahout_last_change_timestamp_seconds < 600
+        expr: >-
+          time() - pgmahout_last_change_timestamp_seconds < 600
+          unless on (cluster, node) pgmahout_last_change_restore
         labels: {severity: info}
         annotations:
           summary: "{{ $labels.cluster }}: {{ $labels.to }} has taken the place of {{ $labels.from }}"
+          next: pgmahout history
+      - alert: Restored
+        expr: >-
+          pgmahout_last_change_restore
+          and on (cluster, node) time() - pgmahout_last_change_timestamp_seconds < 600
+        labels: {severity: info}
+        annotations:
+          summary: "{{ $labels.cluster }}: restored to {{ $labels.moment }}, on {{ $labels.node }}"
           next: pgmahout history
       # It always fires: a service elsewhere that hears it no more tells people that all is dark.
       - alert: Heartbeat

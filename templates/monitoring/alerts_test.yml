@@ -462,6 +462,19 @@ tests:
         exp_samples:
           - {labels: "{alertname='CommitsLost'}", value: 0}
           - {labels: "{alertname='PrimaryChanged'}", value: 0}
+  - name: the cluster has just been restored
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s93, *s94,
+      &s96 {series: "pgmahout_last_change_restore{cluster='db',node='n0',moment='yesterday'}", values: 1x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 60s
+        exp_samples:
+          - {labels: "{alertname='Restored'}", value: 0}
   - name: something hinders a failover
     interval: 5s
     input_series: [
@@ -469,7 +482,7 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s96 {series: "pgmahout_obstacle{cluster='db',node='n1',id='disk.hangs',hinders='failover'}", values: 1x1000}]
+      &s97 {series: "pgmahout_obstacle{cluster='db',node='n1',id='disk.hangs',hinders='failover'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 15s
@@ -481,7 +494,7 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s96]
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s97]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 5s
@@ -493,7 +506,7 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s97 {series: "pgmahout_finding{cluster='db',node='n0',id='backup.missing',severity='warning'}", values: 1x1000}]
+      &s98 {series: "pgmahout_finding{cluster='db',node='n0',id='backup.missing',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -506,7 +519,7 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s98 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
+      &s99 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s

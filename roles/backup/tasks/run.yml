@@ -1,4 +1,7 @@
 ---
+- name: Keep pgBackRest at one version
+  ansible.builtin.import_tasks: version.yml
+
 - name: Copy the backup configuration
   ansible.builtin.include_role:
     name: rendered_files

@@ -20,6 +20,9 @@
   vars:
     __backup_host_directory: "{{ __backup_host_there.results[1].stat }}"
 
+- name: Check that the repository is not another cluster's
+  ansible.builtin.import_tasks: unused.yml
+
 - name: Show what would be set up
   ansible.builtin.debug:
     msg: "Would install pgbackrest, and make the user {{ __backup_host_user }} and {{ backup_host_wanted.directory }}."

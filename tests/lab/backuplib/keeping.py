@@ -4,9 +4,8 @@ import json
 import re
 import shlex
 from contextlib import nullcontext
-from pathlib import Path
 
-from backuplib.places import BackupHost, Fault, between, expect
+from backuplib.places import BackupHost, Fault, ObjectStore, between, expect
 from backuplib.story import Story
 from failoverlib import site, transcripts, watch
 from failoverlib.cluster import HANGS, ROOT, run, wait_for
@@ -53,7 +52,7 @@ def mistakes_end_the_run(story: Story) -> None:
         with mistake:
             done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, "site.yml", "-t", "backup"))
         expect(done.returncode != 0 and words in " ".join(done.stdout.split()), f"no {words!r}: {done.stdout[-3000:]}")
-        expect("Not-the-one" not in done.stdout and "S3RVER" not in done.stdout, "a secret was shown")
+        expect("Not-the-one" not in done.stdout and ObjectStore.SECRET not in done.stdout, "a secret was shown")
         story.fill_wal(1)
         story.await_wal()
     play_site(cluster, "-t", "backup")
@@ -137,12 +136,12 @@ def failover_in_a_backup(story: Story) -> None:
 
 def damage_is_found(story: Story) -> None:
     """The test restore finds a flipped byte; backup list and verify find a missing file."""
-    def flipped(files: list[Path]) -> Fault:
+    def flipped(files: list[str]) -> Fault:
         def flip() -> None:
             for file in files:
-                content = bytearray(file.read_bytes())
+                content = bytearray(story.place.read(file))
                 content[len(content) // 2] ^= 1
-                file.write_bytes(content)
+                story.place.write(file, bytes(content))
         return between(flip, flip)
 
     with flipped(story.place.files("bundle/1")):
@@ -154,10 +153,9 @@ def damage_is_found(story: Story) -> None:
     lost = story.place.files("archive/*/*/*/????????????????????????-*")[-2]
     with flipped([lost]):
         story.command("restore", "--aside", f"{story.home}/none", code=FAILED, says="cannot be read from the backups")
-    away = story.place.root / "away"
-    with timers_rest(story), between(lambda: lost.rename(away), lambda: away.rename(lost)):
+    with timers_rest(story), story.place.hidden(lost):
         story.command("verify", says="the backups lack WAL")
-        expect(story.listed()["holes"], f"nobody misses {lost.name}")
+        expect(story.listed()["holes"], f"nobody misses {lost}")
     expect(not story.listed()["holes"], "there is a hole")
 
 

@@ -1,11 +1,14 @@
 """The three kinds of backup repository, and the faults that each can have."""
 
+import http.client
 import json
 import os
+import shutil
 import signal
+import socket
 import subprocess
-from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, contextmanager, nullcontext
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, closing, contextmanager, nullcontext, suppress
 from pathlib import Path
 
 from failoverlib.cluster import HANGS, Cluster, Failed, run, wait_for
@@ -38,8 +41,6 @@ def between(begin: Callable[[], object], end: Callable[[], object]) -> Iterator[
 class Place:
     """A repository in a directory that every node has mounted; base class of the other kinds."""
 
-    suffix = ""  # of each file there
-
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
         self.scratch = cluster.inventory.parent
@@ -53,7 +54,7 @@ class Place:
         (self.cluster.inventory / "group_vars/postgres/zzz_backup.yml").write_text(
             json.dumps(self.settings() | other), encoding="utf-8")
 
-    def introduce(self) -> None:
+    def introduce(self, hosts: Sequence[str] = ()) -> None:
         """Prepares fresh nodes as their owner would, so that they can reach the repository."""
 
     def make(self) -> None:
@@ -64,10 +65,27 @@ class Place:
         self.make()
         return nullcontext()
 
-    def files(self, pattern: str) -> list[Path]:
-        found = sorted(path for path in self.root.rglob(pattern + self.suffix) if "latest" not in path.parts)
+    def names(self) -> list[str]:
+        return [str(path.relative_to(self.root)) for path in self.root.rglob("*") if path.is_file()]
+
+    def files(self, pattern: str) -> list[str]:
+        found = sorted(name for name in self.names() if Path(name).match(pattern) and "/latest/" not in name)
         expect(found, f"the backups have nothing like {pattern}")
         return found
+
+    def read(self, name: str) -> bytes:
+        return (self.root / name).read_bytes()
+
+    def write(self, name: str, content: bytes) -> None:
+        (self.root / name).write_bytes(content)
+
+    def hidden(self, name: str) -> Fault:
+        file, away = self.root / name, self.root / "away"
+        return between(lambda: file.rename(away), lambda: away.rename(file))
+
+    def reading(self) -> tuple[dict[str, str], tuple[str, ...]]:
+        """The settings and the options with which a copy reads this repository."""
+        return {}, ()
 
     def outages(self) -> dict[str, Fault]:
         return {"refusing": between(lambda: self.root.chmod(0), lambda: self.root.chmod(0o1777)),
@@ -102,50 +120,95 @@ class OnOwnHost(Place):
         return lambda: self.cluster.lab(verb, self.NAME, *words)
 
 
-class ObjectStore(OnOwnHost):
-    """s3rver, from npm. It runs in that host's network and cgroup, but with this machine's Node.js."""
+class Filer(http.client.HTTPConnection):
+    """SeaweedFS's own interface to its files, at a Unix-domain socket."""
 
-    suffix = "._S3rver_object"
+    def connect(self) -> None:
+        self.sock = socket.socket(socket.AF_UNIX)
+        self.sock.connect(self.host)
+
+
+class ObjectStore(OnOwnHost):
+    """SeaweedFS, from conda-forge. It runs in that host's network and cgroup, but from this machine's files."""
+
     DOMAIN = "s3.example.test"
     PORT = 4568
+    SECRET = "Secret-of-the-store-1"
+    RIGHTS = {"writer": ["Admin", "Read", "List", "Write"], "reader": ["Read", "List"]}
 
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster)
         self.root = self.disk / "objects"
         self.process: subprocess.Popen[bytes] | None = None
-        self.program = CACHE / "s3rver/node_modules/.bin/s3rver"
+        self.program = CACHE / "seaweedfs/bin/weed"
         if not self.program.exists():
-            must("npm", "install", "--no-fund", "--no-audit", "--prefix", CACHE / "s3rver", "s3rver@3.7.1")
+            expect(shutil.which("micromamba"), "this suite needs micromamba, to install SeaweedFS from conda-forge")
+            must("micromamba", "create", "-y", "-p", CACHE / "seaweedfs", "-c", "conda-forge", "seaweedfs")
         must("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "30", "-subj", f"/CN={self.DOMAIN}",
              "-addext", f"subjectAltName=DNS:{self.DOMAIN}", "-keyout", self.scratch / "key", "-out",
              self.scratch / "certificate")
+        (self.scratch / "identities").write_text(json.dumps({"identities": [
+            {"name": name, "actions": actions, "credentials": [{"accessKey": f"key-of-{name}", "secretKey": self.SECRET}]}
+            for name, actions in self.RIGHTS.items()]}), "ascii")
 
     def settings(self) -> dict[str, str]:
         return {"pgmahout_backup_target": f"https://{self.DOMAIN}:{self.PORT}/backups/lab",
-                "pgmahout_backup_key": "S3RVER", "pgmahout_backup_secret": "S3RVER",
+                "pgmahout_backup_key": "key-of-writer", "pgmahout_backup_secret": self.SECRET,
                 "pgmahout_backup_ca": (self.scratch / "certificate").read_text("ascii")}
 
-    def introduce(self) -> None:
-        line = f"{self.ADDRESS} {self.DOMAIN}"
-        self.cluster.everywhere(lambda host: self.cluster.on(host, "sh", "-c", f"echo {line} >>/etc/hosts"))
+    def reading(self) -> tuple[dict[str, str], tuple[str, ...]]:
+        return {"pgmahout_copy_key": "key-of-reader", "pgmahout_copy_secret": self.SECRET}, ()
 
-    def start(self, minutes_ahead: int = 0) -> None:
+    def introduce(self, hosts: Sequence[str] = ()) -> None:
+        line = f"{self.ADDRESS} {self.DOMAIN}"
+        self.cluster.everywhere(lambda host: self.cluster.on(host, "sh", "-c", f"echo {line} >>/etc/hosts"), hosts)
+
+    def ask(self, method: str, path: str, content: bytes | None = None) -> bytes:
+        with closing(Filer(str(self.scratch / "filer"))) as filer:
+            filer.request(method, f"/buckets/backups/{path}", content, {"Accept": "application/json", "Host": "filer"})
+            answer = filer.getresponse()
+            expect(answer.status < 300, f"{method} {path}: {answer.status}")
+            return answer.read()
+
+    def names(self, folder: str = "lab/") -> list[str]:
+        found = []
+        for entry in json.loads(self.ask("GET", f"{folder}?limit=100000"))["Entries"] or ():
+            name = entry["FullPath"].removeprefix("/buckets/backups/")
+            found += self.names(f"{name}/") if entry["Mode"] >> 31 else [name.removeprefix("lab/")]
+        return found
+
+    def read(self, name: str) -> bytes:
+        return self.ask("GET", f"lab/{name}")
+
+    def write(self, name: str, content: bytes) -> None:
+        self.ask("PUT", f"lab/{name}", content)
+
+    def hidden(self, name: str) -> Fault:
+        content = self.read(name)
+        return between(lambda: self.ask("DELETE", f"lab/{name}"), lambda: self.write(name, content))
+
+    def start(self) -> None:
         self.stop()
-        clock = self.scratch / "clock.js"
-        clock.write_text(f"const Real = Date, now = () => Real.now() + {minutes_ahead * 60000};\n"
-                         "Date = class extends Real { constructor(...a) { super(...(a.length ? a : [now()])) }\n"
-                         "  static now = now };\n" if minutes_ahead else "", encoding="ascii")
+        self.root.mkdir(exist_ok=True)
         prefix = Lab(self.cluster.name).prefix
         network, group = NETNS_ROOT / f"{prefix}:host:{self.NAME}", cgroups.group(f"{prefix}/host:{self.NAME}/store")
         group.mkdir(exist_ok=True)
-        # Its token for the next page of a list needs DES.
-        server = ["nsenter", f"--net={network}", "node", "--openssl-legacy-provider", "--require", clock, self.program,
-                  "--directory", self.root, "--address", self.ADDRESS, "--port", str(self.PORT), "--key", self.scratch / "key",
-                  "--cert", self.scratch / "certificate", "--configure-bucket", "backups", "--no-vhost-buckets"]
+        server = ["nsenter", f"--net={network}", self.program, "-logtostderr", "server", f"-dir={self.root}",
+                  f"-ip={self.ADDRESS}", "-master.telemetry=false", "-master.volumeSizeLimitMB=1024", "-volume.max=40",
+                  "-volume.minFreeSpace=0", "-s3", f"-s3.port={self.PORT}", "-s3.port.iceberg=0",
+                  f"-s3.config={self.scratch}/identities", f"-s3.key.file={self.scratch}/key",
+                  f"-s3.cert.file={self.scratch}/certificate", f"-filer.localSocket={self.scratch}/filer"]
         words = self.cluster.argv("run", "--", *cgroups.joined([group], [str(word) for word in server]))
         with (self.scratch / "log").open("wb") as log:
             self.process = subprocess.Popen(words, stdout=log, stderr=log, start_new_session=True)
-        expect(wait_for(lambda: b"listening" in (self.scratch / "log").read_bytes(), HANGS), "s3rver does not start")
+        expect(wait_for(self.accepts_files, HANGS), "SeaweedFS does not start")
+
+    def accepts_files(self) -> bool:
+        """The first file also makes the bucket."""
+        with suppress(OSError, Failed):
+            self.ask("PUT", "first", b"file")
+            return b"S3 API Server" in (self.scratch / "log").read_bytes()
+        return False
 
     def signal(self, which: signal.Signals) -> None:
         if self.process and self.process.poll() is None:
@@ -166,24 +229,16 @@ class ObjectStore(OnOwnHost):
 
     @contextmanager
     def full(self) -> Iterator[None]:
-        """Unlike S3, s3rver keeps partly written objects, and may crash on them."""
+        """SeaweedFS leaves a volume read-only after a failed write, until it starts again."""
         with super().full():
             yield
-            self.stop()
-            for file in self.files("*"):
-                if not file.with_suffix(self.suffix + ".md5").exists() or not file.stat().st_size:
-                    file.unlink()
         self.start()
-
-    @contextmanager
-    def wrong_clock(self) -> Iterator[None]:
-        with between(lambda: self.start(minutes_ahead=20), self.start), self.set_to(pgmahout_backup_keep_days="15"):
-            yield
 
     def mistakes(self) -> dict[str, Fault]:
         return {"does not know the access key": self.set_to(pgmahout_backup_key="ANOTHER"),
-                "no such bucket": self.set_to(pgmahout_backup_target=f"https://{self.DOMAIN}:{self.PORT}/gone"),
-                "clocks of the node and the object store": self.wrong_clock()}
+                "rejects the secret key": self.set_to(pgmahout_backup_secret="Not-the-one-of-the-store"),
+                "no such bucket": self.set_to(pgmahout_backup_target=f"https://{self.DOMAIN}:{self.PORT}/gone",
+                                              pgmahout_backup_key="key-of-reader")}
 
 
 class BackupHost(OnOwnHost):
@@ -198,6 +253,13 @@ class BackupHost(OnOwnHost):
 
     def running(self) -> Fault:
         return nullcontext()
+
+    def reading(self) -> tuple[dict[str, str], tuple[str, ...]]:
+        """A copy of the directory stands in for a mount."""
+        shutil.rmtree(self.disk / "mounted", ignore_errors=True)
+        shutil.copytree(self.root, self.disk / "mounted")
+        must("chmod", "-R", "a=rX", self.disk / "mounted")
+        return {}, ("--repository", "/srv/shared/mounted")
 
     def systemctl(self, *words: str) -> Callable[[], object]:
         return lambda: self.cluster.on(self.NAME, "systemctl", *words, "ssh")

@@ -160,10 +160,7 @@ def comes_back_after_all_is_lost(story: Story) -> None:
         worst = time.monotonic() + 58
         story.await_wal()
         time.sleep(max(0.0, worst - time.monotonic()))
-        cluster.lab("kill", *cluster.names)
-    cluster.lab("renew", *cluster.names)
-    cluster.lab("pin")
-    story.place.introduce()
+        story.lose_all_hosts()
     story.command("bootstrap", "--from-backups", "--yes", "--accept-new-host-keys")
     story.expect_everywhere(story.told)
     kept = {int(row) for row in cluster.psql(cluster.primary(), "ledger", audit.STATEMENT.format(run=notes.name)).split()}

@@ -1,23 +1,26 @@
 """A cluster with backups and a table of numbered rows ("chapters"); each has a moment at which it was the newest."""
 
+import json
 import os
 import re
 import signal
 import subprocess
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from backuplib.places import PLACES, Place, expect
 from failoverlib import health, watch
-from failoverlib.cluster import AS_POSTGRES, HANGS, LAB, Cluster, run, variant, wait_for
+from failoverlib.cluster import AS_POSTGRES, HANGS, LAB, LEDGER_PASSWORD, Cluster, Node, run, variant, wait_for
+from failoverlib.lab import play_site
 from failoverlib.operations import PGMAHOUT, Ended, invalid, pgmahout
 from lablib import cgroups
 from lablib.lab import Lab
 from lablib.systems import SYSTEM
 from ledgerlib import receipts
 
+SETTINGS = 'pgmahout_monitoring: "off"\npgmahout_postgresql_settings: {wal_level: logical}\n'
 CHAPTERS = "select chapter from story order by 1"
 
 
@@ -32,6 +35,8 @@ class Story:
         self.home = SYSTEM.home
         self.unit = cluster.unit
         self.told: list[int] = []
+        self.seed = 1
+        self.password = LEDGER_PASSWORD
 
     def sql(self, statement: str) -> str:
         return self.cluster.sql(self.cluster.primary(), statement)
@@ -63,6 +68,26 @@ class Story:
                 said += line
             yield process
             process.communicate()
+
+    def change_passwords(self) -> None:
+        """The cluster's own, and that of the application. The watchdog's key and the backups' passphrase stay."""
+        self.password = f"New-{time.time_ns()}"
+        (self.cluster.inventory / "group_vars/postgres/zzzz_passwords.yml").write_text(json.dumps({
+            **{f"pgmahout_{role}_password": f"{self.password}-{role}" for role in ("postgres", "replication", "pgpool")},
+            "pgmahout_users": [{"name": "ledger", "password": self.password}]}), "utf-8")
+        play_site(self.cluster)
+
+    def lets_in(self, user: str, password: str) -> bool:
+        """By the cluster manager's port."""
+        login = f"host={self.cluster.vip} port={self.cluster.port} dbname=postgres user={user} connect_timeout=10"
+        return self.cluster.try_on(self.cluster.names[0], "env", f"PGPASSWORD={password}", "psql", "-XAtw", login,
+                                   "-c", "select 1") == "1"
+
+    def lose_all_hosts(self) -> None:
+        self.cluster.lab("kill", *self.cluster.names)
+        self.cluster.lab("renew", *self.cluster.names)
+        self.cluster.lab("pin")
+        self.place.introduce()
 
     def listed(self) -> dict:
         ended = pgmahout(self.cluster, "backup", "list", "--json")
@@ -138,9 +163,11 @@ class Story:
 
 
 @contextmanager
-def bare_hosts(name: str, kind: str, keep: bool = False) -> Iterator[Story]:
-    """A lab, and a repository for its backups."""
-    with variant(name, 'pgmahout_monitoring: "off"\n') as cluster:
+def bare_hosts(name: str, kind: str, keep: bool = False, spare: Sequence[Node] = ()) -> Iterator[Story]:
+    """A lab, and a repository for its backups. The `spare` hosts belong to no cluster."""
+    with variant(name, SETTINGS) as cluster:
+        hosts = {node.name: {"ansible_host": node.address} for node in spare}
+        (cluster.inventory / "spare.yml").write_text(json.dumps({"spare": {"hosts": hosts}}), "utf-8")
         place = PLACES[kind](cluster)
         place.configure()
         try:

@@ -53,9 +53,10 @@ class View:
 
 
 def _view(cluster: Cluster, host: str) -> View:
+    script = PATRONI_SCRIPT if cluster.stack == "patroni" else SCRIPT
     try:
         said = cluster.on(host, "sudo", "-u", "postgres", "-H", "--", "sh", "-c",
-                          f"({PATRONI_SCRIPT if cluster.stack == 'patroni' else SCRIPT}) 2>/dev/null; :", seconds=40)
+                          f"({script.replace(Cluster.vip, cluster.vip)}) 2>/dev/null; :", seconds=40)
     except Failed:
         return View()
     lines = said.splitlines() + [""] * 5

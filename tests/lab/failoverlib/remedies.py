@@ -54,11 +54,7 @@ def _unguarded(trial: Trial) -> Iterator[None]:
 
 def remedies_of_a_standby(trial: Trial) -> None:
     cluster, host = trial.cluster, trial.bystander()
-    trial.fault(f"replay is paused on {host}", lambda: cluster.sql(host, "SELECT pg_wal_replay_pause()"))
-    cluster.sql(host, _advised(trial, "standby.replay_paused", host, r"SELECT \w+\(\)"))
-    told.expect_gone(trial, "standby.replay_paused", host)
-
-    told.follow(trial, "pause")
+    trial.fault("failover is paused", lambda: told.follow(trial, "pause"))
     _run_pgmahout(trial, "failover.paused", "")
     told.follow(trial, "fence", host)
     _run_pgmahout(trial, "node.held", host)
@@ -76,7 +72,7 @@ def remedies_of_lost_standbys(trial: Trial) -> None:
     other = cluster.others(trial.primary, host)[0]
     trial.power_off(host)
     _advised(trial, "slot.inactive", host, f"bring {host} back")
-    _advised(trial, "node.silent", host, "start the machine|is the host up")
+    _advised(trial, "node.silent", host, "is the machine up")
     trial.boot(host)
     told.expect_ready(trial)
 
@@ -84,7 +80,8 @@ def remedies_of_lost_standbys(trial: Trial) -> None:
     _advised(trial, "synchronous.blocked", trial.primary, "bring a standby back")
     for each in (host, other):
         _advised(trial, "server.stopped", each, "start its service .* with systemctl")
-        _run_on(trial, each, f"systemctl start {cluster.unit}")
+        cluster.try_on(each, "systemctl", "start", cluster.unit, seconds=120)  # pgmahout-heal may take the start over
+        told.expect_gone(trial, "server.stopped", each)
         told.expect_gone(trial, "synchronous.blocked", trial.primary)
     told.expect_ready(trial)
 
@@ -138,8 +135,12 @@ def remedies_by_site(trial: Trial) -> None:
 
 
 def remedies_pgpool_by_hand(trial: Trial) -> None:
-    """What the guards would have done."""
+    """What Patroni or the guards would have done."""
     cluster, host = trial.cluster, trial.bystander()
+    trial.fault(f"replay is paused on {host}", lambda: cluster.sql(host, "SELECT pg_wal_replay_pause()"))
+    cluster.sql(host, _advised(trial, "standby.replay_paused", host, r"SELECT \w+\(\)"))
+    told.expect_gone(trial, "standby.replay_paused", host)
+
     slot = cluster.sql(host, SLOT_OF)
     with _unguarded(trial):
         cluster.sql(host, "ALTER SYSTEM SET primary_conninfo = ''")

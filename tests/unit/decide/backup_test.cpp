@@ -1,6 +1,5 @@
 #include <doctest/doctest.h>
 
-#include "controller/decide/backup/lost.hpp"
 #include "decide/backup/abandoned_timelines.hpp"
 #include "decide/backup/backup_node.hpp"
 #include "decide/backup/choice.hpp"
@@ -163,15 +162,6 @@ TEST_CASE("missing WAL makes a hole, up to the next backup behind it") {
   CHECK(holes() == Times{{19, 90}, {100, 0}});
   wal.clear();
   CHECK(holes() == Times{{19, 0}});
-}
-
-TEST_CASE("the lost cluster is the last that was made before this one") {
-  const std::vector<std::string> there{"7000000000000000001", "7000000000000000005",
-                                       "7000000000000000009", "strange"};
-  CHECK(decide::made_before(there, "7000000000000000009") == "7000000000000000005");
-  CHECK(decide::made_before(there, "7100000000000000000") == "7000000000000000009");
-  CHECK(!decide::made_before(there, "7000000000000000001").has_value());
-  CHECK(decide::made_at({7721786479489117513U}) == at("2026-12-21 15:55:16Z"));
 }
 
 TEST_CASE("a test restore is due on schedule, and at once if there was none") {

@@ -199,6 +199,8 @@ TEST_CASE("every secret of an inventory is known") {
   cluster.backup.key = model::Secret("i");
   cluster.backup.secret = model::Secret("j");
   cluster.backup.passphrase = model::Secret("k");
-  CHECK(model::secrets_of(cluster).size() == 11);
+  cluster.backup.copy_key = model::Secret("l");
+  cluster.backup.copy_secret = model::Secret("m");
+  CHECK(model::secrets_of(cluster).size() == 13);
   CHECK(model::secrets_of({}).empty());
 }

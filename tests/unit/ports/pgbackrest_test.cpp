@@ -163,12 +163,12 @@ TEST_CASE("a history file missing from the backups is not an error, an unreachab
   Backed backed;
   backed.shell.answer = {.output = R"([{"archive":[{"id":"14-1"},{"id":"15-2"}]}])"};
   backed.shell.next = {.exit_status = 1};
-  const auto none = backed.backups.history(backed.cluster, {7}, backed.deadline);
+  const auto none = backed.backups.read(backed.cluster, "00000007.history", backed.deadline);
   CHECK((none.has_value() && !none->has_value()));
   CHECK(backed.shell.line.ends_with("repo-get archive/77/15-2/00000007.history"));
   backed.shell.next.reset();
   backed.shell.answer = {.exit_status = 103, .errors = "ERROR: [103]: x"};
-  CHECK(!backed.backups.history(backed.cluster, {7}, backed.deadline).has_value());
+  CHECK(!backed.backups.read(backed.cluster, "00000007.history", backed.deadline).has_value());
 }
 
 TEST_CASE("a restore to another directory writes neither to the tablespaces nor to the archive") {
@@ -217,8 +217,14 @@ TEST_CASE("the archive's files and the clusters are read from pgBackRest's listi
   REQUIRE(files.size() == 1);
   CHECK(files.front().name == "00000003000000000000000E");
   CHECK(files.front().came == 99);
-  CHECK(local::clusters_in(R"([{"name":"77","backup":[{}]},{"name":"78","backup":[]}])") ==
-        std::vector<model::SystemIdentifier>{{77}});
+  CHECK(local::clusters_in(R"([{"name":"77","db":[{"version":"15"}],"backup":[{"info":{"size":9},)"
+                           R"("timestamp":{"stop":5}}]},{"name":"78","backup":[]}])") ==
+        std::vector<model::StoredCluster>{
+            {.identifier = {77}, .major_version = 15, .bytes = 9, .last_backup = 5}});
+  const auto came = local::arrivals_in(
+      R"({"77":{"type":"path"},"77/15-1/pgmahout.json":{"time":8},)"
+      R"("77/15-1/0000000100000000/000000010000000000000002-49.zst":{"time":6}})");
+  CHECK((came.size() == 1 && came.at("77").of_wal == 6 && came.at("77").of_any == 8));
 }
 
 TEST_CASE("any bytes of a dump come through JSON") {
@@ -242,7 +248,7 @@ TEST_CASE("the archive's id comes from the last list, and is asked again after a
   backed.shell.answer = {.output = kInfo};
   CHECK(backed.backups.list(backed.cluster, backed.deadline).has_value());
   CHECK(backed.backups.wal(backed.cluster, backed.deadline).has_value());
-  CHECK(backed.backups.history(backed.cluster, {2}, backed.deadline).has_value());
+  CHECK(backed.backups.read(backed.cluster, "00000002.history", backed.deadline).has_value());
   CHECK(backed.shell.runs == 3);
   backed.shell.answer = {.exit_status = 103};
   CHECK(!backed.backups.list(backed.cluster, backed.deadline).has_value());

@@ -29,7 +29,7 @@ TEST_CASE("the text lists the backups and the earliest restorable time") {
   const std::string text = report::backups_text(two_backups(), {}, {.width = 200});
   CHECK(text.contains("20261220-010002F                   full"));
   CHECK(text.contains("diff, damaged pages"));
-  CHECK(text.ends_with("you can restore to any moment since 2026-12-20T01:01:02Z\n"));
+  CHECK(text.ends_with("you can restore to any moment since 2026-12-20T01:01:03Z\n"));
   CHECK(!report::backup_table(two_backups(), {.width = 200}).contains("restore"));
   CHECK(report::backups_text({}, {}, {}) == "there is no backup yet\n");
   const auto holes = report::backups_text(

@@ -7,6 +7,7 @@
 #include "access.hpp"
 #include "commands.hpp"
 #include "controller/agent/ask_agents.hpp"
+#include "controller/agent/ask_repository.hpp"
 #include "controller/report/backups_output.hpp"
 #include "decide/backup/backup_node.hpp"
 #include "model/json.hpp"
@@ -91,6 +92,19 @@ model::ExitCode list(const BackupOptions& options, const BackupClient& asked) {
   return model::ExitCode::ok;
 }
 
+model::ExitCode list_clusters(const BackupClient& asked) {
+  auto& access = asked.access;
+  if (!access.cluster().backup.wanted())
+    return refuse({{.kind = model::ErrorKind::refused,
+                    .what = "the cluster has no backup repository",
+                    .hint = "set pgmahout_backup_target in the inventory, then run site.yml"}});
+  const auto clusters = agent::ask_clusters(access.reach(), access.cluster(), {},
+                                            asked.within(10 * kBackupListTimeout));
+  if (!clusters) return refuse({clusters.error()});
+  std::cout << report::clusters_text(*clusters, identifier_in(access.poll(asked.stop.token())));
+  return model::ExitCode::ok;
+}
+
 void share_mark(const BackupClient& asked, nlohmann::json request, const std::string& primary) {
   request["operation"] = "note-mark";
   for (const auto& node : asked.access.cluster().nodes) {
@@ -143,6 +157,8 @@ model::Result<void> check(const BackupOptions& options) {
     return std::unexpected(wrong_words("a mark needs a name, such as before-release-7"));
   if (!marks && !options.name.empty())
     return std::unexpected(wrong_words(options.what + " takes no name"));
+  if (options.json && options.what == "clusters")
+    return std::unexpected(wrong_words("clusters has no --json"));
   if (options.full && options.what != "make")
     return std::unexpected(wrong_words("--full applies only when making a backup"));
   return {};
@@ -156,6 +172,7 @@ model::ExitCode backup(const BackupOptions& options) {
   if (options.what == "mark") return mark(options, asked);
   if (options.what == "prove") return prove(asked);
   if (options.what == "list") return list(options, asked);
+  if (options.what == "clusters") return list_clusters(asked);
   const auto made = make(options, asked);
   if (!made) return refuse({made.error()});
   if (options.json)
@@ -176,8 +193,8 @@ void add_backup(CLI::App& app, Action& action) {
       "list the backups: pgmahout backup list -i inventories/mine\n"
       "run a test restore: pgmahout backup prove -i inventories/mine\n"
       "before a risky change: pgmahout backup mark before-release-7 -i inventories/mine");
-  command->add_option("what", options->what, "make (default), list, mark or prove")
-      ->check(CLI::IsMember({"make", "list", "mark", "prove"}));
+  command->add_option("what", options->what, "make (default), list, clusters, mark or prove")
+      ->check(CLI::IsMember({"make", "list", "clusters", "mark", "prove"}));
   command->add_option("name", options->name, "Name of the restore point, for mark");
   add_access(*command, options->access);
   command->add_flag("--full", options->full,

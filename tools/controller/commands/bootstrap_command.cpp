@@ -129,14 +129,9 @@ bool prove(BootstrapWork& work) {
   return true;
 }
 
-// A cluster in use keeps its data. A cluster less than a day old is replaced, because an
-// interrupted earlier run may have created it.
+// A cluster with tables keeps its data.
 ExitCode restore_lost_cluster(const BootstrapWork& work) {
-  constexpr std::chrono::hours kNew{24};
-  const auto now = work.clock.wall_time();
-  RestoreOptions options{.latest = true,
-                         .lost = kLastCluster,
-                         .only_if_made_after = std::chrono::system_clock::to_time_t(now - kNew)};
+  RestoreOptions options{.latest = true, .lost = decide::kLastCluster, .only_if_empty = true};
   options.change.access.load = work.options.load;
   options.change.yes = work.options.yes;
   const auto access = Access::open(options.change.access);

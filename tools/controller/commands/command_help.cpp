@@ -16,9 +16,12 @@ OptionValue value_of(const CLI::Option& option) {
   const auto is = [&](std::initializer_list<std::string_view> wanted) {
     return std::ranges::find_first_of(names, wanted) != names.end();
   };
+  if (is({"from"}) && option.get_description().starts_with("Inventory")) return OptionValue::file;
   if (is({"to", "from"})) return OptionValue::node;
-  return is({"inventory", "vault-password-file", "facts", "out", "bundle"}) ? OptionValue::file
-                                                                            : OptionValue::other;
+  return is({"inventory", "vault-password-file", "from-vault-password-file", "facts", "out",
+             "bundle"})
+             ? OptionValue::file
+             : OptionValue::other;
 }
 
 model::OptionHelp help_of(const CLI::Option& option) {

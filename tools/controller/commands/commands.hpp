@@ -21,6 +21,7 @@ void add_backup(CLI::App& app, Action& action);
 void add_bootstrap(CLI::App& app, Action& action);
 void add_checks(CLI::App& app, Action& action);
 void add_clone(CLI::App& app, Action& action);
+void add_copy(CLI::App& app, Action& action);
 void add_drill(CLI::App& app, Action& action);
 void add_completion(CLI::App& app, Action& action);
 void add_diagnose(CLI::App& app, Action& action);

@@ -9,15 +9,13 @@
 #include <vector>
 
 #include "change_dialogue.hpp"
+#include "controller/decide/backup/lost.hpp"
 #include "decide/backup/abandoned_timelines.hpp"
 #include "model/json.hpp"
 #include "status_line.hpp"
 
 // Shared by the kinds of restore: whole cluster, --aside and --database.
 namespace pgmahout::cli {
-
-/// Value of --of: the newest cluster in the repository that was created before the current one.
-inline constexpr const char* kLastCluster = "last";
 
 struct RestoreOptions {
   ChangeOptions change;
@@ -27,15 +25,33 @@ struct RestoreOptions {
   std::string name;
   std::string lsn;
   bool latest = false;
-  std::string lost;  ///< system identifier of another cluster, or kLastCluster
-  /// Refuses to replace a cluster that was created before this time; seconds since 1970.
-  std::int64_t only_if_made_after = 0;
+  std::string lost;            ///< system identifier of another cluster, or decide::kLastCluster
+  bool only_if_empty = false;  ///< refuses to replace a cluster that has tables
+  bool allow_data_loss = false;
+  std::string original;  ///< for a copy: the name of the cluster that is copied
+  /// For a copy: the fields by which a request names the original's repository. Secret.
+  nlohmann::json source = nlohmann::json::object();
   std::string database;             ///< database to dump; empty: none
   std::vector<std::string> tables;  ///< tables to dump, as pg_dump patterns; empty: all
   std::string out;                  ///< file for the dump; "-": standard output
   bool undo = false;
   bool cancel = false;
 };
+
+/// Adds --to-time, --to-name, --to-lsn and --latest to a command.
+void add_target_options(CLI::App& command, RestoreOptions& options);
+
+/// Refuses a recovery target or a node that cannot be meant.
+[[nodiscard]] model::Result<void> check_target(const RestoreOptions& options, const Access& access);
+
+/// The system identifier that --of means; empty without that option. With a refusal it prints the
+/// repository's clusters. `present` is no candidate.
+[[nodiscard]] model::Result<std::string> cluster_of(const RestoreOptions& options, Access& access,
+                                                    const std::string& present,
+                                                    const std::stop_token& stop);
+
+/// The cluster's system identifier; empty if no server answers.
+[[nodiscard]] std::string identifier_in(const model::Reports& reports);
 
 /// The recovery target for an agent's request: "by", "target", "marked" and "timeline". `node`
 /// reads the backups of `cluster`, or of its own cluster if that is empty.
@@ -85,7 +101,8 @@ struct Restores {
 };
 
 /// Collects them from the backups, which `node` reads, and from the journals of all nodes.
-[[nodiscard]] model::Result<Restores> ask_abandoned_timelines(Access& access,
+[[nodiscard]] model::Result<Restores> ask_abandoned_timelines(const RestoreOptions& options,
+                                                              Access& access,
                                                               const model::Node& node,
                                                               const std::string& cluster,
                                                               const std::stop_token& stop);

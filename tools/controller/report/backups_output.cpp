@@ -36,7 +36,7 @@ std::string backups_text(const model::StoredBackups& backups, const model::Backu
                          const TextStyle& style) {
   if (backups.empty()) return "there is no backup yet\n";
   std::string text = backup_table(backups, style) + "\nyou can restore to any moment since " +
-                     moment(backups.front().ended) + "\n";
+                     moment(backups.front().first_moment()) + "\n";
   for (const auto& hole : holes)
     text += "except from " + moment(hole.from) + (hole.to == 0 ? "" : " until " + moment(hole.to)) +
             ": WAL of that time is missing" + (hole.to == 0 ? "; make a backup\n" : "\n");
@@ -64,6 +64,22 @@ std::string backups_json(const std::string& cluster, const model::StoredBackups&
                                         {"backups", std::move(rows)},
                                         {"holes", std::move(missing)}};
   return document.dump(2) + "\n";
+}
+
+std::string clusters_text(const std::vector<model::StoredCluster>& clusters,
+                          const std::string& present) {
+  std::string text;
+  for (const auto& cluster : clusters) {
+    const auto name = to_string(cluster.identifier);
+    text += name + (name == present ? " (this cluster)" : "") + "\n";
+    if (cluster.last_backup == 0) continue;  // an older node tells no more
+    text += fmt::format("  PostgreSQL {}, {}{}\n  last backup {}, last write {}\n  nodes: {}\n",
+                        cluster.major_version, human_bytes(cluster.bytes),
+                        cluster.is_empty ? ", never had a table" : "", moment(cluster.last_backup),
+                        moment(cluster.last_write),
+                        cluster.nodes.empty() ? "not recorded" : cluster.nodes);
+  }
+  return clusters.empty() ? "no cluster has a backup there\n" : text;
 }
 
 }  // namespace pgmahout::report

@@ -19,4 +19,8 @@ namespace pgmahout::report {
                                        const model::StoredBackups& backups,
                                        const model::BackupHoles& holes = {});
 
+/// The clusters in a repository, each with its size, last write and nodes.
+[[nodiscard]] std::string clusters_text(const std::vector<model::StoredCluster>& clusters,
+                                        const std::string& present);
+
 }  // namespace pgmahout::report

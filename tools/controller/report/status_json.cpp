@@ -48,7 +48,12 @@ ordered_json status_of_node(const model::NodeStatus& node) {
 
 ordered_json change_of(const std::optional<model::ChangeNote>& change) {
   if (!change) return {};
-  return {{"at", change->at}, {"from", change->from}, {"to", change->to}, {"loss", change->loss}};
+  return {{"at", change->at},
+          {"from", change->from},
+          {"to", change->to},
+          {"loss", change->loss},
+          {"restored_to",
+           change->restored_to.empty() ? ordered_json() : ordered_json(change->restored_to)}};
 }
 
 }  // namespace

@@ -45,7 +45,10 @@ std::string head(const ClusterStatus& status) {
       fmt::format("cluster {}: primary {}, virtual IP {} on {}, {}\n", status.cluster,
                   or_none(status.primary), status.vip, or_none(status.vip_holder),
                   status.quorum ? or_none(status.leader) + " leads a quorum" : "no quorum");
-  if (status.last_change)
+  if (status.last_change && !status.last_change->restored_to.empty())
+    text += fmt::format("last change: {} a restore to {}, on {}\n", status.last_change->at,
+                        status.last_change->restored_to, status.last_change->to);
+  else if (status.last_change)
     text += fmt::format("last change: {} from {} to {}, lost: {}\n", status.last_change->at,
                         status.last_change->from, status.last_change->to, status.last_change->loss);
   if (!status.last_backup.empty()) text += "last backup: " + status.last_backup + "\n";

@@ -295,6 +295,11 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "no restore can reach a time between the missing WAL and the next backup",
      "pgmahout backup list shows all gaps; a backup ends an open one, within 15 minutes or now by "
      "pgmahout backup"},
+    {"backup.foreign", "backup.foreign", model::Severity::warning,
+     "another cluster has written into the backups",
+     "the repository has a higher timeline than the primary, as a restore on other machines leaves",
+     "a restore after the loss of all nodes would follow it, and a failover may block archiving",
+     "name a new pgmahout_backup_target and run site.yml; rehearse with pgmahout copy"},
     {"backup.not_proven", "backup.not_proven", model::Severity::warning,
      "the backups have no recent successful test restore",
      "the last test restore failed, or two were due since", "a restore may fail when it is needed",

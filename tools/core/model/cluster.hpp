@@ -243,6 +243,8 @@ struct Backup {
   Secret key;               ///< access key of the object store
   Secret secret;            ///< secret key of the object store
   Secret passphrase;        ///< encrypts the repository
+  Secret copy_key;          ///< reads the object store of the cluster that this one is a copy of
+  Secret copy_secret;
   Schedule full;
   Schedule difference;  ///< differential backups
   Schedule trial;       ///< test restores

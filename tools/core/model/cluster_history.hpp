@@ -124,6 +124,7 @@ enum class TimelineOrigin : std::uint8_t {
   by_hand,  ///< a standby was promoted without pgmahout
   unknown,  ///< no certificate was found, but one may be on an unavailable node
   switchover,
+  restore,
 };
 
 /// One timeline of the cluster, and the change of primary that began it.

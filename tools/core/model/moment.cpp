@@ -2,6 +2,7 @@
 
 #include <fmt/chrono.h>
 
+#include <algorithm>
 #include <charconv>
 
 namespace pgmahout::model {
@@ -84,6 +85,12 @@ std::optional<std::int64_t> parse_moment(std::string_view text) {
   seconds -= seconds_east(parts);
   if (!parts.is_whole()) return std::nullopt;
   return (days_before(year, month) + day - 1) * kSecondsOfDay + seconds;
+}
+
+std::string fraction_in(std::string_view moment) {
+  const auto dot = std::min(moment.find('.'), moment.size());
+  const auto fraction = moment.substr(dot, moment.find_first_not_of(".0123456789", dot) - dot);
+  return fraction.size() > 1 ? std::string(fraction) : "";
 }
 
 std::string moment_in_words(std::int64_t seconds) {

@@ -11,6 +11,9 @@ namespace pgmahout::model {
 /// zone may be "Z", and the seconds are optional. nullopt for any other text. The zone is required,
 /// because hosts in different zones would read different times.
 [[nodiscard]] std::optional<std::int64_t> parse_moment(std::string_view text);
+/// The fraction of a second that parse_moment() leaves out, such as ".658392"; empty: none.
+[[nodiscard]] std::string fraction_in(std::string_view moment);
+
 /// Formats as "2026-12-21 13:05:00Z", which parse_moment() reads.
 [[nodiscard]] std::string moment_in_words(std::int64_t seconds);
 

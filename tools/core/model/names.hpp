@@ -31,8 +31,8 @@ inline constexpr std::array<std::string_view, 2> kNames<StandbysLost>{"block", "
 template <>
 inline constexpr std::array<std::string_view, 3> kNames<Loss>{"none", "unknown", "certain"};
 template <>
-inline constexpr std::array<std::string_view, 5> kNames<TimelineOrigin>{
-    "initdb", "failover", "by_hand", "unknown", "switchover"};
+inline constexpr std::array<std::string_view, 6> kNames<TimelineOrigin>{
+    "initdb", "failover", "by_hand", "unknown", "switchover", "restore"};
 template <>
 inline constexpr std::array<std::string_view, 3> kNames<Rejoin>{"rewind", "clone", "manual"};
 template <>

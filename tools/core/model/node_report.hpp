@@ -71,6 +71,7 @@ struct ChangeNote {
   std::string to;
   std::string loss;                    ///< none, unknown, certain
   std::optional<std::int64_t> gap_ms;  ///< time without a primary; nullopt: unknown
+  std::string restored_to;             ///< the moment, if the change was a restore
 };
 
 /// The state of a node's backups and WAL archiving.
@@ -82,13 +83,15 @@ struct BackupNote {
   std::string wal_waits_since;  ///< since when WAL cannot be archived; empty: it can
   std::string why_it_waits;
   std::int64_t waiting_bytes = 0;
-  std::string room_ends;  ///< when the waiting WAL will reach its size limit; empty: unknown
-  bool dropped = false;   ///< the limit was reached, and WAL was deleted
-  std::string surveyed;   ///< when this node last checked for missing WAL; empty: never
-  std::string since;      ///< the earliest possible restore target at that time
-  std::string hole_from;  ///< start of the last WAL gap; empty: none
-  std::string hole_to;    ///< empty: the gap is still open
-  std::string now;        ///< by the node's clock
+  std::string room_ends;       ///< when the waiting WAL will reach its size limit; empty: unknown
+  bool dropped = false;        ///< the limit was reached, and WAL was deleted
+  std::string surveyed;        ///< when this node last checked for missing WAL; empty: never
+  std::string since;           ///< the earliest possible restore target at that time
+  std::string hole_from;       ///< start of the last WAL gap; empty: none
+  std::string hole_to;         ///< empty: the gap is still open
+  std::string cluster;         ///< the system identifier that the survey was about
+  std::uint32_t timeline = 0;  ///< the highest that the repository has of it
+  std::string now;             ///< by the node's clock
 };
 
 /// A node's last test restore.
@@ -102,9 +105,11 @@ struct TestRestoreNote {
 /// A point-in-time restore on this node, from which the cluster will continue.
 struct PendingRestore {
   std::string moment;
-  bool ready = false;      ///< the restore is complete
-  std::uint32_t left = 0;  ///< the timeline that this node abandons as primary; 0: none
-  std::string of;          ///< the system identifier of that timeline
+  bool ready = false;       ///< the restore is complete
+  std::uint32_t left = 0;   ///< the timeline that this node abandons as primary; 0: none
+  std::string of;           ///< the system identifier of that timeline
+  bool may_lose = false;    ///< the present data need not reach the backups; not in reports
+  std::string last_commit;  ///< of the restored data; not in reports
 };
 
 /// Something that a node's services could not do, or had to put back.

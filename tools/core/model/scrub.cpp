@@ -371,6 +371,8 @@ std::vector<Secret> secrets_of(const Cluster& cluster) {
                           cluster.monitoring.mail.password,
                           cluster.backup.key,
                           cluster.backup.secret,
+                          cluster.backup.copy_key,
+                          cluster.backup.copy_secret,
                           cluster.backup.passphrase};
   for (const auto& user : cluster.postgresql.users) {
     all.push_back(user.password);

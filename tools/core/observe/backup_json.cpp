@@ -26,6 +26,14 @@ inline void from_json(const nlohmann::json& from, StoredBackup& to) {
         .damaged = from.at("damaged")};
 }
 
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StoredCluster, identifier, major_version, bytes, last_backup,
+                                   last_write, nodes, is_empty)
+
+inline void from_json(const nlohmann::json& from, WalEnd& to) {
+  to = {.cluster = from.at("cluster"),
+        .position = {{number<std::uint32_t>(from, "timeline")}, from.at("lsn")}};
+}
+
 }  // namespace pgmahout::model
 
 namespace pgmahout::observe {
@@ -55,6 +63,24 @@ model::Result<model::BackupHoles> holes_from_json(const nlohmann::json& document
 
 model::Result<model::StoredBackups> backups_from_json(const nlohmann::json& document) {
   return read_part<model::StoredBackups>(document.value("backups", nlohmann::json()));
+}
+
+nlohmann::json clusters_to_json(const std::vector<model::StoredCluster>& clusters) {
+  return clusters;
+}
+
+model::Result<std::vector<model::StoredCluster>> clusters_from_json(const nlohmann::json& list) {
+  return read_part<std::vector<model::StoredCluster>>(list);
+}
+
+nlohmann::json wal_end_to_json(const model::WalEnd& end) {
+  return {{"cluster", end.cluster},
+          {"timeline", end.position.timeline.number},
+          {"lsn", end.position.lsn}};
+}
+
+model::Result<model::WalEnd> wal_end_from_json(const nlohmann::json& document) {
+  return read_part<model::WalEnd>(document);
 }
 
 }  // namespace pgmahout::observe

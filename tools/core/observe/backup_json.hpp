@@ -18,4 +18,13 @@ namespace pgmahout::observe {
 [[nodiscard]] model::Result<model::BackupHoles> holes_from_json(const nlohmann::json& document);
 [[nodiscard]] model::Result<model::StoredBackups> backups_from_json(const nlohmann::json& document);
 
+/// The clusters in a repository, as a list.
+[[nodiscard]] nlohmann::json clusters_to_json(const std::vector<model::StoredCluster>& clusters);
+[[nodiscard]] model::Result<std::vector<model::StoredCluster>> clusters_from_json(
+    const nlohmann::json& list);
+
+/// {"cluster","timeline","lsn"}
+[[nodiscard]] nlohmann::json wal_end_to_json(const model::WalEnd& end);
+[[nodiscard]] model::Result<model::WalEnd> wal_end_from_json(const nlohmann::json& document);
+
 }  // namespace pgmahout::observe

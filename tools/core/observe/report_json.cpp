@@ -21,7 +21,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangeNote, at, from, to, loss)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(BackupNote, kind, ended, failing_since, why,
                                                 wal_waits_since, why_it_waits, waiting_bytes,
                                                 room_ends, dropped, surveyed, since, hole_from,
-                                                hole_to, now)
+                                                hole_to, now, cluster, timeline)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TestRestoreNote, at, moment, seconds, wrong)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PendingRestore, moment, ready, left, of)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fence, reason, operation, since, isolated, released, held)
@@ -59,7 +59,10 @@ void each_later_part(Report& report, const Visit& visit) {
     visit("config_errors", report.server->config_errors);
     visit("unconfirmed", report.server->unconfirmed);
   }
-  if (report.last_change) visit("last_gap_ms", report.last_change->gap_ms);
+  if (report.last_change) {
+    visit("last_gap_ms", report.last_change->gap_ms);
+    visit("restored_to", report.last_change->restored_to);
+  }
 }
 
 template <typename Value>

@@ -211,4 +211,12 @@ model::Result<std::optional<BackupHostFiles>> render_backup_host(const model::Cl
           script(etc + "/serve", "backup_serve", *words)}};
 }
 
+model::Result<std::string> render_reading_options(model::Cluster original) {
+  original.backup.authorities.clear();
+  const auto layout = model::layout_of(original, original.nodes.front());
+  auto options = place_options({original, original.nodes.front(), layout});
+  options.push_back({"repo1-cipher-pass", original.backup.passphrase.reveal()});
+  return options_text(std::move(options), original.backup);
+}
+
 }  // namespace pgmahout::render

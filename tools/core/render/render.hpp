@@ -89,4 +89,8 @@ struct BackupHostFiles {
 [[nodiscard]] model::Result<std::optional<BackupHostFiles>> render_backup_host(
     const model::Cluster& cluster);
 
+/// pgBackRest's options for reading the backups of `original` on another cluster's node. Secret.
+/// They name no file, so the node adds its certificate authorities.
+[[nodiscard]] model::Result<std::string> render_reading_options(model::Cluster original);
+
 }  // namespace pgmahout::render

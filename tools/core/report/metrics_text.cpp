@@ -52,6 +52,7 @@ constexpr std::array kFamilies{
     MetricFamily{"last_change_timestamp_seconds", "when the primary changed last"},
     MetricFamily{"last_change_gap_seconds", "time without a primary during the last change"},
     MetricFamily{"last_change_loss", "data loss in the last change: 0 none, 1 unknown, 2 commits"},
+    MetricFamily{"last_change_restore", "1 if the last change was a restore to that moment"},
     MetricFamily{"disk_free_ratio", "free part of the disk that the directory is on"},
     MetricFamily{"connections", "client connections to PostgreSQL"},
     MetricFamily{"connections_limit", "max_connections of PostgreSQL"},

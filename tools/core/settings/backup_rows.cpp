@@ -120,6 +120,21 @@ constexpr std::array kBackupRows{
             .default_text = "2",
             .doc = "How many files are compressed in parallel. Low by default, because the node "
                    "has other work."},
+    Setting{.key = "pgmahout_copy_key",
+            .scope = Scope::cluster,
+            .type = SecretType{[](Target& t, model::Secret v) {
+              t.cluster->backup.copy_key = std::move(v);
+            }},
+            .default_text = "",
+            .doc = "For pgmahout copy: an access key ID that may only list and read the original's "
+                   "object store. Empty by default, because the original's own key may write."},
+    Setting{.key = "pgmahout_copy_secret",
+            .scope = Scope::cluster,
+            .type = SecretType{[](Target& t, model::Secret v) {
+              t.cluster->backup.copy_secret = std::move(v);
+            }},
+            .default_text = "",
+            .doc = "Secret access key that belongs to pgmahout_copy_key."},
     Setting{.key = "pgmahout_archive_timeout",
             .scope = Scope::cluster,
             .type =

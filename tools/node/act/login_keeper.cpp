@@ -1,7 +1,6 @@
 #include "node/act/login_keeper.hpp"
 
 #include <fmt/ranges.h>
-#include <unistd.h>
 
 #include <sstream>
 
@@ -139,6 +138,10 @@ std::string quoted_role(const std::string& name) {
   return quoted + "\"";
 }
 
+std::string password_statement(const std::string& role, const model::Secret& verifier) {
+  return "ALTER ROLE " + quoted_role(role) + " PASSWORD " + ports::sql_literal(verifier.reveal());
+}
+
 struct StrayFileWatch {
   const Context& context;
 
@@ -176,8 +179,8 @@ model::Result<std::size_t> LoginKeeper::put_back() {
 }
 
 model::Result<std::vector<LoginKeeper::Repair>> LoginKeeper::find_repairs(const Context& context) {
-  const auto rows = ports::query(context.sql, local_superuser(context),
-                                 {.text = repairs_query(context.cluster)}, context.deadline);
+  const auto rows = ports::query(context.sql, server_, {.text = repairs_query(context.cluster)},
+                                 context.deadline);
   if (!rows) return std::unexpected(rows.error());
   std::vector<Repair> repairs;
   for (const auto& cells : rows->rows) {
@@ -201,12 +204,11 @@ std::optional<LoginKeeper::Repair> LoginKeeper::check_password(const std::string
     known.fits = !verifier.starts_with("md5") &&
                  model::is_password_of(role, model::Secret(verifier), wanted);
   const auto wrong_for = known.wrong.poll(!known.fits, context_.deadline.clock().now());
-  if (known.fits || (!verifier.empty() && wrong_for < kPasswordChangeGrace)) return std::nullopt;
-  std::string salt(16, '\0');
-  if (getentropy(salt.data(), salt.size()) != 0) return std::nullopt;
+  const bool may_be_changing =
+      !is_private_ && !verifier.empty() && wrong_for < kPasswordChangeGrace;
+  if (known.fits || may_be_changing) return std::nullopt;
   const bool is_new = verifier.empty() && role == model::kNodeRole;
-  return Repair{.statement = "ALTER ROLE " + quoted_role(role) + " PASSWORD " +
-                             ports::sql_literal(model::scram_verifier(wanted, salt).reveal()),
+  return Repair{.statement = password_statement(role, render::new_verifier(wanted)),
                 .mends = is_new ? "" : "the password of the role " + role};
 }
 
@@ -215,7 +217,7 @@ std::optional<LoginKeeper::Repair> LoginKeeper::check_password(const std::string
 model::Result<void> LoginKeeper::carry_out(const std::vector<Repair>& repairs) {
   std::vector<std::string> mended;
   for (const auto& repair : repairs)
-    if (!repair.mends.empty()) mended.push_back(repair.mends);
+    if (!repair.mends.empty() && !is_private_) mended.push_back(repair.mends);
   if (!mended.empty()) {
     const std::string what = fmt::format("{}", fmt::join(mended, ", "));
     end_trouble(context_, model::kPutBackTrouble);
@@ -228,7 +230,7 @@ model::Result<void> LoginKeeper::carry_out(const std::vector<Repair>& repairs) {
   for (const auto& repair : repairs) {
     const std::array<ports::Query, 2> queries{
         {{.text = kRepairQuietly, .is_once = true}, {.text = repair.statement, .is_once = true}}};
-    const auto done = sessions_.run(local_superuser(context_), queries, deadline);
+    const auto done = sessions_.run(server_, queries, deadline);
     if (!done && !failure)
       failure = {
           .kind = model::ErrorKind::refused, .what = done.error().what, .node = context_.self.name};
@@ -236,6 +238,28 @@ model::Result<void> LoginKeeper::carry_out(const std::vector<Repair>& repairs) {
   if (failure) return std::unexpected(*failure);
   if (!mended.empty()) Journal(context_, "guard").note({{"put_back", mended}});
   return {};
+}
+
+model::Result<void> renew_logins(const Context& context, const ports::SqlTarget& private_server,
+                                 std::map<std::string, model::Secret> verifiers) {
+  if (const auto done = LoginKeeper(context, private_server).put_back(); !done)
+    return std::unexpected(done.error());
+  const auto& superuser = context.cluster.postgresql.superuser;
+  if (const auto password = password_of(context, superuser); !password.empty())
+    verifiers[superuser] = render::new_verifier(password);
+  const auto deadline = context.deadline.within(kLoginsTimeout);
+  const auto roles =
+      ports::query(context.sql, private_server, {.text = "SELECT rolname FROM pg_roles"}, deadline);
+  if (!roles) return std::unexpected(roles.error());
+  std::vector<ports::Query> queries{{.text = kRepairQuietly}};
+  for (const auto& role : observe::first_column(*roles))
+    if (const auto found = verifiers.find(role); found != verifiers.end())
+      queries.push_back({.text = password_statement(role, found->second)});
+  const auto done = context.sql.run(private_server, queries, deadline);
+  if (done) return {};
+  // Without the statement, which has a verifier.
+  return std::unexpected(model::Error{.what = "cannot set today's passwords: " + done.error().what,
+                                      .node = context.self.name});
 }
 
 void keep_prerequisites(const Context& context) {

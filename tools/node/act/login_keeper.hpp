@@ -15,7 +15,15 @@ namespace pgmahout::act {
 /// inventory's superuser and all other roles alone.
 class LoginKeeper {
  public:
-  explicit LoginKeeper(const Context& context) : context_(context), sessions_(context.sql) {}
+  explicit LoginKeeper(const Context& context)
+      : context_(context), server_(local_superuser(context)), sessions_(context.sql) {}
+
+  /// For restored data, whose roles are those of an earlier day. It reports nothing.
+  LoginKeeper(const Context& context, ports::SqlTarget private_server)
+      : context_(context),
+        server_(std::move(private_server)),
+        is_private_(true),
+        sessions_(context.sql) {}
 
   /// Puts back what has changed, and tells `status`. Costs one query while all is well.
   void poll();
@@ -41,10 +49,18 @@ class LoginKeeper {
   [[nodiscard]] model::Result<void> carry_out(const std::vector<Repair>& repairs);
 
   const Context& context_;
+  ports::SqlTarget server_;
+  bool is_private_ = false;
   ports::SessionPool sessions_;
   std::map<std::string, Password> passwords_;  ///< by role
   ports::TimePoint last_mended_;
 };
+
+/// Gives restored data today's logins: what a LoginKeeper keeps, the superuser's password from the
+/// passfile, and these verifiers for the roles that exist.
+[[nodiscard]] model::Result<void> renew_logins(const Context& context,
+                                               const ports::SqlTarget& private_server,
+                                               std::map<std::string, model::Secret> verifiers);
 
 /// For pgmahout-heal, until it is stopped: runs a LoginKeeper, and names stray files among the
 /// data.

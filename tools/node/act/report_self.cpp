@@ -5,6 +5,7 @@
 #include <functional>
 #include <string_view>
 
+#include "model/backup.hpp"
 #include "model/deployed.hpp"
 #include "model/json.hpp"
 #include "model/server_certificate.hpp"
@@ -88,13 +89,16 @@ std::optional<model::ChangeNote> last_change_in(std::string_view journal) {
     const auto line = model::parse_json(journal.substr(begin));
     journal = journal.substr(0, begin);
     if (!line.is_object() || !(line.contains("certificate") || line.contains("corrects"))) continue;
-    return model::ChangeNote{.at = model::field<std::string>(line, "at", ""),
-                             .from = model::field<std::string>(line, "from", ""),
-                             .to = model::field<std::string>(line, "to", ""),
-                             .loss = model::field<std::string>(line, "loss", ""),
-                             .gap_ms = line.contains("gap_ms")
-                                           ? model::exactly<std::int64_t>(line["gap_ms"])
-                                           : std::nullopt};
+    const auto why = model::field<std::string>(line, "why", "");
+    return model::ChangeNote{
+        .at = model::field<std::string>(line, "at", ""),
+        .from = model::field<std::string>(line, "from", ""),
+        .to = model::field<std::string>(line, "to", ""),
+        .loss = model::field<std::string>(line, "loss", ""),
+        .gap_ms =
+            line.contains("gap_ms") ? model::exactly<std::int64_t>(line["gap_ms"]) : std::nullopt,
+        .restored_to =
+            why.starts_with(model::kWentBackTo) ? why.substr(model::kWentBackTo.size()) : ""};
   }
   return std::nullopt;
 }

@@ -13,7 +13,9 @@ constexpr std::array<std::string_view, 1> kAttachFields{"node"};
 constexpr std::array<std::string_view, 2> kBackupFields{"kind", "primary"};
 constexpr std::array<std::string_view, 1> kMarkFields{"name"};
 constexpr std::array<std::string_view, 3> kNoteMarkFields{"name", "lsn", "at"};
-constexpr std::array<std::string_view, 1> kGivenUpFields{"cluster"};
+constexpr std::array<std::string_view, 3> kGivenUpFields{"cluster", "source", "source_ca"};
+constexpr std::array<std::string_view, 2> kLastWalFields{"unclean", "may_lose"};
+constexpr std::array<std::string_view, 2> kSourceFields{"source", "source_ca"};
 constexpr std::array<std::string_view, 6> kCloneFields{"primary",  "replace", "start",
                                                        "max_rate", "dry_run", "from_backups"};
 constexpr std::array<std::string_view, 1> kEvidenceFields{"files"};
@@ -29,8 +31,9 @@ constexpr std::array<std::string_view, 1> kProbeReadFields{"transaction"};
 constexpr std::array<std::string_view, 3> kRejoinFields{"primary", "dry_run", "by_hand"};
 constexpr std::array<std::string_view, 7> kRestoreFields{"timeline", "marked",  "directory", "by",
                                                          "target",   "primary", "lost"};
-constexpr std::array<std::string_view, 7> kPrepareFields{"marked", "cluster", "primary", "by",
-                                                         "target", "moment",  "timeline"};
+constexpr std::array<std::string_view, 12> kPrepareFields{
+    "marked",   "cluster",  "primary",  "by",        "target", "moment",
+    "timeline", "replaced", "may_lose", "verifiers", "source", "source_ca"};
 constexpr std::array<std::string_view, 8> kDumpFields{"timeline", "database", "tables",  "by",
                                                       "target",   "marked",   "primary", "lost"};
 constexpr std::array<std::string_view, 2> kLeadFields{"from", "moment"};
@@ -62,13 +65,14 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 51> kOperations{{
+constexpr std::array<Operation, 54> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
     {"beliefs", Caller::node, {}, kProbeTime, beliefs},
     {"clone", Caller::node, kCloneFields, kCloneTime, clone},
-    {"clusters", Caller::node, {}, kBackupsTime, clusters},
+    {"clusters", Caller::controller, kSourceFields, kLeadTime, clusters},
+    {"contents", Caller::controller, {}, kBackupsTime, contents},
     {"evidence", Caller::node, kEvidenceFields, kEvidenceTime, evidence},
     {"facts", Caller::controller, kFactsFields, kProbeTime, facts},
     {"failover", Caller::node, kFailoverFields, kFailoverTime, failover},
@@ -78,7 +82,7 @@ constexpr std::array<Operation, 51> kOperations{{
     {"hold", Caller::node, kHoldFields, kHoldTime, hold},
     {"inspect", Caller::controller, kInspectFields, kInspectTime, inspect},
     {"ledger", Caller::controller, {}, kProbeTime, ledger},
-    {"last-wal", Caller::node, {}, kLastWalTime, last_wal},
+    {"last-wal", Caller::node, kLastWalFields, kLastWalTime, last_wal},
     {"let-go", Caller::node, {}, kProbeTime, let_go},
     {"mark", Caller::node, kMarkFields, kProbeTime, mark},
     {"marks", Caller::node, {}, kProbeTime, marks},
@@ -102,6 +106,7 @@ constexpr std::array<Operation, 51> kOperations{{
     {"restore-try", Caller::node, kRestartFields, kBackupTime, restore_try},
     {"restore-turn", Caller::controller, {}, kBackupTime, restore_lock},
     {"resume", Caller::node, {}, kProbeTime, resume},
+    {"save-wal", Caller::controller, {}, kBackupTime, save_wal},
     {"start", Caller::node, {}, kServiceTime, start},
     {"status", Caller::node, {}, kObserveTime, status},
     {"stop", Caller::node, {}, kServiceTime, stop},
@@ -111,6 +116,7 @@ constexpr std::array<Operation, 51> kOperations{{
     {"unlogged", Caller::node, {}, kInspectTime, unlogged},
     {"vip-drop", Caller::node, {}, kVipTime, vip_drop},
     {"vip-take", Caller::node, kVipFields, kVipTime, vip_take},
+    {"wal-end", Caller::controller, {}, kInspectTime, wal_end},
     {"wal-so-far", Caller::node, {}, kLastWalTime, wal_so_far},
     {"watch", Caller::controller, {}, kWatchTime, watch},
     {"ways", Caller::node, {}, kLinksTime, links},

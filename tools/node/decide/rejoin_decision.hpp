@@ -12,14 +12,15 @@ namespace pgmahout::decide {
 
 /// The observed state of the node that is to become a standby, and of the primary.
 struct RejoinFacts {
-  bool other_files = false;      ///< the data directory holds files, but no database cluster
-  bool postmaster_runs = false;  ///< whether it answers or not
-  bool unused_copy = false;      ///< backup_label exists: no server has started from this copy
-  bool rewind_cut_off = false;   ///< a rewind began in this data directory and did not end
-  bool rewind_failed = false;    ///< a rewind has just failed
-  bool gives_way = false;        ///< Fence::gives_way: its data may be another cluster's
-  bool wal_is_gone = false;      ///< the primary lacks the WAL that this node needs
-  bool went_back = false;        ///< as a primary it lost WAL that it had sent
+  bool other_files = false;           ///< the data directory holds files, but no database cluster
+  bool postmaster_runs = false;       ///< whether it answers or not
+  bool unused_copy = false;           ///< backup_label exists: no server has started from this copy
+  bool rewind_cut_off = false;        ///< a rewind began in this data directory and did not end
+  bool rewind_failed = false;         ///< a rewind has just failed
+  bool gives_way = false;             ///< Fence::gives_way: its data may be another cluster's
+  bool failed_after_restore = false;  ///< it gave way to a restore, and has not managed to follow
+  bool wal_is_gone = false;           ///< the primary lacks the WAL that this node needs
+  bool went_back = false;             ///< as a primary it lost WAL that it had sent
   std::optional<model::ControlData> control;  ///< nothing: there is no database cluster
   std::optional<model::ServerState> server;   ///< the running server's answer
   model::WalPosition end;                     ///< the end of the WAL in the data directory

@@ -1,13 +1,11 @@
 #include "node/observe/unlogged.hpp"
 
+#include "node/observe/contents.hpp"
 #include "node/observe/sql_values.hpp"
 
 namespace pgmahout::observe {
 
 namespace {
-
-constexpr const char* kOpenDatabases =
-    "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 ORDER BY datname";
 
 constexpr const char* kUnloggedTables = R"(
   SELECT array_to_string(names[:10], ', ') ||
@@ -21,11 +19,11 @@ constexpr const char* kUnloggedTables = R"(
 model::Result<std::vector<std::string>> ask_unlogged(ports::Sql& sql,
                                                      const ports::SqlTarget& server,
                                                      const ports::Deadline& deadline) {
-  const auto databases = ports::query(sql, server, {.text = kOpenDatabases}, deadline);
+  const auto databases = ask_databases(sql, server, deadline);
   if (!databases) return std::unexpected(databases.error());
   std::vector<std::string> lines;
   auto target = server;
-  for (const auto& database : first_column(*databases)) {
+  for (const auto& database : *databases) {
     target.database = database;
     const auto tables = ports::query(sql, target, {.text = kUnloggedTables}, deadline);
     if (!tables)

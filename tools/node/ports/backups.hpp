@@ -28,7 +28,8 @@ struct RestoreOrder {
   /// True: the directory belongs to this host's stopped server. Identical files are kept and all
   /// others replaced, including tablespaces. False: the directory is new or empty.
   bool in_place = false;
-  int processes = 0;  ///< parallel copy processes; 0: as many as for a backup
+  int processes = 0;     ///< parallel copy processes; 0: as many as for a backup
+  std::string wal_link;  ///< in place: where pg_wal points; empty: it is no link
   /// The location of each tablespace, by OID. Set only to restore a standby, which has no recovery
   /// target and never fetches WAL from the repository.
   std::optional<std::map<std::string, std::string>> tablespaces_of_standby;
@@ -36,6 +37,12 @@ struct RestoreOrder {
   model::Timeline timeline;  ///< that is followed up to the target
   model::RestoreTarget target;
   std::function<void(int percent)> on_progress = [](int) {};
+};
+
+/// When a cluster's files last arrived in the repository, in seconds since 1970.
+struct Arrivals {
+  std::int64_t of_wal = 0;
+  std::int64_t of_any = 0;
 };
 
 /// The repository for backups and archived WAL, outside the nodes. It is keyed by system
@@ -48,7 +55,8 @@ class Backups {
   /// readable. The local server must be running.
   [[nodiscard]] virtual model::Result<void> prepare(const model::SystemIdentifier& cluster,
                                                     const Deadline& deadline) = 0;
-  /// Archives a completed WAL, history or backup label file. Pushing a file twice is no error.
+  /// Archives a completed WAL file; pushing it twice is no error. Any other file replaces the one
+  /// of its name.
   [[nodiscard]] virtual model::Result<void> push(const model::SystemIdentifier& cluster,
                                                  const std::string& file,
                                                  const Deadline& deadline) = 0;
@@ -66,15 +74,19 @@ class Backups {
   /// Makes the local primary switch its WAL file, and returns when that file is archived.
   [[nodiscard]] virtual model::Result<void> catch_up(const model::SystemIdentifier& cluster,
                                                      const Deadline& deadline) = 0;
-  /// All archived WAL files, unsorted.
+  /// All archived WAL files and saved beginnings, unsorted.
   [[nodiscard]] virtual model::Result<std::vector<model::ArchivedWal>> wal(
       const model::SystemIdentifier& cluster, const Deadline& deadline) = 0;
-  /// Every cluster that has a backup in the repository.
-  [[nodiscard]] virtual model::Result<std::vector<model::SystemIdentifier>> clusters(
+  /// Every cluster that has a backup in the repository, with what its backups tell.
+  [[nodiscard]] virtual model::Result<std::vector<model::StoredCluster>> clusters(
       const Deadline& deadline) = 0;
-  /// The content of that timeline's history file; nothing when there is none.
-  [[nodiscard]] virtual model::Result<std::optional<std::string>> history(
-      const model::SystemIdentifier& cluster, model::Timeline timeline,
+
+  /// By system identifier. It needs no passphrase, so it also sees the clusters of other owners.
+  [[nodiscard]] virtual model::Result<std::map<std::string, Arrivals>> arrivals(
+      const Deadline& deadline) = 0;
+  /// The content of a pushed file that is no WAL, such as a history; nothing when there is none.
+  [[nodiscard]] virtual model::Result<std::optional<std::string>> read(
+      const model::SystemIdentifier& cluster, const std::string& name,
       const Deadline& deadline) = 0;
   /// Restores the files. Except for a standby, a server started on them replays up to the target
   /// and then accepts writes, with archiving off.

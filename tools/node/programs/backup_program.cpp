@@ -20,6 +20,7 @@ namespace {
 constexpr ports::Duration kArchiverInterval{250};
 constexpr ports::Duration kLedgerInterval{60000};
 constexpr ports::Duration kRepositorySetupTimeout{60000};
+constexpr ports::Duration kNeighboursTimeout{600000};
 
 struct LedgerKeeper {
   const act::Context& context;
@@ -44,15 +45,18 @@ model::Result<void> archive(const act::Context& context) {
 // Run by site.yml: checks that the repository is usable before anything relies on it. A standby
 // only lists what the primary has created there.
 model::Result<void> prepare(const act::Context& context) {
-  const auto bounded = act::within(context, kRepositorySetupTimeout);
+  const auto in_time = [&] { return context.deadline.within(kRepositorySetupTimeout); };
   auto backups = act::backups_of(context);
-  const auto server =
-      observe::ask_server(context.sql, act::local_superuser(context), bounded.deadline);
+  const auto server = observe::ask_server(context.sql, act::local_superuser(context), in_time());
   if (!server) return std::unexpected(server.error());
   const auto& cluster = server->system_identifier;
-  if (!server->in_recovery)
-    if (auto done = backups.prepare(cluster, bounded.deadline); !done) return done;
-  return model::without_value(backups.list(cluster, bounded.deadline));
+  auto done = model::without_value(backups.list(cluster, in_time()));
+  if (done || server->in_recovery || done.error().kind != model::ErrorKind::refused) return done;
+  done = act::check_nobody_writes(
+      act::within(context, kNeighboursTimeout), backups, [](const std::string&) { return true; },
+      [&](const std::string& step) { context.log.info("{}", step); });
+  if (done) done = backups.prepare(cluster, in_time());
+  return done ? model::without_value(backups.list(cluster, in_time())) : done;
 }
 
 model::Result<void> scheduled(const act::Context& context) {

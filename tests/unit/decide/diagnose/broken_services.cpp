@@ -55,6 +55,13 @@ std::vector<Broken> broken_services() {
       {"backup.late", "",
        [](Diagnosed& reported) { backup_note(reported).ended = "2026-12-01T01:00:00Z"; }},
       {"backup.hole", "", [](Diagnosed& reported) { backup_note(reported).hole_from = "today"; }},
+      {"backup.foreign", "",
+       [](Diagnosed& reported) {
+         auto& note = backup_note(reported);
+         note.surveyed = note.now;
+         note.cluster = to_string(reported.server(0).state.system_identifier);
+         note.timeline = 99;
+       }},
       {"backup.not_proven", "",
        [](Diagnosed& reported) {
          backup_note(reported);

@@ -1,29 +1,53 @@
 #include "controller/decide/backup/lost.hpp"
 
-#include <optional>
+#include <fmt/format.h>
+
+#include <algorithm>
 
 #include "decide/refuse.hpp"
 
 namespace pgmahout::decide {
 
-std::int64_t made_at(const model::SystemIdentifier& cluster) {
-  constexpr unsigned kSeconds = 32;
-  return static_cast<std::int64_t>(cluster.value >> kSeconds);
+model::Result<std::string> choose_cluster(const std::vector<model::StoredCluster>& clusters,
+                                          const std::string& wanted, const std::string& present,
+                                          int major_version) {
+  auto candidates = clusters;
+  std::erase_if(candidates, [&](const model::StoredCluster& each) {
+    const auto name = to_string(each.identifier);
+    return wanted == kLastCluster ? name == present || each.is_empty : name != wanted;
+  });
+  if (candidates.empty() && wanted != kLastCluster)
+    return refuse("there are no backups of the cluster " + wanted,
+                  "pgmahout backup clusters lists those that have some");
+  if (candidates.empty())
+    return refuse("there are no backups of an earlier cluster with data",
+                  "are pgmahout_backup_target and the cluster's name those of before?");
+  if (candidates.size() > 1)
+    return refuse(
+        fmt::format("the repository has {} clusters with data, and only you know which is meant",
+                    candidates.size()),
+        "name it with --of IDENTIFIER, as in: pgmahout restore --latest --of IDENTIFIER");
+  const auto& chosen = candidates.front();
+  if (chosen.major_version == 0 || chosen.major_version == major_version)
+    return to_string(chosen.identifier);
+  return refuse(fmt::format("the cluster {} had PostgreSQL {}, and these nodes have {}",
+                            to_string(chosen.identifier), chosen.major_version, major_version),
+                "restore it on nodes with the same pgmahout_postgresql_version");
 }
 
-model::Result<std::string> made_before(const std::vector<std::string>& clusters,
-                                       const std::string& present) {
-  const auto now = model::parse_system_identifier(present);
-  std::optional<model::SystemIdentifier> last;
-  for (const auto& name : clusters) {
-    const auto cluster = model::parse_system_identifier(name);
-    if (!cluster || (now && cluster->value >= now->value)) continue;
-    if (!last || last->value < cluster->value) last = *cluster;
-  }
-  if (last) return to_string(*last);
-  return refuse(
-      "there are no backups of an earlier cluster",
-      "are pgmahout_backup_target, the cluster's name and the passphrase the same as before?");
+std::vector<NodeWal> worth_saving(std::vector<NodeWal> nodes) {
+  if (nodes.empty()) return nodes;
+  const auto reference = std::ranges::max(nodes, {}, [](const NodeWal& each) {
+                           return std::pair(!each.is_fenced, each.end.position.timeline);
+                         }).end;
+  std::erase_if(nodes, [&](const NodeWal& each) {
+    return each.end.cluster != reference.cluster ||
+           each.end.position.timeline > reference.position.timeline;
+  });
+  std::ranges::stable_sort(nodes, std::ranges::greater{}, [](const NodeWal& each) {
+    return std::pair(each.end.position.timeline, each.end.position.lsn);
+  });
+  return nodes;
 }
 
 }  // namespace pgmahout::decide

@@ -9,6 +9,8 @@ namespace pgmahout::decide {
 
 namespace {
 
+constexpr const char* kGiveUp = "give up what was written since";
+
 const model::Node* choose(const Evidence& evidence, const std::string& named) {
   if (!named.empty()) return evidence.cluster.find(named);
   if (const auto* begun = node_with_pending_restore(evidence.cluster, evidence.reports))
@@ -63,7 +65,7 @@ std::vector<std::string> steps_of(const Evidence& evidence, const model::Node& n
     steps.push_back("commits wait from then on: too few other standbys confirm them");
   steps.emplace_back("show the last restored commit, and ask again");
   if (!others.empty()) steps.push_back("stop " + listed(others) + ", and promote " + node.name);
-  steps.emplace_back("give up what was written since; it stays in the backups");
+  steps.emplace_back(kGiveUp);
   if (const auto silent = evidence.nodes_where(&Evidence::is_silent); !silent.empty())
     steps.push_back("leave " + listed(silent) +
                     " out: a node that does not answer becomes a standby when it is back");
@@ -103,6 +105,40 @@ model::Proposal propose_restore(const model::Cluster& cluster, const model::Repo
   else if (node != nullptr)
     proposal.steps = steps_of(evidence, *node, moment);
   return proposal;
+}
+
+model::Precondition nothing_else_to_undo(const model::Cluster& cluster,
+                                         const model::Reports& reports, const std::string& moment) {
+  const auto* node = node_with_pending_restore(cluster, reports);
+  const std::string pending = node == nullptr ? moment : reports.at(node->id)->going_back->moment;
+  return holds_unless("restore.undo_last",
+                      pending == moment ? "" : "the restore to " + pending + " has not finished");
+}
+
+void judge_present_data(const PresentData& present, model::Proposal& proposal) {
+  const bool is_copy = proposal.command == "copy";
+  const bool is_at_risk = is_copy ? !present.is_copy : !present.no_undo.empty();
+  const bool may_go = !is_at_risk || present.is_empty || present.may_be_lost;
+  if (is_copy)
+    proposal.preconditions.push_back(holds_unless(
+        "copy.spares_data",
+        may_go ? "" : "the cluster " + proposal.cluster + " is not known to be empty or a copy"));
+  else
+    proposal.preconditions.push_back(
+        holds_unless("restore.undoable",
+                     may_go ? "" : present.no_undo + ", so this restore could not be undone", {},
+                     proposal.from.empty()
+                         ? "repair that; or give up what the backups lack with --allow-data-loss"
+                         : ""));
+  const auto step = std::ranges::find(proposal.steps, kGiveUp);
+  if (step == proposal.steps.end()) return;
+  if (is_copy) *step = "give up the present data of " + proposal.cluster;
+  if (present.is_empty && !present.no_undo.empty())
+    *step = "give up the present cluster, which has no tables";
+  else if (!present.no_undo.empty())
+    *step += " FOR GOOD: " + present.no_undo;
+  else if (!is_copy)
+    *step += "; it stays in the backups";
 }
 
 model::Proposal propose_restore_cancel(const model::Cluster& cluster,

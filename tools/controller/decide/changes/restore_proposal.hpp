@@ -30,6 +30,23 @@ enum class RestoreStage : std::uint8_t {
                                            const model::Reports& reports,
                                            const std::string& moment);
 
+/// For --undo, whose target is `moment`: an unfinished restore has no record yet that could be
+/// undone.
+[[nodiscard]] model::Precondition nothing_else_to_undo(const model::Cluster& cluster,
+                                                       const model::Reports& reports,
+                                                       const std::string& moment);
+
+/// What is known of the data that a restore or a copy replaces.
+struct PresentData {
+  bool is_empty = false;
+  bool is_copy = false;
+  std::string no_undo;       ///< why the backups could not bring them back; empty: they could
+  bool may_be_lost = false;  ///< --allow-data-loss
+};
+
+/// Adds the precondition that protects those data, and says in the steps what becomes of them.
+void judge_present_data(const PresentData& present, model::Proposal& proposal);
+
 /// Proposes to cancel a restore: its node becomes a standby of the primary again.
 [[nodiscard]] model::Proposal propose_restore_cancel(const model::Cluster& cluster,
                                                      const model::Reports& reports);

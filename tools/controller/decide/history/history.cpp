@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "controller/decide/history/branches.hpp"
+#include "model/backup.hpp"
 
 namespace pgmahout::decide {
 
@@ -113,7 +114,8 @@ class Merge {
       change = &timelines().emplace_back(TimelineChange{
           .timeline = failover.timeline, .parent = failover.parent, .abandoned = contradicted});
     }
-    change->origin = TimelineOrigin::failover;
+    change->origin = failover.why.starts_with(model::kWentBackTo) ? TimelineOrigin::restore
+                                                                  : TimelineOrigin::failover;
     change->began_at = failover.place.at;
     change->from = failover.from;
     change->to = failover.to;

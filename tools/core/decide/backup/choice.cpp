@@ -59,15 +59,20 @@ model::Result<model::StoredBackup> choose_backup(const model::StoredBackups& the
                                                  const model::TimelineHistory& history,
                                                  const model::RestoreTarget& target) {
   const auto usable = backups_on_history(there, history);
-  if (usable.empty()) return refuse("there is no backup yet", "make one: pgmahout backup");
+  if (there.empty()) return refuse("there is no backup yet", "make one: pgmahout backup");
+  if (usable.empty())
+    return refuse("no backup leads to timeline " + std::to_string(history.timeline.number) +
+                      ": all that are left were made after the cluster had gone another way",
+                  "pgmahout backup list shows them; pgmahout backup makes one of the present data");
   const auto found =
       std::find_if(usable.rbegin(), usable.rend(),
                    [&](const model::StoredBackup& each) { return is_before(each, target); });
   if (found != usable.rend()) return *found;
   const auto& first = usable.front();
   return refuse(target.text + " is before the oldest backup",
-                "you can restore to any moment since " + model::moment_in_words(first.ended) +
-                    ", which is " + to_string(first.end.lsn) + " in the WAL");
+                "you can restore to any moment since " +
+                    model::moment_in_words(first.first_moment()) + ", which is " +
+                    to_string(first.end.lsn) + " in the WAL");
 }
 
 model::Result<RestoreSource> choose_source(const model::BackupSurvey& survey,
@@ -77,7 +82,9 @@ model::Result<RestoreSource> choose_source(const model::BackupSurvey& survey,
   RestoreSource source{.backup = *backup,
                        .timeline = survey.history.timeline,
                        .newest = survey.newest,
-                       .target = target};
+                       .target = target,
+                       .reach = survey.reach,
+                       .segment_bytes = survey.segment_bytes};
   for (const auto& hole : survey.holes) {
     if (lies_in(hole, target)) return refuse(hole_in_words(hole), nearest_to(hole));
     if (hole.begin >= backup->end.lsn) source.has_all_since = false;
@@ -87,7 +94,24 @@ model::Result<RestoreSource> choose_source(const model::BackupSurvey& survey,
       source.timeline = model::timeline_at(survey.history, {hole.begin.bytes - 1});
     }
   }
+  if (position_of(target) == survey.reach.end) source.target = {};
+  if (position_of(target) > survey.reach.end && survey.reach.end.bytes != 0)
+    return refuse(
+        target.text + " is after the end of the WAL in the backups, " + to_string(survey.reach.end),
+        "--latest restores the newest data that they have");
   return source;
+}
+
+std::string obstacle_to_undo(const model::BackupSurvey& survey,
+                             const std::optional<model::WalPosition>& end) {
+  if (backups_on_history(survey.backups, survey.history).empty()) return "they have no backup";
+  if (has_open_hole(survey.holes)) return "the backups lack WAL";
+  if (end && (survey.history.timeline != end->timeline || survey.reach.end < end->lsn))
+    return "the nodes' WAL ends at " + to_string(end->lsn) + " on timeline " +
+           std::to_string(end->timeline.number) + ", and that of the backups at " +
+           to_string(survey.reach.end) + " on timeline " +
+           std::to_string(survey.history.timeline.number);
+  return "";
 }
 
 std::int64_t moment_to_try(const model::BackupSurvey& survey, std::int64_t now,

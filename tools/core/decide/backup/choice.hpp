@@ -24,12 +24,19 @@ struct RestoreSource {
   model::Timeline newest;       ///< the newest timeline in the repository
   model::RestoreTarget target;  ///< as passed to PostgreSQL
   bool has_all_since = true;    ///< no WAL is missing after that backup
+  model::WalReach reach;
+  std::uint64_t segment_bytes = model::kUsualSegmentBytes;
 };
 
-/// Chooses the source for that target. Kind refused: the target is before the oldest backup or in a
-/// WAL gap; the hint names the nearest restorable moments.
+/// Chooses the source for that target. Kind refused: the target is before the oldest backup, in a
+/// WAL gap or past the WAL; the hint names the nearest restorable moments.
 [[nodiscard]] model::Result<RestoreSource> choose_source(const model::BackupSurvey& survey,
                                                          const model::RestoreTarget& target);
+
+/// Why a cluster's present data could not be restored; empty if they could. `end`: where its WAL
+/// ends; nullopt: a primary runs, whose last WAL is still to come.
+[[nodiscard]] std::string obstacle_to_undo(const model::BackupSurvey& survey,
+                                           const std::optional<model::WalPosition>& end);
 
 /// The target of a test restore: the present one time in four, otherwise a random moment since the
 /// oldest backup or the last WAL gap. `chance` is a random number.

@@ -537,6 +537,18 @@ void add_recovery_window(const Evidence& evidence, Findings& findings) {
   if (!survey.hole_to.empty()) finding.severity = Severity::note;
 }
 
+// The cluster's own timeline is always the highest: a restore skips all numbers that are taken.
+void add_foreign_timeline(const Evidence& evidence, Findings& findings) {
+  const auto* survey = newest_note(evidence, &BackupNote::surveyed);
+  const auto* primary = evidence.primary == nullptr ? nullptr : evidence.server(*evidence.primary);
+  if (survey != nullptr && primary != nullptr &&
+      survey->cluster == to_string(primary->state.system_identifier) &&
+      survey->timeline > primary->state.timeline.number)
+    findings.add("backup.foreign", "",
+                 "the backups have timeline " + std::to_string(survey->timeline) +
+                     ", which another cluster has written there");
+}
+
 std::string outlook_of_waiting_wal(const BackupNote& note) {
   if (note.dropped) return "; the node has no room left for it, and deletes the oldest";
   if (note.room_ends.empty()) return "";
@@ -562,6 +574,7 @@ void find_in_backups(const Evidence& evidence, Findings& findings) {
   if (!evidence.cluster.backup.wanted()) return;
   add_test_restore(evidence, findings);
   add_recovery_window(evidence, findings);
+  add_foreign_timeline(evidence, findings);
   for (const model::Node& node : evidence.cluster.nodes)
     if (const auto* report = evidence.report(node); report != nullptr && report->backup)
       add_backup_note(node, *report->backup, findings);

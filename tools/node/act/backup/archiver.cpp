@@ -58,12 +58,19 @@ void Archiver::poll() {
   const std::string directory = waiting_directory(context_);
   if (const auto done = ports::make_directories(directory); !done) return failed(done.error());
   const auto& clock = context_.deadline.clock();
-  if (archived_in(directory).empty() || clock.now() < again_) return;
+  const bool has_wal = !archived_in(directory).empty();
+  if ((!has_wal && !note_.is_due(false)) || clock.now() < again_) return;
   const auto server = ask_server();
-  if (!server || !server->accepted) again_ = clock.now() + kPushRetryDelay;
-  if (!server || !server->accepted || !prepared(*server)) return;
+  const bool may_push = server && server->accepted;
+  if (!may_push || server->state.in_recovery) note_.skip();
+  if (!may_push && has_wal) again_ = clock.now() + kPushRetryDelay;
+  if (!may_push || !prepared(*server)) return;
   fetch_wal_of_last_primary(*server);
-  for (const auto& file : archived_in(directory))
+  // Listed first: the note then knows of every table in these files.
+  const auto files = archived_in(directory);
+  if (!server->state.in_recovery && note_.is_due(!files.empty()))
+    note_.write(server->state.system_identifier);
+  for (const auto& file : files)
     if (context_.deadline.over() || !bring(file, *server)) return;
   works();
   log_dropped();
@@ -71,12 +78,13 @@ void Archiver::poll() {
 
 // Only the primary can initialize the repository. A standby relies on it having done so.
 bool Archiver::prepared(const Server& server) {
-  if (is_prepared_ || server.state.in_recovery) return true;
+  if (prepared_for_ == server.state.system_identifier || server.state.in_recovery) return true;
   const auto done = backups_.prepare(server.state.system_identifier,
                                      context_.deadline.within(kRepositorySetupTimeout));
   if (!done) failed(done.error());
-  is_prepared_ = done.has_value() && bring_history(server);
-  return is_prepared_;
+  if (!done || !bring_history(server)) return false;
+  prepared_for_ = server.state.system_identifier;
+  return true;
 }
 
 // The history file was archived when its timeline began, possibly before a repository was

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "model/node_state.hpp"
+#include "node/act/backup/neighbours.hpp"
 #include "node/act/context.hpp"
 #include "node/ports/backups.hpp"
 
@@ -15,7 +16,7 @@ namespace pgmahout::act {
 class Archiver {
  public:
   Archiver(const Context& context, ports::Backups& backups)
-      : context_(context), backups_(backups) {}
+      : context_(context), backups_(backups), note_(context, backups) {}
 
   /// Pushes the files that are queued now.
   void poll();
@@ -34,7 +35,8 @@ class Archiver {
 
   const Context& context_;
   ports::Backups& backups_;
-  bool is_prepared_ = false;
+  NoteWriter note_;
+  std::optional<model::SystemIdentifier> prepared_for_;
   std::string failure_;        // the last error, so that it is logged once
   std::string failing_since_;  // a timestamp; empty while pushing works
   ports::TimePoint again_;     // earliest time of the next attempt

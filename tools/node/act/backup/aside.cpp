@@ -14,29 +14,9 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kDiscardTimeout{120000};
-
 std::string scratch_directory(const Context& context) {
   return context.cluster.postgresql.data_directory + ".pgmahout-restored";
 }
-
-// Has its own deadline, because the caller's may have expired.
-model::Result<void> throw_away(const Context& context, const std::string& directory) {
-  ports::SystemClock clock;
-  PrivateServer server(context, directory);
-  if (auto done = server.stop(ports::StopMode::immediate, ports::Deadline(clock, kDiscardTimeout));
-      !done)
-    return done;
-  return ports::remove_tree(directory);
-}
-
-}  // namespace
-
-namespace fs = std::filesystem;
-
-namespace {
-
-constexpr ports::Duration kAsideStopTimeout{60000};
 
 model::Error refused(const Context& context, std::string what, std::string hint) {
   return {.kind = model::ErrorKind::refused,
@@ -74,7 +54,8 @@ model::Result<void> check_room(const Context& context, const fs::path& directory
       refused(context,
               fmt::format("{} MiB are needed in {}, and {} are free", needed >> 20U,
                           directory.parent_path().string(), space.available >> 20U),
-              "name a directory on another disk"));
+              directory == scratch_directory(context) ? "make room there"
+                                                      : "name a directory on another disk"));
 }
 
 // Waits for the latest WAL first: it shows whether the cluster has started a new timeline.
@@ -88,36 +69,23 @@ model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
     if (!done)
       order.on_step("the last WAL did not arrive, continuing without it: " + done.error().what);
   }
-  const auto source = find_source(context, backups, cluster, order.target, order.timeline);
+  const auto own = order.lost ? std::nullopt : running_timeline(context, order.primary);
+  const auto there = survey(context, backups, cluster, order.timeline, own);
+  if (!there) return std::unexpected(there.error());
+  const auto source = decide::choose_source(*there, order.target);
   if (!source) return std::unexpected(source.error());
   if (auto done = check_room(context, order.directory, source->backup); !done)
     return std::unexpected(done.error());
   PrivateServer server(context, order.directory);
   order.on_step("copying the data back");
-  if (auto done = backups.restore(cluster,
-                                  {.directory = server.data(),
-                                   .backup = source->backup.label,
-                                   .timeline = source->timeline,
-                                   .target = source->target,
-                                   .on_progress = order.on_progress},
-                                  context.deadline);
+  if (auto done = restore_files(context, backups, cluster, *source,
+                                {.directory = server.data(), .on_progress = order.on_progress});
       !done)
     return std::unexpected(done.error());
   order.on_step("replaying what was written after the backup");
   const auto last_commit = server.replay(came && source->has_all_since);
   if (!last_commit) return std::unexpected(last_commit.error());
   return Aside{order.directory, *last_commit};
-}
-
-void clear(const Context& context, const std::string& directory) {
-  ports::SystemClock clock;
-  const ports::Deadline to_stop(clock,
-                                kAsideStopTimeout);  // the caller's deadline may have expired
-  PrivateServer server(context, directory);
-  if (const auto done = server.stop(ports::StopMode::immediate, to_stop); !done)
-    context.log.warn("{}", to_string(done.error()));
-  if (const auto done = ports::remove_tree(directory); !done)
-    context.log.warn("{}", to_string(done.error()));
 }
 
 }  // namespace
@@ -129,14 +97,16 @@ model::Result<Aside> restore_aside(const Context& context, ports::Backups& backu
   if (auto done = take_directory(context, order.directory); !done)
     return std::unexpected(done.error());
   auto aside = bring_back(context, backups, *cluster, order);
-  if (!aside) clear(context, order.directory);
+  if (aside) return aside;
+  if (const auto gone = PrivateServer(context, order.directory).clear(); !gone)
+    context.log.warn("{}", to_string(gone.error()));
   return aside;
 }
 
 model::Result<ports::FileDescriptor> take_scratch(const Context& context) {
   auto alone = ports::lock_file(scratch_directory(context) + ".lock", "restore beside the data");
   if (!alone) return alone;
-  if (auto done = throw_away(context, scratch_directory(context)); !done)
+  if (auto done = PrivateServer(context, scratch_directory(context)).clear(); !done)
     return std::unexpected(done.error());
   return alone;
 }
@@ -148,14 +118,12 @@ model::Result<void> with_restored_data(
   const auto aside = restore_aside(context, backups, order);
   if (!aside) return std::unexpected(aside.error());
   const auto used = use(*aside);
-  if (auto gone = throw_away(context, order.directory); !gone) return gone;
+  if (auto gone = PrivateServer(context, order.directory).clear(); !gone) return gone;
   return used;
 }
 
 ports::SqlTarget superuser_of(const Context& context, const Aside& aside) {
-  auto target = local_superuser(context);
-  target.host = aside.directory;
-  return target;
+  return PrivateServer(context, aside.directory).login();
 }
 
 ports::Command client_of(const Context& context, const Aside& aside,

@@ -1,8 +1,12 @@
 #include "node/act/backup/last_wal.hpp"
 
+#include <set>
+
+#include "decide/backup/wal_reach.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
+#include "node/act/guard/time_travel.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act {
@@ -11,23 +15,117 @@ namespace {
 
 constexpr ports::Duration kArchiveCatchUpTimeout{90000};
 
+namespace fs = std::filesystem;
+
+/// Saves the WAL of one node.
+struct WalRescue {
+  const Context& context;
+  ports::Backups& backups;
+  model::WalEnd end;
+  std::uint64_t segment_bytes;
+  model::TimelineHistory history = local_history(context, end.position.timeline);
+  fs::path pg_wal = fs::path(context.cluster.postgresql.data_directory) / "pg_wal";
+
+  [[nodiscard]] model::Result<void> push(const fs::path& file) const {
+    return backups.push(end.cluster, file, context.deadline);
+  }
+
+  [[nodiscard]] model::Result<void> push_history() const {
+    if (history.ancestors.empty()) return {};
+    const auto name = history_file_name(history.timeline);
+    const auto there = backups.read(end.cluster, name, context.deadline);
+    if (!there || *there) return model::without_value(there);
+    return push(pg_wal / name);
+  }
+
+  // Files past the end are recycled ones with new names.
+  [[nodiscard]] model::Result<void> push_whole_files(std::set<std::string> there) const {
+    for (const fs::path& directory : {fs::path(waiting_directory(context)), pg_wal})
+      for (const auto& name : archived_in(directory)) {
+        const auto file = model::parse_wal_name(name, segment_bytes);
+        if (!file || *file != model::file_on(history, file->number, segment_bytes) ||
+            file->number >= end.position.lsn.bytes / segment_bytes || !there.insert(name).second)
+          continue;
+        // The archiver may have pushed it meanwhile.
+        if (auto done = push(directory / name); !done && fs::exists(directory / name)) return done;
+      }
+    return {};
+  }
+
+  [[nodiscard]] model::Result<void> push_beginning(const std::set<std::string>& there) const {
+    const auto name = decide::name_of_beginning(history, end.position.lsn, segment_bytes);
+    const auto whole = decide::whole_name_of(name);
+    const auto length = end.position.lsn.bytes % segment_bytes;
+    if (length == 0 || there.contains(name) || there.contains(whole)) return {};
+    const fs::path copy = fs::path(context.layout.state) / "unfinished_wal" / name;
+    auto done = ports::remove_tree(copy.parent_path());
+    if (done) done = ports::make_directories(copy.parent_path());
+    if (done) done = ports::copy_file(pg_wal / whole, copy);
+    std::error_code failure;  // a longer file does no harm
+    if (done) fs::resize_file(copy, length, failure);
+    if (done) done = push(copy);
+    const auto gone = ports::remove_tree(copy.parent_path());
+    return done ? gone : done;
+  }
+};
+
+model::Result<void> push_queue(const Context& context, ports::Backups& backups) {
+  const auto cluster = data_identifier(context);
+  if (!cluster) return std::unexpected(cluster.error());
+  const fs::path waiting = waiting_directory(context);
+  for (const auto& file : archived_in(waiting)) {
+    // The archiver may have pushed it meanwhile.
+    const auto done = backups.push(*cluster, waiting / file, context.deadline);
+    if (!done && fs::exists(waiting / file)) return std::unexpected(done.error());
+    if (auto gone = ports::remove_tree(waiting / file); !gone) return gone;
+  }
+  return {};
+}
+
 }  // namespace
 
-model::Result<void> push_last_wal(const Context& context, ports::Backups& backups) {
+model::Result<void> push_last_wal(const Context& context, ports::Backups& backups,
+                                  const LastWal& how) {
   if (context.server.postmaster())
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "its server is still running and writing WAL",
                                         .node = context.self.name});
-  const auto cluster = data_identifier(context);
-  if (!cluster) return std::unexpected(cluster.error());
-  const std::filesystem::path waiting = waiting_directory(context);
-  for (const auto& file : archived_in(waiting)) {
-    // The archiver may have pushed it meanwhile.
-    const auto done = backups.push(*cluster, waiting / file, context.deadline);
-    if (!done && std::filesystem::exists(waiting / file)) return std::unexpected(done.error());
+  if (!context.cluster.backup.wanted()) return {};
+  auto done = push_queue(context, backups);
+  if (done && how.is_unclean) done = model::without_value(save_wal(context, backups));
+  if (done || !how.may_lose) return done;
+  // The WAL of another cluster would block the queue for good.
+  context.log.warn("the last WAL is given up: {}", to_string(done.error()));
+  const fs::path waiting = waiting_directory(context);
+  for (const auto& file : archived_in(waiting))
     if (auto gone = ports::remove_tree(waiting / file); !gone) return gone;
-  }
   return {};
+}
+
+model::Result<model::WalEnd> own_wal_end(const Context& context) {
+  const auto control = context.server.control_data(context.deadline);
+  if (!control) return std::unexpected(control.error());
+  const auto timeline = newest_timeline(context, *control);
+  return model::WalEnd{
+      control->system_identifier,
+      {timeline, local_wal_end(context, *control, local_history(context, timeline))}};
+}
+
+model::Result<model::WalEnd> save_wal(const Context& context, ports::Backups& backups) {
+  const auto control = context.server.control_data(context.deadline);
+  if (!control) return std::unexpected(control.error());
+  auto end = own_wal_end(context);
+  if (!end) return end;
+  const auto wal = backups.wal(end->cluster, context.deadline);
+  if (!wal) return std::unexpected(wal.error());
+  std::set<std::string> there;
+  for (const auto& file : *wal) there.insert(file.name);
+  const WalRescue rescue{context, backups, *end, control->wal_segment_bytes};
+  auto done = rescue.push_history();
+  if (done) done = rescue.push_whole_files(there);
+  if (done) done = rescue.push_beginning(there);
+  if (!done) return std::unexpected(done.error());
+  return end;
 }
 
 model::Result<void> await_wal_of(const Context& context, ports::Backups& backups,

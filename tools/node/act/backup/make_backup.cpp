@@ -15,6 +15,14 @@ namespace pgmahout::act {
 
 namespace {
 
+// A standby's pgBackRest talks to the primary's, and both need the same version.
+model::Result<void> leave_to_primary(const Context& context, const ports::BackupOrder& order) {
+  context.log.warn("{}, so {} makes the backup", ports::local::kOtherVersion, order.primary->name);
+  const auto kind = model::kBackupKinds.at(static_cast<std::size_t>(order.kind));
+  return model::without_value(ask_agent(within(context, std::chrono::hours{23}), *order.primary,
+                                        {{"operation", "backup"}, {"kind", kind}}));
+}
+
 std::int64_t now(const Context& context) {
   return std::chrono::system_clock::to_time_t(context.deadline.clock().wall_time());
 }
@@ -36,8 +44,10 @@ model::Result<model::StoredBackup> make_backup(const Context& context, ports::Ba
   if (!cluster) return std::unexpected(cluster.error());
   if (auto done = await_checkpoint(context, primary); !done) return std::unexpected(done.error());
   if (primary.name != context.self.name) order.primary = &primary;
-  if (const auto done = backups.make(*cluster, order, context.deadline); !done)
-    return std::unexpected(done.error());
+  auto done = backups.make(*cluster, order, context.deadline);
+  if (!done && order.primary != nullptr && done.error().what == ports::local::kOtherVersion)
+    done = leave_to_primary(context, order);
+  if (!done) return std::unexpected(done.error());
   const auto kept = survey_own(context, backups);
   if (!kept) return std::unexpected(kept.error());
   note_last_backup(context, kept->backups);

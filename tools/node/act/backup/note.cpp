@@ -47,6 +47,8 @@ model::BackupNote noted_backups(const Context& context) {
           .since = text_in(window, "since"),
           .hole_from = text_in(window, "hole_from"),
           .hole_to = text_in(window, "hole_to"),
+          .cluster = text_in(window, "cluster"),
+          .timeline = model::field<std::uint32_t>(window, "timeline", 0),
           .now = ports::timestamp(context.deadline.clock())};
 }
 
@@ -92,10 +94,13 @@ void note_trial(const Context& context, const model::TestRestoreNote& trial) {
                 {"wrong", trial.wrong}});
 }
 
-void note_window(const Context& context, const model::BackupSurvey& survey) {
-  nlohmann::json record{{"at", ports::timestamp(context.deadline.clock())}};
+void note_window(const Context& context, const model::SystemIdentifier& cluster,
+                 const model::BackupSurvey& survey) {
+  nlohmann::json record{{"at", ports::timestamp(context.deadline.clock())},
+                        {"cluster", to_string(cluster)},
+                        {"timeline", survey.newest.number}};
   if (!survey.backups.empty())
-    record["since"] = model::moment_in_words(survey.backups.front().ended);
+    record["since"] = model::moment_in_words(survey.backups.front().first_moment());
   if (!survey.holes.empty()) {
     const auto& hole = survey.holes.back();
     record["hole_from"] = model::moment_in_words(hole.from);

@@ -28,7 +28,8 @@ void note_no_backup_here(const Context& context);
 void note_trial(const Context& context, const model::TestRestoreNote& trial);
 
 /// Records the earliest restorable moment and the latest WAL gap.
-void note_window(const Context& context, const model::BackupSurvey& survey);
+void note_window(const Context& context, const model::SystemIdentifier& cluster,
+                 const model::BackupSurvey& survey);
 
 /// Records since when and why pushing WAL fails. Both are empty while it works.
 void note_waiting_wal(const Context& context, const std::string& since, const std::string& why,

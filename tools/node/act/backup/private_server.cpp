@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "node/act/clone/standby_files.hpp"
+#include "node/ports/local/no_network.hpp"
 #include "node/ports/local/pgbackrest.hpp"
 #include "ports/files.hpp"
 #include "render/quote.hpp"
@@ -17,10 +18,39 @@ namespace {
 
 constexpr ports::Duration kPrivateQueryTimeout{60000};
 constexpr ports::Duration kPrivateServerPoll{200};
+constexpr ports::Duration kClearTimeout{120000};
 constexpr const char* kLog = "/log";
 constexpr const char* kPidFile = "/postmaster.pid";
 constexpr const char* kWalCheckScript = "pgmahout_judge_wal";
 constexpr const char* kWalCheckMark = "the restore ends: ";
+constexpr const char* kSeal = "# From here on: the seal of pgmahout's private server.\n";
+constexpr const char* kSealedSettings = R"(listen_addresses = ''
+unix_socket_permissions = '0700'
+external_pid_file = ''
+cluster_name = 'restored'
+shared_buffers = '128MB'
+ssl = off
+# No subscription takes what was meant for the cluster, and no extension runs its jobs.
+max_logical_replication_workers = 0
+max_worker_processes = 0
+autovacuum = off
+archive_mode = off
+archive_cleanup_command = ''
+recovery_end_command = ''
+synchronous_standby_names = ''
+primary_conninfo = ''
+primary_slot_name = ''
+recovery_min_apply_delay = 0
+# This also accepts data from a time when the primary had a higher max_connections.
+hot_standby = off
+# pg_rewind would copy each recycled file to the other nodes.
+wal_recycle = off
+# pgmahout reads the log.
+logging_collector = off
+log_destination = 'stderr'
+log_min_messages = warning
+lc_messages = 'C'
+)";
 
 // The text after the last `mark` up to the end of its line; empty if the mark is absent.
 std::string behind(std::string_view mark, const std::string& log) {
@@ -35,41 +65,27 @@ std::string last_commit_in(const std::string& log) {
 
 }  // namespace
 
-// The node's configuration, minus the parameters that make a server part of the cluster. The
-// restored postgresql.auto.conf needs overrides too, because PostgreSQL reads it last.
+std::string unsealed(const std::string& auto_conf) {
+  return auto_conf.substr(0, auto_conf.find(kSeal));
+}
+
+// The node's configuration, minus what makes a server part of the cluster. The seal is at the end
+// of postgresql.auto.conf, where it wins over every restored setting.
 model::Result<void> PrivateServer::write_configuration() const {
-  const std::array<std::pair<const char*, std::string>, 11> own{
-      {{"data_directory", data_},
-       {"hba_file", home_ + "/pg_hba.conf"},
-       {"external_pid_file", ""},
-       {"listen_addresses", ""},
-       {"unix_socket_directories", home_},
-       {"unix_socket_permissions", "0700"},
-       {"shared_buffers", "128MB"},
-       // No query runs during replay. With hot_standby off, the server also accepts data from a
-       // time when the primary had a higher max_connections.
-       {"hot_standby", "off"},
-       // pg_rewind would copy each recycled file to the other nodes.
-       {"wal_recycle", "off"},
-       // log() reads the file given to pg_ctl.
-       {"logging_collector", "off"},
-       {"cluster_name", "restored"}}};
-  std::string text;
   const auto included =
       render::quote_postgresql(context_.layout.postgresql_conf + "/postgresql.conf");
-  if (!included) return std::unexpected(included.error());
-  text += "include " + *included + "\n";
-  for (const auto& [name, value] : own) {
-    const auto quoted = render::quote_postgresql(value);
-    if (!quoted) return std::unexpected(quoted.error());
-    text += fmt::format("{} = {}\n", name, value.empty() ? "''" : *quoted);
-  }
+  const auto data = render::quote_postgresql(data_);
+  const auto home = render::quote_postgresql(home_);
+  const auto rules = render::quote_postgresql(home_ + "/pg_hba.conf");
+  for (const auto* quoted : {&included, &data, &home, &rules})
+    if (!*quoted) return std::unexpected(quoted->error());
   const auto restored = ports::read_file(data_ + "/postgresql.auto.conf");
-  const std::string alone =
-      restored.value_or("") +
-      "synchronous_standby_names = ''\nprimary_conninfo = ''\nprimary_slot_name = ''\n";
-  return ports::replace_files({{home_ + "/postgresql.conf", text},
-                               {data_ + "/postgresql.auto.conf", alone},
+  const std::string sealed = unsealed(restored.value_or("")) + kSeal + kSealedSettings +
+                             fmt::format("unix_socket_directories = {}\nhba_file = {}\nport = {}\n",
+                                         *home, *rules, context_.cluster.postgresql.port);
+  const std::string own = fmt::format("include {}\ndata_directory = {}\n", *included, *data);
+  return ports::replace_files({{home_ + "/postgresql.conf", own},
+                               {data_ + "/postgresql.auto.conf", sealed},
                                // Only postgres and root can use the socket.
                                {home_ + "/pg_hba.conf", "local all all trust\n"}});
 }
@@ -138,12 +154,12 @@ model::Error PrivateServer::exit_reason() const {
 model::Result<void> PrivateServer::start_and_replay() {
   // An earlier run's log lines would be mistaken for this run's.
   if (auto done = ports::remove_tree(home_ + kLog); !done) return done;
-  if (auto done = order({"start"}, context_.deadline); !done) return std::unexpected(exit_reason());
-  auto server = local_superuser(context_);
-  server.host = home_;
+  // An error in the configuration stops pg_ctl before there is a log.
+  if (auto done = order({"start"}, context_.deadline); !done)
+    return log().empty() ? done : std::unexpected(exit_reason());
   bool is_there = false;
   const auto settled = [&] {
-    const auto rows = ports::query(context_.sql, server, {.text = "SELECT pg_is_in_recovery()"},
+    const auto rows = ports::query(context_.sql, login(), {.text = "SELECT pg_is_in_recovery()"},
                                    context_.deadline.within(kPrivateQueryTimeout));
     is_there = rows && rows->rows.front().front() == "f";
     return is_there || (!rows && !runs());
@@ -184,8 +200,34 @@ model::Result<std::string> PrivateServer::replay(bool has_all) {
   if (!done && log().contains("recovery ended before configured recovery target") && has_all)
     done = replay_to_the_end();
   if (done) done = ports::remove_tree(data_ + "/" + kWalCheckScript);
+  if (done) done = ports::remove_tree(data_ + kUnfinishedWal);
+  // Replay needed the network. From here on a trigger or an index could call a function that uses
+  // it.
+  if (done) done = stop(ports::StopMode::orderly, context_.deadline);
+  if (done) done = start();
   if (!done) return std::unexpected(done.error());
   return last_commit_in(log());
+}
+
+model::Result<void> PrivateServer::start() {
+  return ports::local::without_network([&]() -> model::Result<void> {
+    if (order({"start"}, context_.deadline)) return {};
+    return std::unexpected(exit_reason());
+  });
+}
+
+ports::SqlTarget PrivateServer::login() const {
+  auto server = local_superuser(context_);
+  server.host = home_;
+  return server;
+}
+
+// Has its own deadline, because the caller's may have expired.
+model::Result<void> PrivateServer::clear() {
+  ports::SystemClock clock;
+  auto done = stop(ports::StopMode::immediate, ports::Deadline(clock, kClearTimeout));
+  if (done) done = ports::remove_tree(data_ + kPidFile);
+  return done ? ports::remove_tree(home_) : done;
 }
 
 model::Result<void> PrivateServer::stop(ports::StopMode mode, const ports::Deadline& deadline) {

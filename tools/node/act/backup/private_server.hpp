@@ -10,7 +10,15 @@ namespace pgmahout::act {
 inline constexpr const char* kNewTablespace =
     "a tablespace was made since that backup, and its files would replace those of the node";
 
-/// A server for restored data. It does not listen on the network and does not archive WAL.
+/// Where in restored data a private server finds WAL that the repository has only the beginning of.
+inline constexpr const char* kUnfinishedWal = "/pgmahout_unfinished_wal";
+
+/// That postgresql.auto.conf without the lines that seal a private server.
+[[nodiscard]] std::string unsealed(const std::string& auto_conf);
+
+/// A server for restored data, sealed whatever they say: it does not listen on the network,
+/// archives nothing, and runs no subscription or other worker. Once it accepts sessions it can
+/// connect nowhere.
 class PrivateServer {
  public:
   /// `home`: the directory for its configuration, log and socket.
@@ -27,6 +35,15 @@ class PrivateServer {
   /// time of the last commit from its log, or "" if it replayed none. `has_all`: no WAL is missing,
   /// so WAL that ends before the target only means that nothing was committed later.
   [[nodiscard]] model::Result<std::string> replay(bool has_all);
+  /// Starts the server again after replay().
+  [[nodiscard]] model::Result<void> start();
+
+  /// The superuser's login to it.
+  [[nodiscard]] ports::SqlTarget login() const;
+
+  /// Stops a server that an interrupted run has left, and removes its locks and its home.
+  [[nodiscard]] model::Result<void> clear();
+
   /// Does nothing if the server is not running.
   [[nodiscard]] model::Result<void> stop(ports::StopMode mode, const ports::Deadline& deadline);
 

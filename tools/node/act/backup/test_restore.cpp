@@ -15,6 +15,7 @@
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/private_server.hpp"
 #include "node/act/backup/repository.hpp"
+#include "node/act/fence.hpp"
 #include "ports/clock.hpp"
 
 namespace pgmahout::act {
@@ -79,7 +80,8 @@ model::Result<void> try_some_moment(const Context& context, ports::Backups& back
       try_moment(decide::moment_to_try(*there, seconds_now(context), std::random_device()()));
   // A new tablespace is not a defect of the backups. Try just after the last backup instead.
   if (!done && done.error().what == kNewTablespace)
-    return try_moment(decide::backups_on_history(there->backups, there->history).back().ended + 1);
+    return try_moment(
+        decide::backups_on_history(there->backups, there->history).back().first_moment());
   return done;
 }
 
@@ -149,8 +151,9 @@ model::Result<model::TestRestoreNote> try_restore(
   AsideOrder order{.primary = &primary, .on_step = on_step};
   const auto done = try_some_moment(context, backups, order);
   model::TestRestoreNote trial{.moment = order.target.text};
-  // Ctrl-C or a shutdown is not a failed test.
-  if (!done && context.deadline.stopped()) return std::unexpected(done.error());
+  // Ctrl-C, a shutdown or a restore of the cluster that takes this node is not a failed test.
+  if (!done && (context.deadline.stopped() || read_fence(context).value_or(std::nullopt)))
+    return std::unexpected(done.error());
   if (!done) trial.wrong = done.error().what;
   trial.seconds = static_cast<int>(
       std::chrono::duration_cast<std::chrono::seconds>(context.deadline.clock().now() - begun)

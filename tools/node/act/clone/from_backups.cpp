@@ -71,7 +71,9 @@ model::Result<std::uint64_t> copy_from_backups(const Context& context, const Bas
   if (!original) return std::unexpected(original.error());
   auto backups = backups_of(context);
   const auto& cluster = original->state.system_identifier;
-  const auto source = find_source(context, backups, cluster, {}, original->state.timeline);
+  const auto there = survey(context, backups, cluster, original->state.timeline);
+  if (!there) return std::unexpected(there.error());
+  const auto source = decide::choose_source(*there, {});
   if (!source) return std::unexpected(source.error());
   const auto& backup = source->backup;
   const auto report_percent = [&](int percent) {

@@ -138,17 +138,26 @@ class Lead {
                                  {"gives_way", true}},
                                 kStopTimeout);
       if (!fenced) return std::unexpected(fenced.error());
-      if (const auto end = outcome_from_json(*fenced).end)
-        if (auto done = keep_timeline_of(*node, end->timeline); !done) return done;
+      const auto end = outcome_from_json(*fenced).end;
+      if (end || node == from_)
+        if (auto done = keep_last_wal(*node, !end); !done) return done;
+      if (end)
+        if (auto done = note_timeline_of(*node, end->timeline); !done) return done;
     }
     return {};
   }
 
-  // Only a primary reports an end position. It pushes its last WAL, which an undo needs.
-  [[nodiscard]] model::Result<void> keep_timeline_of(const model::Node& node,
+  // An undo needs it. An older agent knows neither field.
+  [[nodiscard]] model::Result<void> keep_last_wal(const model::Node& node, bool is_unclean) const {
+    nlohmann::json request{{"operation", "last-wal"}};
+    if (is_unclean) request["unclean"] = true;
+    if (left_.may_lose) request["may_lose"] = true;
+    return model::without_value(order(node, request, kLastWalTimeout));
+  }
+
+  // Only a primary that stopped in order reports an end position.
+  [[nodiscard]] model::Result<void> note_timeline_of(const model::Node& node,
                                                      model::Timeline timeline) {
-    const auto brought = order(node, {{"operation", "last-wal"}}, kLastWalTimeout);
-    if (!brought) return std::unexpected(brought.error());
     const auto seen = order(node, {{"operation", "observe"}}, kRequestTimeout);
     if (!seen) return std::unexpected(seen.error());
     left_.left = timeline.number;
@@ -250,9 +259,11 @@ class Lead {
     auto line = to_json(Certificate{
         .from = from_ == nullptr ? "" : from_->name,
         .to = context_.self.name,
-        .why = "the cluster went back to " + moment_,
+        .why = std::string(model::kWentBackTo) + moment_ +
+               (left_.last_commit.empty() ? "" : " (last commit " + left_.last_commit + ")"),
         .verdict = {.loss = model::Loss::certain,
-                    .reason = "later writes were given up on purpose, and remain in the backups"},
+                    .reason = std::string("later writes were given up on purpose") +
+                              (left_.may_lose ? "" : ", and remain in the backups")},
         .history = history_,
         .began = began_,
         .ended = context_.deadline.clock().now()});
@@ -280,9 +291,19 @@ class Lead {
   std::optional<model::TimelineHistory> history_;
 };
 
-// A failover during the restore would have taken the timeline number of the restored data.
+// A failover during the restore would have taken the timeline number of the restored data. A
+// primary that has come back has commits that the plan knew nothing of.
 model::Result<void> check_no_promotion(const Context& context, const model::Node* from) {
-  if (from == nullptr || from == &context.self) return {};
+  const model::Error promoted{
+      .kind = model::ErrorKind::refused,
+      .what = "another node was promoted while the data were being restored",
+      .node = context.self.name,
+      .hint = "run the restore again: it is quick now"};
+  if (from == nullptr || from == &context.self) {
+    if (std::ranges::none_of(poll_servers(context).nodes, &model::NodeState::accepts_writes))
+      return {};
+    return std::unexpected(promoted);
+  }
   const auto primary = ask_server(context, *from, kRequestTimeout);
   if (!primary) return std::unexpected(primary.error());
   const auto control = context.server.control_data(context.deadline);
@@ -290,11 +311,7 @@ model::Result<void> check_no_promotion(const Context& context, const model::Node
   if (!primary->in_recovery && (primary->timeline < control->timeline() ||
                                 primary->system_identifier != control->system_identifier))
     return {};
-  return std::unexpected(
-      model::Error{.kind = model::ErrorKind::refused,
-                   .what = "another node was promoted while the data were being restored",
-                   .node = context.self.name,
-                   .hint = "run the restore again: it is quick now"});
+  return std::unexpected(promoted);
 }
 
 bool leads_already(const Context& context) {

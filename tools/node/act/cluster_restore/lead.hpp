@@ -6,7 +6,7 @@
 namespace pgmahout::act::cluster_restore {
 
 /// Makes this node primary with the data that prepare() restored. All other nodes are stopped
-/// first, and their guards make them standbys afterwards. Their later writes remain in the backups.
+/// first, and their guards make them standbys afterwards. Their last WAL goes to the backups.
 /// `from` is the current primary; null: there is none.
 ///
 /// Kind incomplete: this node is primary, but some steps remain. An earlier failure leaves the

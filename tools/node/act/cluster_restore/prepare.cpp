@@ -1,18 +1,20 @@
 #include "node/act/cluster_restore/prepare.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <thread>
 
-#include "decide/backup/holes.hpp"
 #include "model/json.hpp"
 #include "node/act/backup/last_wal.hpp"
 #include "node/act/backup/private_server.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/clone/clone.hpp"
 #include "node/act/clone/standby_files.hpp"
+#include "node/act/cluster_restore/detach_copy.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/login_keeper.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act::cluster_restore {
@@ -28,45 +30,58 @@ constexpr ports::Duration kLoginTimeout{2000};
 
 std::string home(const Context& context) { return context.layout.state + "/going_back"; }
 
-// By default the newest timeline in the backups is abandoned, in case no primary shuts down cleanly
-// and reports its own. If this node was the primary, its own timeline is abandoned.
-model::PendingRestore abandoned_by_restore(const Context& context, const Order& order,
-                                           const RestoreSource& source) {
-  model::PendingRestore state{
-      .moment = order.moment, .left = source.newest.number, .of = to_string(order.cluster)};
-  const auto control = context.server.control_data(context.deadline);
-  const bool led = order.primary != nullptr && order.primary->name == context.self.name;
-  if (!led || !control) return state;
-  state.left = control->timeline().number;
-  state.of = to_string(control->system_identifier);
-  return state;
+// An older controller does not say what is replaced, and the newest timeline is the best guess.
+model::PendingRestore abandoned_by_restore(const Order& order, const RestoreSource& source) {
+  const auto replaced = order.replaced.value_or(model::WalEnd{order.cluster, {source.newest, {}}});
+  return {.moment = order.moment,
+          .left = replaced.position.timeline.number,
+          .of = to_string(replaced.cluster),
+          .may_lose = order.may_lose};
 }
 
-model::Result<void> keep_down(const Context& context, const Order& order) {
+// If this node is the primary, nobody else has its last WAL.
+model::Result<void> keep_down(const Context& context, ports::Backups& own, const Order& order) {
   const Journal journal(context, "go_back");
   journal.note({{"prepares", order.moment}});
-  return model::without_value(fence(
+  const auto stopped = fence(
       within(context, kHoldTimeout),
       {.reason = "its data go back to " + order.moment, .operation = journal.id(), .held = true},
-      ports::StopMode::orderly));
+      ports::StopMode::orderly);
+  if (!stopped || order.primary == nullptr || order.primary->name != context.self.name)
+    return model::without_value(stopped);
+  return push_last_wal(context, own, {.is_unclean = !stopped->end, .may_lose = order.may_lose});
 }
 
-model::Result<void> catch_up(const Context& context, ports::Backups& backups, const Order& order) {
-  if (order.primary == nullptr) return {};
-  order.on_step("waiting for the last WAL to get to the backups");
-  return await_wal_of(context, backups, *order.primary);
+model::Result<void> secure_present_data(const Context& context, ports::Backups& own,
+                                        const Order& order) {
+  model::Result<void> done;
+  if (order.primary != nullptr && context.cluster.backup.wanted()) {
+    order.on_step("waiting for the last WAL to get to the backups");
+    done = await_wal_of(context, own, *order.primary);
+  }
+  if (order.may_lose) return {};
+  if (!done)
+    done.error().hint = "repair that; or give up what the backups lack with --allow-data-loss";
+  const auto obstacle = done ? obstacle_to_undo(context, own, order) : "";
+  if (obstacle.empty()) return done;
+  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                      .what = obstacle + ", so this restore could not be undone",
+                                      .node = context.self.name,
+                                      .hint = "make a backup first: pgmahout backup"});
 }
 
-// The restored configuration still sets restore_command and turns archiving off.
-model::Result<void> make_standby(const Context& context) {
+// pgBackRest's lines still set restore_command and turn archiving off. A copy has only the settings
+// of its inventory: one of the original's could run a command that writes to the original's places.
+model::Result<void> make_standby(const Context& context, const Order& order) {
   const std::string& data = context.cluster.postgresql.data_directory;
   const std::string conf = data + "/postgresql.auto.conf";
   const auto restored = ports::read_file(conf);
   if (!restored) return std::unexpected(restored.error());
-  const auto is_of_restore = [](const std::string& name) {
-    return name == "restore_command" || name == "archive_mode";
+  const auto is_of_restore = [&](const std::string& name) {
+    return order.is_copy || name == "restore_command" || name == "archive_mode" ||
+           name == "synchronous_standby_names";
   };
-  const std::string own = clone::without_parameters(*restored, is_of_restore);
+  const std::string own = clone::without_parameters(unsealed(*restored), is_of_restore);
   if (auto done = ports::write_file(conf, own); !done) return done;
   return clone::write_standby_files(data, {});
 }
@@ -81,15 +96,26 @@ std::vector<std::string> names_of_taken_timelines(const std::string& data,
   return files;
 }
 
+model::Result<void> bring_to_today(const Context& context, PrivateServer& server,
+                                   const Order& order) {
+  auto done = order.is_copy ? cut_ties(context, server) : model::Result<void>();
+  if (done) done = renew_logins(context, server.login(), order.verifiers);
+  return done && order.is_copy ? give_identity(context, server, order.cluster) : done;
+}
+
 model::Result<std::string> replay(const Context& context, const RestoreSource& source,
-                                  bool has_all) {
+                                  const Order& order) {
   const std::string& data = context.cluster.postgresql.data_directory;
   const auto taken = names_of_taken_timelines(data, source);
   for (const auto& file : taken)
     if (auto done = ports::write_file(file, "# left behind\n"); !done)
       return std::unexpected(done.error());
   PrivateServer server(context, home(context), data);
-  auto last_commit = server.replay(has_all);
+  auto last_commit = server.replay(order.has_all_wal() && source.has_all_since &&
+                                   order.target.by == model::RestoreTarget::By::time);
+  if (last_commit)
+    if (auto done = bring_to_today(context, server, order); !done)
+      last_commit = std::unexpected(done.error());
   ports::SystemClock clock;
   const auto stopped = server.stop(ports::StopMode::orderly, ports::Deadline(clock, kHoldTimeout));
   if (!last_commit) return last_commit;
@@ -99,32 +125,35 @@ model::Result<std::string> replay(const Context& context, const RestoreSource& s
   return last_commit;
 }
 
+// Empty if pg_wal is a plain directory.
+std::string wal_link_in(const std::filesystem::path& data) {
+  std::error_code failure;
+  const auto link = std::filesystem::read_symlink(data / "pg_wal", failure);
+  return failure ? "" : (data / link).lexically_normal().string();
+}
+
 model::Result<std::string> replace_data(const Context& context, ports::Backups& backups,
                                         const RestoreSource& source, const Order& order) {
   const std::string& data = context.cluster.postgresql.data_directory;
   order.on_step("copying the data back, where they differ");
+  // pgBackRest refuses to restore beside the lock that a power loss leaves.
+  auto done = PrivateServer(context, home(context), data).clear();
   // On a node without data, the fence leaves only this file, and pgBackRest refuses to restore next
   // to it. The fence record keeps the server down.
-  if (auto done = context.server.set_standby_signal(false); !done)
-    return std::unexpected(done.error());
+  if (done) done = context.server.set_standby_signal(false);
   // This node's server is down, so the restore can use every CPU.
   const int processes = std::max(context.cluster.backup.processes,
                                  static_cast<int>(std::thread::hardware_concurrency()));
-  if (auto done = backups.restore(order.cluster,
-                                  {.directory = data,
-                                   .in_place = true,
-                                   .processes = processes,
-                                   .backup = source.backup.label,
-                                   .timeline = source.timeline,
-                                   .target = source.target,
-                                   .on_progress = order.on_progress},
-                                  context.deadline);
-      !done)
-    return std::unexpected(done.error());
+  if (done)
+    done = restore_files(context, backups, order.cluster, source,
+                         {.directory = data,
+                          .in_place = true,
+                          .processes = processes,
+                          .wal_link = wal_link_in(data),
+                          .on_progress = order.on_progress});
+  if (!done) return std::unexpected(done.error());
   order.on_step("replaying what was written after the backup");
-  // prepare() has already waited for the last WAL.
-  const bool came = order.primary != nullptr && order.target.by == model::RestoreTarget::By::time;
-  return replay(context, source, came && source.has_all_since);
+  return replay(context, source, order);
 }
 
 // Checkpoints the other servers, so that they stop quickly later, while clients wait.
@@ -145,53 +174,40 @@ void checkpoint_peers(const Context& context, const Order& order) {
 // The restored history file lacks the restores that happened after its timeline began.
 model::Result<void> remember_restores(const Context& context, ports::Backups& backups,
                                       const Order& order, const RestoreSource& source) {
+  if (order.is_copy) return {};
   const auto newest = kept_history(context, backups, order.cluster, source.newest);
+  if (!newest && order.may_lose) return {};  // the newest timeline may never have got there
   if (!newest) return std::unexpected(newest.error());
   return note_given_up(context, decide::given_up_in(*newest));
 }
 
 }  // namespace
 
-model::Result<RestoreSource> plan(const Context& context, ports::Backups& backups,
-                                  const Order& order) {
-  const auto present = survey(context, backups, order.cluster);
-  if (!present) return std::unexpected(present.error());
-  auto source = order.timeline
-                    ? find_source(context, backups, order.cluster, order.target, order.timeline)
-                    : decide::choose_source(*present, order.target);
-  if (!source || order.primary == nullptr || !decide::has_open_hole(present->holes)) return source;
-  return std::unexpected(
-      model::Error{.kind = model::ErrorKind::refused,
-                   .what = "the backups lack WAL, so this restore could not be undone",
-                   .node = context.self.name,
-                   .hint = "make a backup first: pgmahout backup"});
-}
-
 model::Result<std::string> prepare(const Context& context, ports::Backups& backups,
-                                   const Order& order) {
+                                   ports::Backups& own, const Order& order) {
   const auto workplace = clone::workplace_of(context);
   const auto alone = workplace.lock();
   if (!alone) return std::unexpected(alone.error());
-  if (auto done = catch_up(context, backups, order); !done) return std::unexpected(done.error());
+  if (auto done = secure_present_data(context, own, order); !done)
+    return std::unexpected(done.error());
   const auto source = plan(context, backups, order);
   if (!source) return std::unexpected(source.error());
   order.on_step("stopping this node");
-  if (auto done = keep_down(context, order); !done) return std::unexpected(done.error());
-  if (order.primary != nullptr && order.primary->name == context.self.name)
-    if (auto done = push_last_wal(context, backups); !done) return std::unexpected(done.error());
-  auto state = abandoned_by_restore(context, order, *source);
+  if (auto done = keep_down(context, own, order); !done) return std::unexpected(done.error());
+  auto state = abandoned_by_restore(order, *source);
   if (auto done = note_prepared(context, state); !done) return std::unexpected(done.error());
   model::Result<std::string> last_commit;
   context.runner.run({[&] { last_commit = replace_data(context, backups, *source, order); },
                       [&] { checkpoint_peers(context, order); }});
   if (!last_commit) return last_commit;
-  if (auto done = remember_restores(context, backups, order, *source); !done)
-    return std::unexpected(done.error());
-  if (auto done = make_standby(context); !done) return std::unexpected(done.error());
+  auto done = remember_restores(context, backups, order, *source);
+  if (done) done = make_standby(context, order);
   // The record of this node's time as primary does not apply to the restored data.
-  if (auto done = forget_primary(context); !done) return std::unexpected(done.error());
+  if (done) done = forget_primary(context);
   state.ready = true;
-  if (auto done = note_prepared(context, state); !done) return std::unexpected(done.error());
+  state.last_commit = *last_commit;
+  if (done) done = note_prepared(context, state);
+  if (!done) return std::unexpected(done.error());
   return last_commit;
 }
 
@@ -215,8 +231,9 @@ model::Result<void> give_up(const Context& context, const model::Node& primary) 
 // While this record exists, nothing starts the server here, and only the restore may use the data
 // directory.
 model::Result<void> note_prepared(const Context& context, const model::PendingRestore& state) {
-  const nlohmann::json record{
-      {"moment", state.moment}, {"ready", state.ready}, {"left", state.left}, {"of", state.of}};
+  const nlohmann::json record{{"moment", state.moment},     {"ready", state.ready},
+                              {"left", state.left},         {"of", state.of},
+                              {"may_lose", state.may_lose}, {"last_commit", state.last_commit}};
   return context.store.write(kRecord, model::to_line(record));
 }
 
@@ -228,7 +245,9 @@ std::optional<model::PendingRestore> prepared(const Context& context) {
       .moment = model::field<std::string>(record, "moment", "an earlier moment"),
       .ready = model::field(record, "ready", false),
       .left = model::field<std::uint32_t>(record, "left", 0),
-      .of = model::field<std::string>(record, "of", "")};
+      .of = model::field<std::string>(record, "of", ""),
+      .may_lose = model::field(record, "may_lose", false),
+      .last_commit = model::field<std::string>(record, "last_commit", "")};
 }
 
 model::Result<void> forget_prepared(const Context& context) {

@@ -7,6 +7,7 @@
 #include "decide/backup/abandoned_timelines.hpp"
 #include "decide/backup/choice.hpp"
 #include "model/node_report.hpp"
+#include "node/act/cluster_restore/restore_plan.hpp"
 #include "node/act/context.hpp"
 #include "node/ports/backups.hpp"
 
@@ -14,28 +15,11 @@
 // clients. Then it becomes primary, and the others follow it.
 namespace pgmahout::act::cluster_restore {
 
-/// The parameters of a restore.
-struct Order {
-  model::SystemIdentifier cluster;          ///< the cluster whose backups are used
-  const model::Node* primary = nullptr;     ///< wait for its last WAL; null: no more WAL will come
-  std::optional<model::Timeline> timeline;  ///< timeline to follow; none: the newest
-  model::RestoreTarget target;
-  std::string moment;  ///< the target, for messages
-  std::function<void(const std::string& step)> on_step = [](const std::string&) {};
-  std::function<void(int percent)> on_progress = [](int) {};
-};
-
-/// The source that prepare() would use; changes nothing. Kind refused: the backups do not cover the
-/// target, or could not restore the primary's current data for an undo.
-[[nodiscard]] model::Result<decide::RestoreSource> plan(const Context& context,
-                                                        ports::Backups& backups,
-                                                        const Order& order);
-
 /// Stops this node, keeps it down, restores the target over its data, and tests them with a private
 /// server. Returns the time of the last commit from that server's log. After a failure, call it
-/// again or call give_up().
+/// again or call give_up(). `backups` are read; `own` get this cluster's last WAL.
 [[nodiscard]] model::Result<std::string> prepare(const Context& context, ports::Backups& backups,
-                                                 const Order& order);
+                                                 ports::Backups& own, const Order& order);
 
 /// Cancels prepare(): clones that primary, so that this node is its standby again.
 [[nodiscard]] model::Result<void> give_up(const Context& context, const model::Node& primary);

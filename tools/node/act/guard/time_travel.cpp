@@ -5,6 +5,7 @@
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
 #include "node/decide/went_back.hpp"
+#include "node/observe/data_directory.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {
@@ -25,6 +26,11 @@ model::TimelineHistory local_history(const Context& context, model::Timeline tim
   const auto text = context.server.data_file("pg_wal/" + history_file_name(timeline));
   const auto history = model::parse_history(timeline, text);
   return history ? *history : model::TimelineHistory{.timeline = timeline};
+}
+
+model::Timeline newest_timeline(const Context& context, const model::ControlData& control) {
+  return std::max(control.timeline(),
+                  observe::newest_timeline_in(context.cluster.postgresql.data_directory));
 }
 
 // Right after a promotion the last checkpoint is on the timeline before.

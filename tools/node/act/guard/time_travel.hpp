@@ -24,4 +24,8 @@ namespace pgmahout::act {
 /// A snapshot that includes the memory passes no gate.
 void stop_if_gone_back(const Context& context, const model::Observation& seen);
 
+/// The timeline of this node's last WAL. The control file may not know it yet.
+[[nodiscard]] model::Timeline newest_timeline(const Context& context,
+                                              const model::ControlData& control);
+
 }  // namespace pgmahout::act

@@ -69,6 +69,13 @@ model::Lsn start_of(const TimelineRange& stretch, const model::ControlData& cont
   return stretch.from;
 }
 
+// If the WAL ends with a file, as after a switch, pg_waldump misses the next and names no position.
+std::optional<model::Lsn> end_of_last_file(const Context& context, const model::WalPosition& start,
+                                           std::uint64_t segment_bytes) {
+  const auto end = context.server.wal_end(start, segment_bytes);
+  return end > start.lsn && end.bytes % segment_bytes == 0 ? std::optional(end) : std::nullopt;
+}
+
 // pg_waldump waits five seconds for a file that is not there.
 bool has_file_of(const Context& context, model::Timeline timeline, model::Lsn position,
                  std::uint64_t segment_bytes) {
@@ -138,9 +145,11 @@ Diverged measure(const Context& context, const model::ControlData& control,
   diverged.fork = *fork;
   for (const auto& stretch : ranges_after_fork(*fork, own)) {
     const auto start = start_of(stretch, control);
-    const auto found = has_file_of(context, stretch.timeline, start, control.wal_segment_bytes)
-                           ? scan(context, stretch, start)
-                           : Scan{};
+    auto found = has_file_of(context, stretch.timeline, start, control.wal_segment_bytes)
+                     ? scan(context, stretch, start)
+                     : Scan{};
+    if (!found.end)
+      found.end = end_of_last_file(context, {stretch.timeline, start}, control.wal_segment_bytes);
     const bool known = found.end.has_value();
     if (known && *found.end > diverged.end.lsn) diverged.end = {stretch.timeline, *found.end};
     if (diverged.transactions) *diverged.transactions += found.commits;

@@ -110,6 +110,7 @@ class Run {
   Outcome outcome_;
   bool rewind_failed_ = false;
   bool wal_is_gone_ = false;
+  bool failed_after_restore_ = false;
 };
 
 Run::Run(const Context& context, const Request& request, const clone::Workplace& workplace)
@@ -157,6 +158,7 @@ model::Result<void> Run::choose(const RejoinState& observed) {
   auto facts = observed.facts;
   facts.rewind_failed = rewind_failed_;
   facts.wal_is_gone = wal_is_gone_;
+  facts.failed_after_restore = failed_after_restore_;
   facts.primary_keeps_its_standbys = request_.primary_keeps_standbys;
   facts.policy = policy_for(context_, request_);
   const auto decision = decide::decide_rejoin(facts);
@@ -189,6 +191,7 @@ bool Run::learns_from(const model::Error& error, const RejoinState& observed) {
   const bool rewound = outcome_.action == RejoinAction::rewind;
   const bool followed =
       outcome_.action == RejoinAction::repoint || outcome_.action == RejoinAction::start;
+  if (followed && observed.facts.gives_way) return !std::exchange(failed_after_restore_, true);
   bool& learned = rewound ? rewind_failed_ : wal_is_gone_;
   if (learned || (!rewound && !followed)) return false;
   wal_is_gone_ = wal_is_gone(context_, request_.primary, observed.facts);

@@ -12,9 +12,30 @@ namespace pgmahout::agent {
 
 namespace {
 
+// Our sessions see only pg_catalog, but a user names tables as that database's clients do.
+std::string search_path_option(const act::Context& context, const act::Aside& aside,
+                               const std::string& database) {
+  const auto rows = ports::query(
+      context.sql, act::superuser_of(context, aside),
+      {.text =
+           "SELECT setting FROM pg_db_role_setting, unnest(setconfig) AS setting WHERE setrole = 0"
+           " AND setdatabase = (SELECT oid FROM pg_database WHERE datname = $1) AND setting LIKE "
+           "'search\\_path=%'",
+       .parameters = {database}},
+      context.deadline);
+  std::string option = " -c ";
+  for (const char letter :
+       rows && !rows->rows.empty() ? rows->rows[0][0].value_or("") : "search_path=public") {
+    if (letter == ' ' || letter == '\\') option += '\\';
+    option += letter;
+  }
+  return option;
+}
+
 std::vector<std::string> dump_argv(const act::Context& context, const std::string& database,
                                    const std::string& tables) {
-  std::vector<std::string> argv{context.layout.postgresql_bin + "/pg_dump", "--dbname=" + database};
+  std::vector<std::string> argv{context.layout.postgresql_bin + "/pg_dump", "--strict-names",
+                                "--dbname=" + database};
   std::istringstream lines(tables);
   for (std::string table; std::getline(lines, table);) argv.push_back("--table=" + table);
   return argv;
@@ -66,6 +87,7 @@ model::Result<nlohmann::json> restore_dump(const Request& request, const Session
     last_commit = aside.last_commit;
     order->on_step("dumping " + *database);
     auto dump = act::client_of(context, aside, dump_argv(context, *database, *tables));
+    dump.environment["PGOPTIONS"] += search_path_option(context, aside, *database);
     dump.on_output_line = [&](std::string_view line) {
       session.progress({{"line", bytes_to_text(line)}});
     };

@@ -73,16 +73,6 @@ model::Result<nlohmann::json> backups(const Request& /*request*/, const Session&
   return observe::backups_to_json(found->backups, found->holes);
 }
 
-model::Result<nlohmann::json> clusters(const Request& /*request*/, const Session& session) {
-  const auto& context = session.context;
-  if (auto done = expect_backups(context); !done) return std::unexpected(done.error());
-  const auto there = act::backups_of(context).clusters(context.deadline);
-  if (!there) return std::unexpected(there.error());
-  auto names = nlohmann::json::array();
-  for (const auto& each : *there) names.push_back(to_string(each));
-  return nlohmann::json{{"clusters", std::move(names)}};
-}
-
 model::Result<nlohmann::json> mark(const Request& request, const Session& session) {
   const auto& context = session.context;
   if (auto done = expect_backups(context); !done) return std::unexpected(done.error());

@@ -1,5 +1,6 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/last_wal.hpp"
+#include "node/act/backup/neighbours.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/clone/clone.hpp"
 #include "node/act/cluster_restore/lead.hpp"
@@ -7,6 +8,9 @@
 #include "node/agent/operations/named_nodes.hpp"
 #include "node/agent/operations/operations.hpp"
 #include "node/agent/operations/restore_target.hpp"
+#include "node/agent/operations/source_repository.hpp"
+#include "node/observe/contents.hpp"
+#include "observe/backup_json.hpp"
 #include "ports/process.hpp"
 
 namespace pgmahout::agent {
@@ -20,8 +24,40 @@ model::Result<model::SystemIdentifier> cluster_in(const Request& request, const 
                        : model::parse_system_identifier(*text);
 }
 
-model::Result<act::cluster_restore::Order> order_in(const Request& request,
-                                                    const Session& session) {
+using act::cluster_restore::Order;
+
+// A running primary knows it best.
+model::Result<std::optional<model::WalEnd>> replaced_in(const Request& request,
+                                                        const act::Context& context,
+                                                        const model::Node* primary) {
+  constexpr ports::Duration kPrimaryTimeout{10000};
+  if (primary != nullptr) {
+    const auto state = act::ask_server(context, *primary, kPrimaryTimeout);
+    if (!state) return std::unexpected(state.error());
+    return model::WalEnd{state->system_identifier, state->position()};
+  }
+  const auto end = request.object("replaced");
+  if (!end) return std::nullopt;
+  return observe::wal_end_from_json(*end);
+}
+
+model::Result<void> take_present(const Request& request, const act::Context& context,
+                                 Order& order) {
+  const auto replaced = replaced_in(request, context, order.primary);
+  if (!replaced) return std::unexpected(replaced.error());
+  const auto may_lose = request.boolean("may_lose", false);
+  if (!may_lose) return std::unexpected(may_lose.error());
+  order.replaced = *replaced;
+  order.may_lose = *may_lose;
+  const auto verifiers = request.object("verifiers").value_or(nlohmann::json::object());
+  for (const auto& [role, verifier] : verifiers.items())
+    if (verifier.is_string())
+      order.verifiers.emplace(role, model::Secret(verifier.get<std::string>()));
+  return {};
+}
+
+model::Result<Order> order_in(const Request& request, const Session& session,
+                              const SourceRepository& source) {
   const auto cluster = cluster_in(request, session);
   if (!cluster) return std::unexpected(cluster.error());
   const auto target = target_in(request);
@@ -32,28 +68,42 @@ model::Result<act::cluster_restore::Order> order_in(const Request& request,
   if (!timeline) return std::unexpected(timeline.error());
   const auto moment = request.text("moment");
   if (!moment) return std::unexpected(moment.error());
-  return act::cluster_restore::Order{.cluster = *cluster,
-                                     .primary = *primary,
-                                     .timeline = *timeline,
-                                     .target = *target,
-                                     .moment = *moment,
-                                     .on_step =
-                                         [&](const std::string& step) {
-                                           session.progress({{"step", step}});
-                                         },
-                                     .on_progress =
-                                         [&](int percent) {
-                                           session.progress({{"percent", percent}});
-                                         }};
+  Order order{.cluster = *cluster,
+              .primary = *primary,
+              .timeline = *timeline,
+              .target = *target,
+              .moment = *moment,
+              .is_copy = source.is_foreign()};
+  order.on_step = [&](const std::string& step) { session.progress({{"step", step}}); };
+  order.on_progress = [&](int percent) { session.progress({{"percent", percent}}); };
+  if (auto done = take_present(request, session.context, order); !done)
+    return std::unexpected(done.error());
+  return order;
 }
 
-// A timeline appears in the backups only with its first complete WAL file.
-bool has_newer_timeline(const act::Context& context, const model::Node* primary,
-                        model::Timeline kept) {
-  constexpr ports::Duration kTimelineQueryTimeout{3000};
-  if (primary == nullptr) return false;
-  const auto state = act::ask_server(context, *primary, kTimelineQueryTimeout);
-  return state && state->timeline > kept;
+// The primary's current WAL file may hold the target, or be the first of its timeline.
+model::Result<decide::RestoreSource> plan_with_last_wal(const act::Context& context,
+                                                        ports::Backups& backups,
+                                                        const Order& order) {
+  auto source = act::cluster_restore::plan(context, backups, order);
+  if (!order.is_own() || order.primary == nullptr) return source;
+  const bool is_behind =
+      source ? !order.timeline && source->timeline < order.replaced->position.timeline
+             : source.error().kind == model::ErrorKind::refused;
+  if ((is_behind || order.target.lacks_position()) &&
+      act::await_wal_of(context, backups, *order.primary))
+    return act::cluster_restore::plan(context, backups, order);
+  return source;
+}
+
+// The restored cluster will archive under the name of the one that it continues.
+model::Result<void> check_it_is_lost(const act::Context& context, ports::Backups& backups,
+                                     const Order& order) {
+  if (order.is_copy || !order.replaced || order.is_own()) return {};
+  return act::check_nobody_writes(
+      context, backups,
+      [&](const std::string& cluster) { return cluster == to_string(order.cluster); },
+      order.on_step);
 }
 
 }  // namespace
@@ -78,7 +128,9 @@ model::Result<nlohmann::json> restore_lock(const Request& /*request*/, const Ses
 model::Result<nlohmann::json> given_up(const Request& request, const Session& session) {
   const auto cluster = cluster_in(request, session);
   if (!cluster) return std::unexpected(cluster.error());
-  auto place = act::backups_of(session.context);
+  const auto source = SourceRepository::open(request);
+  if (!source) return std::unexpected(source.error());
+  auto place = source->client(session.context);
   const auto found = act::survey(session.context, place, *cluster);
   if (!found) return std::unexpected(found.error());
   const auto history = act::kept_history(session.context, place, *cluster, found->newest);
@@ -86,25 +138,60 @@ model::Result<nlohmann::json> given_up(const Request& request, const Session& se
   return nlohmann::json{{"cluster", to_string(*cluster)}, {"history", *history}};
 }
 
-model::Result<nlohmann::json> restore_plan(const Request& request, const Session& session) {
-  const auto order = order_in(request, session);
-  if (!order) return std::unexpected(order.error());
-  auto place = act::backups_of(session.context);
-  auto source = act::cluster_restore::plan(session.context, place, *order);
-  if (source && has_newer_timeline(session.context, order->primary, source->newest) &&
-      act::await_wal_of(session.context, place, *order->primary))
-    source = act::cluster_restore::plan(session.context, place, *order);
+model::Result<nlohmann::json> clusters(const Request& request, const Session& session) {
+  const auto source = SourceRepository::open(request);
   if (!source) return std::unexpected(source.error());
-  return nlohmann::json{{"backup", source->backup.label},
+  auto place = source->client(session.context);
+  const auto there = act::stored_clusters(session.context, place);
+  if (!there) return std::unexpected(there.error());
+  auto names = nlohmann::json::array();
+  for (const auto& each : *there) names.push_back(to_string(each.identifier));
+  return nlohmann::json{{"clusters", std::move(names)},
+                        {"described", observe::clusters_to_json(*there)}};
+}
+
+model::Result<nlohmann::json> contents(const Request& /*request*/, const Session& session) {
+  const auto& context = session.context;
+  const auto server = act::local_superuser(context);
+  // In doubt it is in use.
+  return nlohmann::json{
+      {"empty", observe::ask_if_empty(context.sql, server, context.deadline).value_or(false)},
+      {"copy", observe::ask_if_copy(context.sql, server, context.deadline).value_or(false)}};
+}
+
+model::Result<nlohmann::json> restore_plan(const Request& request, const Session& session) {
+  const auto& context = session.context;
+  const auto repository = SourceRepository::open(request);
+  if (!repository) return std::unexpected(repository.error());
+  const auto order = order_in(request, session, *repository);
+  if (!order) return std::unexpected(order.error());
+  auto place = repository->client(context);
+  auto own = act::backups_of(context);
+  const auto source = plan_with_last_wal(context, place, *order);
+  if (!source) return std::unexpected(source.error());
+  nlohmann::json answer{{"backup", source->backup.label},
                         {"bytes", source->backup.bytes},
-                        {"timeline", source->timeline.number}};
+                        {"timeline", source->timeline.number},
+                        {"no_undo", act::cluster_restore::obstacle_to_undo(context, own, *order)}};
+  if (order->target.lacks_position() && order->is_own() &&
+      act::data_identifier(context) == order->cluster) {
+    const auto mark = act::cluster_restore::find_mark(context, own, *order, *source);
+    if (!mark) return std::unexpected(mark.error());
+    answer["marked"] = to_string(*mark);
+  }
+  if (auto done = check_it_is_lost(context, place, *order); !done)
+    return std::unexpected(done.error());
+  return answer;
 }
 
 model::Result<nlohmann::json> restore_prepare(const Request& request, const Session& session) {
-  const auto order = order_in(request, session);
+  const auto repository = SourceRepository::open(request);
+  if (!repository) return std::unexpected(repository.error());
+  const auto order = order_in(request, session, *repository);
   if (!order) return std::unexpected(order.error());
-  auto place = act::backups_of(session.context);
-  const auto last_commit = act::cluster_restore::prepare(session.context, place, *order);
+  auto place = repository->client(session.context);
+  auto own = act::backups_of(session.context);
+  const auto last_commit = act::cluster_restore::prepare(session.context, place, own, *order);
   if (!last_commit) return std::unexpected(last_commit.error());
   return nlohmann::json{{"last_commit", *last_commit}};
 }
@@ -141,11 +228,30 @@ model::Result<nlohmann::json> wal_so_far(const Request& /*request*/, const Sessi
   return nlohmann::json::object();
 }
 
-model::Result<nlohmann::json> last_wal(const Request& /*request*/, const Session& session) {
+model::Result<nlohmann::json> last_wal(const Request& request, const Session& session) {
+  const auto unclean = request.boolean("unclean", false);
+  if (!unclean) return std::unexpected(unclean.error());
+  const auto may_lose = request.boolean("may_lose", false);
+  if (!may_lose) return std::unexpected(may_lose.error());
   auto place = act::backups_of(session.context);
-  if (auto done = act::push_last_wal(session.context, place); !done)
+  if (auto done = act::push_last_wal(session.context, place,
+                                     {.is_unclean = *unclean, .may_lose = *may_lose});
+      !done)
     return std::unexpected(done.error());
   return nlohmann::json::object();
+}
+
+model::Result<nlohmann::json> wal_end(const Request& /*request*/, const Session& session) {
+  const auto end = act::own_wal_end(session.context);
+  if (!end) return std::unexpected(end.error());
+  return observe::wal_end_to_json(*end);
+}
+
+model::Result<nlohmann::json> save_wal(const Request& /*request*/, const Session& session) {
+  auto place = act::backups_of(session.context);
+  const auto end = act::save_wal(session.context, place);
+  if (!end) return std::unexpected(end.error());
+  return observe::wal_end_to_json(*end);
 }
 
 }  // namespace pgmahout::agent

@@ -21,11 +21,6 @@ namespace pgmahout::agent {
 
 namespace {
 
-model::Timeline newest_timeline(const act::Context& context, const model::ControlData& control) {
-  return std::max(control.timeline(),
-                  observe::newest_timeline_in(context.cluster.postgresql.data_directory));
-}
-
 // The host that a stopped standby will follow, from postgresql.auto.conf; empty if none.
 std::string followed_by_file(ports::LocalServer& server) {
   const auto settings = observe::parse_config(server.data_file("postgresql.auto.conf"));
@@ -82,7 +77,7 @@ model::Result<nlohmann::json> observe_node(const Request& /*request*/, const Ses
                               .standby_signal = context.server.has_standby_signal()};
   if (const auto control = server.has_data ? context.server.control_data(context.deadline)
                                            : std::unexpected(model::Error{})) {
-    server.timeline = newest_timeline(context, *control);
+    server.timeline = act::newest_timeline(context, *control);
     server.end =
         act::local_wal_end(context, *control, act::local_history(context, server.timeline));
   }

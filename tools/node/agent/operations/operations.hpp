@@ -29,7 +29,8 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> restore_prepare(const Request& request,
                                                             const Session& session);
 
-/// The same request -> {"backup","bytes","timeline"} that the restore would start from
+/// The same request -> {"backup","bytes","timeline"} that the restore would start from; "no_undo":
+/// why the present data could not be brought back; "marked": where the WAL has the restore point
 [[nodiscard]] model::Result<nlohmann::json> restore_plan(const Request& request,
                                                          const Session& session);
 
@@ -51,7 +52,19 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> wal_so_far(const Request& request,
                                                        const Session& session);
 
-/// {} -> {}: pushes the queued WAL of this stopped node to the backups
+/// {} -> {"cluster","timeline","lsn"}: where this node's WAL ends
+[[nodiscard]] model::Result<nlohmann::json> wal_end(const Request& request, const Session& session);
+
+/// The same, after it has pushed all of that WAL which the backups lack
+[[nodiscard]] model::Result<nlohmann::json> save_wal(const Request& request,
+                                                     const Session& session);
+
+/// {} -> {"empty","copy"}: whether this primary has no tables, and whether pgmahout copy has filled
+/// it
+[[nodiscard]] model::Result<nlohmann::json> contents(const Request& request,
+                                                     const Session& session);
+
+/// {"unclean","may_lose"} -> {}: pushes the last WAL of this stopped primary to the backups
 [[nodiscard]] model::Result<nlohmann::json> last_wal(const Request& request,
                                                      const Session& session);
 
@@ -76,7 +89,7 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> given_up(const Request& request,
                                                      const Session& session);
 
-/// {} -> {"clusters":[IDENTIFIER ...]}: the clusters that have backups in the repository
+/// {"source","source_ca"} -> {"clusters":[IDENTIFIER ...],"described":[...]}: those with backups
 [[nodiscard]] model::Result<nlohmann::json> clusters(const Request& request,
                                                      const Session& session);
 

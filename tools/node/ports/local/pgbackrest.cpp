@@ -29,7 +29,8 @@ std::string pgbackrest_target(const model::RestoreTarget& target) {
   const auto moment =
       target.by == model::RestoreTarget::By::time ? model::parse_moment(target.text) : std::nullopt;
   if (!moment) return target.text;
-  return fmt::format("{:%Y-%m-%d %H:%M:%S}+00", fmt::gmtime(static_cast<std::time_t>(*moment)));
+  return fmt::format("{:%Y-%m-%d %H:%M:%S}{}+00", fmt::gmtime(static_cast<std::time_t>(*moment)),
+                     model::fraction_in(target.text));
 }
 
 // "latest" needs no target: recovery runs to the end of the WAL.
@@ -66,6 +67,9 @@ std::vector<std::string> restore_options(const RestoreOrder& order) {
     options.emplace_back("--delta");
   else
     options.push_back("--tablespace-map-all=" + order.directory + "-tablespaces");
+  if (!order.wal_link.empty()) options.push_back("--link-map=pg_wal=" + order.wal_link);
+  // From pgBackRest 2.56 on restores share a lock, and a test would keep out the one that matters.
+  if (!order.in_place) options.push_back("--lock-path=" + order.directory + "-locks");
   append(options, target_options(order.target));
   return options;
 }
@@ -190,19 +194,30 @@ model::Result<std::vector<model::ArchivedWal>> PgBackRest::wal(
   const auto part = archive_of(cluster, deadline);
   if (!part) return std::unexpected(part.error());
   if (part->empty()) return std::vector<model::ArchivedWal>{};
-  const Command order{
-      .argv = {"pgbackrest", "--config=" + place_.options, "--output=json", "--recurse", "repo-ls",
-               "archive/" + to_string(cluster) + "/" + *part},
-      .output_limit = kLongestList};
-  const auto listing = run(order, deadline);
-  if (!listing) return std::unexpected(listing.error());
-  if (listing->truncated)
-    return std::unexpected(
-        model::Error{.what = "the repository has too many WAL files to list", .node = place_.node});
-  return parse_archive(listing->output);
+  const auto files = files_under("archive/" + to_string(cluster) + "/" + *part, deadline);
+  if (!files) return std::unexpected(files.error());
+  return parse_archive(*files);
 }
 
-model::Result<std::vector<model::SystemIdentifier>> PgBackRest::clusters(const Deadline& deadline) {
+model::Result<std::string> PgBackRest::files_under(const std::string& path,
+                                                   const Deadline& deadline) const {
+  const Command order{.argv = {"pgbackrest", "--config=" + place_.options, "--output=json",
+                               "--recurse", "repo-ls", path},
+                      .output_limit = kLongestList};
+  auto listing = run(order, deadline);
+  if (!listing) return std::unexpected(listing.error());
+  if (!listing->truncated) return std::move(listing->output);
+  return std::unexpected(
+      model::Error{.what = "the repository has too many WAL files to list", .node = place_.node});
+}
+
+model::Result<std::map<std::string, Arrivals>> PgBackRest::arrivals(const Deadline& deadline) {
+  const auto files = files_under("archive", deadline);
+  if (!files) return std::unexpected(files.error());
+  return arrivals_in(*files);
+}
+
+model::Result<std::vector<model::StoredCluster>> PgBackRest::clusters(const Deadline& deadline) {
   const Command order{
       .argv = {"pgbackrest", "--config=" + place_.options, "--output=json", "info"}};
   const auto listing = run(order, deadline);
@@ -253,13 +268,14 @@ model::Result<void> PgBackRest::catch_up(const model::SystemIdentifier& cluster,
 }
 
 // Read as a plain file, because "archive-get" needs a complete data directory.
-model::Result<std::optional<std::string>> PgBackRest::history(
-    const model::SystemIdentifier& cluster, model::Timeline timeline, const Deadline& deadline) {
+model::Result<std::optional<std::string>> PgBackRest::read(const model::SystemIdentifier& cluster,
+                                                           const std::string& name,
+                                                           const Deadline& deadline) {
   const auto part = archive_of(cluster, deadline);
   if (!part) return std::unexpected(part.error());
-  const Command order{
-      .argv = {"pgbackrest", "--config=" + place_.options, "--ignore-missing", "repo-get",
-               "archive/" + to_string(cluster) + "/" + *part + "/" + history_file_name(timeline)}};
+  const Command order{.argv = {"pgbackrest", "--config=" + place_.options, "--ignore-missing",
+                               "repo-get",
+                               "archive/" + to_string(cluster) + "/" + *part + "/" + name}};
   const auto asked = shell_.run({.node = place_.node}, order, deadline);
   if (asked && asked->exit_status == kNotThere) return std::nullopt;
   auto content = judge(asked, order);

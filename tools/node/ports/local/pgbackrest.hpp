@@ -56,10 +56,12 @@ class PgBackRest : public Backups {
                                              const Deadline& deadline) override;
   [[nodiscard]] model::Result<std::vector<model::ArchivedWal>> wal(
       const model::SystemIdentifier& cluster, const Deadline& deadline) override;
-  [[nodiscard]] model::Result<std::vector<model::SystemIdentifier>> clusters(
+  [[nodiscard]] model::Result<std::vector<model::StoredCluster>> clusters(
       const Deadline& deadline) override;
-  [[nodiscard]] model::Result<std::optional<std::string>> history(
-      const model::SystemIdentifier& cluster, model::Timeline timeline,
+  [[nodiscard]] model::Result<std::map<std::string, Arrivals>> arrivals(
+      const Deadline& deadline) override;
+  [[nodiscard]] model::Result<std::optional<std::string>> read(
+      const model::SystemIdentifier& cluster, const std::string& name,
       const Deadline& deadline) override;
   [[nodiscard]] model::Result<void> restore(const model::SystemIdentifier& cluster,
                                             const RestoreOrder& order,
@@ -74,6 +76,8 @@ class PgBackRest : public Backups {
                                                 const Deadline& deadline);
   [[nodiscard]] model::Result<std::string> archive_of(const model::SystemIdentifier& cluster,
                                                       const Deadline& deadline);
+  [[nodiscard]] model::Result<std::string> files_under(const std::string& path,
+                                                       const Deadline& deadline) const;
   [[nodiscard]] std::vector<std::string> command(const model::SystemIdentifier& cluster) const;
   [[nodiscard]] Command backup_here(const model::SystemIdentifier& cluster,
                                     const BackupOrder& order) const;
@@ -100,7 +104,10 @@ class PgBackRest : public Backups {
 [[nodiscard]] std::vector<model::ArchivedWal> parse_archive(const std::string& text);
 
 /// The clusters that have a backup, from the output of "info" for all stanzas.
-[[nodiscard]] std::vector<model::SystemIdentifier> clusters_in(const std::string& text);
+[[nodiscard]] std::vector<model::StoredCluster> clusters_in(const std::string& text);
+
+/// The same as Backups::arrivals(), from the output of "repo-ls" for all archives.
+[[nodiscard]] std::map<std::string, Arrivals> arrivals_in(const std::string& text);
 
 /// The id of the newest archive in the output of "info", e.g. "15-1".
 [[nodiscard]] std::string newest_part_in(const std::string& text);
@@ -111,6 +118,9 @@ class PgBackRest : public Backups {
 /// The percentage in a line like "... backup file base/1/1255 (608KB, 12.34%) checksum ...";
 /// nullopt for other lines.
 [[nodiscard]] std::optional<int> percent_in(std::string_view line);
+
+/// What explain_failure() says if two hosts cannot talk to each other.
+inline constexpr const char* kOtherVersion = "the hosts have different versions of pgBackRest";
 
 /// A one-line cause from pgBackRest's error output, with a remedy if one is known.
 [[nodiscard]] model::Error explain_failure(const std::string& text);

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "model/json.hpp"
+#include "model/parse.hpp"
 #include "model/wal_file.hpp"
 #include "node/ports/local/pgbackrest.hpp"
 
@@ -39,7 +40,7 @@ constexpr std::array<KnownFailure, 16> kKnownFailures{{
     {"StorageFull<", "the object store is full", kMakeRoom},
     {"unable to verify certificate", "the object store's certificate is not trusted",
      "set its certificate authority in pgmahout_backup_ca"},
-    {"for greeting key 'version'", "the hosts have different versions of pgBackRest",
+    {"for greeting key 'version'", kOtherVersion,
      "install the same version on the nodes and on the backup host"},
     {"Host key verification failed", "the SSH host key differs from the pinned one",
      "if the host was reinstalled, run site.yml"},
@@ -147,6 +148,14 @@ model::Result<model::StoredBackups> read(const json& document) {
   return backups;
 }
 
+constexpr std::size_t kWalNameLength = 24;
+
+// In "000000010000000000000004-<checksum>.zst" the name precedes the checksum. The only other files
+// of this form are the partial ones that a full disk leaves.
+bool is_wal(const std::string& name) {
+  return name.size() > kWalNameLength && name[kWalNameLength] == '-' && !name.ends_with(".tmp");
+}
+
 std::unexpected<model::Error> not_understood(const std::string& why) {
   return std::unexpected(model::Error{.what = "cannot parse pgBackRest's list of backups: " + why});
 }
@@ -170,29 +179,51 @@ model::Result<model::StoredBackups> parse_backup_info(const std::string& text) {
   }
 }
 
-// In "15-1/0000000100000000/000000010000000000000004-<checksum>.zst" the name precedes the
-// checksum. The only other files of this form are the partial ones that a full disk leaves.
 std::vector<model::ArchivedWal> parse_archive(const std::string& text) {
-  constexpr std::size_t kName = 24;
   std::vector<model::ArchivedWal> files;
   const auto document = model::parse_json(in_ascii(text));
   if (!document.is_object()) return files;
   for (const auto& [path, file] : document.items()) {
     const auto name = path.substr(path.rfind('/') + 1);
-    if (name.size() <= kName || name[kName] != '-' || name.ends_with(".tmp")) continue;
-    files.push_back({name.substr(0, kName), model::field<std::int64_t>(file, "time", 0)});
+    const auto came = model::field<std::int64_t>(file, "time", 0);
+    if (name.ends_with(".saved")) files.push_back({name, came});
+    if (is_wal(name)) files.push_back({name.substr(0, kWalNameLength), came});
   }
   return files;
 }
 
-std::vector<model::SystemIdentifier> clusters_in(const std::string& text) {
-  std::vector<model::SystemIdentifier> clusters;
+std::vector<model::StoredCluster> clusters_in(const std::string& text) {
+  std::vector<model::StoredCluster> clusters;
   const auto document = model::parse_json(in_ascii(text));
   for (const auto& cluster : document.is_array() ? document : json::array()) {
     const auto identifier =
         model::parse_system_identifier(model::field<std::string>(cluster, "name", ""));
     const auto backups = cluster.value("backup", json::array());
-    if (identifier && !backups.empty()) clusters.push_back(*identifier);
+    if (!identifier || backups.empty()) continue;
+    const auto versions = cluster.value("db", json::array());
+    const auto version =
+        versions.empty() ? "" : model::field<std::string>(versions.back(), "version", "");
+    const auto& last = backups.back();
+    clusters.push_back(
+        {.identifier = *identifier,
+         .major_version = model::leading_number<int>(version).value_or(0),
+         .bytes = model::field<std::uint64_t>(last.value("info", json::object()), "size", 0),
+         .last_backup =
+             model::field<std::int64_t>(last.value("timestamp", json::object()), "stop", 0)});
+  }
+  return clusters;
+}
+
+std::map<std::string, Arrivals> arrivals_in(const std::string& text) {
+  std::map<std::string, Arrivals> clusters;
+  const auto document = model::parse_json(in_ascii(text));
+  if (!document.is_object()) return clusters;
+  for (const auto& [path, file] : document.items()) {
+    const auto came = model::field<std::int64_t>(file, "time", 0);
+    if (came == 0) continue;  // a directory
+    auto& last = clusters[path.substr(0, path.find('/'))];
+    last.of_any = std::max(last.of_any, came);
+    if (is_wal(path.substr(path.rfind('/') + 1))) last.of_wal = std::max(last.of_wal, came);
   }
   return clusters;
 }
