@@ -10,8 +10,8 @@ from contextlib import contextmanager
 
 from failoverlib import lab, told
 from failoverlib.administered import SUPERUSER_PASSWORD
-from failoverlib.cluster import AS_POSTGRES, Failed, wait_for
-from failoverlib.operations import CONFIGURATION, expect, pgmahout
+from failoverlib.cluster import AS_POSTGRES, Failed
+from failoverlib.operations import CONFIGURATION, expect
 from failoverlib.trial import Trial
 from failoverlib.ways import SUDOERS
 
@@ -147,12 +147,10 @@ def remedies_pgpool_by_hand(trial: Trial) -> None:
         cluster.sql(host, "SELECT pg_reload_conf()")
         _run_pgmahout(trial, "standby.not_streaming", host)
 
-        def drop_slot() -> bool:
-            cluster.sql(trial.primary, "SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots "
-                                       f"WHERE slot_name = '{slot}'")
-            return bool(cluster.try_on(trial.primary, *AS_POSTGRES, "psql", "-Xc", f"SELECT pg_drop_replication_slot('{slot}')"))
-
-        wait_for(drop_slot, 60)
+        cluster.sql(trial.primary, f"""DO $$ BEGIN LOOP BEGIN
+            PERFORM pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE slot_name = '{slot}';
+            PERFORM pg_drop_replication_slot('{slot}'); RETURN;
+            EXCEPTION WHEN object_in_use THEN NULL; END; END LOOP; END $$""")
         _run_pgmahout(trial, "slot.missing", host)
 
         cluster.on(host, "ip", "address", "add", f"{cluster.vip}/32", "dev", "lo")
@@ -164,8 +162,7 @@ def remedies_pgpool_by_hand(trial: Trial) -> None:
         told.follow(trial, "fence", host)
         told.expect_gone(trial, "primary.two", "")
         _run_pgmahout(trial, "node.held", host)
-        if any(each["id"] == "node.fenced" for each in pgmahout(cluster, "status", "--json").document()["findings"]):
-            _run_pgmahout(trial, "node.fenced", host)
+        _run_pgmahout(trial, "node.fenced", host)
 
 
 def remedies_pgpool_stopped(trial: Trial) -> None:

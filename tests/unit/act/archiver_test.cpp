@@ -24,6 +24,7 @@ struct FakeBackups : ports::Backups {
   std::string refuses;  ///< why
   int prepared = 0;
   std::function<void(const std::string& file)> on_push = [](const std::string&) {};
+  std::function<std::map<std::string, ports::Arrivals>()> arrived;
 
   [[nodiscard]] model::Result<void> answer() const {
     if (refuses.empty()) return {};
@@ -57,9 +58,13 @@ struct FakeBackups : ports::Backups {
                                                      const ports::Deadline& /*deadline*/) override {
     return std::vector<model::ArchivedWal>{};
   }
-  model::Result<std::vector<model::SystemIdentifier>> clusters(
+  model::Result<std::vector<model::StoredCluster>> clusters(
       const ports::Deadline& /*deadline*/) override {
-    return std::vector<model::SystemIdentifier>{};
+    return {};
+  }
+  model::Result<std::map<std::string, ports::Arrivals>> arrivals(
+      const ports::Deadline& /*deadline*/) override {
+    return arrived();
   }
   model::Result<bool> fetch(const model::SystemIdentifier& /*cluster*/, const std::string& /*data*/,
                             const std::string& name, const std::string& path,
@@ -69,10 +74,11 @@ struct FakeBackups : ports::Backups {
     std::ofstream(path) << "kept";
     return true;
   }
-  model::Result<std::optional<std::string>> history(const model::SystemIdentifier& /*cluster*/,
-                                                    model::Timeline /*timeline*/,
-                                                    const ports::Deadline& /*deadline*/) override {
-    return std::nullopt;
+  model::Result<std::optional<std::string>> read(const model::SystemIdentifier& /*cluster*/,
+                                                 const std::string& name,
+                                                 const ports::Deadline& /*deadline*/) override {
+    if (name.ends_with(".history")) return std::nullopt;
+    return std::unexpected(model::Error{.what = "it keeps no notes"});
   }
   model::Result<void> restore(const model::SystemIdentifier& /*cluster*/,
                               const ports::RestoreOrder& /*order*/,
@@ -119,6 +125,28 @@ TEST_CASE("archived WAL is pushed to the repository in order and leaves the queu
         std::vector<std::string>{"000000010000000000000004", "000000010000000000000005"});
   CHECK(at.left() == Names{});
   CHECK(at.backups.prepared == 1);
+}
+
+TEST_CASE("a cluster counts as running only if its files keep arriving") {
+  Archiving at;
+  const auto now = [&] { return std::chrono::system_clock::to_time_t(at.node.clock.wall_time()); };
+  const auto lost_at = now() - 100;
+  bool runs = false;
+  at.backups.arrived = [&] {
+    return std::map<std::string, ports::Arrivals>{{"7", {.of_any = runs ? now() : lost_at}},
+                                                  {"8", {.of_any = now()}}};
+  };
+  const auto is_free = [&] {
+    auto context = at.node.context();
+    context.deadline = ports::Deadline(at.node.clock, std::chrono::hours(1));
+    const auto counts = [](const std::string& cluster) { return cluster == "7"; };
+    return act::check_nobody_writes(context, at.backups, counts, [](const std::string&) {})
+        .has_value();
+  };
+  CHECK(is_free());
+  CHECK(now() == lost_at + 150);
+  runs = true;
+  CHECK(!is_free());
 }
 
 TEST_CASE("WAL that cannot be pushed stays queued, is recorded, and is pushed later") {

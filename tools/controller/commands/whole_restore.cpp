@@ -126,6 +126,7 @@ class WholeRestore {
     present_.may_be_lost = options_.allow_data_loss;
     const auto& cluster = access_.cluster();
     if (from_.empty() && cluster.backup.wanted()) {
+      print_step(options_.change, "no node is primary: saving the last WAL of the nodes");
       saved_ = agent::save_last_wal(
           access_.reach(), cluster, reports,
           ports::Deadline(access_.clock(), kClusterRestoreTimeout, stop_.token()));

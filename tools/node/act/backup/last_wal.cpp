@@ -14,6 +14,7 @@ namespace pgmahout::act {
 namespace {
 
 constexpr ports::Duration kArchiveCatchUpTimeout{90000};
+constexpr ports::Duration kFirstAnswerTimeout{20000};
 
 namespace fs = std::filesystem;
 
@@ -116,6 +117,9 @@ model::Result<model::WalEnd> save_wal(const Context& context, ports::Backups& ba
   if (!control) return std::unexpected(control.error());
   auto end = own_wal_end(context);
   if (!end) return end;
+  // pgBackRest would retry for minutes, and then again on each other node.
+  if (const auto up = backups.list(end->cluster, context.deadline.within(kFirstAnswerTimeout)); !up)
+    return std::unexpected(up.error());
   const auto wal = backups.wal(end->cluster, context.deadline);
   if (!wal) return std::unexpected(wal.error());
   std::set<std::string> there;
