@@ -253,16 +253,26 @@ TEST_CASE("common code never asks which stack it serves") {
 TEST_CASE("the wall clock is read only for people, certificates, backups and those turns") {
   const auto found = clock_readers(tools());
   const Rooms readers(found.begin(), found.end());
-  CHECK(readers ==
-        Rooms{"controller/act/init/make_inventory.cpp", "controller/act/init/renew.cpp",
-              "controller/agent/today.hpp", "controller/commands/bootstrap_command.cpp",
-              "controller/commands/render_command.cpp", "controller/commands/restore_command.cpp",
-              "controller/commands/status_command.cpp", "controller/inventory/rules/tls_rules.cpp",
-              "core/ports/clock.cpp", "core/ports/clock.hpp", "controller/ports/scheduled_time.cpp",
-              "node/act/backup/make_backup.cpp", "node/act/backup/queue.cpp",
-              "node/act/backup/test_restore.cpp", "node/act/cluster_restore/lead.cpp",
-              "node/act/guard/reachability_watch.cpp", "node/act/report_self.cpp",
-              "node/programs/metrics_program.cpp"});
+  CHECK(readers == Rooms{"controller/act/init/make_inventory.cpp",
+                         "controller/act/init/renew.cpp",
+                         "controller/agent/today.hpp",
+                         "controller/commands/whole_restore.cpp",
+                         "controller/commands/render_command.cpp",
+                         "controller/commands/restore_command.cpp",
+                         "controller/commands/status_command.cpp",
+                         "controller/inventory/rules/tls_rules.cpp",
+                         "core/ports/clock.cpp",
+                         "core/ports/clock.hpp",
+                         "controller/ports/scheduled_time.cpp",
+                         "node/act/backup/make_backup.cpp",
+                         "node/act/backup/queue.cpp",
+                         "node/act/backup/neighbours.cpp",
+                         "node/act/cluster_restore/detach_copy.cpp",
+                         "node/act/backup/test_restore.cpp",
+                         "node/act/cluster_restore/lead.cpp",
+                         "node/act/guard/reachability_watch.cpp",
+                         "node/act/report_self.cpp",
+                         "node/programs/metrics_program.cpp"});
 }
 
 TEST_CASE("the test sees a forbidden include") {

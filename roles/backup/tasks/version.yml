@@ -1,5 +1,5 @@
 ---
-# A standby's pgBackRest talks to the primary's, and only to the same version. A node that was added later has a newer one.
+# A standby's pgBackRest talks to the primary's, and only to the same version. A later node has a newer one.
 - name: Read pgBackRest's version
   ansible.builtin.command:
     argv: [pgbackrest, version]

@@ -14,14 +14,11 @@
   changed_when: false
   failed_when: __backup_host_in_use.rc not in [0, 1]
   check_mode: false
-  vars:
-    __backup_host_keys_before: "{{ __backup_host_knows.content | default('') | b64decode | regex_findall('AAAA\\S+') }}"
   when:
-    - __backup_host_keys_before | length > 0
+    - __backup_host_knows.content is defined
     - >-
-      __backup_host_keys_before | intersect(__backup_host_nodes | map('extract', hostvars, 'ansible_facts')
-      | map('dict2items') | flatten | selectattr('key', 'match', 'ssh_host_key_.*_public$') | map(attribute='value')
-      | list) | length == 0
+      __backup_host_knows.content | b64decode | regex_findall('[0-9A-Za-z.:]+')
+      | intersect(backup_host_cluster.nodes | map(attribute='address') | list) | length == 0
 
 - name: Check that no other cluster uses the repository
   ansible.builtin.assert:

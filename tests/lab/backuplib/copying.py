@@ -85,6 +85,7 @@ def copy_harms_nothing(story: Story) -> None:
     expect(staging.sql("select subenabled from pg_subscription") == "f", "the subscription is on")
     staging.sql("drop subscription news")
     worst_day.expect_news(story, 1)
+    worst_day.unsubscribe(story)
     worst_day.is_called_a_restore(staging, f"{moment} of pgmahout")
     expect(staging.lets_in("ledger", PASSWORD) and not staging.lets_in("ledger", LEDGER_PASSWORD), "ledger's password")
     expect(staging.sql("select rolpassword is null from pg_authid where rolname = 'subscriber'") == "t", "a password came along")

@@ -215,7 +215,8 @@ def backups_mind_no_timeout_or_version(story: Story) -> None:
     with between(lambda: cluster.on(maker, "sed", "-i.real", f"s/{re.escape(version)}/3{version[1:]}/g", "/usr/bin/pgbackrest"),
                  lambda: cluster.on(maker, "mv", "/usr/bin/pgbackrest.real", "/usr/bin/pgbackrest")):
         story.command("backup")
-    expect("makes the backup" in cluster.on(maker, "journalctl", "--since", "-5min", "-t", "pgmahout-node"), "nothing differed")
+    last = story.listed()["backups"][-1]["ended"].removesuffix("Z")
+    expect(last in cluster.on(primary, "cat", "/var/lib/pgmahout/backup.json"), "the primary has not made the backup")
 
 
 def foreign_timeline_is_not_followed(story: Story) -> None:

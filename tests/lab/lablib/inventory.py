@@ -56,7 +56,7 @@ def read_plan(inventory: Path) -> Plan:
         raise LabError(f"no inventory at {inventory}: give one with -i")
     listing = _listing(inventory)
     names = _members(listing, "postgres") or _members(listing, "all")
-    for group in ("monitoring", "backup"):
+    for group in ("monitoring", "backup", "spare"):
         names += [name for name in _members(listing, group) if name not in names]
     if not names:
         raise LabError(f"{inventory}: no host in the group postgres, nor any other host")

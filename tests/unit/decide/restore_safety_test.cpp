@@ -1,11 +1,11 @@
 #include <doctest/doctest.h>
 
 #include "controller/decide/backup/lost.hpp"
-#include "controller/decide/backup/original.hpp"
 #include "controller/decide/changes/restore_proposal.hpp"
+#include "controller/inventory/original.hpp"
 #include "decide/backup/choice.hpp"
-#include "decide/backup/wal_reach.hpp"
 #include "model/moment.hpp"
+#include "node/decide/backup/wal_reach.hpp"
 #include "observed.hpp"
 
 using namespace pgmahout;
@@ -135,7 +135,7 @@ TEST_CASE("a copy gets no key that can write, and shares nothing with its origin
   auto original = cluster_at("10.0.0", "https://store.example/bucket");
   auto copy = cluster_at("10.0.1", "");
   const auto readable = [&](const char* mounted_at = "") {
-    return decide::readable_original(original, copy, mounted_at);
+    return inventory::readable_original(original, copy, mounted_at);
   };
   CHECK(!readable().has_value());
   copy.backup.copy_key = copy.backup.copy_secret = model::Secret("reader");

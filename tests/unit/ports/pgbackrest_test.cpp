@@ -178,14 +178,15 @@ TEST_CASE("a restore to another directory writes neither to the tablespaces nor 
                      {.directory = "/aside",
                       .backup = "B7",
                       .timeline = {2},
-                      .target = {model::RestoreTarget::By::time, "2026-12-21T13:00+01:00"}},
+                      .target = {model::RestoreTarget::By::time, "2026-12-21T13:00:00.25+01:00"}},
                      backed.deadline)
             .has_value());
   CHECK(backed.shell.line ==
         "pgbackrest '--config=/etc/options' '--stanza=77' '--pg1-path=/aside' '--set=B7' "
         "'--target-timeline=2' '--archive-mode=off' '--log-level-console=detail' "
-        "'--tablespace-map-all=/aside-tablespaces' '--type=time' '--target=2026-12-21 "
-        "12:00:00+00' "
+        "'--tablespace-map-all=/aside-tablespaces' '--lock-path=/aside-locks' '--type=time' "
+        "'--target=2026-12-21 "
+        "12:00:00.25+00' "
         "'--target-action=promote' restore");
 }
 

@@ -1,7 +1,7 @@
 #include <memory>
 
 #include "commands.hpp"
-#include "controller/decide/backup/original.hpp"
+#include "controller/inventory/original.hpp"
 #include "inventory_options.hpp"
 #include "render/render.hpp"
 #include "restore_command.hpp"
@@ -43,7 +43,7 @@ model::ExitCode copy(const CopyOptions& options) {
   const auto loaded = load_original(options);
   if (!loaded) return refuse(loaded.error());
   const auto original =
-      decide::readable_original(loaded->cluster, (*access)->cluster(), options.repository);
+      inventory::readable_original(loaded->cluster, (*access)->cluster(), options.repository);
   if (!original) return refuse({original.error()});
   const auto source = render::render_reading_options(*original);
   if (!source) return refuse({source.error()});

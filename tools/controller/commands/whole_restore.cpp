@@ -11,8 +11,10 @@
 #include "decide/status/evidence.hpp"
 #include "decide/status/findings.hpp"
 #include "model/moment.hpp"
+#include "model/stored_password.hpp"
 #include "observe/backup_json.hpp"
 #include "ports/agent/client.hpp"
+#include "ports/salt.hpp"
 #include "ports/signal_stop.hpp"
 #include "render/saslprep.hpp"
 #include "restore_command.hpp"
@@ -44,7 +46,9 @@ nlohmann::json verifiers_of(const model::Cluster& cluster) {
   for (const auto& user : cluster.postgresql.users)
     if (!user.password.empty() || !user.password_hash.empty())
       verifiers[user.name] =
-          (user.password.empty() ? user.password_hash : render::new_verifier(user.password))
+          (user.password.empty()
+               ? user.password_hash
+               : model::scram_verifier(render::saslprep(user.password), ports::new_salt()))
               .reveal();
   return verifiers;
 }
@@ -100,8 +104,6 @@ class WholeRestore {
     if (!options_.original.empty()) {
       proposal.command = "copy";
       change.question = "Replace the data of " + cluster.name + " with " + moment_ + "?";
-      std::erase_if(proposal.preconditions,
-                    [](const auto& each) { return each.id == "restore.repository"; });
     }
     from_ = proposal.from;
     to_ = cluster.find(proposal.to);
@@ -125,14 +127,14 @@ class WholeRestore {
   void look_at_present(const model::Reports& reports) {
     present_.may_be_lost = options_.allow_data_loss;
     const auto& cluster = access_.cluster();
-    if (from_.empty() && cluster.backup.wanted()) {
+    if (from_.empty()) {
       print_step(options_.change, "no node is primary: saving the last WAL of the nodes");
       saved_ = agent::save_last_wal(
           access_.reach(), cluster, reports,
           ports::Deadline(access_.clock(), kClusterRestoreTimeout, stop_.token()));
       if (saved_.newest) present_cluster_ = to_string(saved_.newest->end.cluster);
+      return;
     }
-    if (from_.empty()) return;
     const auto& primary = *cluster.find(from_);
     if (const auto& server = reports.at(primary.id)->server)
       present_cluster_ = to_string(server->state.system_identifier);

@@ -4,9 +4,6 @@
 #include <stringprep.h>
 
 #include <memory>
-#include <random>
-
-#include "model/stored_password.hpp"
 
 namespace pgmahout::render {
 
@@ -19,13 +16,6 @@ model::Secret saslprep(const model::Secret& password) {
   const std::unique_ptr<char, decltype(&idn_free)> prepared(made, idn_free);
   if (outcome != STRINGPREP_OK || *prepared == '\0') return password;
   return model::Secret(prepared.get());
-}
-
-model::Secret new_verifier(const model::Secret& password) {
-  std::random_device chance;
-  std::string salt(16, '\0');
-  for (char& byte : salt) byte = static_cast<char>(chance());
-  return model::scram_verifier(saslprep(password), salt);
 }
 
 }  // namespace pgmahout::render

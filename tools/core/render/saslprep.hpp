@@ -8,7 +8,4 @@ namespace pgmahout::render {
 /// PostgreSQL and its clients do this themselves. Pgpool-II does not, so it must store this form.
 [[nodiscard]] model::Secret saslprep(const model::Secret& password);
 
-/// What PostgreSQL would store of that password, with a salt of its own.
-[[nodiscard]] model::Secret new_verifier(const model::Secret& password);
-
 }  // namespace pgmahout::render

@@ -13,6 +13,7 @@
 #include "node/observe/sql_values.hpp"
 #include "node/observe/stray_files.hpp"
 #include "ports/files.hpp"
+#include "ports/salt.hpp"
 #include "render/saslprep.hpp"
 #include "settings/session_settings.hpp"
 
@@ -208,8 +209,9 @@ std::optional<LoginKeeper::Repair> LoginKeeper::check_password(const std::string
       !is_private_ && !verifier.empty() && wrong_for < kPasswordChangeGrace;
   if (known.fits || may_be_changing) return std::nullopt;
   const bool is_new = verifier.empty() && role == model::kNodeRole;
-  return Repair{.statement = password_statement(role, render::new_verifier(wanted)),
-                .mends = is_new ? "" : "the password of the role " + role};
+  return Repair{
+      .statement = password_statement(role, model::scram_verifier(wanted, ports::new_salt())),
+      .mends = is_new ? "" : "the password of the role " + role};
 }
 
 // The kept session does the work: no new one may get in. The note comes first, because a failover
@@ -246,7 +248,7 @@ model::Result<void> renew_logins(const Context& context, const ports::SqlTarget&
     return std::unexpected(done.error());
   const auto& superuser = context.cluster.postgresql.superuser;
   if (const auto password = password_of(context, superuser); !password.empty())
-    verifiers[superuser] = render::new_verifier(password);
+    verifiers[superuser] = model::scram_verifier(render::saslprep(password), ports::new_salt());
   const auto deadline = context.deadline.within(kLoginsTimeout);
   const auto roles =
       ports::query(context.sql, private_server, {.text = "SELECT rolname FROM pg_roles"}, deadline);

@@ -138,7 +138,8 @@ void judge_present_data(const PresentData& present, model::Proposal& proposal) {
   else if (!present.no_undo.empty())
     *step += " FOR GOOD: " + present.no_undo;
   else if (!is_copy)
-    *step += "; it stays in the backups";
+    *step += std::string("; it stays in the backups") +
+             (present.may_be_lost ? ", unless they fail to take its last WAL" : "");
 }
 
 model::Proposal propose_restore_cancel(const model::Cluster& cluster,

@@ -2,11 +2,11 @@
 
 #include <set>
 
-#include "decide/backup/wal_reach.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/guard/time_travel.hpp"
+#include "node/decide/backup/wal_reach.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act {
@@ -91,7 +91,6 @@ model::Result<void> push_last_wal(const Context& context, ports::Backups& backup
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "its server is still running and writing WAL",
                                         .node = context.self.name});
-  if (!context.cluster.backup.wanted()) return {};
   auto done = push_queue(context, backups);
   if (done && how.is_unclean) done = model::without_value(save_wal(context, backups));
   if (done || !how.may_lose) return done;

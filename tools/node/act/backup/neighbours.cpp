@@ -61,11 +61,10 @@ void NoteWriter::write(const model::SystemIdentifier& cluster) {
   const auto deadline = context_.deadline.within(kNoteTimeout);
   if (used_ != cluster) {
     const auto before = read_note(context_, backups_, cluster);
+    if (!before)
+      return context_.log.warn("cannot read the cluster's note: {}", to_string(before.error()));
     const auto empty = observe::ask_if_empty(context_.sql, local_superuser(context_), deadline);
-    if (!before || !empty)
-      return context_.log.warn("cannot write the cluster's note: {}",
-                               to_string(before ? empty.error() : before.error()));
-    if (!*empty || !model::field(*before, "empty", true)) used_ = cluster;
+    if (!empty.value_or(false) || !model::field(*before, "empty", true)) used_ = cluster;
   }
   const nlohmann::json note{{"nodes", nodes_in_words(context_.cluster)},
                             {"empty", used_ != cluster}};

@@ -4,10 +4,10 @@
 #include <filesystem>
 
 #include "decide/backup/holes.hpp"
-#include "decide/backup/wal_reach.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/private_server.hpp"
+#include "node/decide/backup/wal_reach.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act {

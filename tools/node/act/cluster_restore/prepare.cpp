@@ -55,7 +55,7 @@ model::Result<void> keep_down(const Context& context, ports::Backups& own, const
 model::Result<void> secure_present_data(const Context& context, ports::Backups& own,
                                         const Order& order) {
   model::Result<void> done;
-  if (order.primary != nullptr && context.cluster.backup.wanted()) {
+  if (order.primary != nullptr) {
     order.on_step("waiting for the last WAL to get to the backups");
     done = await_wal_of(context, own, *order.primary);
   }

@@ -1,8 +1,8 @@
 #include "node/act/cluster_restore/restore_plan.hpp"
 
-#include "decide/backup/wal_reach.hpp"
 #include "model/moment.hpp"
 #include "node/act/backup/repository.hpp"
+#include "node/decide/backup/wal_reach.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act::cluster_restore {
@@ -54,7 +54,6 @@ model::Result<decide::RestoreSource> plan(const Context& context, ports::Backups
 
 std::string obstacle_to_undo(const Context& context, ports::Backups& own, const Order& order) {
   if (!order.replaced) return "";
-  if (!context.cluster.backup.wanted()) return "this cluster makes no backups";
   const auto& [cluster, end] = *order.replaced;
   const auto there = survey(context, own, cluster, {}, end.timeline);
   if (!there) return there.error().what;

@@ -1,4 +1,4 @@
-#include "decide/backup/wal_reach.hpp"
+#include "node/decide/backup/wal_reach.hpp"
 
 #include <fmt/format.h>
 

@@ -3,7 +3,7 @@
 #include "model/cluster.hpp"
 #include "model/error.hpp"
 
-namespace pgmahout::decide {
+namespace pgmahout::inventory {
 
 /// The original of a copy, with its repository as the copy's nodes may read it: with the copy's
 /// key, or at `mounted_at` if that is given. Kind refused: the two clusters are not apart, do not
@@ -12,4 +12,4 @@ namespace pgmahout::decide {
                                                               const model::Cluster& copy,
                                                               const std::string& mounted_at);
 
-}  // namespace pgmahout::decide
+}  // namespace pgmahout::inventory
