@@ -179,9 +179,9 @@ class WholeRestore {
   }
 
   [[nodiscard]] std::string obstacle_to_undo(const nlohmann::json& plan) const {
-    if (saved_.has_older_agents && request_["primary"] == "")
+    if (saved_.has_older_agents && (from_.empty() || !options_.lost.empty()))
       return "the nodes have an older pgmahout, which cannot save their last WAL";
-    const auto found = model::field<std::string>(plan, "no_undo", "");
+    auto found = model::field<std::string>(plan, "no_undo", "");
     // Another node may have saved the same WAL.
     if (saved_.failure.empty() || (found.empty() && saved_.newest)) return found;
     return saved_.failure + (found.empty() ? "" : "; " + found);
@@ -209,7 +209,7 @@ class WholeRestore {
 
   [[nodiscard]] std::vector<std::string> remarks() const {
     std::vector<std::string> all;
-    if (request_["by"] == "name" && request_["marked"] == "")
+    if (request_["by"] == "name" && model::field<std::string>(request_, "marked", "").empty())
       all.emplace_back("look for that restore point during replay: no node has a record of it");
     if (saved_.newest && present_.no_undo.empty() && saved_.newest->end.position.lsn.bytes != 0)
       all.push_back("keep the newest WAL, that of " + saved_.newest->node +
