@@ -70,7 +70,7 @@ Decision copy(const RejoinFacts& facts, const std::string& why) {
 
 // For a node that has not diverged.
 Decision follow(const RejoinFacts& facts, RejoinAction action, std::string reason) {
-  // What made the restore necessary may be among its files.
+  // Its own files may still hold the fault that the restore was to end.
   if (facts.failed_after_restore) return copy(facts, "it does not follow the restored primary");
   if (!facts.wal_is_gone) return decision(action, std::move(reason));
   return copy(facts, facts.primary_name + " does not have the WAL any more that it needs next");

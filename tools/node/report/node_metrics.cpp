@@ -126,7 +126,7 @@ void add_last_change(const model::ChangeNote& change, NodeMetricsWriter& writer)
   writer.metrics().one("last_change_timestamp_seconds", labels, static_cast<double>(*at));
   if (change.gap_ms)
     writer.of_node("last_change_gap_seconds", static_cast<double>(*change.gap_ms) / 1000);
-  // What a restore gives up is no loss to be alarmed about.
+  // A restore gives commits up on purpose, so it must fire no alarm.
   const bool is_restore = !change.restored_to.empty();
   writer.of_node("last_change_loss", is_restore ? 0 : loss_as_number(change.loss));
   if (is_restore)

@@ -36,7 +36,7 @@ enum class RestoreStage : std::uint8_t {
                                                        const model::Reports& reports,
                                                        const std::string& moment);
 
-/// What is known of the data that a restore or a copy replaces.
+/// The data that a restore or a copy replaces.
 struct PresentData {
   bool is_empty = false;
   bool is_copy = false;

@@ -119,7 +119,7 @@ class PgBackRest : public Backups {
 /// nullopt for other lines.
 [[nodiscard]] std::optional<int> percent_in(std::string_view line);
 
-/// What explain_failure() says if two hosts cannot talk to each other.
+/// explain_failure() says this if two hosts cannot talk to each other.
 inline constexpr const char* kOtherVersion = "the hosts have different versions of pgBackRest";
 
 /// A one-line cause from pgBackRest's error output, with a remedy if one is known.
