@@ -10,12 +10,14 @@ SavedWal save_last_wal(const Reach& reach, const model::Cluster& cluster,
                        const model::Reports& reports, const ports::Deadline& deadline) {
   SavedWal saved;
   std::vector<decide::NodeWal> nodes;
+  std::string unheard;
   for (const auto& node : cluster.nodes) {
     const auto& report = reports.at(node.id);
     if (!report) continue;
     const auto told = call(reach, node, {{"operation", "wal-end"}}, deadline);
     const auto end = told ? observe::wal_end_from_json(*told) : std::unexpected(told.error());
     if (!end && is_unknown_operation(end.error())) saved.has_older_agents = true;
+    if (!end && end.error().kind == model::ErrorKind::no_answer) unheard = node.name;
     // An interrupted restore has saved this node's WAL, and has replaced it.
     if (const auto& pending = report->going_back) {
       if (const auto of = model::parse_system_identifier(pending->of))
@@ -34,6 +36,10 @@ SavedWal save_last_wal(const Reach& reach, const model::Cluster& cluster,
     if (!saved.newest) saved.newest = each;
   }
   if (!saved.newest) saved.failure = "no node can tell where its WAL ends";
+  // That node may have the newest.
+  if (!unheard.empty())
+    return {.failure = unheard + " has not told where its WAL ends",
+            .has_older_agents = saved.has_older_agents};
   return saved;
 }
 

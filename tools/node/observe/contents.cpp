@@ -6,7 +6,7 @@ namespace pgmahout::observe {
 
 namespace {
 
-// Objects that initdb makes have numbers below 16384.
+// Objects that initdb makes have numbers below 16384. A closed database may hold anything.
 constexpr const char* kAnyObjectOfUsers = R"(
   SELECT FROM (SELECT tableoid AS class, oid, relnamespace AS schema FROM pg_class
                 WHERE relkind IN ('r', 'p', 'v', 'm', 'S', 'f')
@@ -14,6 +14,7 @@ constexpr const char* kAnyObjectOfUsers = R"(
    WHERE oid >= 16384 AND schema::regnamespace::text NOT IN ('pgmahout_backup', 'pgmahout_drill')
      AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = object.oid AND deptype = 'e')
   UNION ALL SELECT FROM pg_largeobject_metadata
+  UNION ALL SELECT FROM pg_database WHERE NOT datallowconn AND datname <> 'template0'
   LIMIT 1)";
 
 }  // namespace
