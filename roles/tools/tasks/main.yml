@@ -2,12 +2,26 @@
 - name: Find the node package
   ansible.builtin.import_tasks: package.yml
 
-# The version does not distinguish builds, so the marker records the installed file's checksum. On a node that was also
-# the controller, removing the controller's package removes /usr/bin/pgmahout too.
+- name: Read the package's version
+  ansible.builtin.command:
+    argv: [dpkg-deb, --field, "{{ __tools_file }}", Version]
+  register: __tools_version
+  changed_when: false
+  check_mode: false
+  failed_when: false # a non-Debian controller cannot read it
+  delegate_to: localhost
+  become: false
+  run_once: true
+  when: __tools_extension == 'deb'
+
+# The version does not distinguish builds, so the marker records the installed file's checksum. A package that was
+# installed by hand leaves the marker as it was. On a node that was also the controller, removing the controller's package
+# removes /usr/bin/pgmahout too.
 - name: Install the pgmahout package
   ansible.builtin.include_tasks: install.yml
   when: >-
     tools_installed_version | length == 0
+    or __tools_version.stdout | default('') not in ['', tools_installed_version]
     or tools_files_known[__tools_marker].checksum | default('') != __tools_marker_content | hash('sha1')
     or '/usr/bin/pgmahout' not in tools_files_known
 

@@ -111,6 +111,24 @@ def timers_rest(story: Story) -> Fault:
     return between(timers("stop"), timers("start"))
 
 
+def remedies_work(story: Story) -> None:
+    """The repository refuses, and the nodes' records say that the last backup and test restore are years old."""
+    with timers_rest(story):
+        with story.place.outages()["refusing"]:
+            story.fill_wal(1)
+            let_timers_fire(story)
+            story.await_words("status", "the backup is retried every 15 minutes, or now by pgmahout backup")
+            story.await_words("status", "pgmahout-archive then catches up by itself")
+        story.await_wal()
+        story.cluster.everywhere(lambda host: story.cluster.on(
+            host, "sh", "-c", """sed -i -E 's/("(ended|at)": ?")20../\\12020/' /var/lib/pgmahout/backup.json """
+            "/var/lib/pgmahout/trial.json; :"))
+        for remedy, words in (("pgmahout backup makes one now", ("backup",)), ("pgmahout backup prove", ("backup", "prove"))):
+            story.await_words("status", remedy)
+            story.command(*words)
+        story.command("status")
+
+
 def failover_in_a_backup(story: Story) -> None:
     """That backup fails, the cluster is unaffected, and the next backup is complete."""
     cluster = story.cluster

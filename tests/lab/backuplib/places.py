@@ -97,6 +97,12 @@ class Place:
     def set_to(self, **other: str) -> Fault:
         return between(lambda: self.configure(**other), self.configure)
 
+    def move(self) -> None:
+        """The inventory names an empty repository beside this one."""
+        self.root = self.root.with_name(f"{self.root.name}-next")
+        self.make()
+        self.configure(pgmahout_backup_target=self.settings()["pgmahout_backup_target"] + "-next")
+
     def mistakes(self) -> dict[str, Fault]:
         """Configuration mistakes, keyed by the message with which site.yml must fail."""
         return {"mounted on every node": self.set_to(pgmahout_backup_target="/var/tmp/not-mounted")}

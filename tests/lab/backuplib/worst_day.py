@@ -8,6 +8,7 @@ from backuplib.keeping import let_timers_fire, timers_rest
 from backuplib.places import between, expect
 from backuplib.story import Story
 from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
+from failoverlib.lab import play_site
 from failoverlib.operations import REFUSED, invalid, pgmahout
 from lablib.systems import SYSTEM
 
@@ -219,11 +220,11 @@ def backups_mind_no_timeout_or_version(story: Story) -> None:
     expect(last in cluster.on(primary, "cat", "/var/lib/pgmahout/backup.json"), "the primary has not made the backup")
 
 
-def foreign_timeline_is_not_followed(story: Story) -> None:
+def add_foreign_timeline(story: Story) -> None:
     """A promoted copy of the data has archived into the repository, as an earlier release let a rehearsal do."""
     cluster, directory = story.cluster, f"{story.home}/aside"
     host = cluster.others(cluster.primary())[-1]
-    _, chapters = story.tell()
+    story.tell()
     story.command("restore", "--aside", directory, "--on", host)
     before = set(story.place.names())
     cluster.on(host, *AS_POSTGRES, "bash", "-ec", f"""cd {directory}; ask() {{ psql -XAtq -h {directory} -c "$1"; }}
@@ -235,13 +236,28 @@ def foreign_timeline_is_not_followed(story: Story) -> None:
         done
         /usr/lib/postgresql/{SYSTEM.postgresql}/bin/pg_ctl -D . stop; rm -r {directory}""", seconds=120)
     expect(any(name.endswith(".history") for name in set(story.place.names()) - before), "no timeline was added")
-    _, chapters = story.tell()
-    expect(story.numbers_at("--latest") == chapters, "the other cluster's data were restored")
     with timers_rest(story):
         let_timers_fire(story)
     story.await_words("status", "name a new pgmahout_backup_target and run site.yml")
+
+
+def foreign_timeline_is_not_followed(story: Story) -> None:
+    add_foreign_timeline(story)
+    _, chapters = story.tell()
+    expect(story.numbers_at("--latest") == chapters, "the other cluster's data were restored")
     story.command("restore", "--latest", "--yes")
     story.expect_everywhere(chapters)
+
+
+def new_target_ends_the_sharing(story: Story) -> None:
+    """The remedy that status gives for a foreign timeline. No step can follow it."""
+    add_foreign_timeline(story)
+    story.place.move()
+    play_site(story.cluster, "-t", "backup")
+    expect(wait_for(lambda: pgmahout(story.cluster, "backup").code == 0, HANGS, 10), "no backup can be made there")
+    _, chapters = story.tell()
+    expect(story.numbers_at("--latest") == chapters, "chapters are missing")
+    story.command("status")
 
 
 def old_passwords_do_not_come_back(story: Story) -> None:
@@ -273,4 +289,4 @@ def right_cluster_comes_back(story: Story) -> None:
 STEPS = (last_commits_survive_a_crash_of_all, crashed_cluster_goes_back_and_forth, killed_primary_gives_its_last_commits,
          pasted_time_is_that_moment, mistakes_stop_no_node, private_server_is_sealed, goes_on_after_power_loss,
          weekly_test_gives_way, backups_mind_no_timeout_or_version, foreign_timeline_is_not_followed,
-         old_passwords_do_not_come_back, right_cluster_comes_back)
+         old_passwords_do_not_come_back, right_cluster_comes_back, new_target_ends_the_sharing)

@@ -117,7 +117,9 @@ SCENARIOS = (
     *(Case(scenario, "primary") for scenario in (
         remedies.remedies_of_a_standby, remedies.remedies_of_lost_standbys, remedies.remedies_of_logins,
         remedies.remedies_by_site, remedies.remedies_pgpool_by_hand, remedies.remedies_pgpool_stopped,
-        remedies.remedies_patroni_etcd)),
+        remedies.remedies_by_update, remedies.remedies_of_the_address, remedies.remedies_pgpool_lost_slot,
+        remedies.remedies_pgpool_full_or_mistaken, remedies.remedies_patroni_silent, remedies.remedies_patroni_etcd)),
+    Case(remedies.remedies_pgpool_two_leaders, "standby"),
     Case(remedies.remedies_pgpool_passwords_by_the_old_primary, "standby"),
     Case(remedies.remedies_pgpool_passwords_by_hand, "standby"),
     Case(operations.status_of_a_cluster),
@@ -146,7 +148,8 @@ SCENARIOS = (
 )
 
 # Scenarios that run only when they are named.
-ON_REQUEST = (Case(operations.twenty_switchovers), Case(stacks.parameters_changed), Case(stacks.machine_replaced),
+ON_REQUEST = (Case(remedies.remedies_pgpool_claim, "standby", called="five_hosts_claim"),
+              Case(operations.twenty_switchovers), Case(stacks.parameters_changed), Case(stacks.machine_replaced),
               Case(stacks.member_left), Case(stacks.converted, called="converted_there", port=5000),
               Case(stacks.conversion_given_up, port=5000), Case(stacks.converted, called="converted_back", port=5000))
 

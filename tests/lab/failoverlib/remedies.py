@@ -10,13 +10,30 @@ from contextlib import contextmanager
 
 from failoverlib import lab, told
 from failoverlib.administered import SUPERUSER_PASSWORD
-from failoverlib.cluster import AS_POSTGRES, Failed
-from failoverlib.operations import CONFIGURATION, expect
+from failoverlib.cluster import AS_POSTGRES, TLS, Failed
+from failoverlib.operations import CONFIGURATION, expect, pgmahout
 from failoverlib.trial import Trial
 from failoverlib.ways import SUDOERS
+from lablib.systems import SYSTEM
 
 PASSFILE = "/var/lib/postgresql/.pgpass"
 SLOT_OF = "SELECT setting FROM pg_settings WHERE name = 'primary_slot_name'"
+
+WAL = "SELECT pg_logical_emit_message(false, '', ''); SELECT pg_switch_wal();"
+# Holds that many connections until its input ends.
+CROWD = """import socket, sys
+held = [socket.create_connection(("localhost", 9999)) for _ in range(int(sys.argv[1]))]
+sys.stdin.read()"""
+# For Debian's Python, to which Ansible has brought the library. openssl 3.0 cannot date a certificate back.
+AGE = """import datetime, sys
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+text, pem = sys.stdin.buffer.read(), serialization.Encoding.PEM
+key, old = serialization.load_pem_private_key(text, None), x509.load_pem_x509_certificate(text)
+ends = datetime.datetime.now() + datetime.timedelta(days=20)
+aged = x509.CertificateBuilder(old.subject, old.subject, old.public_key(), old.serial_number,
+                               ends - datetime.timedelta(days=3650), ends, list(old.extensions)).sign(key, hashes.SHA256())
+sys.stdout.buffer.write(text.replace(old.public_bytes(pem).strip(), aged.public_bytes(pem).strip()))"""
 
 
 def _advised(trial: Trial, finding: str, node: str, pattern: str) -> str:
@@ -114,8 +131,25 @@ def _session(trial: Trial, host: str, *statements: str) -> Iterator[None]:
         yield
 
 
+def _make_older(trial: Trial, host: str, package: str, program: str, version: str) -> None:
+    """Stands in for an older package: dpkg lists it as one, and its program names another version."""
+    older = version[:-1] + ("1" if version.endswith("0") else "0")
+    trial.fault(f"{host} has {package} {older}", lambda: trial.cluster.on(host, "sh", "-ec", rf"""
+        sed -i '/^Package: {package}$/,/^$/ s/^Version: .*/&~older/' /var/lib/dpkg/status
+        LC_ALL=C sed -i 's/{re.escape(version)}\([ \x00]\)/{older}\1/g' {program}"""))
+
+
+def _age_certificate(trial: Trial, host: str) -> None:
+    """The same key and names, ten years later."""
+    file = f"{TLS}/postgresql.pem"
+    aged = subprocess.run(["/usr/bin/python3", "-c", AGE], input=trial.cluster.on(host, "cat", file).encode(), check=True,
+                          stdout=subprocess.PIPE)
+    trial.cluster.put(host, file, aged.stdout, "0600")
+    trial.cluster.on(host, "chown", "postgres:", file)
+
+
 def remedies_by_site(trial: Trial) -> None:
-    """Four faults at once, because each run of site.yml takes minutes."""
+    """Several faults at once, because each run of site.yml takes minutes."""
     cluster, host = trial.cluster, trial.bystander()
     other = cluster.others(trial.primary, host)[0]
     rules = cluster.sql(host, "SHOW hba_file")
@@ -126,20 +160,48 @@ def remedies_by_site(trial: Trial) -> None:
     cluster.lab("pin")
     trial.fault(f"{other} has no rule for sudo, and a typing error", lambda: cluster.on(
         other, "sh", "-ec", f"rm {SUDOERS}; echo 'wrok_mem = 8MB' >>{CONFIGURATION}"))
+    _age_certificate(trial, host)
+    _make_older(trial, host, "pgmahout-node", "/usr/libexec/pgmahout/on_node",
+                cluster.on(host, "pgmahout", "--version").split()[-1])
     for finding, node in (("way.questions", host), ("way.orders", host), ("way.orders", other),
-                          ("server.config_errors", other)):
+                          ("server.config_errors", other), ("certificate.ends", host), ("node.versions", "")):
         _advised(trial, finding, node, r"site\.yml")
     lab.play_site(cluster)
     told.expect_ready(trial)
     expect(trial, cluster.primary() == trial.primary, f"{trial.primary} was replaced")
 
 
+def remedies_by_update(trial: Trial) -> None:
+    cluster, host = trial.cluster, trial.bystander()
+    _make_older(trial, host, f"postgresql-{SYSTEM.postgresql}", f"/usr/lib/postgresql/{SYSTEM.postgresql}/bin/postgres",
+                cluster.sql(host, "SHOW server_version").split()[0])
+    told.follow(trial, "restart", host)
+    _run_pgmahout(trial, "server.versions", "")
+
+
+def remedies_of_the_address(trial: Trial) -> None:
+    """The address is removed by hand, and then put on a node that does not lead."""
+    cluster, address = trial.cluster, f"{trial.cluster.vip}/32"
+    holder = trial.primary  # it leads too
+    host = trial.standbys[0]
+    with _unguarded(trial):
+        trial.fault(f"{holder} loses the address", lambda: cluster.on(
+            holder, "ip", "-4", "address", "flush", "to", address))
+        _advised(trial, "vip.nowhere", "", "takes it once there is a quorum")
+        cluster.on(host, "ip", "address", "add", address, "dev", "eth0")
+        _run_on(trial, host, _advised(trial, "vip.elsewhere", host, r"systemctl restart \S+"))
+        told.expect_gone(trial, "vip.elsewhere", host)
+
+
 def remedies_pgpool_by_hand(trial: Trial) -> None:
     """What Patroni or the guards would have done."""
     cluster, host = trial.cluster, trial.bystander()
     trial.fault(f"replay is paused on {host}", lambda: cluster.sql(host, "SELECT pg_wal_replay_pause()"))
+    cluster.sql(trial.primary, WAL * 3)
+    _advised(trial, "standby.behind", host, "check its load")
     cluster.sql(host, _advised(trial, "standby.replay_paused", host, r"SELECT \w+\(\)"))
     told.expect_gone(trial, "standby.replay_paused", host)
+    told.expect_gone(trial, "standby.behind", host)
 
     slot = cluster.sql(host, SLOT_OF)
     with _unguarded(trial):
@@ -163,6 +225,73 @@ def remedies_pgpool_by_hand(trial: Trial) -> None:
         told.expect_gone(trial, "primary.two", "")
         _run_pgmahout(trial, "node.held", host)
         _run_pgmahout(trial, "node.fenced", host)
+
+
+def remedies_pgpool_lost_slot(trial: Trial) -> None:
+    cluster, host = trial.cluster, trial.bystander()
+
+    def alter(where: str, change: str) -> None:
+        cluster.sql(where, f"ALTER SYSTEM {change}")
+        cluster.sql(where, "SELECT pg_reload_conf()")
+
+    with _unguarded(trial):
+        alter(host, "SET primary_conninfo = ''")
+        for limit in ("max_slot_wal_keep_size", "wal_keep_size"):
+            alter(trial.primary, f"SET {limit} = '64MB'")
+        for _ in range(8):
+            cluster.sql(trial.primary, WAL)
+            time.sleep(0.5)  # the other standby must keep up
+        cluster.sql(trial.primary, "CHECKPOINT")
+        for limit in ("max_slot_wal_keep_size", "wal_keep_size"):
+            alter(trial.primary, f"RESET {limit}")
+        _run_pgmahout(trial, "slot.lost", host)
+        alter(trial.primary, "SET synchronous_standby_names = ''")
+        _advised(trial, "synchronous.off", trial.primary, "pgmahout-heal sets")
+
+
+def remedies_pgpool_full_or_mistaken(trial: Trial) -> None:
+    cluster, host = trial.cluster, trial.bystander()
+    sessions = cluster.on(host, "pgrep", "-cf", "^pgpool: wait for")
+    with subprocess.Popen(cluster.argv("exec", host, "--", "python3", "-c", CROWD, sessions), stdin=subprocess.PIPE):
+        _advised(trial, "pgpool.full", host, "close idle client connections")
+    told.expect_gone(trial, "pgpool.full", host)
+
+    with _unguarded(trial):
+        trial.fault(f"Pgpool-II is told that {host} is primary", lambda: cluster.pcp(
+            trial.leader, "pcp_promote_node", "-n", str(cluster.node(host).number)))
+        _run_pgmahout(trial, "pgpool.wrong_primary", host)
+
+
+def remedies_pgpool_two_leaders(trial: Trial) -> None:
+    """The leader is a standby, so that the primary keeps its quorum."""
+    cluster, cut_off = trial.cluster, trial.leader
+    trial.fault(f"{cut_off} is cut off from the other nodes",
+                lambda: cluster.lab("partition", cut_off, "--from", *cluster.others(cut_off)))
+    restart = _advised(trial, "watchdog.two_leaders", "", "systemctl restart pgpool2")
+    cluster.lab("heal")
+    _run_on(trial, cut_off, restart)
+    told.expect_ready(trial)
+
+
+def remedies_pgpool_claim(trial: Trial) -> None:
+    """Of five nodes, the one that a failover set out to promote is lost with the primary. Its claim is written by hand."""
+    cluster, claimant = trial.cluster, trial.bystander()
+    left = cluster.others(trial.primary, claimant)
+    timeline = int(cluster.sql(trial.primary, "SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)"), 16)
+
+    def on_standbys(*statements: str) -> None:
+        cluster.everywhere(lambda host: cluster.on(host, *AS_POSTGRES, "psql", "-X", *(f"-c{each}" for each in statements)),
+                           left)
+
+    on_standbys("SET pgmahout.claimed = ''", f"ALTER SYSTEM SET pgmahout.claimed = '{timeline + 1} {claimant}'",
+                "SELECT pg_reload_conf()")
+    trial.power_off(trial.primary, claimant)
+    told.expect_finding(trial, "primary.none", "", f"set out to promote {claimant}")
+    said = pgmahout(cluster, "status", "--json").said
+    on_standbys(*re.findall(r"(ALTER SYSTEM SET pgmahout.claimed = ''), then (SELECT \w+\(\))", said)[0])
+    trial.wait_for_writes()
+    for host in (trial.primary, claimant):
+        trial.boot(host)
 
 
 def remedies_pgpool_stopped(trial: Trial) -> None:
@@ -208,6 +337,15 @@ def _finish_with_passwords(trial: Trial) -> None:
     told.expect_ready(trial)
     cluster.sql(cluster.primary(), f"ALTER ROLE postgres PASSWORD '{SUPERUSER_PASSWORD}'")
     cluster.everywhere(lambda host: cluster.on(host, "sed", "-i", f"s/:Of-today$/:{SUPERUSER_PASSWORD}/", PASSFILE))
+
+
+def remedies_patroni_silent(trial: Trial) -> None:
+    host = trial.bystander()
+    with _unguarded(trial):
+        trial.fault(f"Patroni hangs on {host}", lambda: trial.cluster.on(
+            host, "systemctl", "kill", "--kill-whom=main", "-sSTOP", trial.cluster.unit))
+        _run_on(trial, host, _advised(trial, "patroni.silent", host, r"systemctl restart \S+"))
+        told.expect_gone(trial, "patroni.silent", host)
 
 
 def remedies_patroni_etcd(trial: Trial) -> None:
