@@ -216,6 +216,8 @@ def full_place_and_filling_disk(story: Story) -> None:
     ballast = "fallocate -l $(($(df --output=avail /data1 | tail -n 1) - 1500000))KiB /data1/ballast"
     with timers_rest(story):
         with story.place.full():
+            # An empty WAL file is so small that it may fit into the store's last block.
+            story.sql("select pg_logical_emit_message(false, '', string_agg(md5(n::text), '')) from generate_series(1, 9999) n")
             story.fill_wal(1)
             story.await_words("diagnose --all", "has room for it until about")
             inside, _ = story.tell()

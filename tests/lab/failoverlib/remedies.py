@@ -180,17 +180,18 @@ def remedies_by_update(trial: Trial) -> None:
 
 
 def remedies_of_the_address(trial: Trial) -> None:
-    """The address is removed by hand, and then put on a node that does not lead."""
+    """The address is moved by hand to a node that does not lead. Without sudo Pgpool-II cannot take it back."""
     cluster, address = trial.cluster, f"{trial.cluster.vip}/32"
     holder = trial.primary  # it leads too
     host = trial.standbys[0]
     with _unguarded(trial):
         trial.fault(f"{holder} loses the address", lambda: cluster.on(
-            holder, "ip", "-4", "address", "flush", "to", address))
-        _advised(trial, "vip.nowhere", "", "takes it once there is a quorum")
+            holder, "sh", "-ec", f"mv {SUDOERS} /root/sudoers; ip -4 address flush to {address}"))
+        told.expect_finding(trial, "vip.nowhere", "")
         cluster.on(host, "ip", "address", "add", address, "dev", "eth0")
         _run_on(trial, host, _advised(trial, "vip.elsewhere", host, r"systemctl restart \S+"))
         told.expect_gone(trial, "vip.elsewhere", host)
+        cluster.on(holder, "mv", "/root/sudoers", SUDOERS)
 
 
 def remedies_pgpool_by_hand(trial: Trial) -> None:
@@ -299,7 +300,9 @@ def remedies_pgpool_stopped(trial: Trial) -> None:
     stopped = cluster.others(trial.leader)
     _stop(trial, stopped, "pgpool2")
     start = _advised(trial, "watchdog.no_quorum", "", "systemctl start pgpool2")
+    _advised(trial, "vip.nowhere", "", "takes it once there is a quorum")
     _run_on(trial, stopped[0], start)
+    told.expect_gone(trial, "vip.nowhere", "")
     told.expect_gone(trial, "watchdog.no_quorum", "")
     _run_on(trial, stopped[1], _advised(trial, "pgpool.silent", stopped[1], "systemctl start pgpool2"))
     told.expect_ready(trial)

@@ -332,7 +332,8 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "Pgpool-II wrongly treats {node} as the primary",
      "each Pgpool-II's view of the nodes (critical if the leader is wrong)",
      "its clients' writes fail",
-     "the guard restarts that Pgpool-II within seconds; if not, systemctl restart pgpool2"},
+     "the guards correct it within seconds; if not, attach the primary with pgmahout attach if it "
+     "is marked as down, or else systemctl restart pgpool2"},
     {"etcd.no_quorum", "etcd.no_quorum", model::Severity::critical, "etcd has no quorum",
      "a node gets no answer from a quorum of etcd",
      "no failover happens, and the primary stops writing when any Patroni does not answer",
@@ -342,8 +343,9 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "systemctl start pgmahout-etcd on {node}; journalctl -u pgmahout-etcd says why it stopped"},
     {"patroni.silent", "patroni.silent", model::Severity::warning,
      "Patroni on {node} does not answer", "its REST API does not answer",
-     "the node can neither vote nor be promoted", 
-     "systemctl status pgmahout-patroni on {node}; if it hangs, systemctl restart pgmahout-patroni"},
+     "the node can neither vote nor be promoted",
+     "systemctl status pgmahout-patroni on {node}; if it hangs, systemctl restart "
+     "pgmahout-patroni"},
     {"vip.nowhere", "vip.nowhere", model::Severity::critical, "no node has the virtual IP",
      "the nodes' addresses", "clients cannot connect",
      "systemctl status pgpool2 on every node; with Patroni, pgmahout-guard"},
@@ -353,7 +355,7 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
     {"vip.elsewhere", "vip.elsewhere", model::Severity::warning,
      "{node} has the virtual IP but is not the leader", "the nodes' addresses",
      "the address is not moved when {node} is lost",
-     "systemctl restart pgpool2 on {node}; with Patroni, pgmahout-guard"},
+     "its guard removes it shortly; if not, systemctl restart pgmahout-guard on {node}"},
 
     // Problems that do no harm yet.
     {"node.unguarded", "node.unguarded", model::Severity::warning, "{node} is not guarded",

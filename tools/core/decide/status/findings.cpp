@@ -317,6 +317,10 @@ void add_wrong_views(const Evidence& evidence, const model::Node& node, Findings
                      "Pgpool-II on " + listed(wrong) + " treats it as the primary, but that is " +
                          evidence.primary->name);
     if (has_leader(wrong)) finding.severity = Severity::critical;
+    // A restarted Pgpool-II takes the view of the others.
+    if (!pgpools_with(evidence, *evidence.primary, &model::BackendView::up, false).empty())
+      finding.next =
+          "the guards correct it within seconds; if not: pgmahout attach " + evidence.primary->name;
   }
 }
 
@@ -369,10 +373,8 @@ void find_in_vip(const Evidence& evidence, Findings& findings) {
   } else if (holders.size() > 1) {
     findings.add("vip.twice", "", listed(holders) + " have the virtual IP " + vip);
   } else if (evidence.leader != nullptr && holders.front() != evidence.leader->name) {
-    auto& finding = findings.add("vip.elsewhere", holders.front(),
-                                 "it has the virtual IP, but " + evidence.leader->name + " leads");
-    finding.next =
-        "if this persists: systemctl restart " + stack.vip_service + " on " + holders.front();
+    findings.add("vip.elsewhere", holders.front(),
+                 "it has the virtual IP, but " + evidence.leader->name + " leads");
   }
 }
 
