@@ -189,7 +189,7 @@ def remedies_of_the_address(trial: Trial) -> None:
             holder, "sh", "-ec", f"mv {SUDOERS} /root/sudoers; ip -4 address flush to {address}"))
         told.expect_finding(trial, "vip.nowhere", "")
         cluster.on(host, "ip", "address", "add", address, "dev", "eth0")
-        _run_on(trial, host, _advised(trial, "vip.elsewhere", host, r"systemctl restart \S+"))
+        _run_on(trial, host, _advised(trial, "vip.elsewhere", host, "ip address del") + f" {address} dev eth0")
         told.expect_gone(trial, "vip.elsewhere", host)
         cluster.on(holder, "mv", "/root/sudoers", SUDOERS)
 

@@ -355,7 +355,7 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
     {"vip.elsewhere", "vip.elsewhere", model::Severity::warning,
      "{node} has the virtual IP but is not the leader", "the nodes' addresses",
      "the address is not moved when {node} is lost",
-     "its guard removes it shortly; if not, systemctl restart pgmahout-guard on {node}"},
+     "its guard removes it shortly; if not, ip address del on {node}"},
 
     // Problems that do no harm yet.
     {"node.unguarded", "node.unguarded", model::Severity::warning, "{node} is not guarded",
