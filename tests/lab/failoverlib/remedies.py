@@ -187,11 +187,12 @@ def remedies_of_the_address(trial: Trial) -> None:
     with _unguarded(trial):
         trial.fault(f"{holder} loses the address", lambda: cluster.on(
             holder, "sh", "-ec", f"mv {SUDOERS} /root/sudoers; ip -4 address flush to {address}"))
-        told.expect_finding(trial, "vip.nowhere", "")
         cluster.on(host, "ip", "address", "add", address, "dev", "eth0")
         _run_on(trial, host, _advised(trial, "vip.elsewhere", host, "ip address del") + f" {address} dev eth0")
         told.expect_gone(trial, "vip.elsewhere", host)
         cluster.on(holder, "mv", "/root/sudoers", SUDOERS)
+        _run_on(trial, holder, _advised(trial, "vip.nowhere", "", rf"systemctl restart \S+(?= on {holder})"))
+        told.expect_gone(trial, "vip.nowhere", "")
 
 
 def remedies_pgpool_by_hand(trial: Trial) -> None:

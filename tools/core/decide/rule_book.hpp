@@ -348,7 +348,8 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "pgmahout-patroni"},
     {"vip.nowhere", "vip.nowhere", model::Severity::critical, "no node has the virtual IP",
      "the nodes' addresses", "clients cannot connect",
-     "systemctl status pgpool2 on every node; with Patroni, pgmahout-guard"},
+     "the leader takes it once there is a quorum; if not, restart pgpool2 there, or with Patroni "
+     "pgmahout-guard"},
     {"vip.twice", "vip.twice", model::Severity::critical, "several nodes have the virtual IP",
      "the nodes' addresses", "clients may reach the wrong node",
      "the guard removes it shortly from a node that does not lead; if not, ip address del there"},

@@ -369,7 +369,10 @@ void find_in_vip(const Evidence& evidence, Findings& findings) {
   if (holders.empty()) {
     auto& finding =
         findings.add("vip.nowhere", "", "no node that answers has the virtual IP " + vip);
-    finding.next = "the leading " + stack.manager + " takes it once there is a quorum; if there is one: systemctl status " + stack.vip_service + " on the leader";
+    finding.next = "the leading " + stack.manager + " takes it once there is a quorum";
+    if (evidence.leader != nullptr)
+      finding.next +=
+          "; if not: systemctl restart " + stack.vip_service + " on " + evidence.leader->name;
   } else if (holders.size() > 1) {
     findings.add("vip.twice", "", listed(holders) + " have the virtual IP " + vip);
   } else if (evidence.leader != nullptr && holders.front() != evidence.leader->name) {
