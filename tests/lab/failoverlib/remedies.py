@@ -131,12 +131,12 @@ def _session(trial: Trial, host: str, *statements: str) -> Iterator[None]:
         yield
 
 
-def _make_older(trial: Trial, host: str, package: str, program: str, version: str) -> None:
-    """Stands in for an older package: dpkg lists it as one, and its program names another version."""
+def _make_older(trial: Trial, host: str, package: str, programs: str, version: str) -> None:
+    """Stands in for an older package: dpkg lists it as one, and its programs name another version."""
     older = version[:-1] + ("1" if version.endswith("0") else "0")
     trial.fault(f"{host} has {package} {older}", lambda: trial.cluster.on(host, "sh", "-ec", rf"""
         sed -i '/^Package: {package}$/,/^$/ s/^Version: .*/&~older/' /var/lib/dpkg/status
-        LC_ALL=C sed -i 's/{re.escape(version)}\([ \x00]\)/{older}\1/g' {program}"""))
+        LC_ALL=C sed -i 's/{re.escape(version)}\([ \x00]\)/{older}\1/g' {programs}"""))
 
 
 def _age_certificate(trial: Trial, host: str) -> None:
@@ -173,7 +173,7 @@ def remedies_by_site(trial: Trial) -> None:
 
 def remedies_by_update(trial: Trial) -> None:
     cluster, host = trial.cluster, trial.bystander()
-    _make_older(trial, host, f"postgresql-{SYSTEM.postgresql}", f"/usr/lib/postgresql/{SYSTEM.postgresql}/bin/postgres",
+    _make_older(trial, host, f"postgresql-{SYSTEM.postgresql}", f"/usr/lib/postgresql/{SYSTEM.postgresql}/bin/*",
                 cluster.sql(host, "SHOW server_version").split()[0])
     told.follow(trial, "restart", host)
     _run_pgmahout(trial, "server.versions", "")
