@@ -1,6 +1,6 @@
 ---
 # Faults, and the alerts that fire for each:  promtool test rules alerts_test.yml
-# Written by tests/monitoring/run --write.
+# Written by tests/monitoring/test_alerts.py.
 rule_files: [alerts.yml]
 evaluation_interval: 5s
 tests:

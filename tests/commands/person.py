@@ -1,8 +1,20 @@
-"""A person at a terminal."""
+"""Runs a command as a script would, or as a person at a terminal."""
 import os
 import pty
 import select
+import subprocess
 import time
+
+
+def run(*words, timeout=60, **options):
+    """The exit code of a command, and all that it said."""
+    done = subprocess.run([str(word) for word in words], text=True, timeout=timeout, check=False,
+                          stdin=subprocess.DEVNULL, capture_output=True, **options)
+    return done.returncode, done.stdout + done.stderr
+
+
+def expect_end(ended, code, *said):
+    assert ended[0] == code and all(words in ended[1] for words in said), f"not {code} and {said}: {ended[0]} {ended[1]}"
 
 
 class Person:
@@ -31,11 +43,8 @@ class Person:
         self.read(question)
         os.write(self.terminal, typed)
 
-    def complaint(self, code, *said):
-        """What is wrong with how the command ended; empty when nothing is."""
+    def expect_end(self, code, *said):
         self.read(seconds=120)
         ended = os.waitstatus_to_exitcode(os.waitpid(self.process, 0)[1])
         os.close(self.terminal)
-        if ended == code and all(words in self.shown for words in said):
-            return ""
-        return f"it ended with {ended}, not {code}, or did not say {said}: {self.shown}"
+        expect_end((ended, self.shown), code, *said)

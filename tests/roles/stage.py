@@ -11,7 +11,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 PGMAHOUT = ROOT / "build/check/tools/pgmahout"
-DESCRIPTION = json.loads((ROOT / "tests/release/stored/cluster.json").read_text("utf-8"))
+DESCRIPTION = json.loads((ROOT / "tests/release/0.1.0/stored/cluster.json").read_text("utf-8"))
 # Says what the variable "probe" of a host holds, in place of the module that asks it.
 PROBE = """
 from ansible.plugins.action import ActionBase
@@ -95,33 +95,19 @@ def _codes(runs: list[dict], stage: Path) -> list[int]:
     done = subprocess.run(
         [ansible.splitlines()[0].lstrip("#! "), Path(__file__).with_name("plays.py"), stage / "runs.json"],
         env=dict(os.environ, ANSIBLE_ACTION_PLUGINS=str(stage), ANSIBLE_NOCOLOR="1", ANSIBLE_PIPELINING="1"), cwd=ROOT,
-        stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, timeout=600, check=True)
+        stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, timeout=1200, check=True)
     return json.loads(done.stdout)
 
 
-def outcome(row: Row) -> str:
-    """What is wrong when one is played by itself, or nothing."""
+def outcomes(rows: list[Row]) -> list[str]:
+    """What is wrong with each, or nothing. Ansible is loaded only once for all of them."""
     with tempfile.TemporaryDirectory() as directory:
         stage = Path(directory)
         stage.chmod(0o755)  # for the users that tasks become
-        return row.wrong(_codes([_prepared(row, stage / "0")], stage)[0], stage / "0")
-
-
-def play(rows: tuple[Row, ...], checked: tuple[tuple[str, str], ...] = ()) -> int:
-    """Plays them all, and ends as a test does, with "N passed, N failed". What was checked before counts too, each with
-    its name and what is wrong."""
-    failed = 0
-    for name, wrong in checked:
-        if wrong:
-            failed += 1
-            print(f"FAIL  {name}: {wrong}")
-    with tempfile.TemporaryDirectory() as directory:
-        stage = Path(directory)
         rooms = [stage / str(number) for number in range(len(rows))]
         codes = _codes([_prepared(row, room) for row, room in zip(rows, rooms)], stage)
-        for row, code, room in zip(rows, codes, rooms):
-            if wrong := row.wrong(code, room):
-                failed += 1
-                print(f'FAIL  {row.play} "{row.wanted}": {wrong}')
-    print(f"{len(rows) + len(checked) - failed} passed, {failed} failed")
-    return 1 if failed else 0
+        return [row.wrong(code, room) for row, code, room in zip(rows, codes, rooms)]
+
+
+def expect_played(row: Row) -> None:
+    assert outcomes([row]) == [""]

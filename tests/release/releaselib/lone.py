@@ -21,8 +21,11 @@ class Lone:
     def __init__(self, build: Path, folder: Path, description: Path) -> None:
         self.cluster = Cluster(build, folder, machines=1)
         self.machine = self.cluster.nodes[0]
-        self.machine.write("/etc/pgmahout/cluster.json", description.read_text(encoding="utf-8"))
+        self.describe(description)
         self.cluster.start()
+
+    def describe(self, description: Path) -> None:
+        self.machine.write("/etc/pgmahout/cluster.json", description.read_text(encoding="utf-8"))
 
     def ask(self, request: dict[str, Any], seconds: int = 2) -> Answer:
         """The last line of the answer: {"result": ...} or {"error": ...}."""

@@ -1,0 +1,199 @@
+"""What the packages and the collection bring, and what becomes of a node that has the first release's package.
+
+The packages are those in build/release that `cpack -G DEB` made. Nothing of this machine is changed: dpkg works on directories of its own,
+and whatever is run has no network. It needs root.
+"""
+import json
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).resolve().parents[2]
+BUILD = ROOT / "build/release"
+# Where the symbols of a library's version came in, by the package's version.
+CAME_WITH = {"GLIBCXX_3.4.28": "10", "GLIBCXX_3.4.29": "11", "GLIBCXX_3.4.30": "12", "GLIBCXX_3.4.31": "13"}
+COLLECTION = "usr/share/ansible/collections"
+INVENTORY = "postgres: {hosts: {n1: {ansible_connection: local}, n2: {ansible_connection: local}}}\n"
+
+
+@pytest.fixture
+def folder(here):
+    return here
+
+
+def expect(truth: object, message: str) -> None:
+    assert truth, message
+
+
+def said(*words: str | Path, code: int = 0, cwd: Path | None = None, **variables: str | Path) -> str:
+    """All that a command says, which has no network and no settings of Ansible's but these."""
+    clean = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
+    done = subprocess.run(
+        ["unshare", "--net", "--", *map(str, words)], text=True, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT, check=False, cwd=cwd, timeout=300,
+        env={**clean, "ANSIBLE_NOCOLOR": "1", "LC_ALL": "C.UTF-8", **{name: str(text) for name, text in variables.items()}})
+    expect(done.returncode == code, f"{' '.join(map(str, words))} ended with {done.returncode}: {done.stdout[-1500:]}")
+    return done.stdout
+
+
+def package(name: str) -> Path:
+    """The newest of these that was built."""
+    found = sorted(BUILD.glob(f"{name}_*.deb"), key=lambda path: path.stat().st_mtime)
+    expect(found, f"no package {name} in {BUILD}: run cpack there")
+    return found[-1]
+
+
+def unpacked(name: str, folder: Path) -> Path:
+    """The files of a package."""
+    said("dpkg-deb", "--extract", package(name), folder / name)
+    return folder / name
+
+
+class Machine:
+    """A root directory of which dpkg thinks that it is a machine. What packages depend on is not there."""
+
+    def __init__(self, folder: Path) -> None:
+        self.root = folder / "root"
+        (self.root / "var/lib/dpkg/info").mkdir(parents=True)
+        (self.root / "var/lib/dpkg/updates").mkdir()
+        for name in ("status", "available"):
+            (self.root / "var/lib/dpkg" / name).touch()
+
+    def dpkg(self, *words: str | Path, code: int = 0) -> str:
+        return said("dpkg", f"--root={self.root}", "--force-script-chrootless", "--force-depends", *words, code=code)
+
+    def owner(self, path: str) -> str:
+        return self.dpkg("--search", path).partition(":")[0]
+
+
+def first_release(folder: Path) -> Path:
+    """A package as nodes got it from the first release, with the same files, empty."""
+    tree = folder / "first"
+    (tree / "DEBIAN").mkdir(parents=True)
+    (tree / "DEBIAN/control").write_text("Package: pgmahout\nVersion: 0.1.0\nArchitecture: amd64\nMaintainer: nobody\n"
+                                         "Description: as it was\n", encoding="utf-8")
+    (tree / "DEBIAN/conffiles").write_text("/etc/logrotate.d/pgmahout\n", encoding="utf-8")
+    for path in files_of_first_release():
+        (tree / path).parent.mkdir(parents=True, exist_ok=True)
+        (tree / path).touch()
+    said("dpkg-deb", "--build", tree, folder / "first.deb")
+    return folder / "first.deb"
+
+
+def files_of_first_release() -> list[str]:
+    facts = json.loads((ROOT / "tests/release/0.1.0/surface/paths.json").read_text(encoding="utf-8"))
+    return [name.removeprefix("package /") for name in facts if name.startswith("package /")]
+
+
+def node_of_first_release(folder: Path) -> Machine:
+    """It has a cluster's description, too."""
+    machine = Machine(folder)
+    machine.dpkg("--install", first_release(folder))
+    (machine.root / "etc/pgmahout").mkdir(parents=True)
+    (machine.root / "etc/pgmahout/cluster.json").write_text("{}", encoding="utf-8")
+    return machine
+
+
+def test_a_node_of_the_first_release_loses_no_file(folder: Path) -> None:
+    machine = node_of_first_release(folder)
+    machine.dpkg("--install", package("pgmahout-node"))
+    machine.dpkg("--purge", "pgmahout")
+    lost = [path for path in files_of_first_release() if not os.path.lexists(machine.root / path)]
+    expect(not lost, f"it lost {lost}")
+
+
+def test_the_controllers_package_does_not_empty_a_node(folder: Path) -> None:
+    machine = node_of_first_release(folder)
+    told = machine.dpkg("--install", package("pgmahout"), code=1)
+    expect("Nothing was changed" in told, told)
+    expect((machine.root / "usr/libexec/pgmahout/failover").exists(), "its executables are gone")
+
+
+def test_a_node_may_be_the_controller(folder: Path) -> None:
+    """The command is the controller's then, whatever is installed first or again."""
+    machine = Machine(folder)
+    for name in ("pgmahout-node", "pgmahout", "pgmahout-node"):
+        machine.dpkg("--install", package(name))
+    expect(machine.owner("/usr/bin/pgmahout") == "pgmahout", "the node's package took the command")
+    expect(machine.owner("/usr/libexec/pgmahout/on_node") == "pgmahout-node", "the node has no executables")
+
+
+def test_the_controller_carries_the_nodes_package(folder: Path) -> None:
+    inner = list(unpacked("pgmahout", folder).glob("usr/lib/pgmahout/pgmahout-node_*.deb"))
+    expect(len(inner) == 1, f"it carries {inner}")
+    expect(inner[0].read_bytes() == package("pgmahout-node").read_bytes(), "it is another build")
+
+
+def test_what_is_linked_is_depended_on(folder: Path) -> None:
+    """The packages are refused where the executables would not start."""
+    for name, program in (("pgmahout", "usr/bin/pgmahout"), ("pgmahout-node", "usr/libexec/pgmahout/on_node")):
+        depends = said("dpkg-deb", "--field", package(name), "Depends")
+        symbols = set(re.findall(r"\((GLIBC\w*_[\d.]+)\)", said("objdump", "-T", unpacked(name, folder) / program)))
+        needed = {"libc6": [word.partition("_")[2] for word in symbols if word.startswith("GLIBC_")],
+                  "libstdc++6": [CAME_WITH.get(word, "0") for word in symbols if word.startswith("GLIBCXX_")]}
+        for library, versions in needed.items():
+            stated = re.search(rf"{re.escape(library)} \(>= ([\d.]+)\)", depends)
+            newest = max(versions, key=lambda text: [int(part) for part in text.split(".")])
+            expect(stated and stated[1] == newest, f"{name} needs {library} {newest}, and says {depends}")
+
+
+def test_every_command_has_its_manual_page(folder: Path) -> None:
+    """With every option that its help names."""
+    tree = unpacked("pgmahout", folder)
+    program = tree / "usr/bin/pgmahout"
+    commands = re.findall(r"^  ([a-z-]+) ", said(program, "--help").partition("Subcommands:")[2], re.MULTILINE)
+    expect("bootstrap" in commands, f"--help lists {commands}")
+    for command in commands:
+        page = (tree / f"usr/share/man/man1/pgmahout-{command}.1").read_text(encoding="utf-8").replace("\\-", "-")
+        missing = set(re.findall(r"--[a-z][a-z-]+", said(program, command, "--help"))) - set(re.findall(r"--[a-z-]+", page))
+        expect(not missing, f"the page of {command} does not tell of {missing}")
+
+
+def test_bootstrap_finds_its_playbook(folder: Path) -> None:
+    """In an empty directory. It gets as far as the hosts, which do not answer."""
+    program = unpacked("pgmahout", folder) / "usr/bin/pgmahout"
+    said(program, "init", "mine", "--nodes", "n1=10.0.0.1,n2=10.0.0.2,n3=10.0.0.3", "--vip", "10.0.0.9", cwd=folder)
+    said(program, "bootstrap", "-i", "mine", "--check", cwd=folder, code=7, HOME=folder)
+
+
+def test_packaged_playbooks_are_found_by_name(folder: Path) -> None:
+    by_name(unpacked("pgmahout", folder) / COLLECTION, folder)
+
+
+def test_the_collection_is_installed_from_a_clone(folder: Path) -> None:
+    """What is in the working directory, committed or not."""
+    clone = folder / "clone"
+    tracked = said("git", "-C", ROOT, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
+    for name in filter(None, tracked):
+        if not name.startswith("tests/") and os.path.lexists(ROOT / name):
+            (clone / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy2(ROOT / name, clone / name, follow_symlinks=False)
+    said("git", "-C", clone, "init", "--quiet")
+    said("git", "-C", clone, "add", "--all")
+    said("git", "-C", clone, "-c", "user.name=x", "-c", "user.email=x@localhost", "commit", "--quiet", "-m", "All")
+    said("ansible-galaxy", "collection", "install", f"git+file://{clone}", "-p", folder / "collections", HOME=folder)
+    ours = folder / "collections/ansible_collections/pgmahout/cluster"
+    here = {path.name for path in ours.iterdir()}
+    expect(not here & {"tests", "tools", "build", "inventories"}, f"it brings {sorted(here)}")
+    by_name(folder / "collections", folder)
+
+
+def by_name(collections: Path, folder: Path) -> None:
+    """Playbooks, roles and the module are found without our ansible.cfg, and anything missing is reported."""
+    (folder / "hosts.yml").write_text(INVENTORY, encoding="utf-8")
+    settings = {"ANSIBLE_COLLECTIONS_PATH": collections, "HOME": folder}
+    names = [f"pgmahout.cluster.{file.stem}" for file in (ROOT / "playbooks").glob("*.yml")]
+    said("ansible-playbook", "-i", "hosts.yml", "--syntax-check", "-e", "node=n1", *names, cwd=folder, **settings)
+    probed = said("ansible", "localhost", "-m", "pgmahout.cluster.pgmahout_probe", "-a",
+                  "data_directory=/none bin_directory=/none socket_directory=/none port=1 superuser=postgres",
+                  cwd=folder, **settings)
+    expect('"obstacles"' in probed, probed)
+    (folder / "group_vars").mkdir()
+    (folder / "group_vars/postgres.yml").write_text("pgmahout_command: /none\n", encoding="utf-8")
+    for name in ("site", "switchover"):
+        told = said("ansible-playbook", "-i", "hosts.yml", f"pgmahout.cluster.{name}", cwd=folder, code=2, **settings)
+        expect('(looked for /none). It comes with the package \\"pgmahout\\"' in told, told)
