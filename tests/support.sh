@@ -23,6 +23,9 @@ require_machine() {
     refuse "this machine does not let root make network namespaces (a container?): use a virtual machine"
 }
 
+# Debian's Python has the packages that ./test installs.
+pytest() { /usr/bin/python3 -m pytest "$@"; }
+
 # packages_of SECTION...: the names that machine-packages.txt lists there.
 packages_of() {
   local section

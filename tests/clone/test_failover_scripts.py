@@ -463,21 +463,24 @@ def test_two_leaders_at_once(w):
     w.expect_streaming(w.primaries()[0], [i for i in (1, 2) if i not in w.primaries()])
 
 
-def test_killed_anywhere_and_run_again(w):
-    for tenths in (0, 2, 4, 6):
-        w.reset()
-        kill_postmaster(w.nodes[0])
-        process = w.start_failover(0, proposed=1, on=2)
-        time.sleep(0.02 + tenths / 10)
-        process.kill()
-        process.communicate()
-        status, log = w.failover(0, proposed=2, old_primary=0, on=1)
-        primaries = w.primaries()
-        check(status == OK and len(primaries) == 1, f"after {tenths}: {status} {primaries} {log}")
-        # follow_primary repoints a standby that was cut off after the promotion.
-        other = 3 - primaries[0]
-        w.follow(other, primaries[0], on=1)
-        w.expect_streaming(primaries[0], [other])
+@pytest.mark.parametrize("step", ("", "freeze", "fence", "synchronous", "promote", "repoint"))
+def test_killed_after_each_step_and_run_again(w, step):
+    journal = pathlib.Path(w.nodes[2].path("/var/lib/pgmahout/journal.jsonl"))
+    kill_postmaster(w.nodes[0])
+    process = w.start_failover(0, proposed=1, on=2)
+    end = time.monotonic() + 60
+    while step and not (journal.exists() and f'"step":"{step}"' in journal.read_text("utf-8")):
+        check(time.monotonic() < end, f"it never came to {step}")
+        time.sleep(0.001)
+    process.kill()
+    process.communicate()
+    status, log = w.failover(0, proposed=2, old_primary=0, on=1)
+    primaries = w.primaries()
+    check(status == OK and len(primaries) == 1, f"{status} {primaries} {log}")
+    # follow_primary repoints a standby that was cut off after the promotion.
+    other = 3 - primaries[0]
+    w.follow(other, primaries[0], on=1)
+    w.expect_streaming(primaries[0], [other])
 
 
 def test_candidate_dies(w):

@@ -47,20 +47,20 @@ def finding(severity: str, what: str) -> dict:
 LONG = "a-host-with-quite-a-long-name.of-a-department.example.org"
 # The status, and the texts that the page must show.
 CASES = {
-    "silent": (None, ("Nobody can write", "silent")),  # as it was written
+    "silent": (None, ("Clients cannot write", "silent")),  # as it was written
     "healthy": (status(node("db1", "primary", "writable"), node("db2"), node("db3")),
-                ("All is well", "db1 writes", "follows, ready to take over", "up to date", "a standby takes over")),
+                ("All is well", "The primary is db1.", "standby, streaming", "up to date", "would work")),
     "lagging": (status(node("db1", "primary", "writable"), node(LONG, lag_bytes=5 << 30, lag_ms=95000),
                        findings=(finding("warning", "it is behind"),),
                        readiness={"no_failover": "db2 rejects us", "no_rejoin": "a stray file"}),
-                ("somebody should look at one thing", "5.0 GB behind", "follows, and is behind", "do <this> & that",
-                 "nobody could take over: db2 rejects us", "would not come back: a stray file")),
+                ("with one warning", "5.0 GB behind", "standby, behind", "do <this> & that",
+                 "would not work: db2 rejects us", "would not come back: a stray file")),
     "restored": (status(node("db1", "primary", "writable"), node("db2"), last_change={
         "at": "2026-12-21T01:00:00.000Z", "from": "", "to": "db1", "loss": "certain", "restored_to": '"before-7"'}),
         ("All is well", "last restore", 'to "before-7", on db1')),
     "broken": (status(node("db1", "none", "not answering"), node("db2"), primary=None,
                       findings=(finding("critical", "nobody is <b>primary</b>"),)),
-               ("Nobody can write", "nobody is <b>primary</b>", "not answering")),
+               ("Clients cannot write", "nobody is <b>primary</b>", "not answering")),
 }
 
 

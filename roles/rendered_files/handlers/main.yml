@@ -7,5 +7,7 @@
     - restart_guard
 
 - name: Leave running services alone
-  ansible.builtin.meta: noop
+  ansible.builtin.debug:
+    msg: Nothing needs to be done.
+    verbosity: 1
   listen: none

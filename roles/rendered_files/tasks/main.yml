@@ -1,12 +1,10 @@
 ---
-- name: "Compare the files of stage {{ rendered_files_stage }}"
-  ansible.builtin.find:
-    paths: "{{ __rendered_files_directories }}"
-    patterns: "{{ __rendered_files_wanted | map(attribute='destination') | map('basename') | unique | list }}"
-    file_type: file
-    hidden: true
-    get_checksum: true
-  register: __rendered_files_there
+- name: "Look for the directories of stage {{ rendered_files_stage }}"
+  ansible.builtin.command:
+    argv: "{{ ['sh', '-c', __rendered_files_prints_missing, 'sh'] + __rendered_files_directories }}"
+  register: __rendered_files_missing
+  changed_when: false
+  check_mode: false
   when: __rendered_files_differing | length > 0
 
 - name: "Create the directories of stage {{ rendered_files_stage }}"
@@ -18,7 +16,7 @@
   vars:
     __rendered_files_first: >-
       {{ __rendered_files_wanted | selectattr('destination', 'match', item ~ '/[^/]+$') | first }}
-  loop: "{{ __rendered_files_there.skipped_paths | default({}) | list }}"
+  loop: "{{ __rendered_files_missing.stdout_lines | default([]) }}"
 
 # The loops run over paths, because -v prints each item in full and a file's content may hold keys.
 - name: "Copy the files of stage {{ rendered_files_stage }}"

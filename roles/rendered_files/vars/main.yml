@@ -2,17 +2,14 @@
 __rendered_files_wanted: "{{ rendered_files_manifest | selectattr('stage', 'equalto', rendered_files_stage) | list }}"
 __rendered_files_directories: >-
   {{ __rendered_files_wanted | map(attribute='destination') | map('dirname') | unique | list }}
-# Destinations that are missing or differ, by the probe's data and then by the result of "find". On an up-to-date
-# cluster this needs no round trip, whereas a loop of copies would need two per file.
+__rendered_files_prints_missing: for each; do test -d "$each" || printf '%s\n' "$each"; done
+# Destinations that are missing or differ, by the probe's data. On an up-to-date cluster this needs no round trip,
+# whereas a loop of copies would need two per file.
 __rendered_files_differing: >-
-  {%- set known = dict(rendered_files_known) -%}
-  {%- for file in __rendered_files_there.files | default([]) -%}
-  {%- set _ = known.update({file.path: {'checksum': file.checksum, 'owner': file.pw_name, 'group': file.gr_name,
-  'mode': file.mode}}) -%}
-  {%- endfor -%}
   {%- set differing = [] -%}
   {%- for file in __rendered_files_wanted -%}
-  {%- set now = known[file.destination] | default({'checksum': '', 'owner': '', 'group': '', 'mode': ''}) -%}
+  {%- set now = rendered_files_known[file.destination]
+  | default({'checksum': '', 'owner': '', 'group': '', 'mode': ''}) -%}
   {%- if now.checksum != file.content | hash('sha1') or now.owner != file.owner or now.group != file.group
   or now.mode | int(0, 8) != file.mode | int(0, 8) -%}
   {%- set _ = differing.append(file.destination) -%}

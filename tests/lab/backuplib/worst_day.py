@@ -286,7 +286,8 @@ def right_cluster_comes_back(story: Story) -> None:
     story.command("restore", "--latest", "--of", "last", "--yes", code=REFUSED, says="no backups of an earlier cluster")
 
 
-STEPS = (last_commits_survive_a_crash_of_all, crashed_cluster_goes_back_and_forth, killed_primary_gives_its_last_commits,
-         pasted_time_is_that_moment, mistakes_stop_no_node, private_server_is_sealed, goes_on_after_power_loss,
-         weekly_test_gives_way, backups_mind_no_timeout_or_version, foreign_timeline_is_not_followed,
-         old_passwords_do_not_come_back, right_cluster_comes_back, new_target_ends_the_sharing)
+BROKEN = (last_commits_survive_a_crash_of_all, crashed_cluster_goes_back_and_forth, killed_primary_gives_its_last_commits,
+          pasted_time_is_that_moment, mistakes_stop_no_node, private_server_is_sealed, goes_on_after_power_loss,
+          weekly_test_gives_way)
+CHANGED = (backups_mind_no_timeout_or_version, foreign_timeline_is_not_followed, old_passwords_do_not_come_back,
+           right_cluster_comes_back, new_target_ends_the_sharing)

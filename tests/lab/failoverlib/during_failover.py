@@ -54,7 +54,7 @@ while time.monotonic() < end:
 """
 
 
-def failover_killed(trial: Trial, step: str = "") -> None:
+def failover_killed(trial: Trial, step: str) -> None:
     """The primary's host loses power, and the failover process is killed."""
     words = trial.cluster.argv("exec", trial.leader, "--", "python3", "-c", HUNTER,
                                "/usr/libexec/pgmahout/failover", step)
@@ -84,24 +84,12 @@ def patroni_gate_killed(trial: Trial) -> None:
     trial.boot(trial.primary)
 
 
-def failover_killed_after_freeze(trial: Trial) -> None:
-    failover_killed(trial, "freeze")
-
-
 def failover_killed_after_fence(trial: Trial) -> None:
     failover_killed(trial, "fence")
 
 
-def failover_killed_after_synchronous(trial: Trial) -> None:
-    failover_killed(trial, "synchronous")
-
-
 def failover_killed_after_promote(trial: Trial) -> None:
     failover_killed(trial, "promote")
-
-
-def failover_killed_after_repoint(trial: Trial) -> None:
-    failover_killed(trial, "repoint")
 
 
 def old_primary_returns_at_once(trial: Trial) -> None:

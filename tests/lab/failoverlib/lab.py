@@ -36,7 +36,8 @@ def _make(cluster: Cluster, before_site: Callable[[], object]) -> None:
     run(LAB, "down", "--name", cluster.name)
     cluster.lab("up", "-i", cluster.inventory)
     before_site()
-    play_site(cluster)
+    if warnings := re.findall(r"^\[(?:DEPRECATION )?WARNING\].*", play_site(cluster), re.M):
+        raise Failed(f"site.yml warns on fresh hosts: {warnings}")
     take(cluster)
 
 

@@ -1,0 +1,92 @@
+"""Runs suites, keeps their logs, and adds up their counts."""
+import re
+import subprocess
+import time
+from collections import Counter
+from pathlib import Path
+
+from record import Records
+from table import Suite, Table
+
+# The lines in which the compiler, the linters and the test programs name what is wrong.
+CAUSE = re.compile(r"^(FAIL |FAILED |ERROR |said |Traceback)|error: |ERROR: |: NOT CAUGHT|^seed \d+: |Sanitizer: |^  (values|logged): ")
+# The last line of pytest, of doctest, or of a program of our own.
+COUNT = re.compile(r"^=+ .* in [\d.]+s.* =+$|^\[doctest\] test cases:.*|^(?:\w+: )?\d+ passed, \d+ failed.*", re.M)
+KINDS = {"passed": "passed", "failed": "failed", "error": "failed", "errors": "failed", "skipped": "skipped"}
+
+
+def counted(log: str, code: int) -> Counter:
+    """A suite that counts nothing is itself one test, and so is one that fails without counting a failure."""
+    lines = COUNT.findall(log)
+    ours = [line for line in lines if not line.startswith("=")][-1:]  # a program may show the count of another
+    count: Counter = Counter()
+    for line in (*(line for line in lines if line.startswith("=")), *ours):
+        for number, word in re.findall(r"(\d+) (\w+)", line):
+            if word in KINDS:
+                count[KINDS[word]] += int(number)
+    if not lines and code == 0:
+        count["passed"] = 1
+    elif not count["failed"] and (code != 0 or not count["passed"]):
+        count["failed"] = 1
+    return count
+
+
+class Run:
+    def __init__(self, root: Path, table: Table, records: Records) -> None:
+        self.root, self.table, self.records = root, table, records
+        self.begun = time.monotonic()
+        self.count: Counter = Counter()
+        self.seconds: dict[str, int] = {}
+        self.causes: dict[str, list[str]] = {}  # of the suites that failed
+        self.started: dict[str, subprocess.Popen] = {}
+
+    def say(self, text: str) -> None:
+        print(f"[{time.monotonic() - self.begun:4.0f}s] {text}", flush=True)
+
+    def log(self, suite: Suite) -> Path:
+        return self.root / f"build/test-logs/{suite.name}.log"
+
+    def start(self, suite: Suite) -> None:
+        self.log(suite).parent.mkdir(parents=True, exist_ok=True)
+        with self.log(suite).open("wb") as log:
+            self.started[suite.name] = subprocess.Popen(
+                ["bash", "-uo", "pipefail", "-c", f"root=$PWD; . tests/support.sh\n{suite.run}", "test"], cwd=self.root,
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def play(self, suite: Suite) -> bool:
+        """Prints one line if it passes. Otherwise it prints the causes, and the end of its log."""
+        begun = time.monotonic()
+        if suite.name not in self.started:
+            self.start(suite)
+        code = self.started[suite.name].wait()
+        seconds = self.seconds[suite.name] = round(time.monotonic() - begun)
+        text = self.log(suite).read_text("utf-8", "replace")
+        count = counted(text, code)
+        self.count.update(count)
+        self.records.write(suite, not count["failed"], seconds)
+        self.say(f"{'FAIL' if count['failed'] else 'ok  '}  {suite.name} ({seconds}s)")
+        if count["failed"]:
+            lines = text.splitlines()
+            self.causes[suite.name] = [line for line in lines if CAUSE.search(line)][:12] or lines[-3:]
+            print(*self.causes[suite.name], f"      the end of {self.log(suite)}:", *lines[-20:], sep="\n", flush=True)
+        return not count["failed"]
+
+    def play_all(self, suites: list[Suite]) -> bool:
+        """False if a suite failed that others need: that ends the run."""
+        left = [suite for suite in suites if suite.name not in self.seconds]
+        for suite in left:
+            if suite.early:
+                self.start(suite)
+        needed = {name for suite in self.table.values() for name in suite.needs}
+        return all(self.play(suite) or suite.name not in needed for suite in left)
+
+    def wait(self) -> None:
+        """For what was started early, and for a suite that cleans up after Ctrl-C."""
+        for process in self.started.values():
+            process.wait()
+
+    def summary(self) -> list[str]:
+        lines = [f"{'FAIL' if name in self.causes else 'ok  '} {seconds:5d}s  {name}" for name, seconds in self.seconds.items()]
+        for name, causes in self.causes.items():
+            lines += ["", f"{name}, of which build/test-logs/{name}.log tells more:", *causes]
+        return lines

@@ -1,0 +1,42 @@
+"""The suites of suites.toml."""
+import tomllib
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+
+@dataclass(frozen=True)
+class Suite:
+    name: str
+    about: str
+    run: str
+    minutes: int
+    whole: str = ""  # the name of all parts together
+    needs: tuple[str, ...] = ()
+    rings: tuple[str, ...] = ()
+    own: tuple[str, ...] = ()
+    reads: tuple[str, ...] = ()
+    early: bool = False
+
+
+Table = dict[str, Suite]
+
+
+def _parts(name: str, row: dict, groups: dict[str, list[str]]) -> Iterator[Suite]:
+    fields = {key: tuple(value) if isinstance(value, list) else value for key, value in row.items()}
+    fields["reads"] = tuple(path for group in row.get("reads", ()) for path in groups[group])
+    count = fields.pop("parts", 0)
+    if not count:
+        yield Suite(name, **fields)
+    for number in range(1, count + 1):
+        yield Suite(f"{name}-{number}", **fields | {"whole": name, "run": row["run"].replace("{part}", f"{number}/{count}")})
+
+
+def load(root: Path) -> Table:
+    data = tomllib.loads((root / "tests/suites/suites.toml").read_text("utf-8"))
+    return {suite.name: suite for name, row in data["suite"].items() for suite in _parts(name, row, data["reads"])}
+
+
+def with_needs(table: Table, suites: Iterable[Suite]) -> list[Suite]:
+    """Each suite once, after those that it needs."""
+    return list(dict.fromkeys(each for suite in suites for each in (*(table[name] for name in suite.needs), suite)))

@@ -1,0 +1,133 @@
+"""The table is complete, and only a real run on a commit makes a suite current."""
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+
+import table
+from main import ROOT, main
+from record import CURRENT, FAILED, FOLDER, NEVER_RUN, PRODUCT_CHANGED, TESTS_CHANGED, Records
+from running import counted
+
+SUITES = table.load(ROOT)
+SMALL = """
+[reads]
+product = ["product"]
+[suite.build]
+about = ""
+run = "test ! -e build/broken"
+minutes = 1
+[suite.short]
+about = ""
+run = "sh short"
+minutes = 2
+needs = ["build"]
+rings = ["commit"]
+own = ["short"]
+reads = ["product"]
+[suite.long]
+about = ""
+run = "echo {part} >>build/parts"
+minutes = 20
+parts = 2
+reads = ["product"]
+"""
+
+
+def git(root, *words):
+    return subprocess.run(["git", "-C", root, "-c", "user.name=x", "-c", "user.email=x@localhost", *words], check=True,
+                          stdout=subprocess.PIPE, text=True).stdout.splitlines()
+
+
+def test_every_file_is_an_input():
+    inputs = {path for suite in SUITES.values() for path in (*suite.own, *suite.reads)}
+    assert not set(git(ROOT, "ls-files")) - set(git(ROOT, "ls-files", "--", FOLDER, *inputs))
+    assert not [path for path in inputs if not git(ROOT, "ls-files", "--", path)]
+
+
+def test_every_test_file_is_run():
+    words = {word for suite in SUITES.values() for word in suite.run.split()}
+    files = git(ROOT, "ls-files", "tests/*/test_*")
+    assert files and not [file for file in files if not {file, str(Path(file).parent)} & words]
+
+
+def test_suites_are_short_and_follow_what_they_need():
+    assert not [suite.name for suite in SUITES.values() if suite.minutes > 25]
+    assert table.with_needs(SUITES, SUITES.values()) == list(SUITES.values())
+
+
+def test_every_record_has_its_suite():
+    assert {file.stem for file in (ROOT / FOLDER).glob("*.json")} <= SUITES.keys()
+
+
+@pytest.mark.parametrize("log, code, passed, failed", (
+    ("", 0, 1, 0), ("", 1, 0, 1), ("3 passed, 0 failed", 1, 3, 1), ("0 passed, 0 failed", 0, 0, 1),
+    ("9 passed, 1 failed\n2 passed, 0 failed", 0, 2, 0), ("== 4 skipped in 0.1s ==", 0, 0, 1),
+    ("== 2 passed in 1.0s ==\n== 1 failed, 5 passed, 2 errors in 61.2s (0:01:01) ==", 1, 7, 3),
+    ("[doctest] test cases: 12 | 11 passed | 1 failed | 2 skipped\n[doctest] assertions: 50 | 49 passed", 1, 11, 1)))
+def test_count(log, code, passed, failed):
+    count = counted(log, code)
+    assert (count["passed"], count["failed"]) == (passed, failed)
+
+
+def commit(root, **files):
+    for name, text in files.items():
+        (root / name).write_text(text)
+    git(root, "add", "--all")
+    git(root, "commit", "-qm", "x")
+
+
+@pytest.fixture
+def root(tmp_path):
+    (tmp_path / "tests/suites").mkdir(parents=True)
+    git(tmp_path, "init", "-q")
+    commit(tmp_path, product="1", short="true", **{".gitignore": "build", "tests/support.sh": "", "tests/suites/suites.toml": SMALL})
+    return tmp_path
+
+
+def state(root, name="short"):
+    return Records(root).state(table.load(root)[name])
+
+
+def test_record_follows_the_inputs(root, capsys):
+    assert state(root) == NEVER_RUN
+    assert main(root, []) == 0
+    assert "2 of 4 suites are stale (never run: 2)" in capsys.readouterr().out
+    commit(root, other="")
+    assert state(root) == CURRENT
+    assert main(root, []) == 0 and not git(root, "status", "--porcelain")
+    commit(root, product="2")
+    assert state(root) == PRODUCT_CHANGED
+    commit(root, short="false")
+    assert state(root) == TESTS_CHANGED
+    assert main(root, []) == 1 and state(root) == FAILED
+
+
+def test_changed_files_get_no_record(root):
+    commit(root, short="echo 2 >product")
+    assert main(root, []) == 0 and state(root) == NEVER_RUN
+    assert main(root, ["--only", "long"]) == 0 and state(root, "long-1") == NEVER_RUN
+    assert (root / "build/parts").read_text().split() == ["1/2", "2/2"]
+    with pytest.raises(SystemExit):
+        main(root, ["--stale"])
+
+
+def test_failed_build_ends_the_run(root):
+    (root / "build").mkdir()
+    (root / "build/broken").touch()
+    assert main(root, ["--all"]) == 1 and state(root) == NEVER_RUN
+
+
+def test_stale_runs_what_fits(root):
+    assert main(root, ["--stale", "--minutes", "10"]) == 0
+    assert [state(root, name) for name in ("short", "long-1")] == [CURRENT, NEVER_RUN]
+
+
+def test_failed_comes_first_and_then_the_oldest(root):
+    main(root, ["--all"])
+    for name, change in (("long-2", {"date": "2001"}), ("long-1", {"passed": False})):
+        file = root / FOLDER / f"{name}.json"
+        file.write_text(json.dumps(json.loads(file.read_text()) | change))
+    commit(root, product="2")
+    assert [suite.name for suite in Records(root).overdue(table.load(root))] == ["long-1", "long-2", "short"]
