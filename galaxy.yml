@@ -2,7 +2,7 @@
 # The same roles and playbooks as in a checkout, by their names: ansible-playbook pgmahout.cluster.site -i INVENTORY
 namespace: pgmahout
 name: cluster
-version: 0.1.0
+version: 0.3.0
 readme: README.md
 authors: [the pgmahout maintainers]
 description: PostgreSQL high availability for people with three machines
@@ -30,6 +30,8 @@ build_ignore:
   - cmake
   - demo
   - inventories
+  - package
+  - pytest.ini
   - templates
   - test
   - tests

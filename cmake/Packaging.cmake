@@ -32,7 +32,7 @@ set(CPACK_DEBIAN_PACKAGE_SECTION database)
 set(CPACK_DEBIAN_PACKAGE_HOMEPAGE "https://pgmahout.invalid")
 # Written out, not taken from dpkg-shlibdeps: Ubuntu 24.04 and Debian 13 renamed libssh-4 and
 # libssl3 for the 64-bit time_t transition, and the shared objects' names stayed the same. The
-# versions are those of the symbols that are used; tests/packages/run checks them against the executables.
+# versions are those of the symbols that are used; tests/packages checks them against the executables.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS OFF)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
   "libc6 (>= 2.34), libstdc++6 (>= 11), libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64")

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What ./demo and ./test share: looking at the machine, installing, building, telling how long.
+# What ./demo, ./package and ./test share: looking at the machine, installing, building, telling how long.
 # Sourced with $root set to the top of the checkout.
 : "${root:?}"
 
@@ -80,6 +80,7 @@ build() {
 build_package() {
   build release || return 1
   say "build: package"
+  rm -f "$root"/build/release/*.deb # of another version
   (cd "$root/build/release" && cpack -G DEB) >"$root/build/package.log" 2>&1 || {
     tail -n 20 "$root/build/package.log" >&2
     return 1

@@ -49,7 +49,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.cluster }}: {{ $value }} nodes have the virtual IP, and one should"
-          next: systemctl status pgpool2 on every node; with Patroni, pgmahout-guard
+          next: pgmahout status names the service to restart
       - alert: DiskFull
         expr: pgmahout_disk_free_ratio < 0.03
         for: 15s

@@ -8,8 +8,8 @@ from pathlib import Path
 
 from failoverlib.cluster import ROOT, Cluster, Failed, run
 
-# Main at this commit counts as released.
-RELEASE = "0f9c1d2"
+# The commit of each release, the oldest first.
+RELEASES = dict(line.split() for line in (ROOT / "tests/release/commits").read_text("ascii").splitlines())
 
 
 @contextmanager

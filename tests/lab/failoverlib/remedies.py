@@ -166,6 +166,7 @@ def remedies_by_site(trial: Trial) -> None:
     for finding, node in (("way.questions", host), ("way.orders", host), ("way.orders", other),
                           ("server.config_errors", other), ("certificate.ends", host), ("node.versions", "")):
         _advised(trial, finding, node, r"site\.yml")
+    told.expect_finding(trial, "node.versions", "", f" on {host}")
     lab.play_site(cluster)
     told.expect_ready(trial)
     expect(trial, cluster.primary() == trial.primary, f"{trial.primary} was replaced")

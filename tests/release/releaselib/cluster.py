@@ -5,10 +5,11 @@ node's agent notes what it is asked and what it answers.
 Everything is in namespaces of our own, and goes with them.
 """
 import json
+import socketserver
 import subprocess
 import sys
+import threading
 import time
-from collections.abc import Callable
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "clone"))
@@ -89,6 +90,10 @@ Status            : {4 if index == 1 else 7}
 Status Name       : {"LEADER" if index == 1 else "STANDBY"}
 Membership Status : MEMBER
 """ for index in (1, 2, 3))
+# Since 0.2.0 the nodes ask the watchdog at its socket.
+NODES_LIST = json.dumps({"QuorumStatus": 1, "Escalated": 1, "LeaderHostName": "10.97.0.1", "WatchdogNodes": [
+    {"HostName": f"10.97.0.{index}", "StateName": "LEADER" if index == 1 else "STANDBY", "MembershipString": "MEMBER"}
+    for index in (1, 2, 3)]}).encode()
 ROLES = """SET synchronous_commit = local;
 ALTER USER postgres PASSWORD 'super secret';
 CREATE USER repl REPLICATION PASSWORD 'repl:secret';
@@ -96,13 +101,10 @@ CREATE USER pgpool PASSWORD 'pgpool-secret-1';
 GRANT pg_monitor TO pgpool"""
 
 
-def wait(condition: Callable[[], bool], what: str, seconds: float = 400) -> None:
-    """Until it holds."""
-    end = time.monotonic() + seconds
-    while not condition():
-        if time.monotonic() > end:
-            raise RuntimeError(f"waited in vain for {what}")
-        time.sleep(0.2)
+class Watchdog(socketserver.BaseRequestHandler):
+    def handle(self) -> None:
+        if self.request.recv(4096).startswith(b"3"):
+            self.request.sendall(b"7" + len(NODES_LIST).to_bytes(4, "big") + NODES_LIST)
 
 
 class Cluster:
@@ -138,6 +140,9 @@ class Cluster:
             lan.call("mount", "--bind", str(shared), node.path("/srv/pool"))
             for name in PROGRAMS:
                 node.write(f"/usr/sbin/{name}", program, mode=0o755, replace=True)
+            door = Path(node.path("/run/postgresql/.s.PGPOOLWD_CMD.9000"))
+            threading.Thread(target=socketserver.UnixStreamServer(str(door), Watchdog).serve_forever, daemon=True).start()
+            door.chmod(0o777)
 
     def _let_in(self) -> tuple[str, str]:
         """The controller's key, and the nodes' host keys."""

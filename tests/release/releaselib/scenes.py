@@ -2,10 +2,11 @@
 import os
 import shutil
 import signal
+import time
 from collections.abc import Callable
 from pathlib import Path
 
-from .cluster import Cluster, lan, wait
+from .cluster import Cluster, lan
 from .conversations import NODES
 from .stored import Play
 
@@ -65,8 +66,12 @@ class Scenes:
         self.cluster.nodes[0].run("/usr/sbin/pool", "lost", str(old), str((old + 1) % 3), user="postgres",
                                   check=False)
 
-    def is_well(self) -> bool:
-        return self.cluster.run("status", "--deadline", "60").returncode == OK
+    def await_health(self) -> None:
+        end = time.monotonic() + 90
+        while (done := self.cluster.run("status", "--deadline", "60")).returncode != OK:
+            if time.monotonic() > end:
+                raise RuntimeError(f"the cluster is not well: {done.stdout}")
+            time.sleep(1)
 
     def play(self) -> None:
         """The whole story."""
@@ -74,7 +79,7 @@ class Scenes:
         cluster.start()
         self.command("clone", f"clone {SECOND} {THIRD} --yes --json")
         self.event("heal", lambda: cluster.heal_for(10))
-        wait(self.is_well, "a cluster that is well")
+        self.await_health()
         for look in LOOKS:
             self.command(look.split()[0], f"{look} {PATIENT}", OK, NOT_WELL)
         self.join("diagnose", "verify")
@@ -86,16 +91,16 @@ class Scenes:
         self.command("resume", "resume --yes --json")
         self.command("reload", "reload --yes --json")
         self.command("restart", f"restart {THIRD} --yes --json")
-        wait(self.is_well, "the restarted node")
+        self.await_health()
         self.command("fence", f"fence {THIRD} --reason new_disk --yes --json")
         self.command("status-fenced", f"status --json {PATIENT}", NOT_WELL)
         self.keep("fenced")
         self.command("unfence", f"unfence {THIRD} --yes --json")
-        wait(self.is_well, "the fenced node")
+        self.await_health()
         self.command("drill-dry", "drill crash --dry-run --json")
         self.command("switchover", f"switchover --to {SECOND} --yes --json")
         cluster.heal_for(20)
-        wait(self.is_well, "the cluster after the switchover")
+        self.await_health()
         self.event("failover", lambda: self.crash(cluster.nodes[1]))
         self.command("status-replaced", f"status --json {PATIENT}", NOT_WELL)
         self.keep("replaced")

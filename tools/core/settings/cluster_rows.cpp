@@ -46,7 +46,7 @@ constexpr std::array kRows{
             .type = TextType{&form::kAddress,
                              [](Target& t, std::string v) { t.cluster->vip = std::move(v); }},
             .doc = "The virtual IP address that clients connect to; it follows the watchdog "
-                   "leader. Choose an unused address in pgmahout_network.",
+                   "leader, or with Patroni the primary. Choose an unused address in pgmahout_network.",
             .required = true},
     Setting{
         .key = "pgmahout_vip_interface",

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -383,21 +384,29 @@ void find_in_vip(const Evidence& evidence, Findings& findings) {
 
 // Readiness for a failover.
 
+using NodesByVersion = std::map<std::string, std::vector<std::string>>;
+
+std::string versions_in_words(const NodesByVersion& versions) {
+  std::string words;
+  for (const auto& [version, nodes] : versions)
+    words += (words.empty() ? "" : "; ") + version + " on " + listed(nodes);
+  return words;
+}
+
 void add_versions(const Evidence& evidence, Findings& findings) {
-  std::set<std::string> agents;
-  std::set<std::string> servers;
+  NodesByVersion agents;
+  NodesByVersion servers;
   for (const model::Node& node : evidence.cluster.nodes) {
-    if (const auto* report = evidence.report(node)) agents.insert(report->agent_version);
-    if (const auto* server = evidence.server(node)) servers.insert(server->version);
+    if (const auto* report = evidence.report(node))
+      agents[report->agent_version].push_back(node.name);
+    if (const auto* server = evidence.server(node)) servers[server->version].push_back(node.name);
   }
   if (agents.size() > 1)
-    findings.add(
-        "node.versions", "",
-        "the nodes have different versions of pgmahout: " + listed({agents.begin(), agents.end()}));
+    findings.add("node.versions", "",
+                 "the nodes have different versions of pgmahout: " + versions_in_words(agents));
   if (servers.size() > 1)
     findings.add("server.versions", "",
-                 "the nodes run different releases of PostgreSQL: " +
-                     listed({servers.begin(), servers.end()}));
+                 "the nodes run different releases of PostgreSQL: " + versions_in_words(servers));
 }
 
 void add_pauses(const Evidence& evidence, Findings& findings) {
