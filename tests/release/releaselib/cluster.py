@@ -167,7 +167,8 @@ class Cluster:
         hosts = json.loads(self.run("render", "--json", "--facts", str(facts)).stdout)["hosts"]
         for node in self.nodes:
             for file in hosts[node.name]["files"]:
-                if file["stage"] == "recovery" or "/systemd/" in file["destination"]:
+                # The facts have no host keys, and the machines know each other already.
+                if file["stage"] == "recovery" or "/systemd/" in file["destination"] or "/.ssh/" in file["destination"]:
                     continue
                 node.write(file["destination"], file["content"], mode=int(file["mode"], 8))
                 node.run("chown", f"{file['owner']}:{file['group']}", file["destination"])

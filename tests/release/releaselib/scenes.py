@@ -71,7 +71,7 @@ class Scenes:
         while (done := self.cluster.run("status", "--deadline", "60")).returncode != OK:
             if time.monotonic() > end:
                 raise RuntimeError(f"the cluster is not well: {done.stdout}")
-            time.sleep(1)
+            self.cluster.heal_for(8)
 
     def play(self) -> None:
         """The whole story."""
