@@ -24,6 +24,13 @@ replace() { # OLD NEW
   for node in 0 1 2; do [ "$node" = "$2" ] || call follow_primary "$node" "$2" "$1"; done
 }
 
+search() { # for the primary, as after each attachment
+  for each in 0 1 2; do
+    [ "$(psql -XAtw -h "10.97.0.$((each + 1))" -p 5433 -U postgres -c 'select pg_is_in_recovery()' 2>/dev/null)" != f ] ||
+      echo "$each" >"$pool/primary"
+  done
+}
+
 if [ "$called" = pool ]; then
   replace "$2" "$3"
   exit
@@ -38,7 +45,7 @@ done
 case "$called" in
   pcp_watchdog_info) cat $pool/watchdog ;;
   pcp_health_check_stats) info "$node" ;;
-  pcp_attach_node) rm -f "$pool/down.$node" ;;
+  pcp_attach_node) rm -f "$pool/down.$node"; search ;;
   pcp_detach_node) touch "$pool/down.$node" ;;
   pcp_promote_node) setsid /usr/sbin/pool lost "$(cat $pool/primary)" "$node" </dev/null >/dev/null 2>&1 & ;;
 esac

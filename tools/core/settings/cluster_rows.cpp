@@ -41,13 +41,14 @@ constexpr std::array kRows{
             .doc = "The network of the nodes and the virtual address. The access rules and the "
                    "virtual address's prefix length are derived from it, so it is never guessed.",
             .required = true},
-    Setting{.key = "pgmahout_vip",
-            .scope = Scope::cluster,
-            .type = TextType{&form::kAddress,
-                             [](Target& t, std::string v) { t.cluster->vip = std::move(v); }},
-            .doc = "The virtual IP address that clients connect to; it follows the watchdog "
-                   "leader, or with Patroni the primary. Choose an unused address in pgmahout_network.",
-            .required = true},
+    Setting{
+        .key = "pgmahout_vip",
+        .scope = Scope::cluster,
+        .type = TextType{&form::kAddress,
+                         [](Target& t, std::string v) { t.cluster->vip = std::move(v); }},
+        .doc = "The virtual IP address that clients connect to; it follows the watchdog "
+               "leader, or with Patroni the primary. Choose an unused address in pgmahout_network.",
+        .required = true},
     Setting{
         .key = "pgmahout_vip_interface",
         .scope = Scope::cluster,
