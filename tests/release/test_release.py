@@ -73,7 +73,11 @@ def test_node_answers_the_commands_of_the_release(machine, before, release):
         shape = shapes.shape(request["operation"], stored.answers(PLAYS[release], request["operation"]))
         return machine.complaint(request, before["kinds"][lone.name_of(request)], shape)
 
-    assert not failures((lone.name_of(request), complaint(request)) for request in stored.requests(PLAYS[release]))
+    # The history was recorded with a running server, and other requests stop it.
+    machine.machine.run("sh", "-c", "rm -rf /var/lib/pgmahout/*")
+    machine.machine.run("/usr/bin/systemctl", "start", lone.lan.UNIT)
+    requests = sorted(stored.requests(PLAYS[release]), key=lambda request: request["operation"] != "history")
+    assert not failures((lone.name_of(request), complaint(request)) for request in requests)
 
 
 @each_release

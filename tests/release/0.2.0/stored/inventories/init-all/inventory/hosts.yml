@@ -1,0 +1,14 @@
+---
+# The nodes. Every host of the group postgres runs PostgreSQL and the cluster
+# manager. pgmahout_role chooses the primary when the cluster is created and
+# is ignored afterwards. A node keeps its pgmahout_node_id until another node
+# is removed.
+postgres:
+  hosts:
+    a:
+      ansible_host: 10.1.2.3
+      pgmahout_node_id: 0
+      pgmahout_role: primary
+    b:
+      ansible_host: 10.1.2.4
+      pgmahout_node_id: 1
