@@ -158,7 +158,7 @@ std::string status_page(const model::ClusterStatus& status, std::int64_t at) {
   replace(page, "type=\"application/json\">null<",
           "type=\"application/json\">{\"at\": " + std::to_string(at) +
               ", \"status\": " + in_script(json) + "}<");
-  replace(page, "This page draws the cluster by a script, which the browser does not run.",
+  replace(page, "This page needs JavaScript.",
           "<pre>" + as_text(report::status_text(status, {})) + "</pre>");
   return page;
 }
