@@ -15,8 +15,8 @@
   when: __tools_extension == 'deb'
 
 # The version does not distinguish builds, so the marker records the installed file's checksum. A package that was
-# installed by hand leaves the marker as it was. On a node that was also the controller, removing the controller's package
-# removes /usr/bin/pgmahout too.
+# installed by hand leaves the marker as it was. On a node that was also the controller, removing the controller's
+# package removes /usr/bin/pgmahout too.
 - name: Install the pgmahout package
   ansible.builtin.include_tasks: install.yml
   when: >-
