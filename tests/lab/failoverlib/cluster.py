@@ -152,6 +152,8 @@ class Cluster:
         """Adds these settings to the inventory, for the next run of site.yml."""
         text = ZZ_VARIANT.format(name=self.name, password=LEDGER_PASSWORD, system=SYSTEM,
                                  confirmations=len(self.nodes) // 2) + SYSTEM.settings + more
+        if len(self.nodes) > 3:
+            text += 'pgmahout_monitoring: "off"\n'  # two processors cannot carry five of each
         manager = "pgmahout_stack: patroni" if self.stack == "patroni" else f'pgmahout_pgpool_version: "{SYSTEM.pgpool}"'
         (self.inventory / "group_vars/postgres/versions.yml").write_text(
             f"---\npgmahout_repository: none\n{manager}\n", encoding="utf-8")
