@@ -63,10 +63,10 @@ model::Result<void> try_logins(const Context& context, const model::Node& node) 
   targets.back().replication = true;
   if (model::traits_of(context.cluster).has_pools)
     targets.push_back(role_at(context, node, context.cluster.pgpool.user));
-  const auto deadline = context.deadline.within(kLinkLoginTimeout);
-  for (const auto& target : targets)
-    if (const auto session = context.sql.connect(target, deadline); !session)
-      return std::unexpected(session.error());
+  for (const auto& target : targets) {
+    const auto session = context.sql.connect(target, context.deadline.within(kLinkLoginTimeout));
+    if (!session) return std::unexpected(session.error());
+  }
   return {};
 }
 
