@@ -36,6 +36,7 @@ PASSWORDS = {
     "aes_like": "AES/not+encrypted=",
     "text_like": "TEXTbut not",
 }
+PAST_PGPOOL = ("repl", "pgmahout_node")  # these log in at the servers only
 NASTY_SETTING = "it's a \\ back\\nslash # and % $ \"quotes\" Ж"
 
 
@@ -485,9 +486,8 @@ def test_pg_enc(world):
         name, entry = (re.sub(r"\\(.)", r"\1", field) for field in fields)
         entries[name] = entry
     key = world.path("/var/lib/postgresql/.pgpoolkey")
-    passwords = {user["name"]: user["password"] for user in world.rendered["users"]}
-    del passwords["repl"]
-    same("pool_passwd holds every user but repl", set(entries), set(passwords))
+    passwords = {user["name"]: user["password"] for user in world.rendered["users"] if user["name"] not in PAST_PGPOOL}
+    same("pool_passwd holds every user of Pgpool-II", set(entries), set(passwords))
     for name, password in passwords.items():
         if len(password.encode()) > 79:
             same(f"pool_passwd: {name} is too long for AES", entries[name], "TEXT" + password)
@@ -611,7 +611,7 @@ def test_show_all(world):
 def test_pool_login(world):
     port = str(world.ports[1])
     for user in world.rendered["users"]:
-        if user["name"] == "repl":
+        if user["name"] in PAST_PGPOOL:
             continue
         done = world.psql("select current_user", host="127.0.0.11", port=port, user=user["name"],
                           password=user["password"])
