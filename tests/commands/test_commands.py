@@ -205,7 +205,9 @@ def test_no_switchover_where_the_leader_cannot_stop_the_primary(pgmahout, nodes)
     way = {"to": "n1", "by": "ssh", "obstacle": "the key is not accepted", "next": "look for AllowUsers",
            "silent": False, "turned_away": True, "since": "", "tried": 1}
     (nodes.folder / "ways").write_text(json.dumps([way]), encoding="utf-8")
-    expect_end(run(pgmahout, "switchover", "-i", nodes.inventory, "--yes"), REFUSED,
+    done = subprocess.run([pgmahout, "switchover", "-i", nodes.inventory, "--yes"], text=True, timeout=60,
+                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, check=False)
+    expect_end((done.returncode, done.stdout), REFUSED,
                "it fails on n1: the key is not accepted", "look for AllowUsers")
     assert not nodes.end()
 

@@ -26,7 +26,8 @@ COMP_CWORD=$(($# - 1))
 _pgmahout
 printf '%s\\n' "${COMPREPLY[@]}"
 """
-# What is typed, what must be offered, what must not. FILE stands for the inventory.
+# The user types the first words; bash must offer the second, and none of the third.
+# FILE stands for the inventory.
 CASES = (
     (("",), {"status", "diagnose", "completion", "--version"}, {"zebra1", "--json"}),
     (("sta",), {"status"}, {"diagnose"}),

@@ -77,7 +77,7 @@ def dark(*nodes: str) -> dict:
     return {("up", node): 0 for node in nodes} | {("*", node): None for node in nodes}
 
 
-# What differs, how long it has lasted in seconds, and what fires then.
+# Each fault changes these metrics for so many seconds, and Prometheus then fires these alerts.
 CASES = [
     ("all is well", {}, 3900, set()),
     ("the primary is gone", dark(PRIMARY), 40, {"NoPrimary", "VirtualAddress", "HostSilent"}),

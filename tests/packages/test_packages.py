@@ -54,7 +54,7 @@ def unpacked(name: str, folder: Path) -> Path:
 
 
 class Machine:
-    """A root directory of which dpkg thinks that it is a machine. What packages depend on is not there."""
+    """dpkg takes this directory for a machine. It lacks the packages' dependencies."""
 
     def __init__(self, folder: Path) -> None:
         self.root = folder / "root"

@@ -24,7 +24,7 @@ FREE = ("settings",)
 # Not every cluster has them: of a server in use, of HAProxy, of backups, of monitoring.
 NOT_ALWAYS = ("adopt", "instance", "proxy", "backup", "trial", "archive_timeout", "monitoring", "prometheus_port",
               "alertmanager_port", "alertmanager_peer_port")
-# What is run where no node answers: the schema, the words, the exit code.
+# pgmahout runs these where no node answers: the schema, the words, the exit code.
 COMMANDS = (
     ("cluster", ("inventory",), OK),
     ("hosts", ("inventory", "--list"), OK),

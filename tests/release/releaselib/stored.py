@@ -11,11 +11,12 @@ from .likeness import differences
 TRIES = 3  # a busy machine delays answers, and a command then rightly reports something else
 
 
-def _lasting(printed: Any) -> Any:
-    """Without the check of verify that rightly fails for nodes of an older version."""
+def _expected_today(printed: Any) -> Any:
+    """Today's verify must fail the nodes of an older version, which the release's own verify passed."""
     if not isinstance(printed, dict) or "checks" not in printed:
         return printed
-    return printed | {"checks": [check for check in printed["checks"] if check["id"] != "node.executables"]}
+    return printed | {"checks": [{"id": check["id"], "verdict": "fail"} if check["id"] == "node.executables" else check
+                                 for check in printed["checks"]]}
 
 
 @dataclass
@@ -46,7 +47,7 @@ class Play:
             now = converse(pgmahout, self.lines[number].split(), self.talks, folder.with_name(f"{folder.name}-{attempt}"))
             found = [f"it ended with {now['exit_code']}, not {before['exit_code']}: {' '.join(now['said'])[:300]}"
                      ] if now["exit_code"] != before["exit_code"] else []
-            wrong = "; ".join([*found, *differences(_lasting(before["printed"]), now["printed"])])
+            wrong = "; ".join([*found, *differences(_expected_today(before["printed"]), now["printed"])])
             if not wrong:
                 return ""
         return wrong
