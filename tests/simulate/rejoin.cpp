@@ -1,10 +1,11 @@
 #include "rejoin.hpp"
 
 #include "node/act/ask_nodes.hpp"
-#include "node/act/checkpoint.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/arm_primary.hpp"
-#include "node/act/repoint.hpp"
+#include "node/act/replication/checkpoint.hpp"
+#include "node/act/replication/repoint.hpp"
+#include "node/act/replication/slots.hpp"
 #include "node/decide/rejoin_decision.hpp"
 #include "node/decide/repair.hpp"
 #include "node/decide/went_back.hpp"

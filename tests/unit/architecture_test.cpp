@@ -271,7 +271,7 @@ TEST_CASE("the wall clock is read only for people, certificates, backups and tho
                          "node/act/backup/test_restore.cpp",
                          "node/act/cluster_restore/lead.cpp",
                          "node/act/guard/reachability_watch.cpp",
-                         "node/act/report_self.cpp",
+                         "node/act/self_check/report_self.cpp",
                          "node/programs/metrics_program.cpp"});
 }
 

@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "fake_node.hpp"
-#include "node/act/gather_evidence.hpp"
+#include "node/act/self_check/gather_evidence.hpp"
 #include "temporary_directory.hpp"
 #include "text.hpp"
 

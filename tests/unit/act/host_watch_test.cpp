@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "fake_node.hpp"
-#include "node/act/lost_hosts.hpp"
+#include "node/act/network/lost_hosts.hpp"
 
 using namespace pgmahout;
 using ports::Duration;

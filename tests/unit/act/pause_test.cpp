@@ -5,7 +5,7 @@
 #include "fake_node.hpp"
 #include "node/act/pgpool/automatic_failover.hpp"
 #include "node/act/pgpool/host_watch.hpp"
-#include "node/act/report_self.hpp"
+#include "node/act/self_check/report_self.hpp"
 #include "node/act/switchover.hpp"
 
 using namespace pgmahout;

@@ -1,5 +1,5 @@
 // Checks that a node can receive and send orders, without a real order.
-#include "node/act/reachability.hpp"
+#include "node/act/self_check/reachability.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,8 +10,8 @@
 #include "fake_node.hpp"
 #include "model/json.hpp"
 #include "node/act/guard/reachability_watch.hpp"
-#include "node/act/rehearse.hpp"
-#include "node/act/report_self.hpp"
+#include "node/act/self_check/rehearse.hpp"
+#include "node/act/self_check/report_self.hpp"
 #include "ports/agent/wire.hpp"
 
 using namespace pgmahout;

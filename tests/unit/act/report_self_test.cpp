@@ -1,4 +1,4 @@
-#include "node/act/report_self.hpp"
+#include "node/act/self_check/report_self.hpp"
 
 #include <doctest/doctest.h>
 

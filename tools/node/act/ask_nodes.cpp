@@ -1,7 +1,7 @@
 #include "node/act/ask_nodes.hpp"
 
 #include "model/json.hpp"
-#include "node/act/lost_hosts.hpp"
+#include "node/act/network/lost_hosts.hpp"
 #include "node/observe/server.hpp"
 #include "observe/report_json.hpp"
 #include "ports/agent/client.hpp"

@@ -10,7 +10,7 @@
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/streaming.hpp"
+#include "node/act/replication/streaming.hpp"
 #include "node/observe/lowered_limits.hpp"
 #include "node/observe/server.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <spdlog/logger.h>
 
-#include "node/act/local_node.hpp"
+#include "node/act/process/local_node.hpp"
 #include "node/agent/operation.hpp"
 
 namespace pgmahout::agent {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "model/exit_code.hpp"
-#include "node/act/log.hpp"
+#include "node/act/process/log.hpp"
 #include "node/agent/serve.hpp"
 #include "pgbackrest_login.hpp"
 #include "ports/process.hpp"

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "node/act/guard/poll_until_stopped.hpp"
-#include "node/act/metrics_source.hpp"
-#include "node/act/tool.hpp"
+#include "node/act/process/tool.hpp"
+#include "node/act/self_check/metrics_source.hpp"
 #include "node/report/node_metrics.hpp"
 #include "programs.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "node/act/local_node.hpp"
+#include "node/act/process/local_node.hpp"
 
 // pgBackRest logs in to read this node's files, from a standby or from the backup host.
 namespace pgmahout {

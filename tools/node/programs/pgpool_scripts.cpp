@@ -3,7 +3,7 @@
 #include "node/act/pgpool/follow.hpp"
 #include "node/act/pgpool/online_recovery.hpp"
 #include "node/act/pgpool/pgpool_call.hpp"
-#include "node/act/tool.hpp"
+#include "node/act/process/tool.hpp"
 #include "programs.hpp"
 
 namespace pgmahout {

@@ -9,7 +9,7 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/repository.hpp"
-#include "node/act/checkpoint.hpp"
+#include "node/act/replication/checkpoint.hpp"
 
 namespace pgmahout::act {
 

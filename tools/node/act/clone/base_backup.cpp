@@ -2,7 +2,7 @@
 
 #include <charconv>
 
-#include "node/act/conninfo.hpp"
+#include "node/act/replication/conninfo.hpp"
 
 namespace pgmahout::act::clone {
 

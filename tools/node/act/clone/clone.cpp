@@ -4,7 +4,7 @@
 #include "node/act/clone/copy.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/arm_primary.hpp"
-#include "node/act/streaming.hpp"
+#include "node/act/replication/streaming.hpp"
 #include "node/observe/data_directory.hpp"
 #include "node/observe/server.hpp"
 

@@ -5,8 +5,8 @@
 #include "node/act/clone/from_backups.hpp"
 #include "node/act/clone/standby_files.hpp"
 #include "node/act/clone/tablespaces.hpp"
-#include "node/act/conninfo.hpp"
-#include "node/act/slots.hpp"
+#include "node/act/replication/conninfo.hpp"
+#include "node/act/replication/slots.hpp"
 
 namespace pgmahout::act::clone {
 

@@ -13,8 +13,8 @@
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/repoint.hpp"
-#include "node/act/synchronous_standbys.hpp"
+#include "node/act/replication/slots.hpp"
+#include "node/act/replication/synchronous_standbys.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act::cluster_restore {

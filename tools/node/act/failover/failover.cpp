@@ -13,21 +13,17 @@
 #include "model/names.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/failover/certificate.hpp"
-#include "node/act/failover/freeze.hpp"
-#include "node/act/failover/lock.hpp"
+#include "node/act/failover/locked_standbys.hpp"
+#include "node/act/failover/old_primary.hpp"
 #include "node/act/failover/promote.hpp"
-#include "node/act/failover/silence.hpp"
-#include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/lost_hosts.hpp"
-#include "node/act/repoint.hpp"
-#include "node/act/report_self.hpp"
-#include "node/act/synchronous_standbys.hpp"
+#include "node/act/network/lost_hosts.hpp"
+#include "node/act/replication/slots.hpp"
+#include "node/act/replication/synchronous_standbys.hpp"
+#include "node/act/self_check/report_self.hpp"
 #include "node/decide/election.hpp"
 #include "node/observe/server.hpp"
 #include "plan/failover_plan.hpp"
-#include "ports/agent/client.hpp"
-#include "ports/agent/wire.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::act {
@@ -42,63 +38,6 @@ constexpr ports::Duration kStartingServerWait{3000};
 constexpr ports::Duration kStoppedServerTimeout{3000};
 // No other failover can promote sooner than this after an observation.
 constexpr ports::Duration kObservationLifetime{2000};
-
-constexpr ports::Duration kFreezeTimeout{3000};
-constexpr ports::Duration kOrderlyFenceTimeout{10000};
-constexpr ports::Duration kMinSilentFenceTimeout{1000};
-constexpr ports::Duration kMaxSilentFenceTimeout{3000};
-constexpr ports::Duration kLateStartWait{1000};
-constexpr ports::Duration kFencedServerTimeout{1000};
-constexpr ports::Duration kFencePoll{50};
-
-bool refuses_connections(const model::NodeState& node) {
-  return node.silence && observe::is_refused(*node.silence);
-}
-
-// A standby that cannot be frozen, as with a full disk, would confirm the old primary's commits
-// again. It counts as silent.
-bool cannot_be_frozen(const plan::Step& step, const model::Result<void>& result) {
-  return step.kind == plan::StepKind::freeze && !result &&
-         result.error().kind == model::ErrorKind::failed;
-}
-
-model::Error still_writes(model::Error error) {
-  error.kind = model::ErrorKind::refused;
-  error.what =
-      "the old primary still accepts writes and cannot be stopped, or is just starting, so nobody "
-      "is promoted: " +
-      error.what;
-  error.hint = "stop PostgreSQL there by hand; then detach the node again";
-  return error;
-}
-
-// Fences a node whose sshd refuses the login: its PostgreSQL runs the agent with that request.
-// Returns once the server refuses connections. The end of its WAL stays unknown. After an error of
-// kind no_answer the server may still run.
-// The stop ends the session that starts the agent, hence setsid. COPY doubles backslashes, but the
-// request has none.
-model::Result<void> fence_by_sql(const Context& context, const model::Node& node,
-                                 nlohmann::json request) {
-  request["version"] = agent::kProtocolVersion;
-  const auto target = superuser_at(context, node);
-  const std::string program = "setsid -f " + context.layout.libexec + "/node";
-  const auto started = ports::query(context.sql, target,
-                                    {"COPY (SELECT " + ports::sql_literal(request.dump()) +
-                                         ") TO PROGRAM " + ports::sql_literal(program),
-                                     {}},
-                                    context.deadline);
-  if (!started) return std::unexpected(started.error());
-  const auto is_down = [&] {
-    const auto state =
-        observe::ask_server(context.sql, target, context.deadline.within(kFencedServerTimeout));
-    return !state && observe::is_refused(state.error());
-  };
-  if (ports::wait_until(is_down, context.deadline, kFencePoll)) return {};
-  return std::unexpected(
-      model::Error{.kind = model::ErrorKind::no_answer,
-                   .what = "its agent was started by SQL, but the server still runs",
-                   .node = node.name});
-}
 
 // One run of a failover: its sequence, and the steps of its plans.
 class FailoverRun {
@@ -130,29 +69,10 @@ class FailoverRun {
   [[nodiscard]] model::Result<void> carry_out(const plan::Plan& plan);
   [[nodiscard]] model::Result<void> perform(const plan::Step& step);
   void log_step(const plan::Step& step, const model::Result<void>& result) const;
-  [[nodiscard]] model::Result<void> freeze_one(int id);
-  [[nodiscard]] model::Result<void> repoint_locked(const Context& context, int id,
-                                                   const model::Node& primary) const;
-  [[nodiscard]] model::Result<void> fence_lost();
-  [[nodiscard]] bool fence_without_ssh(const model::Node& lost,
-                                       const nlohmann::json& request) const;
-  [[nodiscard]] model::Result<void> release_lost();
-  [[nodiscard]] std::set<int> silent_hosts() const;
-  [[nodiscard]] bool came_up(const model::Node& silent) const;
-  [[nodiscard]] bool stays_down(const model::Node& lost) const;
-  [[nodiscard]] bool is_host_gone() const;
-  [[nodiscard]] bool is_powerless() const;
-  [[nodiscard]] ports::Duration until_silent() const;
-  [[nodiscard]] ports::Duration silent_fence_timeout() const;
-  [[nodiscard]] model::Result<void> wait_until_silent();
-  [[nodiscard]] model::Result<void> promote_winner(int id);
-  void let_others_follow();
-  [[nodiscard]] model::Result<void> follow_winner(int id) const;
-  void freeze_again();
   [[nodiscard]] model::Result<void> settle(int id);
 
-  [[nodiscard]] const model::Node& node(int id) const;
-  [[nodiscard]] const model::Node& followed_by(int standby) const;
+  [[nodiscard]] const model::Node& node(int id) const { return context_.cluster.at(id); }
+  [[nodiscard]] std::set<int> silent_hosts() const;
   void certify(const decide::Election& election, int winner) const;
   [[nodiscard]] Certificate certificate(const decide::Election& election, int winner) const;
 
@@ -161,22 +81,15 @@ class FailoverRun {
   const settings::Timers& timers_;
   ports::Duration poll_timeout_;  ///< a node's time to answer, as short as Pgpool-II's
   Journal journal_;
-  Silence silence_;
   ports::TimePoint began_;
   model::Observation seen_;
   ports::TimePoint polled_at_;
   decide::FailoverDecision decision_;
-  FailoverLock lock_;
-  std::set<int> dropped_;  ///< standbys that could not be promoted
-  std::set<int> frozen_;
-  std::set<int> unfrozen_;   ///< standbys that could not be frozen
-  std::set<int> following_;  ///< standbys that follow the winner already
-  std::optional<model::WalPosition> old_primary_end_;
+  OldPrimary old_primary_;
+  LockedStandbys standbys_;
   /// The new primary's history, once it has answered.
   std::optional<model::TimelineHistory> new_history_;
-  bool secured_ = false;       ///< at least some standbys may be frozen
-  bool fenced_first_ = false;  ///< this failover was the first to fence the lost node
-  bool is_fenced_ = false;     ///< this failover has stopped the lost node
+  bool secured_ = false;  ///< at least some standbys may be frozen
   int winner_ = -1;
   model::Timeline claim_;  ///< that the winner will begin
 };
@@ -188,17 +101,9 @@ FailoverRun::FailoverRun(const Context& context, const decide::PgpoolCall& call,
       timers_(timers),
       poll_timeout_(std::clamp(timers.connect_timeout, kMinPollTimeout, kMaxPollTimeout)),
       journal_(context, "failover"),
-      silence_(timers.wal_receiver_timeout),
-      began_(context.deadline.clock().now()) {}
-
-const model::Node& FailoverRun::node(int id) const { return context_.cluster.at(id); }
-
-// The node that a standby followed before any failover froze it; if unknown, the lost node.
-const model::Node& FailoverRun::followed_by(int standby) const {
-  const auto& server = seen_.at(standby).server;
-  const auto* followed = server ? context_.cluster.find(server->confirmed_to()) : nullptr;
-  return followed == nullptr ? node(call_.node_id) : *followed;
-}
+      began_(context.deadline.clock().now()),
+      old_primary_(context, context.cluster.at(call.node_id), seen_, timers, journal_.id()),
+      standbys_(context, call.node_id, seen_) {}
 
 model::Observation FailoverRun::poll() const {
   auto seen = poll_servers(context_, poll_timeout_, lost_hosts(context_));
@@ -225,13 +130,13 @@ model::Observation FailoverRun::observe_locked() const {
   const auto ask = [&](const model::Node& node) {
     model::Result<model::ServerState> answer = std::unexpected(
         model::Error{.what = "this failover holds no lock on it", .node = node.name});
-    ports::SqlSession* session = lock_.at(node.id);
+    ports::SqlSession* session = standbys_.session(node.id);
     const bool wrote = seen_.at(node.id).accepts_writes();
     if (wrote || (is_old && session == nullptr && node.id != call_.node_id)) {
       auto fresh = ask_server(context_, node, poll_timeout_);
       if (wrote || (fresh && !fresh->in_recovery)) answer = std::move(fresh);
     }
-    if (session != nullptr && !dropped_.contains(node.id) && !unfrozen_.contains(node.id))
+    if (standbys_.takes_part(node.id))
       answer = observe::ask_server(*session, context_.deadline.within(poll_timeout_));
     auto state = with_former_primary(observe::node_state(context_.cluster, node, answer));
     state.rejects = false;  // the lock decides who takes part
@@ -284,7 +189,7 @@ void FailoverRun::poll_and_decide() {
   const auto asked = context_.deadline.clock().now();
   seen_ = poll();
   polled_at_ = asked;
-  silence_.add_observation(seen_, asked);
+  old_primary_.note_observation(asked);
   decision_ = decide(seen_);
   context_.log.info("decision: {}", decision_.reason);
 }
@@ -303,7 +208,7 @@ model::Result<bool> FailoverRun::is_done_already() {
   if (again.action == decide::FailoverAction::wait) return std::unexpected(refusal(again.reason));
   winner_ = again.present_primary;
   // A primary that this failover has stopped needs a successor.
-  if (winner_ < 0) return !is_fenced_;
+  if (winner_ < 0) return !old_primary_.is_fenced();
   if (auto done = carry_out(plan::follow_other(winner_, call_.node_id, now)); !done)
     return std::unexpected(done.error());
   return true;
@@ -328,9 +233,7 @@ model::Result<void> FailoverRun::replace() {
   if (silence && silence->kind == model::ErrorKind::no_answer &&
       std::ranges::none_of(seen_.nodes, &model::NodeState::is_standby))
     return refuse("no standby answers");
-  auto lock = FailoverLock::take(context_, seen_, call_.node_id);
-  if (!lock) return std::unexpected(lock.error());
-  lock_ = std::move(*lock);
+  if (auto locked = standbys_.lock(); !locked) return locked;
   const auto done = is_done_already();
   if (!done) return std::unexpected(done.error());
   if (*done) return {};
@@ -346,7 +249,7 @@ decide::Election FailoverRun::elect(const model::Observation& frozen) const {
                         .lost_id = call_.node_id,
                         .proposed_id = call_.new_main_id,
                         .replication = context_.cluster.replication,
-                        .old_primary_end = old_primary_end_});
+                        .old_primary_end = old_primary_.end()});
 }
 
 // The agents of stopped nodes are asked only where the election has no proof.
@@ -358,17 +261,17 @@ std::string FailoverRun::veto_reason(const decide::Election& election,
                                 .frozen = frozen,
                                 .lost_id = call_.node_id,
                                 .replication = context_.cluster.replication,
-                                .unfrozen = unfrozen_,
-                                .lost_is_fenced = is_fenced_,
-                                .lost_was_fenced_before = is_fenced_ && !fenced_first_};
+                                .unfrozen = standbys_.unfrozen(),
+                                .lost_is_fenced = old_primary_.is_fenced(),
+                                .lost_was_fenced_before = old_primary_.was_fenced_before()};
   for (auto& each : question.before.nodes) {
     if (election.verdict.loss == model::Loss::none) break;
     if (each.id == call_.node_id || !each.silence || observe::is_out_of_reach(*each.silence))
       continue;
     each.stopped = ask_stopped_server(context_, node(each.id), kStoppedServerTimeout);
-    if (!each.stopped && came_up(node(each.id))) question.just_started = each.name;
+    if (!each.stopped && came_up(context_, node(each.id))) question.just_started = each.name;
   }
-  question.dropped = dropped_;
+  question.dropped = standbys_.dropped();
   if (const auto* claimant = decide::open_claim(question))
     question.before.nodes.at(static_cast<std::size_t>(claimant->id)).stopped =
         ask_stopped_server(context_, node(claimant->id), kStoppedServerTimeout);
@@ -380,7 +283,7 @@ std::string FailoverRun::veto_reason(const decide::Election& election,
 // failure says nothing against the winner.
 void FailoverRun::drop(const model::Error& error) {
   const auto* left = context_.cluster.find(error.node);
-  dropped_.insert(left == nullptr ? winner_ : left->id);
+  standbys_.drop(left == nullptr ? winner_ : left->id);
 }
 
 // A candidate that fails before its promotion begins is dropped. The election is then repeated,
@@ -402,14 +305,14 @@ model::Result<void> FailoverRun::elect_and_promote() {
     if (done || done.error().kind == model::ErrorKind::incomplete) return done;
     context_.log.error("node={} not promoted: {}", node(winner_).name, to_string(done.error()));
     drop(done.error());
-    freeze_again();
   }
   return refuse("the time is up");
 }
 
 // A standby that stays frozen here is repointed by its guard or by the next failover.
 void FailoverRun::give_up() {
-  if (const auto done = carry_out(plan::give_up(call_.node_id, is_fenced_, seen_)); !done)
+  if (const auto done = carry_out(plan::give_up(call_.node_id, old_primary_.is_fenced(), seen_));
+      !done)
     context_.log.warn("a node stays cut off: {}", to_string(done.error()));
 }
 
@@ -438,7 +341,7 @@ Certificate FailoverRun::certificate(const decide::Election& election, int winne
                          ? election.verdict
                          : for_all_commits(context_, node(winner), election.verdict),
           .history = new_history_,
-          .heard = silence_.last_heard(),
+          .heard = old_primary_.last_heard(),
           .began = began_,
           .ended = context_.deadline.clock().now()};
 }
@@ -459,9 +362,8 @@ model::Result<void> FailoverRun::carry_out(const plan::Plan& plan) {
     for (std::size_t index = 0; index < stage.size(); ++index) {
       log_step(stage[index], results[index]);
       if (results[index] && stage[index].kind == plan::StepKind::promote) context_.on_primary();
-      if (results[index] && stage[index].kind == plan::StepKind::freeze)
-        frozen_.insert(stage[index].node);
-      if (cannot_be_frozen(stage[index], results[index])) unfrozen_.insert(stage[index].node);
+      if (stage[index].kind == plan::StepKind::freeze)
+        standbys_.note_freeze(stage[index].node, results[index]);
       if (!results[index] && stage[index].weight == plan::Weight::needed) return results[index];
     }
   }
@@ -482,216 +384,27 @@ void FailoverRun::log_step(const plan::Step& step, const model::Result<void>& re
 model::Result<void> FailoverRun::perform(const plan::Step& step) {
   switch (step.kind) {
     case plan::StepKind::fence:
-      return fence_lost();
+      return old_primary_.fence({.answers = decision_.old_primary_answers,
+                                 .frozen_standbys = standbys_.frozen_count(),
+                                 .observe = [this] { return observe_locked(); }});
     case plan::StepKind::freeze:
-      return freeze_one(step.node);
+      return standbys_.freeze_one(step.node);
     case plan::StepKind::unfreeze:
-      return repoint_locked(context_, step.node, followed_by(step.node));
+      return standbys_.unfreeze(step.node);
     case plan::StepKind::release:
-      return release_lost();
+      return old_primary_.release();
     case plan::StepKind::slots:
-      return make_peer_slots(context_, *lock_.at(step.node), node(step.node));
+      return make_peer_slots(context_, *standbys_.session(step.node), node(step.node));
     case plan::StepKind::synchronous:
-      return set_synchronous_names(context_, *lock_.at(step.node), node(step.node));
+      return set_synchronous_names(context_, *standbys_.session(step.node), node(step.node));
     case plan::StepKind::promote:
-      return promote_winner(step.node);
+      return standbys_.promote_winner(step.node, claim_);
     case plan::StepKind::repoint:
-      return follow_winner(step.node);
+      return standbys_.follow_winner(step.node, winner_);
     case plan::StepKind::settle:
       return settle(step.node);
   }
   return {};
-}
-
-model::Result<void> FailoverRun::freeze_one(int id) {
-  ports::SqlSession* session = lock_.at(id);
-  const auto& seen = seen_.at(id).server;
-  if (session != nullptr)
-    return freeze(*session, seen ? seen->follows_host : "",
-                  context_.deadline.within(kFreezeTimeout));
-  return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
-                                      .what = "it did not answer any more",
-                                      .node = node(id).name});
-}
-
-// A failover repoints a standby only over the session that holds its lock. Once that session is
-// gone, a second failover may have frozen the standby, and rely on it to confirm nothing.
-model::Result<void> FailoverRun::repoint_locked(const Context& context, int id,
-                                                const model::Node& primary) const {
-  if (ports::SqlSession* session = lock_.at(id))
-    return repoint(context, *session, node(id), primary);
-  return std::unexpected(
-      model::Error{.what = "this failover holds no lock on it", .node = node(id).name});
-}
-
-// Without the agent, a primary that answers is known to run. A silent one is known to be stopped
-// only if its port refuses connections.
-model::Result<void> FailoverRun::fence_lost() {
-  const auto& lost = node(call_.node_id);
-  const bool answers = decision_.old_primary_answers;
-  if (is_powerless() && is_host_gone()) {
-    context_.log.info("node={} is out of reach, and no commit of it is confirmed", lost.name);
-    return {};
-  }
-  const nlohmann::json request{{"operation", "fence"},
-                               {"mode", answers ? "orderly" : "immediate"},
-                               {"reason", "it was replaced as primary"},
-                               {"for", journal_.id()}};
-  const auto answer = ask_agent(
-      within(context_, answers ? kOrderlyFenceTimeout : silent_fence_timeout()), lost, request);
-  if (answer) {
-    const auto outcome = outcome_from_json(*answer);
-    is_fenced_ = true;
-    // A node that was fenced earlier may have a successor that is out of sight. So the end of its
-    // WAL proves nothing, and this failover must not unfence it.
-    fenced_first_ = !outcome.was_fenced;
-    if (fenced_first_) old_primary_end_ = outcome.end;
-    return {};
-  }
-  context_.log.warn("node={} not fenced: {}", lost.name, to_string(answer.error()));
-  if (answers && fence_without_ssh(lost, request)) return {};
-  if (answers) return std::unexpected(still_writes(answer.error()));
-  if (is_powerless()) {
-    context_.log.info("node={} may live, but no commit of it is confirmed any more", lost.name);
-    return {};
-  }
-  if (stays_down(lost)) return {};
-  if (auto waited = wait_until_silent(); !waited) return waited;
-  if (!came_up(lost)) return {};
-  return std::unexpected(still_writes(answer.error()));
-}
-
-// A fence by SQL cannot be undone without SSH. So it is used only if enough standbys answer for a
-// promotion.
-bool FailoverRun::fence_without_ssh(const model::Node& lost, const nlohmann::json& request) const {
-  if (decide::too_few_standbys(seen_, lost.id, context_.cluster.replication)) return false;
-  const auto done = fence_by_sql(within(context_, kOrderlyFenceTimeout), lost, request);
-  if (!done)
-    context_.log.warn("node={} not fenced by SQL either: {}", lost.name, to_string(done.error()));
-  return done.has_value();
-}
-
-// The server may have started since it was observed, or be starting now.
-bool FailoverRun::came_up(const model::Node& silent) const {
-  model::NodeState state;
-  const auto poll = [&] {
-    state = poll_server(context_, silent, kLostHostTimeout);
-    return !state.silence || !ports::is_starting(*state.silence);
-  };
-  const bool settled =
-      ports::wait_until(poll, context_.deadline.within(kLateStartWait), ports::Duration{50});
-  return !settled || state.accepts_writes() || state.rejects;
-}
-
-model::Result<void> FailoverRun::release_lost() {
-  const auto& lost = node(call_.node_id);
-  const char* lift =
-      fenced_first_ && decide::is_followed_alone(seen_, call_.node_id) ? "unfence" : "release";
-  const auto lifted = ask_agent(context_, lost, {{"operation", lift}, {"for", journal_.id()}});
-  if (!lifted) return std::unexpected(lifted.error());
-  return model::without_value(ask_agent(context_, lost, {{"operation", "start"}}));
-}
-
-// A server may have passed its gate just before the freeze. So its port must refuse for a while,
-// not only once.
-bool FailoverRun::stays_down(const model::Node& lost) const {
-  const auto refuses = [&] {
-    return refuses_connections(poll_server(context_, lost, kLateStartWait));
-  };
-  bool refused = refuses_connections(seen_.at(lost.id));
-  const auto answered = [&] {
-    refused = refused && refuses();
-    return !refused;
-  };
-  (void)ports::wait_until(answered, context_.deadline.within(kLateStartWait), ports::Duration{50});
-  return refused;
-}
-
-// The time until a living old primary has been stopped by its own guard. See settings/timers.hpp.
-ports::Duration FailoverRun::until_silent() const {
-  const auto left = silence_.since() + timers_.promotion_wait - context_.deadline.clock().now();
-  return std::max(std::chrono::duration_cast<ports::Duration>(left), ports::Duration::zero());
-}
-
-// The time to spend on reaching the lost host. Once its guard must have stopped it, an answer
-// changes nothing.
-ports::Duration FailoverRun::silent_fence_timeout() const {
-  const bool silent = lost_hosts(context_).contains(call_.node_id);
-  const auto quickest = silent ? kLostHostTimeout : kMinSilentFenceTimeout;
-  return is_powerless() ? quickest : std::clamp(until_silent(), quickest, kMaxSilentFenceTimeout);
-}
-
-// The guard has given the host up, and it did not answer this failover either. Clients would wait
-// for one more attempt in vain.
-bool FailoverRun::is_host_gone() const {
-  const auto& silence = seen_.at(call_.node_id).silence;
-  return silence && observe::is_out_of_reach(*silence) &&
-         lost_hosts(context_).contains(call_.node_id);
-}
-
-bool FailoverRun::is_powerless() const {
-  return decide::is_powerless(static_cast<int>(frozen_.size()),
-                              static_cast<int>(context_.cluster.nodes.size()) - 1,
-                              context_.cluster.replication);
-}
-
-model::Result<void> FailoverRun::wait_until_silent() {
-  const auto asked = context_.deadline.clock().now();
-  if (silence_.is_doubtful()) silence_.fill_in(observe_locked(), asked);
-  const auto left = until_silent();
-  if (left == ports::Duration::zero()) return {};
-  context_.log.info("waiting {} ms, until a primary that is cut off has stopped itself",
-                    left.count());
-  const auto wait = context_.deadline.within(left);
-  (void)ports::wait_until([] { return false; }, wait, ports::Duration{100});
-  if (!context_.deadline.over()) return {};
-  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
-                                      .what = "the time is up before the old primary is known to "
-                                              "have stopped itself"});
-}
-
-model::Result<void> FailoverRun::promote_winner(int id) {
-  if (auto done = lock_.renew(id, dropped_, context_.deadline.within(kFreezeTimeout)); !done)
-    return done;
-  if (!decide::needs_claims(context_.cluster.nodes.size(), context_.cluster.replication))
-    return promote(context_, *lock_.at(id), node(id), [&] { let_others_follow(); });
-  const auto claimed =
-      lock_.claim(claim_, node(id), dropped_, context_.deadline.within(kFreezeTimeout));
-  if (!claimed) return claimed;
-  // They must follow the claimant by then, or its gate could not let it finish the job.
-  let_others_follow();
-  return promote(context_, *lock_.at(id), node(id), [] {});
-}
-
-// Commits wait until a standby follows, which takes longer than the promotion. So both run at once.
-// A standby that is silent now is repointed later.
-void FailoverRun::let_others_follow() {
-  const Context bounded = within(context_, kFreezeTimeout);
-  std::vector<int> others;
-  for (const auto& each : seen_.nodes)
-    if (each.id != winner_ && each.id != call_.node_id && each.is_standby() &&
-        lock_.at(each.id) != nullptr && !dropped_.contains(each.id) && !unfrozen_.contains(each.id))
-      others.push_back(each.id);
-  const auto done = ports::at_once(context_.runner, others, [&](int id) {
-    return repoint_locked(bounded, id, node(winner_)).has_value();
-  });
-  for (std::size_t index = 0; index < others.size(); ++index)
-    if (done[index]) following_.insert(others[index]);
-}
-
-model::Result<void> FailoverRun::follow_winner(int id) const {
-  if (following_.contains(id)) return {};
-  return repoint_locked(context_, id, node(winner_));
-}
-
-// The winner restarted and forgot its promotion. Its followers are frozen again for the next
-// election.
-void FailoverRun::freeze_again() {
-  const auto others = std::exchange(following_, {});
-  const auto frozen = ports::at_once(
-      context_.runner, others, [&](int id) { return std::pair(id, freeze_one(id).has_value()); });
-  for (const auto& [id, done] : frozen)
-    if (!done) unfrozen_.insert(id);
 }
 
 model::Result<void> FailoverRun::settle(int id) {

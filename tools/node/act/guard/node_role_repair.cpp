@@ -3,14 +3,14 @@
 #include <algorithm>
 
 #include "node/act/fence.hpp"
-#include "node/act/gather_evidence.hpp"
 #include "node/act/guard/arm_primary.hpp"
 #include "node/act/guard/standby_limits.hpp"
 #include "node/act/guard/time_travel.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/rejoin/rejoin.hpp"
-#include "node/act/repoint.hpp"
-#include "node/act/synchronous_standbys.hpp"
+#include "node/act/replication/slots.hpp"
+#include "node/act/replication/synchronous_standbys.hpp"
+#include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/troubles.hpp"
 #include "node/observe/server.hpp"
 

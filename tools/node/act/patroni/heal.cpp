@@ -6,7 +6,6 @@
 #include "model/synchronous.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/gather_evidence.hpp"
 #include "node/act/guard/back_off.hpp"
 #include "node/act/guard/crash_watch.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
@@ -18,6 +17,8 @@
 #include "node/act/patroni/service.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/rejoin/rejoin.hpp"
+#include "node/act/replication/slots.hpp"
+#include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/stopwatch.hpp"
 #include "node/act/troubles.hpp"
 #include "node/ports/session_pool.hpp"
@@ -157,7 +158,8 @@ class Upkeep {
     };
     auto slots = retained;
     for (const auto& slot : before)
-      if (retained.contains(slot) || !is_removed(slot) || !drop_slot(bounded, slot))
+      if (retained.contains(slot) || !is_removed(slot) ||
+          !drop_slot(bounded, local_superuser(bounded), slot))
         slots.insert(slot);
     if (slots != before)
       report(context_.store.write(kMemberSlotsRecord, model::to_line({{"retain_slots", slots}})));
@@ -171,15 +173,6 @@ class Upkeep {
       for (const auto& name : document["retain_slots"])
         if (name.is_string()) slots.insert(name.get<std::string>());
     return slots;
-  }
-
-  [[nodiscard]] static bool drop_slot(const Context& context, const std::string& slot) {
-    return ports::query(context.sql, local_superuser(context),
-                        {"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots "
-                         "WHERE slot_name = $1",
-                         {slot}},
-                        context.deadline)
-        .has_value();
   }
 
   // A node that was stopped on purpose stays down. A node that is starting or being cloned is given

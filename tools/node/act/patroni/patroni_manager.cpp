@@ -6,7 +6,7 @@
 #include "node/act/patroni/promotion.hpp"
 #include "node/act/patroni/service.hpp"
 #include "node/act/patroni/watch.hpp"
-#include "node/act/report_self.hpp"
+#include "node/act/self_check/report_self.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {

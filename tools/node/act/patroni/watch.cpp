@@ -3,18 +3,18 @@
 #include <map>
 
 #include "node/act/ask_nodes.hpp"
-#include "node/act/connections.hpp"
 #include "node/act/guard/back_off.hpp"
 #include "node/act/guard/disk_watch.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/guard/replay_watch.hpp"
 #include "node/act/guard/server_watch.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/lost_hosts.hpp"
+#include "node/act/network/connections.hpp"
+#include "node/act/network/lost_hosts.hpp"
+#include "node/act/network/vip.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/stopwatch.hpp"
-#include "node/act/vip.hpp"
 #include "node/decide/patroni_decision.hpp"
 #include "node/observe/server.hpp"
 

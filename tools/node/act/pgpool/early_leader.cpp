@@ -4,7 +4,7 @@
 
 #include "decide/retry.hpp"
 #include "node/act/ask_nodes.hpp"
-#include "node/act/lost_hosts.hpp"
+#include "node/act/network/lost_hosts.hpp"
 #include "node/act/pgpool/automatic_failover.hpp"
 #include "node/act/pgpool/escalation.hpp"
 #include "node/act/pgpool/watchdog_view.hpp"

@@ -2,9 +2,9 @@
 
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
-#include "node/act/lost_hosts.hpp"
+#include "node/act/network/lost_hosts.hpp"
+#include "node/act/network/vip.hpp"
 #include "node/act/pgpool/watchdog_view.hpp"
-#include "node/act/vip.hpp"
 #include "node/decide/vip_decision.hpp"
 
 namespace pgmahout::act {

@@ -5,8 +5,8 @@
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/pgpool/pcp.hpp"
-#include "node/act/repoint.hpp"
-#include "node/act/streaming.hpp"
+#include "node/act/replication/slots.hpp"
+#include "node/act/replication/streaming.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {

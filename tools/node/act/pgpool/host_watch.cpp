@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "node/act/connections.hpp"
-#include "node/act/lost_hosts.hpp"
+#include "node/act/network/connections.hpp"
+#include "node/act/network/lost_hosts.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/pgpool/watchdog_view.hpp"

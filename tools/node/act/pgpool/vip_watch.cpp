@@ -1,7 +1,7 @@
 #include "node/act/pgpool/vip_watch.hpp"
 
+#include "node/act/network/vip.hpp"
 #include "node/act/pgpool/watchdog_view.hpp"
-#include "node/act/vip.hpp"
 #include "node/decide/vip_decision.hpp"
 
 namespace pgmahout::act {

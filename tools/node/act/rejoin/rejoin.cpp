@@ -6,7 +6,6 @@
 #include "node/act/clone/clone.hpp"
 #include "node/act/clone/standby_files.hpp"
 #include "node/act/clone/workplace.hpp"
-#include "node/act/conninfo.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
@@ -16,8 +15,10 @@
 #include "node/act/rejoin/rejoin_state.hpp"
 #include "node/act/rejoin/rewind.hpp"
 #include "node/act/rejoin/rewind_lock.hpp"
-#include "node/act/repoint.hpp"
-#include "node/act/streaming.hpp"
+#include "node/act/replication/conninfo.hpp"
+#include "node/act/replication/repoint.hpp"
+#include "node/act/replication/slots.hpp"
+#include "node/act/replication/streaming.hpp"
 
 namespace pgmahout::act::rejoin {
 

@@ -1,8 +1,8 @@
 #include "node/act/rejoin/rewind.hpp"
 
-#include "node/act/checkpoint.hpp"
-#include "node/act/conninfo.hpp"
 #include "node/act/rejoin/missing_wal.hpp"
+#include "node/act/replication/checkpoint.hpp"
+#include "node/act/replication/conninfo.hpp"
 #include "settings/session_settings.hpp"
 
 namespace pgmahout::act::rejoin {

@@ -2,7 +2,7 @@
 #include "node/act/fence.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/reachability.hpp"
+#include "node/act/self_check/reachability.hpp"
 #include "node/act/switchover.hpp"
 #include "node/agent/operations/named_nodes.hpp"
 #include "node/agent/operations/operations.hpp"

@@ -1,6 +1,6 @@
 #include "model/stack.hpp"
 #include "node/act/manager.hpp"
-#include "node/act/report_self.hpp"
+#include "node/act/self_check/report_self.hpp"
 #include "node/agent/operations/operations.hpp"
 #include "node/observe/inspect.hpp"
 #include "node/observe/inspect_parts.hpp"

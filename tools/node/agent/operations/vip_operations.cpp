@@ -1,6 +1,6 @@
-#include "node/act/lost_hosts.hpp"
+#include "node/act/network/lost_hosts.hpp"
+#include "node/act/network/vip.hpp"
 #include "node/act/pgpool/escalation.hpp"
-#include "node/act/vip.hpp"
 #include "node/agent/operations/named_nodes.hpp"
 #include "node/agent/operations/operations.hpp"
 

@@ -1,4 +1,4 @@
-#include "node/act/gather_evidence.hpp"
+#include "node/act/self_check/gather_evidence.hpp"
 
 #include <functional>
 #include <ranges>

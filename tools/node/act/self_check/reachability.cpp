@@ -1,4 +1,4 @@
-#include "node/act/reachability.hpp"
+#include "node/act/self_check/reachability.hpp"
 
 #include <algorithm>
 

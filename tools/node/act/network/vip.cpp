@@ -1,4 +1,4 @@
-#include "node/act/vip.hpp"
+#include "node/act/network/vip.hpp"
 
 #include <fmt/format.h>
 

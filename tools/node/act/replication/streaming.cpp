@@ -1,4 +1,4 @@
-#include "node/act/streaming.hpp"
+#include "node/act/replication/streaming.hpp"
 
 #include <fmt/format.h>
 

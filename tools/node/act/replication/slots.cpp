@@ -1,6 +1,10 @@
-#include "node/act/slots.hpp"
+#include "node/act/replication/slots.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <array>
+#include <vector>
 
 namespace pgmahout::act {
 
@@ -11,6 +15,14 @@ std::string text(const std::optional<std::string>& cell) { return cell.value_or(
 model::Result<void> run(const Context& context, const ports::SqlTarget& primary,
                         const ports::Query& query) {
   return model::without_value(ports::query(context.sql, primary, query, context.deadline));
+}
+
+// An array literal. Slot names contain no characters that need quoting (slot.c).
+std::string slots_of_all_but(const Context& context, const std::string& name) {
+  std::vector<std::string> slots;
+  for (const auto& node : context.cluster.nodes)
+    if (node.name != name) slots.push_back(node.slot_name);
+  return fmt::format("{{{}}}", fmt::join(slots, ","));
 }
 
 SlotState parse_slot(const ports::Row& row) {
@@ -98,6 +110,40 @@ model::Result<bool> ensure_slot(const Context& context, const ports::SqlTarget& 
   if (auto done = make_slot(context, primary, owner.slot_name); !done)
     return std::unexpected(done.error());
   return !slot->has_value();
+}
+
+model::Result<void> make_peer_slots(const Context& context, const model::Node& primary) {
+  const auto session = context.sql.connect(superuser_at(context, primary), context.deadline);
+  if (!session) return std::unexpected(session.error());
+  return make_peer_slots(context, **session, primary);
+}
+
+// Keeps active slots and recreates those whose WAL is gone.
+model::Result<void> make_peer_slots(const Context& context, ports::SqlSession& session,
+                                    const model::Node& primary) {
+  const std::string peers = slots_of_all_but(context, primary.name);
+  const std::array<ports::Query, 2> queries{
+      {{"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"
+        " WHERE slot_name = $1 OR (slot_name = ANY($2::name[]) AND NOT active AND"
+        "       (restart_lsn IS NULL OR wal_status IN ('lost', 'unreserved')))",
+        {primary.slot_name, peers}},
+       {"SELECT pg_create_physical_replication_slot(name, true) FROM unnest($1::name[]) AS name"
+        " WHERE name NOT IN (SELECT slot_name FROM pg_replication_slots)",
+        {peers}}}};
+  for (const auto& query : queries)
+    if (const auto done = session.run(query, context.deadline); !done)
+      return std::unexpected(done.error());
+  return {};
+}
+
+model::Result<void> drop_peer_slots(const Context& context) {
+  return model::without_value(ports::query(context.sql, local_superuser(context),
+                                           {"SELECT pg_drop_replication_slot(slot_name)"
+                                            " FROM pg_replication_slots"
+                                            " WHERE NOT active AND slot_name = ANY($1::name[])"
+                                            "   AND EXISTS (SELECT FROM pg_stat_wal_receiver)",
+                                            {slots_of_all_but(context, context.self.name)}},
+                                           context.deadline));
 }
 
 }  // namespace pgmahout::act

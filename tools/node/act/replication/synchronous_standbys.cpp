@@ -1,4 +1,4 @@
-#include "node/act/synchronous_standbys.hpp"
+#include "node/act/replication/synchronous_standbys.hpp"
 
 #include <array>
 

@@ -1,4 +1,4 @@
-#include "node/act/conninfo.hpp"
+#include "node/act/replication/conninfo.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "node/act/report_self.hpp"
+#include "node/act/self_check/report_self.hpp"
 
 #include <algorithm>
 #include <ctime>
@@ -12,13 +12,13 @@
 #include "node/act/backup/note.hpp"
 #include "node/act/cluster_restore/prepare.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/gather_evidence.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
+#include "node/act/network/vip.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/reachability.hpp"
+#include "node/act/self_check/gather_evidence.hpp"
+#include "node/act/self_check/reachability.hpp"
 #include "node/act/troubles.hpp"
-#include "node/act/vip.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/server_report.hpp"
 #include "node/observe/sshd_config.hpp"

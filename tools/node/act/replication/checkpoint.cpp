@@ -1,4 +1,4 @@
-#include "node/act/checkpoint.hpp"
+#include "node/act/replication/checkpoint.hpp"
 
 namespace pgmahout::act {
 

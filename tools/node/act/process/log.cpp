@@ -1,4 +1,4 @@
-#include "node/act/log.hpp"
+#include "node/act/process/log.hpp"
 
 #include <spdlog/sinks/stdout_sinks.h>
 

@@ -1,4 +1,4 @@
-#include "node/act/connections.hpp"
+#include "node/act/network/connections.hpp"
 
 namespace pgmahout::act {
 

@@ -1,12 +1,12 @@
-#include "node/act/tool.hpp"
+#include "node/act/process/tool.hpp"
 
 #include <fmt/format.h>
 
 #include <exception>
 
 #include "model/exit_code.hpp"
-#include "node/act/local_node.hpp"
-#include "node/act/log.hpp"
+#include "node/act/process/local_node.hpp"
+#include "node/act/process/log.hpp"
 #include "ports/process.hpp"
 #include "ports/signal_stop.hpp"
 

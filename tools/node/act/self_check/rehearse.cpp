@@ -1,4 +1,4 @@
-#include "node/act/rehearse.hpp"
+#include "node/act/self_check/rehearse.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,4 +1,4 @@
-#include "node/act/lost_hosts.hpp"
+#include "node/act/network/lost_hosts.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

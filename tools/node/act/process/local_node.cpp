@@ -1,4 +1,4 @@
-#include "node/act/local_node.hpp"
+#include "node/act/process/local_node.hpp"
 
 #include <optional>
 

@@ -1,4 +1,4 @@
-#include "node/act/metrics_source.hpp"
+#include "node/act/self_check/metrics_source.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -6,9 +6,9 @@
 #include "decide/status/readiness.hpp"
 #include "decide/status/status.hpp"
 #include "node/act/ask_nodes.hpp"
-#include "node/act/gather_evidence.hpp"
 #include "node/act/manager.hpp"
-#include "node/act/report_self.hpp"
+#include "node/act/self_check/gather_evidence.hpp"
+#include "node/act/self_check/report_self.hpp"
 #include "node/decide/failover_now.hpp"
 #include "node/observe/vitals.hpp"
 #include "observe/report_json.hpp"
