@@ -11,17 +11,24 @@ add_custom_command(
   DEPENDS ${PGMAHOUT_TEMPLATES} ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
   COMMENT "Embedding the templates")
 
-# Embeds the node check that the roles and "pgmahout preflight" share.
-set(PGMAHOUT_OBSTACLES_CPP ${CMAKE_BINARY_DIR}/generated/obstacles_program.cpp)
+# Embeds the scripts of controller/observe/scripts.hpp. One contains the node check of the roles.
+set(PGMAHOUT_SCRIPTS_CPP ${CMAKE_BINARY_DIR}/generated/embedded_scripts.cpp)
 set(obstacles ${CMAKE_SOURCE_DIR}/roles/cluster_state/module_utils/pgmahout_obstacles.py)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${obstacles})
+file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/tools/controller/scripts/*.sh)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${obstacles} ${scripts})
 file(READ ${obstacles} obstacles_text)
-file(CONFIGURE OUTPUT ${PGMAHOUT_OBSTACLES_CPP} @ONLY CONTENT
-"#include \"controller/observe/obstacles_program.hpp\"
+set(functions "")
+foreach(path IN LISTS scripts)
+  get_filename_component(name ${path} NAME_WE)
+  file(READ ${path} text)
+  string(REPLACE "# The build puts pgmahout_obstacles.py here." "${obstacles_text}" text "${text}")
+  string(APPEND functions "std::string_view ${name}() { return R\"__script__(${text})__script__\"; }\n")
+endforeach()
+file(CONFIGURE OUTPUT ${PGMAHOUT_SCRIPTS_CPP} @ONLY CONTENT
+"#include \"controller/observe/scripts.hpp\"
 
-namespace pgmahout::observe {
+namespace pgmahout::scripts {
 
-std::string_view obstacles_program() { return R\"__program__(@obstacles_text@)__program__\"; }
-
-}  // namespace pgmahout::observe
+@functions@
+}  // namespace pgmahout::scripts
 ")

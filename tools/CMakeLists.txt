@@ -22,7 +22,7 @@ target_link_libraries(pgmahout_node PUBLIC pgmahout_core PRIVATE PkgConfig::LIBC
 file(GLOB_RECURSE CONTROLLER_SOURCES CONFIGURE_DEPENDS controller/*.cpp)
 file(GLOB COMMAND_SOURCES CONFIGURE_DEPENDS controller/commands/*.cpp)
 list(REMOVE_ITEM CONTROLLER_SOURCES ${COMMAND_SOURCES})
-add_library(pgmahout_controller STATIC ${CONTROLLER_SOURCES} ${PGMAHOUT_OBSTACLES_CPP})
+add_library(pgmahout_controller STATIC ${CONTROLLER_SOURCES} ${PGMAHOUT_SCRIPTS_CPP})
 target_link_libraries(pgmahout_controller PUBLIC pgmahout_core)
 
 # The user commands go into both packages, because they also work on a node.

@@ -6,6 +6,7 @@
 
 #include "controller/observe/controller_probe.hpp"
 #include "controller/observe/playbook_event.hpp"
+#include "controller/observe/scripts.hpp"
 
 using namespace pgmahout;
 
@@ -91,7 +92,7 @@ TEST_CASE("the probe passes its script on standard input only, and names each pe
     cluster.nodes.push_back(
         {.name = std::string("n") + number, .address = std::string("10.0.0.") + number});
   const auto question = observe::machine_question(cluster, cluster.nodes[0]);
-  CHECK(question.input == observe::machine_script());
+  CHECK(question.input == scripts::describe_machine());
   CHECK(question.argv.back() == "10.0.0.2:22");
   CHECK(question.argv[3] == "machine");
   CHECK(question.argv[4] == "10.0.0.9");

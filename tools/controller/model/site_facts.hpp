@@ -28,7 +28,7 @@ struct DeployedCluster {
   std::string name;
   Stack stack = Stack::pgpool;
   std::optional<Patroni> patroni;  ///< its ports, with that stack
-  std::vector<ManagerPort> manager_ports;
+  std::vector<ServicePort> manager_ports;
   std::map<std::string, int> ids;  ///< of its nodes, by name
 };
 

@@ -13,9 +13,6 @@ namespace pgmahout::observe {
 [[nodiscard]] ports::Command machine_question(const model::Cluster& cluster,
                                               const model::Node& node);
 
-/// The probe's script. It prints one "key=value" per line.
-[[nodiscard]] std::string machine_script();
-
 /// Parses the script's output. Accepts any input: unknown or malformed lines are ignored, and so
 /// are repetitions beyond a limit.
 [[nodiscard]] model::MachineProbe read_machine_probe(std::string_view output);

@@ -33,10 +33,15 @@ class PerStack {
 };
 
 /// The firewall admits these callers to a port.
-enum class Callers : std::uint8_t { clients, nodes, own_node };
+enum class Callers : std::uint8_t {
+  clients,
+  nodes,
+  own_node,
+  monitoring,  ///< the nodes and pgmahout_monitoring_network
+};
 
-/// A port that the manager opens on a node.
-struct ManagerPort {
+/// A port that a service opens on a node. model/services.hpp lists all of them.
+struct ServicePort {
   std::string_view setting;
   std::uint16_t number = 0;
   std::string_view program;
@@ -53,7 +58,7 @@ struct StackTraits {
   std::string branch;           ///< of that package; an update stays on it
   std::string vip_service;      ///< the unit that moves the virtual IP
   std::string failover_log;     ///< the unit whose journal explains a failover
-  std::vector<ManagerPort> ports;
+  std::vector<ServicePort> ports;
   std::uint16_t client_port = 0;  ///< where applications write, on the virtual IP
   std::uint16_t login_port = 0;   ///< where nodes reach the primary on the virtual IP, as any role
   std::span<const Node> arbiters;

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "model/parse.hpp"
+#include "model/services.hpp"
 #include "node/observe/inspect_parts.hpp"
 #include "ports/files.hpp"
 
@@ -170,17 +171,11 @@ std::vector<model::UnitState> parse_units(const std::string& output) {
 
 std::vector<model::UnitState> inspect_units(const model::Layout& layout, Units units,
                                             ports::Shell& shell, const ports::Deadline& deadline) {
-  std::vector services{layout.postgresql_service, layout.arbiter_service, layout.guard_service,
-                       layout.heal_service};
-  if (units == Units::all)
-    services.insert(services.end(),
-                    {layout.proxy_service, layout.archive_service, layout.metrics_service,
-                     layout.node_exporter_service, layout.postgres_exporter_service,
-                     layout.prometheus_service, layout.alertmanager_service});
   ports::Command command{.argv = {layout.systemctl_command, "show",
                                   "--property=Id,ActiveState,UnitFileState,ExecStartPre", "--"}};
-  for (const auto& service : services)
-    if (!service.empty()) command.argv.push_back(service + ".service");
+  for (const auto& service :
+       units == Units::all ? model::all_units(layout) : model::failover_units(layout))
+    command.argv.push_back(service + ".service");
   const auto shown = shell.run({}, command, deadline);
   return shown ? parse_units(shown->output) : std::vector<model::UnitState>{};
 }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/parse.hpp"
+#include "model/services.hpp"
 #include "node/observe/log_tail.hpp"
 
 namespace pgmahout::observe {
@@ -23,9 +24,8 @@ model::Error journal_closed(const std::string& why) {
 std::vector<std::string> journal_argv(const model::Layout& layout) {
   std::vector<std::string> argv{"journalctl", "--no-pager", "--quiet", "--output=short-iso",
                                 "--lines=" + std::to_string(kTailLines)};
-  for (const auto& unit : {layout.postgresql_service, layout.arbiter_service, layout.guard_service,
-                           layout.heal_service})
-    if (!unit.empty()) argv.push_back("--unit=" + unit + ".service");
+  for (const auto& unit : model::failover_units(layout))
+    argv.push_back("--unit=" + unit + ".service");
   return argv;
 }
 
@@ -78,9 +78,8 @@ std::vector<model::UnitEnd> parse_unit_ends(const std::string& output) {
 std::vector<model::UnitEnd> unit_ends(const model::Layout& layout, ports::Shell& shell,
                                       const ports::Deadline& deadline) {
   ports::Command command{.argv = {layout.systemctl_command, "show", "--property=Id,Result", "--"}};
-  for (const auto* unit : {&layout.postgresql_service, &layout.arbiter_service,
-                           &layout.guard_service, &layout.heal_service})
-    if (!unit->empty()) command.argv.push_back(*unit + std::string(kServiceSuffix));
+  for (const auto& unit : model::failover_units(layout))
+    command.argv.push_back(unit + std::string(kServiceSuffix));
   const auto shown = shell.run({}, command, deadline);
   return shown ? parse_unit_ends(shown->output) : std::vector<model::UnitEnd>{};
 }

@@ -3,46 +3,13 @@
 #include <algorithm>
 #include <string_view>
 
+#include "controller/observe/scripts.hpp"
+
 namespace pgmahout::act {
 
 namespace {
 
 constexpr ports::Duration kLoginSetupTimeout{20000};
-
-// Runs as the login user. Prints "added", or nothing if the key was already there.
-constexpr std::string_view kAuthorize = R"sh(
-set -eu
-umask 077
-key=$1
-home=$(getent passwd "$(id -un)" | cut -d: -f6)
-file=$home/.ssh/authorized_keys
-mkdir -p "$home/.ssh"
-touch "$file"
-blob=$(printf '%s\n' "$key" | cut -d' ' -f1,2)
-if ! grep -qF -- "$blob" "$file"; then
-  if [ -s "$file" ] && [ -n "$(tail -c 1 "$file")" ]; then echo >>"$file"; fi
-  printf '%s\n' "$key" >>"$file"
-  echo added
-fi
-chmod go-w "$home/.ssh" "$file"
-if command -v restorecon >/dev/null 2>&1; then restorecon -R "$home/.ssh" >/dev/null 2>&1 || :; fi
-)sh";
-
-// Runs as root. sudo ignores files with a dot in the name, so a half-written file never applies.
-constexpr std::string_view kLetBecomeRoot = R"sh(
-set -eu
-umask 077
-draft=$(mktemp /etc/sudoers.d/.pgmahout.XXXXXX)
-trap 'rm -f "$draft"' EXIT
-cat >"$draft" <<END
-# Written by pgmahout bootstrap: Ansible logs in as this user.
-$1 ALL=(ALL:ALL) NOPASSWD: ALL
-Defaults:$1 !requiretty
-END
-chmod 0440 "$draft"
-visudo -cqf "$draft"
-mv "$draft" /etc/sudoers.d/90-pgmahout-login
-)sh";
 
 model::Result<std::string> run_at(const LoginContext& context, const ports::Target& target,
                                   const ports::Command& command, const std::string& doing) {
@@ -92,7 +59,7 @@ model::Result<void> expect_user(const LoginContext& context, const LoginTask& ta
 model::Result<bool> authorize(const LoginContext& context, const LoginTask& task,
                               const ports::Target& first) {
   ports::Command command{.argv = {"sh", "-s", "--", task.public_key},
-                         .input = std::string(kAuthorize)};
+                         .input = std::string(scripts::authorize_key())};
   if (first.ssh->user != task.target.ssh->user) {
     if (const auto there = expect_user(context, task, first); !there)
       return std::unexpected(there.error());
@@ -146,7 +113,8 @@ model::Result<void> set_up_sudo(const LoginContext& context, const LoginTask& ta
   if (task.password.empty() || !is_plain(user))
     return not_possible(task.target, user + " does not become root without a password", by_hand);
   const bool by_root = task.first_user == "root";
-  ports::Command command{.argv = {"sh", "-c", std::string(kLetBecomeRoot), "sudoers", user}};
+  ports::Command command{
+      .argv = {"sh", "-c", std::string(scripts::let_become_root()), "sudoers", user}};
   if (!by_root) {
     const std::vector<std::string> as_root{"sudo", "-k", "-S", "-p", "", "--"};
     command.argv.insert(command.argv.begin(), as_root.begin(), as_root.end());

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "controller/decide/preflight/preflight_tables.hpp"
+#include "model/services.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::decide {
@@ -165,33 +166,11 @@ Outcome judge_space(const PreflightSituation& situation) {
   });
 }
 
-// The cluster manager's program that should listen on this port; empty if none.
-std::string_view manager_at(const model::Cluster& cluster, const model::ListeningSocket& socket) {
-  for (const auto& port : model::traits_of(cluster).ports)
+// The program that should listen on this port; empty if none.
+std::string_view program_at(const model::Cluster& cluster, const model::ListeningSocket& socket) {
+  for (const auto& port : model::ports_of(cluster))
     if (port.number == socket.port && port.protocol == socket.protocol) return port.program;
   return {};
-}
-
-bool is_port_of_proxy(const model::Proxy& proxy, int port) {
-  const std::array<int, 5> ports{proxy.write_port, proxy.read_port, proxy.handover_port,
-                                 proxy.statistics_port, proxy.health_port};
-  return proxy.wanted && std::ranges::find(ports, port) != ports.end();
-}
-
-bool is_port_of_monitoring(const model::Monitoring& monitoring, int port) {
-  if (monitoring.has_prometheus() &&
-      (port == monitoring.prometheus_port || port == monitoring.alertmanager_port ||
-       port == monitoring.alertmanager_peer_port))
-    return true;
-  return monitoring.wanted() &&
-         (port == monitoring.node_exporter_port || port == monitoring.postgres_exporter_port);
-}
-
-bool is_wanted(const model::Cluster& cluster, const model::ListeningSocket& socket) {
-  if (!manager_at(cluster, socket).empty()) return true;
-  return socket.protocol == "tcp" &&
-         (socket.port == cluster.postgresql.port || is_port_of_proxy(cluster.proxy, socket.port) ||
-          is_port_of_monitoring(cluster.monitoring, socket.port));
 }
 
 bool is_postgresql(const model::ListeningSocket& socket) {
@@ -206,11 +185,12 @@ bool is_ours(const model::Cluster& cluster, const MachineProbe& probe,
   const auto runs = [&](const std::string& unit) {
     return std::ranges::count(probe.running_units, "pgmahout-" + unit) > 0;
   };
-  if (is_port_of_proxy(cluster.proxy, socket.port))
+  const auto program = program_at(cluster, socket);
+  if (program == "haproxy" || program == "guard")
     return socket.process == "guard" || (socket.process == "haproxy" && runs("proxy"));
-  if (is_port_of_monitoring(cluster.monitoring, socket.port))
+  if (program == "prometheus")
     return socket.process.starts_with("prometheus") && runs("node-exporter");
-  if (const auto program = manager_at(cluster, socket); !program.empty())
+  if (program != "postgres")
     return socket.process == program && (program == "pgpool" || runs(socket.process));
   return is_postgresql(socket) &&
          (socket.directory.empty() || socket.directory == postgresql.data_directory);
@@ -226,7 +206,8 @@ Outcome judge_ports(const PreflightSituation& situation) {
     Outcome outcome;
     if (!probe.sockets_known) outcome.add(Verdict::skipped, "ss(8) is not installed");
     for (const auto& socket : probe.sockets) {
-      if (!is_wanted(situation.cluster, socket) || is_ours(situation.cluster, probe, socket))
+      if (program_at(situation.cluster, socket).empty() ||
+          is_ours(situation.cluster, probe, socket))
         continue;
       // Without root the socket's owner is unknown, and it may be ours.
       const bool unknown = socket.process.empty();

@@ -10,6 +10,7 @@
 #include "controller/decide/known_holes.hpp"
 #include "controller/decide/verify/same_value.hpp"
 #include "controller/decide/verify/verify_situation.hpp"
+#include "model/services.hpp"
 
 namespace pgmahout::decide {
 
@@ -41,23 +42,12 @@ const model::UnitState* find_unit(const model::NodeInspection& state, const std:
 Outcome judge_services(const Situation& situation) {
   return each_node(situation, [&](const Answered& answered) {
     Outcome outcome;
-    const auto& layout = answered.expected.layout;
-    std::vector<const std::string*> services{&layout.postgresql_service, &layout.arbiter_service,
-                                             &layout.guard_service, &layout.heal_service};
-    if (situation.cluster.proxy.wanted) services.push_back(&layout.proxy_service);
-    if (situation.cluster.backup.wanted()) services.push_back(&layout.archive_service);
-    if (situation.cluster.monitoring.wanted())
-      services.insert(services.end(), {&layout.metrics_service, &layout.node_exporter_service,
-                                       &layout.postgres_exporter_service});
-    if (situation.cluster.monitoring.has_prometheus())
-      services.insert(services.end(), {&layout.prometheus_service, &layout.alertmanager_service});
-    for (const auto* name : services) {
-      if (name->empty()) continue;
-      const auto* unit = find_unit(answered.state, *name);
+    for (const auto& name : model::wanted_units(situation.cluster, answered.expected.layout)) {
+      const auto* unit = find_unit(answered.state, name);
       if (unit == nullptr)
-        outcome.fail(*name + " was not seen");
+        outcome.fail(name + " was not seen");
       else if (unit->active != "active" || !unit->enabled.starts_with("enabled"))
-        outcome.fail(*name + " is " + unit->active + " and " + unit->enabled);
+        outcome.fail(name + " is " + unit->active + " and " + unit->enabled);
     }
     return outcome;
   });

@@ -2,9 +2,9 @@
 
 #include <array>
 #include <map>
-#include <tuple>
 
 #include "controller/inventory/rules/rule_tables.hpp"
+#include "model/services.hpp"
 #include "settings/address.hpp"
 
 namespace pgmahout::inventory::rules {
@@ -95,40 +95,14 @@ void vip_is_free(const RuleContext& context) {
   }
 }
 
-using Port = std::pair<std::string_view, std::uint16_t>;
-
-// Optional components count only when they are enabled.
-std::vector<Port> ports_in_use(const model::Cluster& cluster) {
-  const auto& [proxy, monitoring] = std::tie(cluster.proxy, cluster.monitoring);
-  std::vector<Port> ports{{"pgmahout_postgresql_port", cluster.postgresql.port}};
-  for (const auto& port : model::traits_of(cluster).ports)
-    ports.emplace_back(port.setting, port.number);
-  if (proxy.wanted)
-    ports.insert(ports.end(), {{"pgmahout_write_port", proxy.write_port},
-                               {"pgmahout_read_port", proxy.read_port},
-                               {"pgmahout_handover_port", proxy.handover_port},
-                               {"pgmahout_stats_port", proxy.statistics_port},
-                               {"pgmahout_health_port", proxy.health_port}});
-  if (monitoring.wanted())
-    ports.insert(ports.end(),
-                 {{"pgmahout_node_exporter_port", monitoring.node_exporter_port},
-                  {"pgmahout_postgres_exporter_port", monitoring.postgres_exporter_port}});
-  if (monitoring.has_prometheus())
-    ports.insert(ports.end(),
-                 {{"pgmahout_prometheus_port", monitoring.prometheus_port},
-                  {"pgmahout_alertmanager_port", monitoring.alertmanager_port},
-                  {"pgmahout_alertmanager_peer_port", monitoring.alertmanager_peer_port}});
-  return ports;
-}
-
 void distinct_ports(const RuleContext& context) {
   std::map<std::uint16_t, std::string_view> owners;
-  for (const auto& [key, port] : ports_in_use(context.cluster())) {
-    const auto [owner, is_new] = owners.try_emplace(port, key);
+  for (const auto& port : model::ports_of(context.cluster())) {
+    const auto [owner, is_new] = owners.try_emplace(port.number, port.setting);
     if (is_new) continue;
     RuleContext about = context;
-    about.key = key;
-    about.refuse(fmt::format("{} is the port of {} too", port, owner->second),
+    about.key = port.setting;
+    about.refuse(fmt::format("{} is the port of {} too", port.number, owner->second),
                  "everything that listens on a node needs a port of its own");
   }
 }
