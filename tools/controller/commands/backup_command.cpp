@@ -132,18 +132,16 @@ model::ExitCode prove(const BackupClient& asked) {
   const auto pair = asked.pair();
   if (!pair) return refuse({pair.error()});
   RestoreSteps steps(pair->maker, false);
-  const auto answer =
-      asked.order(pair->maker, {{"operation", "restore-try"}, {"primary", pair->primary}},
-                  kBackupTimeout, [&](const nlohmann::json& progress) { steps.print(progress); });
+  const auto answer = agent::from_wire<agent::TestRestoreAnswer>(
+      asked.order(pair->maker, to_wire(agent::TestRestoreRequest{pair->primary}), kBackupTimeout,
+                  [&](const nlohmann::json& progress) { steps.print(progress); }));
   if (!answer) return refuse({answer.error()});
-  const auto moment = model::field<std::string>(*answer, "moment", "");
-  const auto wrong = model::field<std::string>(*answer, "wrong", "");
+  const auto& [moment, seconds, wrong] = *answer;
   if (!wrong.empty())
     return refuse({{.kind = model::ErrorKind::failed,
                     .what = "the test restore to " + moment + " failed: " + wrong,
                     .node = pair->maker}});
-  std::cout << "the test restore to " << moment << " succeeded; it took "
-            << model::field(*answer, "seconds", 0) << " s\n";
+  std::cout << "the test restore to " << moment << " succeeded; it took " << seconds << " s\n";
   return model::ExitCode::ok;
 }
 

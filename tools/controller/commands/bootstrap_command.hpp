@@ -49,6 +49,21 @@ struct BootstrapWork {
   void print(const std::string& text) const;
 };
 
+inline constexpr ports::Duration kFirstContactTimeout{30000};
+
+/// Returns the values of the successful answers and appends the failures to `errors`.
+template <typename Value>
+[[nodiscard]] std::vector<Value> parted(std::vector<model::Result<Value>> answers,
+                                        model::Errors& errors) {
+  std::vector<Value> values;
+  for (auto& each : answers)
+    if (each)
+      values.push_back(std::move(*each));
+    else
+      errors.push_back(each.error());
+  return values;
+}
+
 /// The key-based SSH login that Ansible uses for each machine, according to the inventory.
 [[nodiscard]] std::vector<ports::Target> login_targets(const model::Cluster& cluster);
 

@@ -48,7 +48,7 @@ model::ExitCode copy(const CopyOptions& options) {
   const auto source = render::render_reading_options(*original);
   if (!source) return refuse({source.error()});
   restore.original = original->name;
-  restore.source = {{"source", *source}, {"source_ca", original->backup.authorities}};
+  restore.source = {.source = *source, .source_ca = original->backup.authorities};
   return restore_whole(restore, **access);
 }
 

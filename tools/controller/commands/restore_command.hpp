@@ -12,6 +12,7 @@
 #include "controller/decide/backup/lost.hpp"
 #include "decide/backup/abandoned_timelines.hpp"
 #include "model/json.hpp"
+#include "ports/agent/restore_messages.hpp"
 #include "status_line.hpp"
 
 // Shared by the kinds of restore: whole cluster, --aside and --database.
@@ -28,15 +29,16 @@ struct RestoreOptions {
   std::string lost;            ///< system identifier of another cluster, or decide::kLastCluster
   bool only_if_empty = false;  ///< refuses to replace a cluster that has tables
   bool allow_data_loss = false;
-  std::string original;  ///< for a copy: the name of the cluster that is copied
-  /// For a copy: the fields by which a request names the original's repository. Secret.
-  nlohmann::json source = nlohmann::json::object();
+  std::string original;             ///< for a copy: the name of the cluster that is copied
+  agent::SourceOptions source;      ///< for a copy: the original's repository
   std::string database;             ///< database to dump; empty: none
   std::vector<std::string> tables;  ///< tables to dump, as pg_dump patterns; empty: all
   std::string out;                  ///< file for the dump; "-": standard output
   bool undo = false;
   bool cancel = false;
 };
+
+[[nodiscard]] model::Error wrong_target(std::string what, std::string hint = "");
 
 /// Adds --to-time, --to-name, --to-lsn and --latest to a command.
 void add_target_options(CLI::App& command, RestoreOptions& options);
@@ -53,12 +55,13 @@ void add_target_options(CLI::App& command, RestoreOptions& options);
 /// The cluster's system identifier; empty if no server answers.
 [[nodiscard]] std::string identifier_in(const model::Reports& reports);
 
-/// The recovery target for an agent's request: "by", "target", "marked" and "timeline". `node`
-/// reads the backups of `cluster`, or of its own cluster if that is empty.
-[[nodiscard]] model::Result<nlohmann::json> target_of(const RestoreOptions& options, Access& access,
-                                                      const model::Node& node,
-                                                      const std::string& cluster,
-                                                      const std::stop_token& stop);
+/// The recovery target for an agent's request. `node` reads the backups of `cluster`, or of its own
+/// cluster if that is empty.
+[[nodiscard]] model::Result<agent::RecoveryTarget> target_of(const RestoreOptions& options,
+                                                             Access& access,
+                                                             const model::Node& node,
+                                                             const std::string& cluster,
+                                                             const std::stop_token& stop);
 
 /// Prints a node's restore progress: one line per step, and a percentage on a terminal.
 class RestoreSteps {

@@ -80,9 +80,9 @@ model::Result<nlohmann::json> ask_for_restore(const RestoreOptions& options, Acc
 model::Result<void> give_up(const RestoreOptions& options, Access& access, const model::Node& node,
                             const std::string& primary, const std::stop_token& stop) {
   print_step(options.change, "copying the data of " + primary + " to " + node.name);
-  return model::without_value(ask_for_restore(
-      options, access, node, {{"operation", "restore-give-up"}, {"primary", primary}},
-      ports::Deadline(access.clock(), kClusterRestoreTimeout, stop)));
+  return model::without_value(
+      ask_for_restore(options, access, node, to_wire(agent::GiveUpRequest{primary}),
+                      ports::Deadline(access.clock(), kClusterRestoreTimeout, stop)));
 }
 
 /// One restore of the whole cluster.
@@ -159,29 +159,27 @@ class WholeRestore {
     return {};
   }
 
-  [[nodiscard]] model::Result<nlohmann::json> ask_for_plan() {
+  [[nodiscard]] model::Result<agent::PlanAnswer> ask_for_plan() {
     if (options_.undo)
       if (const auto found = find_abandoned_timeline(); !found)
         return std::unexpected(found.error());
     auto target = target_of(options_, access_, *to_, cluster_, stop_.token());
-    if (!target) return target;
-    request_ = *target;
-    request_.update(options_.source);
-    request_["operation"] = "restore-plan";
-    request_["cluster"] = cluster_;
+    if (!target) return std::unexpected(target.error());
+    request_ = {*target, options_.source};
+    request_.cluster = cluster_;
     // An older agent would take the primary for one of the restored cluster.
-    request_["primary"] = saved_.has_older_agents && !options_.lost.empty() ? "" : from_;
-    request_["moment"] = moment_;
-    if (undone_) request_["timeline"] = std::to_string(undone_->timeline.number);
+    request_.primary = saved_.has_older_agents && !options_.lost.empty() ? "" : from_;
+    request_.moment = moment_;
+    if (undone_) request_.timeline = std::to_string(undone_->timeline.number);
     if (saved_.newest && !saved_.has_older_agents)
-      request_["replaced"] = observe::wal_end_to_json(saved_.newest->end);
-    return order(request_, kRestorePlanTimeout);
+      request_.replaced = observe::wal_end_to_json(saved_.newest->end);
+    return agent::from_wire<agent::PlanAnswer>(order(to_wire(request_), kRestorePlanTimeout));
   }
 
-  [[nodiscard]] std::string obstacle_to_undo(const nlohmann::json& plan) const {
+  [[nodiscard]] std::string obstacle_to_undo(const agent::PlanAnswer& plan) const {
     if (saved_.has_older_agents && (from_.empty() || !options_.lost.empty()))
       return "the nodes have an older pgmahout, which cannot save their last WAL";
-    auto found = model::field<std::string>(plan, "no_undo", "");
+    auto found = plan.no_undo;
     // Another node may have saved the same WAL.
     if (saved_.failure.empty() || (found.empty() && saved_.newest)) return found;
     return saved_.failure + (found.empty() ? "" : "; " + found);
@@ -194,22 +192,21 @@ class WholeRestore {
     present_.no_undo = obstacle_to_undo(*plan);
     decide::judge_present_data(present_, proposal);
     auto step = fmt::format(
-        "restore the backup {} ({}){} and replay the WAL of timeline {}",
-        model::field<std::string>(*plan, "backup", ""),
-        report::human_bytes(model::field<std::uint64_t>(*plan, "bytes", 0)),
+        "restore the backup {} ({}){} and replay the WAL of timeline {}", plan->backup,
+        report::human_bytes(plan->bytes),
         cluster_ == present_cluster_ || cluster_.empty() ? "" : " of the cluster " + cluster_,
-        model::field(*plan, "timeline", 0));
+        plan->timeline);
     if (const auto* trial = decide::newest_trial(decide::gather(access_.cluster(), reports));
         trial != nullptr && trial->wrong.empty())
       step += fmt::format("; the last test restore took {} s", trial->seconds);
     proposal.steps.insert(proposal.steps.begin(), step);
-    if (plan->contains("marked")) request_["marked"] = (*plan)["marked"];
+    request_.marked = plan->marked.value_or(request_.marked);
     for (const auto& remark : remarks()) proposal.steps.insert(proposal.steps.begin(), remark);
   }
 
   [[nodiscard]] std::vector<std::string> remarks() const {
     std::vector<std::string> all;
-    if (request_["by"] == "name" && model::field<std::string>(request_, "marked", "").empty())
+    if (request_.by == "name" && request_.marked.empty())
       all.emplace_back("look for that restore point during replay: no node has a record of it");
     if (saved_.newest && present_.no_undo.empty() && saved_.newest->end.position.lsn.bytes != 0)
       all.push_back("keep the newest WAL, that of " + saved_.newest->node +
@@ -247,14 +244,14 @@ class WholeRestore {
   }
 
   [[nodiscard]] model::Result<void> prepare() {
-    request_["operation"] = "restore-prepare";
     if (!saved_.has_older_agents) {
-      request_["verifiers"] = verifiers_of(access_.cluster());
-      request_["may_lose"] =
+      request_.verifiers = verifiers_of(access_.cluster());
+      request_.may_lose =
           options_.allow_data_loss || !present_.no_undo.empty() || !options_.original.empty();
     }
-    auto answer = order(request_, kClusterRestoreTimeout);
-    if (answer) return ask_once_more(model::field<std::string>(*answer, "last_commit", ""));
+    auto answer = agent::from_wire<agent::RestoredAnswer>(
+        order(to_wire(agent::PrepareRequest{request_}), kClusterRestoreTimeout));
+    if (answer) return ask_once_more(answer->last_commit);
     if (answer.error().hint.empty())
       answer.error().hint = "run it again, or cancel it: pgmahout restore --cancel";
     return std::unexpected(answer.error());
@@ -284,7 +281,7 @@ class WholeRestore {
     const auto begun = access_.clock().now();
     if (stage_ == Stage::prepare)
       if (auto done = prepare(); !done) return std::unexpected(done.error());
-    auto led = order({{"operation", "restore-lead"}, {"from", from_}, {"moment", moment_}},
+    auto led = order(to_wire(agent::LeadRequest{.from = from_, .moment = moment_}),
                      kRestorePromotionTimeout);
     if (!led && led.error().hint.empty())
       led.error().hint = "see pgmahout status; run it again to continue";
@@ -335,7 +332,7 @@ class WholeRestore {
   std::optional<decide::AbandonedTimeline> undone_;  // by --undo
   std::string from_;
   Stage stage_ = Stage::prepare;
-  nlohmann::json request_;  // the request that was planned
+  agent::PlanRequest request_;  // the request that was planned
   const model::Node* to_ = nullptr;
 };
 

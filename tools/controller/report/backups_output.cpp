@@ -1,6 +1,7 @@
 #include "controller/report/backups_output.hpp"
 
 #include <fmt/chrono.h>
+#include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 
@@ -80,6 +81,16 @@ std::string clusters_text(const std::vector<model::StoredCluster>& clusters,
                         cluster.nodes.empty() ? "not recorded" : cluster.nodes);
   }
   return clusters.empty() ? "no cluster has a backup there\n" : text;
+}
+
+std::string aside_text(const std::string& node, const agent::AsideAnswer& aside) {
+  return fmt::format(
+      "on {0} a server is running with the restored data{1}\n"
+      "connect there:     sudo -u postgres psql -h {2}\n"
+      "stop it:           sudo -u postgres {3} -D {2} stop\n"
+      "and remove it:     sudo rm -r {2}\n",
+      node, aside.last_commit.empty() ? "" : " up to the commit of " + aside.last_commit,
+      aside.directory, aside.pg_ctl);
 }
 
 }  // namespace pgmahout::report

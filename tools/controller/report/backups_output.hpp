@@ -4,6 +4,7 @@
 
 #include "controller/report/text_style.hpp"
 #include "model/backup.hpp"
+#include "ports/agent/restore_messages.hpp"
 
 namespace pgmahout::report {
 
@@ -22,5 +23,8 @@ namespace pgmahout::report {
 /// The clusters in a repository, each with its size, last write and nodes.
 [[nodiscard]] std::string clusters_text(const std::vector<model::StoredCluster>& clusters,
                                         const std::string& present);
+
+/// How to use and remove the server that `restore --aside` has started on that node.
+[[nodiscard]] std::string aside_text(const std::string& node, const agent::AsideAnswer& aside);
 
 }  // namespace pgmahout::report

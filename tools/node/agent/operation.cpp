@@ -4,6 +4,7 @@
 #include <array>
 
 #include "node/agent/operations/operations.hpp"
+#include "ports/agent/restore_messages.hpp"
 
 namespace pgmahout::agent {
 
@@ -15,7 +16,6 @@ constexpr std::array<std::string_view, 1> kMarkFields{"name"};
 constexpr std::array<std::string_view, 3> kNoteMarkFields{"name", "lsn", "at"};
 constexpr std::array<std::string_view, 3> kGivenUpFields{"cluster", "source", "source_ca"};
 constexpr std::array<std::string_view, 2> kLastWalFields{"unclean", "may_lose"};
-constexpr std::array<std::string_view, 2> kSourceFields{"source", "source_ca"};
 constexpr std::array<std::string_view, 6> kCloneFields{"primary",  "replace", "start",
                                                        "max_rate", "dry_run", "from_backups"};
 constexpr std::array<std::string_view, 1> kEvidenceFields{"files"};
@@ -29,14 +29,6 @@ constexpr std::array<std::string_view, 1> kPauseFields{"reason"};
 constexpr std::array<std::string_view, 1> kProbeWriteFields{"password"};
 constexpr std::array<std::string_view, 1> kProbeReadFields{"transaction"};
 constexpr std::array<std::string_view, 3> kRejoinFields{"primary", "dry_run", "by_hand"};
-constexpr std::array<std::string_view, 7> kRestoreFields{"timeline", "marked",  "directory", "by",
-                                                         "target",   "primary", "lost"};
-constexpr std::array<std::string_view, 12> kPrepareFields{
-    "marked",   "cluster",  "primary",  "by",        "target", "moment",
-    "timeline", "replaced", "may_lose", "verifiers", "source", "source_ca"};
-constexpr std::array<std::string_view, 8> kDumpFields{"timeline", "database", "tables",  "by",
-                                                      "target",   "marked",   "primary", "lost"};
-constexpr std::array<std::string_view, 2> kLeadFields{"from", "moment"};
 constexpr std::array<std::string_view, 1> kRestartFields{"primary"};
 constexpr std::array<std::string_view, 3> kSwitchoverFields{"from", "to", "asked_by"};
 constexpr std::array<std::string_view, 1> kVipFields{"from"};
@@ -71,7 +63,7 @@ constexpr std::array<Operation, 54> kOperations{{
     {"backups", Caller::node, {}, kBackupsTime, backups},
     {"beliefs", Caller::node, {}, kProbeTime, beliefs},
     {"clone", Caller::node, kCloneFields, kCloneTime, clone},
-    {"clusters", Caller::controller, kSourceFields, kLeadTime, clusters},
+    {"clusters", Caller::controller, kFieldNames<SourceOptions>, kLeadTime, clusters},
     {"contents", Caller::controller, {}, kBackupsTime, contents},
     {"evidence", Caller::node, kEvidenceFields, kEvidenceTime, evidence},
     {"facts", Caller::controller, kFactsFields, kProbeTime, facts},
@@ -97,13 +89,20 @@ constexpr std::array<Operation, 54> kOperations{{
     {"reload", Caller::node, {}, kReloadTime, reload},
     {"restart", Caller::node, kRestartFields, kRestartTime, restart},
     {"restart-primary", Caller::node, {}, kLeadTime, restart_primary},
-    {"restore-aside", Caller::controller, kRestoreFields, kBackupTime, restore_aside},
-    {"restore-dump", Caller::controller, kDumpFields, kBackupTime, restore_dump},
-    {"restore-give-up", Caller::controller, kRestartFields, kBackupTime, restore_give_up},
-    {"restore-lead", Caller::controller, kLeadFields, kLeadTime, restore_lead},
-    {"restore-plan", Caller::controller, kPrepareFields, kLeadTime, restore_plan},
-    {"restore-prepare", Caller::controller, kPrepareFields, kBackupTime, restore_prepare},
-    {"restore-try", Caller::node, kRestartFields, kBackupTime, restore_try},
+    {AsideRequest::kOperation, Caller::controller, kFieldNames<AsideRequest>, kBackupTime,
+     restore_aside},
+    {DumpRequest::kOperation, Caller::controller, kFieldNames<DumpRequest>, kBackupTime,
+     restore_dump},
+    {GiveUpRequest::kOperation, Caller::controller, kFieldNames<GiveUpRequest>, kBackupTime,
+     restore_give_up},
+    {LeadRequest::kOperation, Caller::controller, kFieldNames<LeadRequest>, kLeadTime,
+     restore_lead},
+    {PlanRequest::kOperation, Caller::controller, kFieldNames<PlanRequest>, kLeadTime,
+     restore_plan},
+    {PrepareRequest::kOperation, Caller::controller, kFieldNames<PrepareRequest>, kBackupTime,
+     restore_prepare},
+    {TestRestoreRequest::kOperation, Caller::node, kFieldNames<TestRestoreRequest>, kBackupTime,
+     restore_try},
     {"restore-turn", Caller::controller, {}, kBackupTime, restore_lock},
     {"resume", Caller::node, {}, kProbeTime, resume},
     {"save-wal", Caller::controller, {}, kBackupTime, save_wal},

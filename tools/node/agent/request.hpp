@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "model/error.hpp"
+#include "ports/agent/message.hpp"
 #include "ports/clock.hpp"
 
 namespace pgmahout::agent {
@@ -27,6 +28,11 @@ class Request {
   [[nodiscard]] model::Result<std::string> text(const char* field) const;
   /// A required object field.
   [[nodiscard]] model::Result<nlohmann::json> object(const char* field) const;
+  /// All fields at once.
+  template <typename Message>
+  [[nodiscard]] model::Result<Message> as() const {
+    return from_wire<Message>(json_);
+  }
 
  private:
   nlohmann::json json_;

@@ -44,21 +44,23 @@ std::vector<std::string> dump_argv(const act::Context& context, const std::strin
 }  // namespace
 
 model::Result<nlohmann::json> restore_aside(const Request& request, const Session& session) {
-  auto order = aside_order_in(request, session);
+  const auto asked = request.as<AsideRequest>();
+  if (!asked) return std::unexpected(asked.error());
+  auto order = aside_order_in(*asked, session);
   if (!order) return std::unexpected(order.error());
-  const auto directory = request.text("directory");
-  if (!directory) return std::unexpected(directory.error());
-  order->directory = *directory;
+  order->directory = asked->directory;
   auto place = act::backups_of(session.context);
   const auto aside = act::restore_aside(session.context, place, *order);
   if (!aside) return std::unexpected(aside.error());
-  return nlohmann::json{{"directory", aside->directory},
-                        {"last_commit", aside->last_commit},
-                        {"pg_ctl", session.context.layout.postgresql_bin + "/pg_ctl"}};
+  return to_wire(AsideAnswer{.directory = aside->directory,
+                             .last_commit = aside->last_commit,
+                             .pg_ctl = session.context.layout.postgresql_bin + "/pg_ctl"});
 }
 
 model::Result<nlohmann::json> restore_try(const Request& request, const Session& session) {
-  const auto primary = node_named(request, "primary", session.context);
+  const auto asked = request.as<TestRestoreRequest>();
+  if (!asked) return std::unexpected(asked.error());
+  const auto primary = node_named(asked->primary, session.context);
   if (!primary) return std::unexpected(primary.error());
   auto place = act::backups_of(session.context);
   const auto trial = act::try_restore(session.context, place,
@@ -67,17 +69,15 @@ model::Result<nlohmann::json> restore_try(const Request& request, const Session&
                                         session.progress({{"step", step}});
                                       });
   if (!trial) return std::unexpected(trial.error());
-  return nlohmann::json{
-      {"moment", trial->moment}, {"seconds", trial->seconds}, {"wrong", trial->wrong}};
+  return to_wire(
+      TestRestoreAnswer{.moment = trial->moment, .seconds = trial->seconds, .wrong = trial->wrong});
 }
 
 model::Result<nlohmann::json> restore_dump(const Request& request, const Session& session) {
   const auto& context = session.context;
-  const auto database = request.text("database");
-  if (!database) return std::unexpected(database.error());
-  const auto tables = request.text("tables");
-  if (!tables) return std::unexpected(tables.error());
-  auto order = aside_order_in(request, session);
+  const auto asked = request.as<DumpRequest>();
+  if (!asked) return std::unexpected(asked.error());
+  auto order = aside_order_in(*asked, session);
   if (!order) return std::unexpected(order.error());
   const auto alone = act::take_scratch(session.context);
   if (!alone) return std::unexpected(alone.error());
@@ -85,16 +85,16 @@ model::Result<nlohmann::json> restore_dump(const Request& request, const Session
   std::string last_commit;
   const auto done = act::with_restored_data(context, place, *order, [&](const act::Aside& aside) {
     last_commit = aside.last_commit;
-    order->on_step("dumping " + *database);
-    auto dump = act::client_of(context, aside, dump_argv(context, *database, *tables));
-    dump.environment["PGOPTIONS"] += search_path_option(context, aside, *database);
+    order->on_step("dumping " + asked->database);
+    auto dump = act::client_of(context, aside, dump_argv(context, asked->database, asked->tables));
+    dump.environment["PGOPTIONS"] += search_path_option(context, aside, asked->database);
     dump.on_output_line = [&](std::string_view line) {
       session.progress({{"line", bytes_to_text(line)}});
     };
     return model::without_value(act::run_program(context, dump));
   });
   if (!done) return std::unexpected(done.error());
-  return nlohmann::json{{"last_commit", last_commit}};
+  return to_wire(RestoredAnswer{last_commit});
 }
 
 }  // namespace pgmahout::agent

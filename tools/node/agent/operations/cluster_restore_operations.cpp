@@ -17,17 +17,15 @@ namespace pgmahout::agent {
 
 namespace {
 
-model::Result<model::SystemIdentifier> cluster_in(const Request& request, const Session& session) {
-  const auto text = request.text("cluster");
-  if (!text) return std::unexpected(text.error());
-  return text->empty() ? act::data_identifier(session.context)
-                       : model::parse_system_identifier(*text);
+model::Result<model::SystemIdentifier> cluster_in(const std::string& text, const Session& session) {
+  return text.empty() ? act::data_identifier(session.context)
+                      : model::parse_system_identifier(text);
 }
 
 using act::cluster_restore::Order;
 
 // A running primary knows it best.
-model::Result<std::optional<model::WalEnd>> replaced_in(const Request& request,
+model::Result<std::optional<model::WalEnd>> replaced_in(const PlanRequest& request,
                                                         const act::Context& context,
                                                         const model::Node* primary) {
   constexpr ports::Duration kPrimaryTimeout{10000};
@@ -36,20 +34,17 @@ model::Result<std::optional<model::WalEnd>> replaced_in(const Request& request,
     if (!state) return std::unexpected(state.error());
     return model::WalEnd{state->system_identifier, state->position()};
   }
-  const auto end = request.object("replaced");
-  if (!end) return std::nullopt;
-  return observe::wal_end_from_json(*end);
+  if (!request.replaced) return std::nullopt;
+  return observe::wal_end_from_json(*request.replaced);
 }
 
-model::Result<void> take_present(const Request& request, const act::Context& context,
+model::Result<void> take_present(const PlanRequest& request, const act::Context& context,
                                  Order& order) {
   const auto replaced = replaced_in(request, context, order.primary);
   if (!replaced) return std::unexpected(replaced.error());
-  const auto may_lose = request.boolean("may_lose", false);
-  if (!may_lose) return std::unexpected(may_lose.error());
   order.replaced = *replaced;
-  order.may_lose = *may_lose;
-  const auto verifiers = request.object("verifiers").value_or(nlohmann::json::object());
+  order.may_lose = request.may_lose.value_or(false);
+  const auto verifiers = request.verifiers.value_or(nlohmann::json::object());
   for (const auto& [role, verifier] : verifiers.items())
     if (verifier.is_string())
       order.verifiers.emplace(role, model::Secret(verifier.get<std::string>()));
@@ -58,25 +53,25 @@ model::Result<void> take_present(const Request& request, const act::Context& con
 
 model::Result<Order> order_in(const Request& request, const Session& session,
                               const SourceRepository& source) {
-  const auto cluster = cluster_in(request, session);
+  const auto asked = request.as<PlanRequest>();
+  if (!asked) return std::unexpected(asked.error());
+  const auto cluster = cluster_in(asked->cluster, session);
   if (!cluster) return std::unexpected(cluster.error());
-  const auto target = target_in(request);
+  const auto target = target_in(*asked);
   if (!target) return std::unexpected(target.error());
-  const auto primary = node_named(request, "primary", session.context);
+  const auto primary = node_named(asked->primary, session.context);
   if (!primary) return std::unexpected(primary.error());
-  const auto timeline = timeline_in(request);
+  const auto timeline = timeline_in(*asked);
   if (!timeline) return std::unexpected(timeline.error());
-  const auto moment = request.text("moment");
-  if (!moment) return std::unexpected(moment.error());
   Order order{.cluster = *cluster,
               .primary = *primary,
               .timeline = *timeline,
               .target = *target,
-              .moment = *moment,
+              .moment = asked->moment,
               .is_copy = source.is_foreign()};
   order.on_step = [&](const std::string& step) { session.progress({{"step", step}}); };
   order.on_progress = [&](int percent) { session.progress({{"percent", percent}}); };
-  if (auto done = take_present(request, session.context, order); !done)
+  if (auto done = take_present(*asked, session.context, order); !done)
     return std::unexpected(done.error());
   return order;
 }
@@ -126,7 +121,9 @@ model::Result<nlohmann::json> restore_lock(const Request& /*request*/, const Ses
 }
 
 model::Result<nlohmann::json> given_up(const Request& request, const Session& session) {
-  const auto cluster = cluster_in(request, session);
+  const auto text = request.text("cluster");
+  if (!text) return std::unexpected(text.error());
+  const auto cluster = cluster_in(*text, session);
   if (!cluster) return std::unexpected(cluster.error());
   const auto source = SourceRepository::open(request);
   if (!source) return std::unexpected(source.error());
@@ -169,19 +166,19 @@ model::Result<nlohmann::json> restore_plan(const Request& request, const Session
   auto own = act::backups_of(context);
   const auto source = plan_with_last_wal(context, place, *order);
   if (!source) return std::unexpected(source.error());
-  nlohmann::json answer{{"backup", source->backup.label},
-                        {"bytes", source->backup.bytes},
-                        {"timeline", source->timeline.number},
-                        {"no_undo", act::cluster_restore::obstacle_to_undo(context, own, *order)}};
+  PlanAnswer answer{.backup = source->backup.label,
+                    .bytes = source->backup.bytes,
+                    .timeline = source->timeline.number,
+                    .no_undo = act::cluster_restore::obstacle_to_undo(context, own, *order)};
   if (order->target.lacks_position() && order->is_own() &&
       act::data_identifier(context) == order->cluster) {
     const auto mark = act::cluster_restore::find_mark(context, own, *order, *source);
     if (!mark) return std::unexpected(mark.error());
-    answer["marked"] = to_string(*mark);
+    answer.marked = to_string(*mark);
   }
   if (auto done = check_it_is_lost(context, place, *order); !done)
     return std::unexpected(done.error());
-  return answer;
+  return to_wire(answer);
 }
 
 model::Result<nlohmann::json> restore_prepare(const Request& request, const Session& session) {
@@ -193,26 +190,28 @@ model::Result<nlohmann::json> restore_prepare(const Request& request, const Sess
   auto own = act::backups_of(session.context);
   const auto last_commit = act::cluster_restore::prepare(session.context, place, own, *order);
   if (!last_commit) return std::unexpected(last_commit.error());
-  return nlohmann::json{{"last_commit", *last_commit}};
+  return to_wire(RestoredAnswer{*last_commit});
 }
 
 model::Result<nlohmann::json> restore_lead(const Request& request, const Session& session) {
-  const auto from = node_named(request, "from", session.context);
+  const auto asked = request.as<LeadRequest>();
+  if (!asked) return std::unexpected(asked.error());
+  const auto from = node_named(asked->from, session.context);
   if (!from) return std::unexpected(from.error());
-  const auto moment = request.text("moment");
-  if (!moment) return std::unexpected(moment.error());
   const auto alone = act::clone::workplace_of(session.context).lock();
   if (!alone) return std::unexpected(alone.error());
-  const auto done =
-      act::cluster_restore::lead(session.context, *from, *moment, [&](const std::string& step) {
-        session.progress({{"step", step}});
-      });
+  const auto done = act::cluster_restore::lead(session.context, *from, asked->moment,
+                                               [&](const std::string& step) {
+                                                 session.progress({{"step", step}});
+                                               });
   if (!done) return std::unexpected(done.error());
   return nlohmann::json::object();
 }
 
 model::Result<nlohmann::json> restore_give_up(const Request& request, const Session& session) {
-  const auto primary = primary_named(request, session.context);
+  const auto asked = request.as<GiveUpRequest>();
+  if (!asked) return std::unexpected(asked.error());
+  const auto primary = primary_named(asked->primary, session.context);
   if (!primary) return std::unexpected(primary.error());
   act::cluster_restore::end_pauses(session.context, **primary);
   if (auto done = act::cluster_restore::give_up(session.context, **primary); !done)

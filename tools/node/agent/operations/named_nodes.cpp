@@ -6,12 +6,16 @@ model::Result<const model::Node*> node_named(const Request& request, const char*
                                              const act::Context& context) {
   const auto name = request.text(field);
   if (!name) return std::unexpected(name.error());
-  if (name->empty()) return nullptr;
-  const auto* node = context.cluster.find(*name);
+  return node_named(*name, context);
+}
+
+model::Result<const model::Node*> node_named(const std::string& name, const act::Context& context) {
+  if (name.empty()) return nullptr;
+  const auto* node = context.cluster.find(name);
   if (node != nullptr) return node;
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::invalid,
-                   .what = "the cluster has no node \"" + *name + "\"",
+                   .what = "the cluster has no node \"" + name + "\"",
                    .hint = "is the same inventory deployed everywhere? run site.yml"});
 }
 
@@ -19,12 +23,17 @@ model::Result<const model::Node*> primary_named(const Request& request,
                                                 const act::Context& context) {
   const auto name = request.text("primary");
   if (!name) return std::unexpected(name.error());
-  const model::Node* primary = context.cluster.find(*name);
+  return primary_named(*name, context);
+}
+
+model::Result<const model::Node*> primary_named(const std::string& name,
+                                                const act::Context& context) {
+  const model::Node* primary = context.cluster.find(name);
   const bool known = primary != nullptr;
   if (known && primary->name != context.self.name) return primary;
   return std::unexpected(model::Error{.kind = model::ErrorKind::invalid,
                                       .what = known ? "a node cannot be a standby of itself"
-                                                    : "the cluster has no node \"" + *name + "\""});
+                                                    : "the cluster has no node \"" + name + "\""});
 }
 
 }  // namespace pgmahout::agent

@@ -2,18 +2,18 @@
 
 #include "node/act/backup/aside.hpp"
 #include "node/agent/operation.hpp"
+#include "ports/agent/restore_messages.hpp"
 
 // Parses the fields that all restore requests share.
 namespace pgmahout::agent {
 
-/// "by", "target" and "marked".
-[[nodiscard]] model::Result<model::RestoreTarget> target_in(const Request& request);
+[[nodiscard]] model::Result<model::RestoreTarget> target_in(const RecoveryTarget& request);
 
-/// Those fields plus "primary", "lost" and "timeline". Steps are sent to the caller as progress.
-[[nodiscard]] model::Result<act::AsideOrder> aside_order_in(const Request& request,
+/// Steps are sent to the caller as progress.
+[[nodiscard]] model::Result<act::AsideOrder> aside_order_in(const PrivateRequest& request,
                                                             const Session& session);
 
-/// The "timeline" of a request; nullopt if the field is empty.
-[[nodiscard]] model::Result<std::optional<model::Timeline>> timeline_in(const Request& request);
+[[nodiscard]] model::Result<std::optional<model::Timeline>> timeline_in(
+    const RecoveryTarget& request);
 
 }  // namespace pgmahout::agent

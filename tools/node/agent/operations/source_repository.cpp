@@ -4,6 +4,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "ports/agent/restore_messages.hpp"
+
 namespace pgmahout::agent {
 
 namespace {
@@ -22,16 +24,16 @@ std::string path_in_proc(const ports::FileDescriptor& file) {
 }  // namespace
 
 model::Result<SourceRepository> SourceRepository::open(const Request& request) {
-  auto options = request.text("source");
-  if (!options) return std::unexpected(options.error());
-  const auto authorities = request.text("source_ca");
-  if (!authorities) return std::unexpected(authorities.error());
+  const auto given = request.as<SourceOptions>();
+  if (!given) return std::unexpected(given.error());
+  auto options = given->source.value_or("");
+  const auto authorities = given->source_ca.value_or("");
   SourceRepository source;
-  if (options->empty()) return source;
-  source.authorities_ = file_in_memory(*authorities);
-  if (!authorities->empty())
-    *options += "repo1-storage-ca-file=" + path_in_proc(source.authorities_) + "\n";
-  source.options_ = file_in_memory(*options);
+  if (options.empty()) return source;
+  source.authorities_ = file_in_memory(authorities);
+  if (!authorities.empty())
+    options += "repo1-storage-ca-file=" + path_in_proc(source.authorities_) + "\n";
+  source.options_ = file_in_memory(options);
   if (source.authorities_.is_open() && source.options_.is_open()) return source;
   return std::unexpected(model::Error{.what = "there is no memory for the repository's options"});
 }

@@ -6,9 +6,8 @@
 
 namespace pgmahout::agent {
 
-/// The repository that a request reads: this cluster's, or the one that its fields "source" (the
-/// text of pgBackRest's options) and "source_ca" describe. Another cluster's secrets stay in
-/// memory, and are gone when the agent ends.
+/// The repository that a request reads: this cluster's, or the one that its SourceOptions describe.
+/// Another cluster's secrets stay in memory, and are gone when the agent ends.
 class SourceRepository {
  public:
   [[nodiscard]] static model::Result<SourceRepository> open(const Request& request);
