@@ -81,9 +81,9 @@ void read_journal(const std::string& text) {
 }
 
 void read_clone_journal(const std::string& text) {
-  const auto journal = act::clone::parse_journal(text);
+  const auto journal = act::clone::parse_undo_list(text);
   if (!journal) return;
-  const auto again = act::clone::parse_journal(act::clone::to_text(*journal));
+  const auto again = act::clone::parse_undo_list(act::clone::to_text(*journal));
   require(again && again->slot == journal->slot && again->slot_node == journal->slot_node &&
           again->tablespaces == journal->tablespaces);
 }

@@ -110,7 +110,7 @@ void Ledger::count_losses(int node) {
   if (is_asynchronous()) lost_[node] = static_cast<int>(std::erase_if(acknowledged_, is_lost));
 }
 
-void Ledger::certified(int node, const std::string& loss) {
+void Ledger::recorded(int node, const std::string& loss) {
   if (const int lost = lost_[node]; lost > 0 && loss == "none")
     break_promise(
         fmt::format("the failover to {} says that nothing is lost; {} acknowledged rows "

@@ -30,7 +30,7 @@ class Ledger {
   /// A server came up as primary without a promotion.
   void came_up_as_primary(int node);
   /// A failover to that node reports its possible loss: none, unknown or certain.
-  void certified(int node, const std::string& loss);
+  void recorded(int node, const std::string& loss);
   /// The node is attached to a Pgpool-II whose view has the given primary.
   void attached(int node, int primary);
   /// A record that was reported as durable is missing after a power loss.

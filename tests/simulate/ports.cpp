@@ -45,12 +45,12 @@ std::shared_ptr<spdlog::logger> logger_of(World& world, int host, const std::str
   return log;
 }
 
-void read_certificate(World& world, std::string_view line) {
+void read_record(World& world, std::string_view line) {
   if (!line.contains("\"certificate\"")) return;
   const auto said = nlohmann::json::parse(line);
   const auto to =
       std::ranges::find(world.cluster.nodes, said.at("to").get<std::string>(), &model::Node::name);
-  world.ledger.certified(to->id, said.at("loss"));
+  world.ledger.recorded(to->id, said.at("loss"));
 }
 
 }  // namespace
@@ -259,7 +259,7 @@ model::Result<std::optional<std::string>> Ports::Store::exchange(const std::stri
   return change(name, true, [&](ports::Store& store) { return store.exchange(name, content); });
 }
 model::Result<void> Ports::Store::append(const std::string& name, std::string_view line) {
-  read_certificate(owner_.world, line);
+  read_record(owner_.world, line);
   return change(name, true, [&](ports::Store& store) { return store.append(name, line); });
 }
 model::Result<void> Ports::Store::remove(const std::string& name) {

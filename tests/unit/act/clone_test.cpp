@@ -109,19 +109,20 @@ TEST_CASE("a run that ended between two renames is undone") {
   CHECK_FALSE(fs::exists(place.copy()));
 }
 
-TEST_CASE("the journal of a clone") {
+TEST_CASE("the undo list of a clone") {
   const test::TemporaryDirectory scratch;
   const act::clone::Workplace place((scratch / "data").string(), 15);
-  CHECK(place.read_journal()->slot.empty());
-  REQUIRE(place.write_journal({.slot = "s", .slot_node = "n", .tablespaces = {"/a"}}).has_value());
-  const auto journal = place.read_journal();
+  CHECK(place.read_undo_list()->slot.empty());
+  REQUIRE(
+      place.write_undo_list({.slot = "s", .slot_node = "n", .tablespaces = {"/a"}}).has_value());
+  const auto journal = place.read_undo_list();
   CHECK(journal->slot == "s");
   CHECK(journal->slot_node == "n");
   CHECK(journal->tablespaces == std::vector<std::string>{"/a"});
   std::ofstream(scratch / "data.pgmahout-journal") << "{ damaged";
-  CHECK_FALSE(place.read_journal().has_value());
-  REQUIRE(place.remove_journal().has_value());
-  CHECK(place.read_journal()->slot.empty());
+  CHECK_FALSE(place.read_undo_list().has_value());
+  REQUIRE(place.remove_undo_list().has_value());
+  CHECK(place.read_undo_list()->slot.empty());
 }
 
 TEST_CASE("one clone at a time") {

@@ -62,16 +62,16 @@ TEST_CASE("the list of lost hosts is read up to the first invalid entry") {
   CHECK(act::lost_hosts(node.context()).empty());
 }
 
-TEST_CASE("a clone journal with wrong types counts as damaged and throws no exception") {
-  const act::clone::Journal journal{
+TEST_CASE("a clone's undo list with wrong types counts as damaged and throws no exception") {
+  const act::clone::UndoList journal{
       .slot = "postgres2", .slot_node = "postgres1", .tablespaces = {"/a b"}};
-  const auto again = act::clone::parse_journal(act::clone::to_text(journal));
+  const auto again = act::clone::parse_undo_list(act::clone::to_text(journal));
   REQUIRE(again);
   CHECK(again->slot_node == "postgres1");
   CHECK(again->tablespaces == journal.tablespaces);
   for (const char* text : {"", "{\"slot\":", "[]", R"({"slot":7})", R"({"tablespaces":"/a"})",
                            R"({"tablespaces":[7]})"})
-    CHECK_FALSE(act::clone::parse_journal(text));
+    CHECK_FALSE(act::clone::parse_undo_list(text));
 }
 
 TEST_CASE("server messages in any encoding can be journaled") {

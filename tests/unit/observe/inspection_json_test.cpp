@@ -28,7 +28,7 @@ TEST_CASE("an inspection has the fields that older controllers require") {
   test::World world;
   world.report(0).fence = model::Fence{};
   world.report(0).pause = model::Pause{"a new switch", "noon"};
-  world.report(0).trial = model::TestRestoreNote{.at = "midnight", .wrong = "a checksum"};
+  world.report(0).test_restore = model::TestRestoreNote{.at = "midnight", .wrong = "a checksum"};
   world.server(0).standbys[0].lag_bytes = 64;
   world.server(0).slots[0].logical = true;
   const auto answer = observe::inspection_to_json(world.node(0));

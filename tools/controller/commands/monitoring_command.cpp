@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 struct MonitoringOptions {
   inventory::LoadOptions load;
   std::string out;
-  std::map<std::string, std::string> watchers;  ///< hosts and their addresses
+  std::map<std::string, std::string> hosts;  ///< hosts and their addresses
 };
 
 // The files hold no secrets, and Prometheus runs as a different user.
@@ -54,28 +54,28 @@ model::ExitCode write_files(const MonitoringOptions& options, const model::Clust
 }
 
 // Prints JSON for the role that installs these files on the monitoring hosts.
-model::ExitCode print_watchers(const MonitoringOptions& options, const model::Cluster& cluster) {
+model::ExitCode print_hosts(const MonitoringOptions& options, const model::Cluster& cluster) {
   std::vector<std::string> addresses;
-  for (const auto& [name, address] : options.watchers) addresses.push_back(address);
+  for (const auto& [name, address] : options.hosts) addresses.push_back(address);
   const auto layout = model::layout_of(cluster, cluster.nodes.front());
-  nlohmann::json watchers = nlohmann::json::object();
-  for (const auto& [name, address] : options.watchers) {
-    const auto files = render::watcher_files(
+  nlohmann::json hosts = nlohmann::json::object();
+  for (const auto& [name, address] : options.hosts) {
+    const auto files = render::monitoring_host_files(
         cluster, layout, {.address = address, .all = addresses, .seen_at = address});
     if (!files) return refuse({files.error()});
-    watchers[name] = nlohmann::json::array();
-    for (const auto& file : *files) watchers[name].push_back(render::to_json(file));
+    hosts[name] = nlohmann::json::array();
+    for (const auto& file : *files) hosts[name].push_back(render::to_json(file));
   }
   const auto& monitoring = cluster.monitoring;
   const nlohmann::json ports{{"prometheus", monitoring.prometheus_port},
                              {"alertmanager", monitoring.alertmanager_port},
                              {"alertmanager_peers", monitoring.alertmanager_peer_port}};
-  std::cout << nlohmann::json{{"ports", ports}, {"watchers", watchers}}.dump(2) << "\n";
+  std::cout << nlohmann::json{{"ports", ports}, {"watchers", hosts}}.dump(2) << "\n";
   return model::ExitCode::ok;
 }
 
 model::ExitCode run(const MonitoringOptions& options) {
-  if (options.out.empty() == options.watchers.empty())
+  if (options.out.empty() == options.hosts.empty())
     return refuse({{.kind = model::ErrorKind::usage,
                     .what = "specify where to write the files",
                     .hint = "--out DIR"}});
@@ -86,8 +86,8 @@ model::ExitCode run(const MonitoringOptions& options) {
     return refuse({{.kind = model::ErrorKind::invalid,
                     .what = "the nodes export no metrics: pgmahout_monitoring is off",
                     .hint = "set it to exporters, and run site.yml"}});
-  return options.watchers.empty() ? write_files(options, loaded->cluster)
-                                  : print_watchers(options, loaded->cluster);
+  return options.hosts.empty() ? write_files(options, loaded->cluster)
+                               : print_hosts(options, loaded->cluster);
 }
 
 }  // namespace
@@ -100,7 +100,7 @@ void add_monitoring(CLI::App& app, Action& action) {
   add_inventory_options(*command, options->load)->required();
   command->add_option("--out", options->out, "Output directory; only changed files are written");
   command->add_option("--facts", options->load.facts, "JSON file with host facts, or - for stdin");
-  command->add_option("--for", options->watchers,
+  command->add_option("--for", options->hosts,
                       "Print the files of this Prometheus host (NAME ADDRESS) as JSON, including "
                       "passwords; repeatable");
   command->callback([options, &action] { action = [options] { return run(*options); }; });

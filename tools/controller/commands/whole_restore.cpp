@@ -196,9 +196,10 @@ class WholeRestore {
         report::human_bytes(plan->bytes),
         cluster_ == present_cluster_ || cluster_.empty() ? "" : " of the cluster " + cluster_,
         plan->timeline);
-    if (const auto* trial = decide::newest_trial(decide::gather(access_.cluster(), reports));
-        trial != nullptr && trial->wrong.empty())
-      step += fmt::format("; the last test restore took {} s", trial->seconds);
+    if (const auto* test_restore =
+            decide::newest_test_restore(decide::gather(access_.cluster(), reports));
+        test_restore != nullptr && test_restore->wrong.empty())
+      step += fmt::format("; the last test restore took {} s", test_restore->seconds);
     proposal.steps.insert(proposal.steps.begin(), step);
     request_.marked = plan->marked.value_or(request_.marked);
     for (const auto& remark : remarks()) proposal.steps.insert(proposal.steps.begin(), remark);

@@ -48,13 +48,13 @@ model::JournalPlace place(const json& line, const std::string& node) {
   return {.node = node, .at = time(line, "at"), .operation_id = text(line, "id")};
 }
 
-model::CertifiedFailover certified(const json& line, const std::string& node) {
-  model::CertifiedFailover failover{.place = place(line, node),
-                                    .from = text(line, "from"),
-                                    .to = text(line, "to"),
-                                    .why = model::field<std::string>(line, "why", ""),
-                                    .loss = model::value_of<model::Loss>(text(line, "loss")),
-                                    .proof = text(line, "proof")};
+model::RecordedFailover recorded(const json& line, const std::string& node) {
+  model::RecordedFailover failover{.place = place(line, node),
+                                   .from = text(line, "from"),
+                                   .to = text(line, "to"),
+                                   .why = model::field<std::string>(line, "why", ""),
+                                   .loss = model::value_of<model::Loss>(text(line, "loss")),
+                                   .proof = text(line, "proof")};
   if (line.contains("timeline")) failover.timeline = timeline(line, "timeline");
   if (line.contains("parent")) failover.parent = {timeline(line, "parent"), lsn(line, "fork")};
   if (line.contains("gave_up")) failover.gave_up = timeline(line, "gave_up");
@@ -78,7 +78,7 @@ model::UndoneWal undone(const json& line, const std::string& node) {
 
 void take_line(const json& line, const std::string& node, model::NodeHistory& history) {
   if (line.contains("certificate"))
-    history.failovers.push_back(certified(line, node));
+    history.failovers.push_back(recorded(line, node));
   else if (is_promotion(line))
     history.promotions.push_back({place(line, node), text(line, "node")});
   else if (line.contains("began"))

@@ -78,7 +78,7 @@ std::string status_json(const model::ClusterStatus& status, int exit_code) {
       {"vip", {{"address", status.vip}, {"holder", or_null(status.vip_holder)}}},
       {"last_change", change_of(status.last_change)},
       {"last_backup", or_null(status.last_backup)},
-      {"last_trial", or_null(status.last_trial)},
+      {"last_trial", or_null(status.last_test_restore)},
       {"readiness",
        {{"failover", status.readiness.no_failover.empty()},
         {"no_failover", or_null(status.readiness.no_failover)},

@@ -52,7 +52,8 @@ std::string head(const ClusterStatus& status) {
     text += fmt::format("last change: {} from {} to {}, lost: {}\n", status.last_change->at,
                         status.last_change->from, status.last_change->to, status.last_change->loss);
   if (!status.last_backup.empty()) text += "last backup: " + status.last_backup + "\n";
-  if (!status.last_trial.empty()) text += "last test restore: " + status.last_trial + "\n";
+  if (!status.last_test_restore.empty())
+    text += "last test restore: " + status.last_test_restore + "\n";
   return text;
 }
 

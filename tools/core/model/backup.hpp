@@ -15,7 +15,7 @@ namespace pgmahout::model {
 
 /// Records in a node's state directory: the last backup it has seen, and its last test restore.
 inline constexpr const char* kBackupRecord = "backup.json";
-inline constexpr const char* kTrialRecord = "trial.json";
+inline constexpr const char* kTestRestoreRecord = "trial.json";
 
 /// How the journal says that a change of primary was a restore. The moment follows.
 inline constexpr std::string_view kWentBackTo = "the cluster went back to ";

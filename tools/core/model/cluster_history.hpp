@@ -23,8 +23,8 @@ struct JournalPlace {
   bool operator==(const JournalPlace&) const = default;
 };
 
-/// The certificate of a failover. An optional field is empty if the failover did not know it.
-struct CertifiedFailover {
+/// The record of a failover. An optional field is empty if the failover did not know it.
+struct RecordedFailover {
   JournalPlace place;
   std::string from;
   std::string to;
@@ -35,14 +35,14 @@ struct CertifiedFailover {
   std::optional<TimelineSwitch> parent;  ///< the parent timeline and the fork position
   std::optional<std::int64_t>
       heard_ms_ago;                    ///< from last contact with the old primary to the start
-  std::optional<std::int64_t> gap_ms;  ///< from that contact to the certificate
+  std::optional<std::int64_t> gap_ms;  ///< from that contact to the record
   std::optional<Timeline> gave_up;     ///< the timeline abandoned by a point-in-time restore
   std::string gave_up_of;              ///< the system identifier of that timeline
 
-  bool operator==(const CertifiedFailover&) const = default;
+  bool operator==(const RecordedFailover&) const = default;
 };
 
-/// A failover that promoted a node, with or without a certificate.
+/// A failover that promoted a node, with or without a record.
 struct NotedPromotion {
   JournalPlace place;
   std::string to;
@@ -100,7 +100,7 @@ struct ServerTimeline {
 
 /// The history that one node has recorded.
 struct NodeHistory {
-  std::vector<CertifiedFailover> failovers;
+  std::vector<RecordedFailover> failovers;
   std::vector<NotedPromotion> promotions;
   std::vector<RefusedFailover> refusals;
   std::vector<UndoneWal> undone;
@@ -122,14 +122,14 @@ enum class TimelineOrigin : std::uint8_t {
   initdb,
   failover,
   by_hand,  ///< a standby was promoted without pgmahout
-  unknown,  ///< no certificate was found, but one may be on an unavailable node
+  unknown,  ///< no record was found, but one may be on an unavailable node
   switchover,
   restore,
 };
 
 /// One timeline of the cluster, and the change of primary that began it.
 struct TimelineChange {
-  std::optional<Timeline> timeline;  ///< nullopt: certified, but the number is unknown
+  std::optional<Timeline> timeline;  ///< nullopt: recorded, but the number is unknown
   std::optional<TimelineSwitch> parent;
   std::string began_at;  ///< empty: unknown
   TimelineOrigin origin = TimelineOrigin::unknown;
@@ -138,7 +138,7 @@ struct TimelineChange {
   std::string from;        ///< the old primary; empty: unknown
   std::string to;          ///< the new primary; empty: unknown
   std::string why;
-  std::optional<Loss> loss;  ///< from the certificate; nullopt: there is none
+  std::optional<Loss> loss;  ///< from the record; nullopt: there is none
   std::string proof;
   std::optional<std::int64_t> heard_ms_ago;
   std::optional<std::int64_t> gap_ms;

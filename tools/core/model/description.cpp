@@ -116,7 +116,7 @@ void stored_fields(Backup& backup, auto& visit) {
   visit("difference", backup.difference);
   visit("keep_days", backup.keep_days);
   visit("processes", backup.processes);
-  visit.optional("trial", backup.trial);
+  visit.optional("trial", backup.test_restore);
 }
 
 void stored_fields(Monitoring& monitoring, auto& visit) {

@@ -143,7 +143,7 @@ struct NodeReport {
   std::vector<Link> links;                       ///< to every node; empty: not checked recently
   std::optional<std::int64_t> certificate_days;  ///< until PostgreSQL's expires; none: it has none
   std::optional<BackupNote> backup;              ///< none: the cluster has no repository
-  std::optional<TestRestoreNote> trial;          ///< none: no test restore yet
+  std::optional<TestRestoreNote> test_restore;   ///< none: no test restore yet
   std::optional<PendingRestore> going_back;      ///< none: no restore in progress
   std::optional<int> pool_free;  ///< clients that Pgpool-II can still take; none: it does not run
   std::vector<std::string> keeps_out;           ///< why this sshd would reject the nodes' user

@@ -100,8 +100,8 @@ void add_for_older_controllers(const model::NodeReport& report, nlohmann::json& 
   answer["fenced"] = report.fence ? to_string(*report.fence) : "";
   answer["paused"] = report.pause ? to_string(*report.pause) : "";
   answer["backups"] = {{"made", report.backup ? report.backup->ended : ""},
-                       {"tried", report.trial ? report.trial->at : ""},
-                       {"trial_wrong", report.trial ? report.trial->wrong : ""}};
+                       {"tried", report.test_restore ? report.test_restore->at : ""},
+                       {"trial_wrong", report.test_restore ? report.test_restore->wrong : ""}};
   nlohmann::json& postgresql = answer["postgresql"];
   if (!report.server)
     postgresql = {{"error", report.server.error()}};

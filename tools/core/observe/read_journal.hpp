@@ -29,7 +29,7 @@ using ReadPart = std::function<model::Result<std::optional<std::string>>(const s
 /// Whether it is a time as the journal writes it ("2026-03-01T12:00:00.123Z").
 [[nodiscard]] bool is_time(std::string_view text);
 
-/// Whether a line concerns a change of the primary: a promotion, a failover's certificate or
+/// Whether a line concerns a change of the primary: a promotion, a failover's record or
 /// refusal, or WAL that a rejoin discarded.
 [[nodiscard]] bool is_primary_change(const nlohmann::json& line);
 

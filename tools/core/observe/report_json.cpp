@@ -47,7 +47,7 @@ void each_later_part(Report& report, const Visit& visit) {
   visit("settings", report.settings);
   visit("certificate_days", report.certificate_days);
   visit("backup", report.backup);
-  visit("trial", report.trial);
+  visit("trial", report.test_restore);
   visit("going_back", report.going_back);
   visit("pool_free", report.pool_free);
   visit("rejects", report.rejects);

@@ -38,43 +38,43 @@ std::string scrape_configs(const model::Cluster& cluster) {
 using Words = std::vector<std::string>;
 
 // The input of the functions below.
-struct Watch {
+struct HostSubject {
   const model::Cluster& cluster;
   const model::Layout& layout;
-  const Watcher& watcher;
+  const MonitoringHost& host;
 
   [[nodiscard]] std::string directory() const { return layout.etc + "/monitoring"; }
 };
 
-Service prometheus(const Watch& watch) {
-  const auto& [cluster, layout, watcher] = watch;
+Service prometheus(const HostSubject& on) {
+  const auto& [cluster, layout, host] = on;
   return {.name = layout.prometheus_service,
           .description = "Prometheus, which watches all nodes",
           .program = "/usr/bin/prometheus",
-          .options = {"--config.file=" + watch.directory() + "/prometheus.yml",
+          .options = {"--config.file=" + on.directory() + "/prometheus.yml",
                       "--storage.tsdb.path=/var/lib/" + layout.prometheus_service,
                       "--storage.tsdb.retention.time=30d", "--storage.tsdb.retention.size=1GB",
                       fmt::format("--web.listen-address=:{}", cluster.monitoring.prometheus_port),
                       "--web.external-url=http://" +
-                          place(watcher.seen_at, cluster.monitoring.prometheus_port) + "/",
-                      "--web.user-assets=" + watch.directory() + "/page"},
+                          place(host.seen_at, cluster.monitoring.prometheus_port) + "/",
+                      "--web.user-assets=" + on.directory() + "/page"},
           .has_state = true,
           .reloads = true};
 }
 
 // As long as the Alertmanagers reach each other, only one sends each notification.
-Service alertmanager(const Watch& watch) {
-  const auto& [cluster, layout, watcher] = watch;
+Service alertmanager(const HostSubject& on) {
+  const auto& [cluster, layout, host] = on;
   const auto peer_port = cluster.monitoring.alertmanager_peer_port;
-  Words options{"--config.file=" + watch.directory() + "/alertmanager.yml",
+  Words options{"--config.file=" + on.directory() + "/alertmanager.yml",
                 "--storage.path=/var/lib/" + layout.alertmanager_service,
                 fmt::format("--web.listen-address=:{}", cluster.monitoring.alertmanager_port),
                 "--web.external-url=http://" +
-                    place(watcher.seen_at, cluster.monitoring.alertmanager_port) + "/",
-                "--cluster.listen-address=" + place(watcher.address, peer_port),
-                "--cluster.advertise-address=" + place(watcher.address, peer_port)};
-  for (const auto& other : watcher.all)
-    if (other != watcher.address) options.push_back("--cluster.peer=" + place(other, peer_port));
+                    place(host.seen_at, cluster.monitoring.alertmanager_port) + "/",
+                "--cluster.listen-address=" + place(host.address, peer_port),
+                "--cluster.advertise-address=" + place(host.address, peer_port)};
+  for (const auto& other : host.all)
+    if (other != host.address) options.push_back("--cluster.peer=" + place(other, peer_port));
   return {.name = layout.alertmanager_service,
           .description = "Alertmanager, which tells people",
           .program = "/usr/bin/prometheus-alertmanager",
@@ -83,9 +83,9 @@ Service alertmanager(const Watch& watch) {
           .reloads = true};
 }
 
-RenderedFile configuration(const Watch& watch, const std::string& name, std::string content) {
+RenderedFile configuration(const HostSubject& on, const std::string& name, std::string content) {
   return {.stage = Stage::monitoring,
-          .destination = watch.directory() + "/" + name,
+          .destination = on.directory() + "/" + name,
           .content = std::move(content),
           .on_change = OnChange::reload_monitoring};
 }
@@ -94,10 +94,10 @@ std::string content_of(const std::vector<MonitoringFile>& files, const std::stri
   return std::ranges::find(files, name, &MonitoringFile::name)->content;
 }
 
-std::string prometheus_yml(const Watch& watch, const std::vector<MonitoringFile>& files) {
+std::string prometheus_yml(const HostSubject& on, const std::vector<MonitoringFile>& files) {
   Words alertmanagers;
-  for (const auto& address : watch.watcher.all)
-    alertmanagers.push_back(quote_yaml(place(address, watch.cluster.monitoring.alertmanager_port)));
+  for (const auto& address : on.host.all)
+    alertmanagers.push_back(quote_yaml(place(address, on.cluster.monitoring.alertmanager_port)));
   TemplateData data;
   data.set("alertmanagers", fmt::format("{}", fmt::join(alertmanagers, ", ")));
   data.set("scrape_configs", content_of(files, "scrape_configs.yml"));
@@ -133,8 +133,8 @@ void add_mail_server(const model::MailServer& mail, TemplateData& data) {
   data.set("mail", server);
 }
 
-std::string alertmanager_yml(const Watch& watch, const std::vector<MonitoringFile>& files) {
-  const auto& monitoring = watch.cluster.monitoring;
+std::string alertmanager_yml(const HostSubject& on, const std::vector<MonitoringFile>& files) {
+  const auto& monitoring = on.cluster.monitoring;
   Words mails;
   Words slacks;
   Words webhooks;
@@ -157,13 +157,13 @@ std::string alertmanager_yml(const Watch& watch, const std::vector<MonitoringFil
   return fill("alertmanager.yml", data);
 }
 
-std::vector<RenderedFile> configurations(const Watch& watch) {
-  const auto files = monitoring_files(watch.cluster);
+std::vector<RenderedFile> configurations(const HostSubject& on) {
+  const auto files = monitoring_files(on.cluster);
   std::vector<RenderedFile> all{
-      configuration(watch, "prometheus.yml", prometheus_yml(watch, files)),
-      configuration(watch, "alerts.yml", content_of(files, "alerts.yml")),
-      configuration(watch, "page/index.html", content_of(files, "index.html")),
-      configuration(watch, "alertmanager.yml", alertmanager_yml(watch, files))};
+      configuration(on, "prometheus.yml", prometheus_yml(on, files)),
+      configuration(on, "alerts.yml", content_of(files, "alerts.yml")),
+      configuration(on, "page/index.html", content_of(files, "index.html")),
+      configuration(on, "alertmanager.yml", alertmanager_yml(on, files))};
   all[2].on_change = OnChange::none;
   all[3].group = "prometheus";
   all[3].mode = "0640";
@@ -221,10 +221,10 @@ RenderedFile metrics_unit(const Subject& subject) {
           .on_change = OnChange::restart_monitoring};
 }
 
-Watcher watcher_on(const Subject& subject) {
-  Watcher watcher{.address = subject.node.address, .all = {}, .seen_at = subject.cluster.vip};
-  for (const auto& node : subject.cluster.nodes) watcher.all.push_back(node.address);
-  return watcher;
+MonitoringHost monitoring_host_of(const Subject& subject) {
+  MonitoringHost host{.address = subject.node.address, .all = {}, .seen_at = subject.cluster.vip};
+  for (const auto& node : subject.cluster.nodes) host.all.push_back(node.address);
+  return host;
 }
 
 }  // namespace
@@ -267,12 +267,12 @@ std::vector<MonitoringFile> monitoring_files(const model::Cluster& cluster) {
   return files;
 }
 
-model::Result<std::vector<RenderedFile>> watcher_files(const model::Cluster& cluster,
-                                                       const model::Layout& layout,
-                                                       const Watcher& watcher) {
-  const Watch watch{cluster, layout, watcher};
-  auto all = configurations(watch);
-  for (const auto& service : {prometheus(watch), alertmanager(watch)}) {
+model::Result<std::vector<RenderedFile>> monitoring_host_files(const model::Cluster& cluster,
+                                                               const model::Layout& layout,
+                                                               const MonitoringHost& host) {
+  const HostSubject on{cluster, layout, host};
+  auto all = configurations(on);
+  for (const auto& service : {prometheus(on), alertmanager(on)}) {
     auto unit = unit_of(service);
     if (!unit) return std::unexpected(unit.error());
     all.push_back(*std::move(unit));
@@ -292,7 +292,8 @@ Files monitoring(const Subject& subject) {
   const auto statistics = postgres_exporter(subject);
   if (!statistics) return std::unexpected(statistics.error());
   if (subject.cluster.monitoring.has_prometheus()) {
-    auto files = watcher_files(subject.cluster, subject.layout, watcher_on(subject));
+    auto files =
+        monitoring_host_files(subject.cluster, subject.layout, monitoring_host_of(subject));
     if (!files) return files;
     all = *std::move(files);
   }

@@ -38,15 +38,14 @@ struct MonitoringFile {
 [[nodiscard]] std::string quote_yaml(const std::string& text);
 
 /// A host that runs Prometheus and Alertmanager for the cluster.
-struct Watcher {
+struct MonitoringHost {
   std::string address;
   std::vector<std::string> all;  ///< addresses of all such hosts, including this one
   std::string seen_at;           ///< the address at which users open its web page
 };
 
 /// The configuration and units of both. Errors: invalid.
-[[nodiscard]] model::Result<std::vector<RenderedFile>> watcher_files(const model::Cluster& cluster,
-                                                                     const model::Layout& layout,
-                                                                     const Watcher& watcher);
+[[nodiscard]] model::Result<std::vector<RenderedFile>> monitoring_host_files(
+    const model::Cluster& cluster, const model::Layout& layout, const MonitoringHost& host);
 
 }  // namespace pgmahout::render

@@ -96,7 +96,7 @@ constexpr std::array kBackupRows{
             .type = TextType{&form::kSchedule,
                              [](Target& t, std::string v) {
                                const std::string text = std::move(v);
-                               t.cluster->backup.trial = model::parse_schedule(text).value();
+                               t.cluster->backup.test_restore = model::parse_schedule(text).value();
                              }},
             .default_text = "Sat 03:00",
             .doc = "Schedule of test restores: the data is restored to a point in time beside the "

@@ -75,7 +75,7 @@ std::string timer_table() {
   std::string text =
       "\n## Timers of the failover profiles\n\n"
       "All values are in seconds.\n\n"
-      "- A frozen primary counts as failed after the tolerated pause at the earliest.\n"
+      "- A hung primary counts as failed after the tolerated pause at the earliest.\n"
       "- A lost primary is voted out after the slowest detection at the latest. This must stay "
       "below the 15 seconds for which Pgpool-II counts a vote.\n"
       "- Servers are checked every check period, and immediately once they have been silent for "

@@ -15,7 +15,7 @@ namespace pgmahout::settings {
 ///   S seconds, each node's guard makes its Pgpool-II check the server at once.
 /// - Pgpool-II declares a node lost (R + 1) * a + R * D seconds after the fault, plus up to S. One
 ///   attempt takes a = 0 if the connection is refused, min(T, connect_timeout) if the host is
-///   unreachable, and T if the host accepts but is frozen.
+///   unreachable, and T if the host accepts but hangs.
 /// - Its vote counts for 15 seconds (releases before 4.1.14, 4.2.11, 4.3.4 and 4.4.1; later ones
 ///   may count longer). The slowest detection, S + (R + 1) * T + R * D, must stay below that.
 ///   Otherwise the first vote expires before the last arrives, and no majority is reached.
@@ -91,7 +91,7 @@ constexpr std::chrono::milliseconds kFenceMargin{500};
 /// The longest time from a fault to a Pgpool-II's vote: S + (R + 1) * T + R * D.
 [[nodiscard]] std::chrono::seconds slowest_detection(const Timers& timers);
 
-/// The shortest pause of a frozen node that can cause a failover: (R + 1) * T + R * D.
+/// The shortest pause of a hung node that can cause a failover: (R + 1) * T + R * D.
 [[nodiscard]] std::chrono::seconds tolerated_pause(const Timers& timers);
 
 /// The longest time from the other watchdogs' last heartbeat until this one knows that it has no

@@ -65,7 +65,7 @@ model::Result<void> scheduled(const act::Context& context) {
     context.log.info("{}", cleared.error().what);
   auto backups = act::backups_of(context);
   auto made = act::make_due_backup(context, backups);
-  if (made) act::make_due_trial(context, backups);
+  if (made) act::make_due_test_restore(context, backups);
   return made;
 }
 

@@ -161,8 +161,8 @@ void add_capacity_and_backups(const NodeMetrics& values, NodeMetricsWriter& writ
       writer.of_node("backup_window_start_seconds", *since);
     writer.of_node("backup_waiting_bytes", report.backup->waiting_bytes);
   }
-  if (report.trial)
-    if (const auto at = model::parse_moment(report.trial->at))
+  if (report.test_restore)
+    if (const auto at = model::parse_moment(report.test_restore->at))
       writer.of_node("trial_timestamp_seconds", *at);
 }
 

@@ -6,7 +6,8 @@ namespace {
 
 // Of a cluster that is backed up and tried each week.
 model::BackupNote& backup_note(Diagnosed& reported) {
-  reported.cluster.backup = {.target = "/mnt/backups", .full = {.days = 1}, .trial = {.days = 1}};
+  reported.cluster.backup = {
+      .target = "/mnt/backups", .full = {.days = 1}, .test_restore = {.days = 1}};
   return reported.node(2).backup.emplace(model::BackupNote{.now = "2026-12-21T01:00:00Z"});
 }
 
@@ -65,7 +66,7 @@ std::vector<Broken> broken_services() {
       {"backup.not_proven", "",
        [](Diagnosed& reported) {
          backup_note(reported);
-         reported.node(1).trial = model::TestRestoreNote{.at = "2026-12-01T01:00:00Z"};
+         reported.node(1).test_restore = model::TestRestoreNote{.at = "2026-12-01T01:00:00Z"};
        }},
       {"backup.going_back", "n0",
        [](Diagnosed& reported) {

@@ -58,7 +58,7 @@ TEST_CASE("if nodes report two timelines with one number, the current primary's 
 
 TEST_CASE("a certificate that the nodes contradict is reported, with a remark") {
   auto all = after_a_failover();
-  all.at("n1")->failovers = {certified(2, {{1}, {0x4000000}}, 7)};
+  all.at("n1")->failovers = {recorded(2, {{1}, {0x4000000}}, 7)};
   const auto history = merged(all);
   REQUIRE(history.timelines.size() == 3);
   CHECK(history.timelines[1].present);

@@ -63,7 +63,7 @@ TEST_CASE("a certificate without a timeline belongs to the last timeline that ha
 }
 
 TEST_CASE("a certificate of which nothing else is left stands for itself") {
-  auto failover = certified(2, kFirstFork, 6);
+  auto failover = recorded(2, kFirstFork, 6);
   failover.timeline.reset();
   failover.parent.reset();
   auto only = following_on(1);
@@ -117,7 +117,7 @@ TEST_CASE("a failover killed before it wrote its certificate is not a promotion 
   CHECK(merged(all).timelines.back().origin == TimelineOrigin::failover);
 }
 
-TEST_CASE("the promotion of a certified failover is reported once") {
+TEST_CASE("the promotion of a recorded failover is reported once") {
   auto all = after_a_failover();
   all.at("n3")->promotions = {{{"n3", minute(6), minute(6) + "-n3"}, "n2"}};
   for (auto& [name, history] : all)
@@ -150,7 +150,7 @@ TEST_CASE("refused failovers are counted before the change that followed them") 
 
 TEST_CASE("two failovers follow each other") {
   auto all = after_a_failover();
-  auto second = certified(3, kSecondFork, 9);
+  auto second = recorded(3, kSecondFork, 9);
   second.from = "n2";
   second.to = "n1";
   all.at("n2")->failovers = {second};
@@ -181,9 +181,9 @@ TEST_CASE("a cluster that went back did so in one step, whatever was tried befor
   model::NodeHistories all{{"n1", following_on(4)}, {"n2", following_on(4)}, {"n3", writing_on(4)}};
   for (auto& [name, history] : all)
     history->files = {file_of(2, {kFirstFork}, 5), file_of(4, {kFirstFork, moment, trial}, 8)};
-  auto certificate = certified(4, trial, 8);
-  certificate.gave_up = model::Timeline{2};
-  all.at("n3")->failovers = {certified(2, kFirstFork, 6), certificate};
+  auto record = recorded(4, trial, 8);
+  record.gave_up = model::Timeline{2};
+  all.at("n3")->failovers = {recorded(2, kFirstFork, 6), record};
   all.at("n1")->undone = {undone_wal(moment, 256)};
   const auto history = merged(all);
   REQUIRE(history.timelines.size() == 3);

@@ -21,8 +21,8 @@ inline model::HistoryFile file_of(std::uint32_t timeline, std::vector<TimelineSw
   return {.history = {{timeline}, std::move(way)}, .written = minute(written)};
 }
 
-inline model::CertifiedFailover certified(std::uint32_t timeline, const TimelineSwitch& parent,
-                                          int at) {
+inline model::RecordedFailover recorded(std::uint32_t timeline, const TimelineSwitch& parent,
+                                        int at) {
   return {.place = {"n3", minute(at), minute(at) + "-n3"},
           .from = "n1",
           .to = "n2",
@@ -57,7 +57,7 @@ inline model::NodeHistory following_on(std::uint32_t timeline) {
 inline model::NodeHistories after_a_failover() {
   model::NodeHistories all{{"n1", following_on(2)}, {"n2", writing_on(2)}, {"n3", following_on(2)}};
   for (auto& [name, history] : all) history->files = {file_of(2, {kFirstFork}, 5)};
-  all.at("n3")->failovers = {certified(2, kFirstFork, 6)};
+  all.at("n3")->failovers = {recorded(2, kFirstFork, 6)};
   return all;
 }
 

@@ -7,7 +7,7 @@ namespace {
 // On 2026-12-21, with a backup of yesterday.
 void back_up(World& world) {
   world.cluster.backup.target = "/mnt/backups";
-  world.cluster.backup.full = world.cluster.backup.trial = {.days = 1};
+  world.cluster.backup.full = world.cluster.backup.test_restore = {.days = 1};
   world.inspection.holes = model::BackupHoles{};
   world.inspection.day = 20808;
   world.report(2).backup = model::BackupNote{.ended = "2026-12-20T01:00:09.000Z"};
@@ -155,14 +155,14 @@ std::vector<Break> kernel_breaks() {
       {"backups that could not be restored",
        [](World& w) {
          back_up(w);
-         w.report(1).trial = model::TestRestoreNote{.at = "2026-12-20T03:00:09.000Z"};
-         w.report(1).trial->wrong = "a checksum does not match";
+         w.report(1).test_restore = model::TestRestoreNote{.at = "2026-12-20T03:00:09.000Z"};
+         w.report(1).test_restore->wrong = "a checksum does not match";
        },
        {"backup.proven warn"}},
       {"no test restore for a month",
        [](World& w) {
          back_up(w);
-         w.report(1).trial = model::TestRestoreNote{.at = "2026-11-20T03:00:09.000Z"};
+         w.report(1).test_restore = model::TestRestoreNote{.at = "2026-11-20T03:00:09.000Z"};
        },
        {"backup.proven warn"}},
   };

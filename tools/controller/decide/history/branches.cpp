@@ -29,7 +29,7 @@ class Collection {
     for (const auto& failover : history.failovers)
       if (failover.timeline && failover.parent) {
         add_roots({failover.parent->from}, node);
-        at(*failover.timeline, failover.parent, node).certified = true;
+        at(*failover.timeline, failover.parent, node).recorded = true;
       }
     if (history.server) add_roots(history.server->timeline, node);
   }
@@ -81,7 +81,7 @@ void put_present_first(std::vector<Branch>& rivals, const std::optional<PresentS
   const auto rank = [&](const Branch& branch) {
     const bool is_of_present =
         present && std::ranges::find(branch.nodes, present->node) != branch.nodes.end();
-    return std::tuple(is_of_present, branch.certified, branch.nodes.size());
+    return std::tuple(is_of_present, branch.recorded, branch.nodes.size());
   };
   std::ranges::stable_sort(rivals, std::ranges::greater{}, rank);
 }

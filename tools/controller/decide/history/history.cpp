@@ -14,8 +14,8 @@ namespace pgmahout::decide {
 
 namespace {
 
-using model::CertifiedFailover;
 using model::NodeHistories;
+using model::RecordedFailover;
 using model::TimelineChange;
 using model::TimelineOrigin;
 
@@ -50,8 +50,8 @@ class Merge {
   model::ClusterHistory go() && {
     present_ = present_server(histories_, result_.remarks);
     take_branches();
-    take_certificates();
-    fold_trials();
+    take_records();
+    fold_tested_timelines();
     take_promotions();
     in_order();
     judge_origins();
@@ -77,9 +77,9 @@ class Merge {
     }
   }
 
-  // The timeline that this failover started, matched by number and switch point. For a certificate
+  // The timeline that this failover started, matched by number and switch point. For a record
   // without a number, the last timeline of unknown origin that had begun by then.
-  TimelineChange* begun_by(const CertifiedFailover& failover) {
+  TimelineChange* begun_by(const RecordedFailover& failover) {
     if (!failover.timeline) return last_unknown_before(failover.place.at);
     for (auto& each : timelines())
       if (each.timeline == failover.timeline &&
@@ -97,8 +97,8 @@ class Merge {
     return last;
   }
 
-  // Certificates with a timeline number go first. The others get the remaining timelines.
-  void take_certificates() {
+  // Records with a timeline number go first. The others get the remaining timelines.
+  void take_records() {
     const auto all = lines_of(histories_, &model::NodeHistory::failovers);
     for (const bool numbered : {true, false})
       for (const auto& failover : all)
@@ -106,7 +106,7 @@ class Merge {
   }
 
   // A failover gets its own entry if its history file is gone or other evidence contradicts it.
-  void take(const CertifiedFailover& failover) {
+  void take(const RecordedFailover& failover) {
     auto* change = begun_by(failover);
     if (change == nullptr || change->loss) {
       const bool contradicted = failover.timeline && knows(*failover.timeline);
@@ -132,27 +132,27 @@ class Merge {
            result_.timelines.end();
   }
 
-  void remark_on(const CertifiedFailover& failover) {
+  void remark_on(const RecordedFailover& failover) {
     result_.remarks.push_back(fmt::format(
-        "{} certifies a failover from {} to {} that began timeline {}, but other records disagree",
+        "{} records a failover from {} to {} that began timeline {}, but other records disagree",
         failover.place.node, failover.from, failover.to, failover.timeline->number));
   }
 
   // A restore first tests its data on a timeline of their own. No client has seen that timeline, so
   // fold it into the next.
-  void fold_trials() {
+  void fold_tested_timelines() {
     for (const auto& failover : lines_of(histories_, &model::NodeHistory::failovers)) {
       auto* change = failover.gave_up ? begun_by(failover) : nullptr;
       if (change == nullptr || !change->parent) continue;
-      const auto trial = std::ranges::find(timelines(), std::optional(change->parent->from),
-                                           &TimelineChange::timeline);
-      if (trial == timelines().end() || trial->loss || !trial->parent) continue;
-      change->parent = trial->parent;
-      timelines().erase(trial);
+      const auto tested = std::ranges::find(timelines(), std::optional(change->parent->from),
+                                            &TimelineChange::timeline);
+      if (tested == timelines().end() || tested->loss || !tested->parent) continue;
+      change->parent = tested->parent;
+      timelines().erase(tested);
     }
   }
 
-  // Covers failovers that stopped before writing their certificate.
+  // Covers failovers that stopped before writing their record.
   void take_promotions() {
     for (const auto& promotion : lines_of(histories_, &model::NodeHistory::promotions)) {
       const auto is_its = [&](const TimelineChange& each) {
@@ -184,7 +184,7 @@ class Merge {
           std::move(each));
   }
 
-  // No certificate means a manual promotion, unless it could be in a journal that was not read.
+  // No record means a manual promotion, unless it could be in a journal that was not read.
   void judge_origins() {
     for (auto& each : timelines()) {
       if (each.origin != TimelineOrigin::unknown) continue;
@@ -239,7 +239,7 @@ class Merge {
     return nullptr;
   }
 
-  // A switchover runs a failover, which wrote the certificate.
+  // A switchover runs a failover, which wrote the record.
   void take_planned_changes() {
     for (const auto& planned : lines_of(histories_, &model::NodeHistory::planned))
       for (auto& each : timelines()) {

@@ -43,12 +43,13 @@ Outcome judge_last_backup(const Situation& situation) {
   return judge_age(situation, last->ended, situation.cluster.backup.days());
 }
 
-Outcome judge_last_trial(const Situation& situation) {
+Outcome judge_last_test_restore(const Situation& situation) {
   if (!situation.cluster.backup.wanted()) return ok_because("pgmahout_backup_target is not set");
-  const auto* last = last_of(situation, &model::NodeReport::trial, &model::TestRestoreNote::at);
+  const auto* last =
+      last_of(situation, &model::NodeReport::test_restore, &model::TestRestoreNote::at);
   if (last == nullptr) return ok_because("none yet");
   if (last->wrong.empty())
-    return judge_age(situation, last->at, situation.cluster.backup.trial.days);
+    return judge_age(situation, last->at, situation.cluster.backup.test_restore.days);
   Outcome outcome;
   outcome.add(model::Verdict::warn, "on " + last->at + ": " + last->wrong);
   return outcome;
@@ -69,7 +70,7 @@ constexpr auto kBackupChecks = std::to_array<Rule>({
     {"backup.made", "the last backup is no older than twice the longest gap in its schedule",
      "pgmahout status shows what prevents it", judge_last_backup},
     {"backup.proven", "the last test restore succeeded and is not overdue", "pgmahout backup prove",
-     judge_last_trial},
+     judge_last_test_restore},
     {"backup.window", "the backups can be read, and have all WAL since the oldest",
      "pgmahout backup list shows the gaps; pgmahout backup ends an open one", judge_backup_window},
 });

@@ -32,7 +32,7 @@ void checks_run(const RuleContext& context) {
         "happens",
         kHint);
   if (timers->health_check_timeout.count() == 0)
-    context.refuse("health_check_timeout = 0 waits for ever for a frozen node", kHint);
+    context.refuse("health_check_timeout = 0 waits for ever for a hung node", kHint);
 }
 
 void votes_meet(const RuleContext& context) {

@@ -532,12 +532,12 @@ bool is_overdue_now(const Evidence& evidence, unsigned days, const std::string& 
 }
 
 void add_test_restore(const Evidence& evidence, Findings& findings) {
-  const auto* trial = newest_trial(evidence);
-  if (trial == nullptr) return;
-  if (!trial->wrong.empty())
-    findings.add("backup.not_proven", "", "the last test restore failed: " + trial->wrong);
-  else if (is_overdue_now(evidence, evidence.cluster.backup.trial.days, trial->at))
-    findings.add("backup.not_proven", "", "the last test restore is from " + trial->at);
+  const auto* test_restore = newest_test_restore(evidence);
+  if (test_restore == nullptr) return;
+  if (!test_restore->wrong.empty())
+    findings.add("backup.not_proven", "", "the last test restore failed: " + test_restore->wrong);
+  else if (is_overdue_now(evidence, evidence.cluster.backup.test_restore.days, test_restore->at))
+    findings.add("backup.not_proven", "", "the last test restore is from " + test_restore->at);
 }
 
 void add_recovery_window(const Evidence& evidence, Findings& findings) {
@@ -621,11 +621,11 @@ NotStreaming why_not_streaming(const Evidence& evidence, const model::Node& node
   return evidence.row(node) == nullptr ? NotStreaming::unconnected : NotStreaming::not_ready;
 }
 
-const model::TestRestoreNote* newest_trial(const Evidence& evidence) {
+const model::TestRestoreNote* newest_test_restore(const Evidence& evidence) {
   const model::TestRestoreNote* last = nullptr;
   for (const auto& report : evidence.reports.nodes)
-    if (report && report->trial && (last == nullptr || last->at < report->trial->at))
-      last = &*report->trial;
+    if (report && report->test_restore && (last == nullptr || last->at < report->test_restore->at))
+      last = &*report->test_restore;
   return last;
 }
 

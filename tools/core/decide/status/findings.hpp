@@ -26,7 +26,7 @@ enum class NotStreaming : std::uint8_t {
 [[nodiscard]] NotStreaming why_not_streaming(const Evidence& evidence, const model::Node& node);
 
 /// The latest test restore of any node, or null.
-[[nodiscard]] const model::TestRestoreNote* newest_trial(const Evidence& evidence);
+[[nodiscard]] const model::TestRestoreNote* newest_test_restore(const Evidence& evidence);
 
 /// The backup note of the node on which `time` is latest; null if no node has a note.
 [[nodiscard]] const model::BackupNote* newest_note(const Evidence& evidence,

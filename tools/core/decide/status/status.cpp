@@ -35,8 +35,8 @@ std::string last_backup(const Evidence& evidence) {
   return last->ended.empty() ? "none yet" : last->kind + " of " + last->ended;
 }
 
-std::string last_trial(const Evidence& evidence) {
-  const auto* last = newest_trial(evidence);
+std::string last_test_restore(const Evidence& evidence) {
+  const auto* last = newest_test_restore(evidence);
   if (last == nullptr) return "";
   if (!last->wrong.empty()) return "failed on " + last->at;
   return last->at + ", the data of " + last->moment + " was intact";
@@ -56,7 +56,7 @@ model::ClusterStatus judge_status(const model::Cluster& cluster, const model::Re
                               .quorum = has_quorum_somewhere(evidence),
                               .findings = status_findings(evidence, limits),
                               .last_change = last_change(evidence),
-                              .last_trial = last_trial(evidence),
+                              .last_test_restore = last_test_restore(evidence),
                               .last_backup = last_backup(evidence),
                               .manager = model::traits_of(cluster).manager,
                               .arbiter = model::traits_of(cluster).arbiter};

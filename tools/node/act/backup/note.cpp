@@ -77,8 +77,8 @@ void note_no_backup_here(const Context& context) {
   write_record(context, model::kBackupRecord, record);
 }
 
-std::optional<model::TestRestoreNote> noted_trial(const Context& context) {
-  const auto record = read_record(context, model::kTrialRecord);
+std::optional<model::TestRestoreNote> noted_test_restore(const Context& context) {
+  const auto record = read_record(context, model::kTestRestoreRecord);
   if (text_in(record, "at").empty()) return std::nullopt;
   return model::TestRestoreNote{.at = text_in(record, "at"),
                                 .moment = text_in(record, "moment"),
@@ -86,12 +86,12 @@ std::optional<model::TestRestoreNote> noted_trial(const Context& context) {
                                 .wrong = text_in(record, "wrong")};
 }
 
-void note_trial(const Context& context, const model::TestRestoreNote& trial) {
-  write_record(context, model::kTrialRecord,
-               {{"at", trial.at},
-                {"moment", trial.moment},
-                {"seconds", trial.seconds},
-                {"wrong", trial.wrong}});
+void note_test_restore(const Context& context, const model::TestRestoreNote& test_restore) {
+  write_record(context, model::kTestRestoreRecord,
+               {{"at", test_restore.at},
+                {"moment", test_restore.moment},
+                {"seconds", test_restore.seconds},
+                {"wrong", test_restore.wrong}});
 }
 
 void note_window(const Context& context, const model::SystemIdentifier& cluster,

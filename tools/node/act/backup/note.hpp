@@ -23,9 +23,9 @@ void note_missing_backup(const Context& context, const std::string& why);
 void note_no_backup_here(const Context& context);
 
 /// This node's last test restore, if any.
-[[nodiscard]] std::optional<model::TestRestoreNote> noted_trial(const Context& context);
+[[nodiscard]] std::optional<model::TestRestoreNote> noted_test_restore(const Context& context);
 
-void note_trial(const Context& context, const model::TestRestoreNote& trial);
+void note_test_restore(const Context& context, const model::TestRestoreNote& test_restore);
 
 /// Records the earliest restorable moment and the latest WAL gap.
 void note_window(const Context& context, const model::SystemIdentifier& cluster,

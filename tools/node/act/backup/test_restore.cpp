@@ -86,8 +86,8 @@ model::Result<void> try_some_moment(const Context& context, ports::Backups& back
 }
 
 // Another node may have run the last test restore.
-std::string last_trial_of_all(const Context& context) {
-  const auto own = noted_trial(context);
+std::string last_test_restore_of_all(const Context& context) {
+  const auto own = noted_test_restore(context);
   const auto others = ports::at_once(context.runner, peers(context), [&](const model::Node* node) {
     const auto report =
         ask_agent(within(context, kPeerStatusTimeout), *node, {{"operation", "status"}});
@@ -98,9 +98,9 @@ std::string last_trial_of_all(const Context& context) {
                   std::ranges::max(others.empty() ? std::vector{std::string()} : others));
 }
 
-bool trial_is_due(const Context& context) {
-  const auto last = model::parse_moment(last_trial_of_all(context));
-  return decide::is_due(context.cluster.backup.trial,
+bool test_restore_is_due(const Context& context) {
+  const auto last = model::parse_moment(last_test_restore_of_all(context));
+  return decide::is_due(context.cluster.backup.test_restore,
                         last ? std::optional(local_minutes(*last)) : std::nullopt,
                         local_minutes(seconds_now(context)));
 }
@@ -150,30 +150,32 @@ model::Result<model::TestRestoreNote> try_restore(
   const auto begun = context.deadline.clock().now();
   AsideOrder order{.primary = &primary, .on_step = on_step};
   const auto done = try_some_moment(context, backups, order);
-  model::TestRestoreNote trial{.moment = order.target.text};
+  model::TestRestoreNote test_restore{.moment = order.target.text};
   // Ctrl-C, a shutdown or a restore of the cluster that takes this node is not a failed test.
   if (!done && (context.deadline.stopped() || read_fence(context).value_or(std::nullopt)))
     return std::unexpected(done.error());
-  if (!done) trial.wrong = done.error().what;
-  trial.seconds = static_cast<int>(
+  if (!done) test_restore.wrong = done.error().what;
+  test_restore.seconds = static_cast<int>(
       std::chrono::duration_cast<std::chrono::seconds>(context.deadline.clock().now() - begun)
           .count());
-  trial.at = ports::timestamp(context.deadline.clock());
-  note_trial(context, trial);
-  return trial;
+  test_restore.at = ports::timestamp(context.deadline.clock());
+  note_test_restore(context, test_restore);
+  return test_restore;
 }
 
-void make_due_trial(const Context& context, ports::Backups& backups) {
+void make_due_test_restore(const Context& context, ports::Backups& backups) {
   const auto pair = decide::choose_for_backup(poll_servers(context), context.cluster.replication);
-  if (!pair || pair->maker != context.self.name || !trial_is_due(context)) return;
-  const auto trial = try_restore(context, backups, *context.cluster.find(pair->primary),
-                                 [&](const std::string& step) { context.log.info("{}", step); });
-  if (!trial)
-    context.log.warn("the test restore did not run: {}", to_string(trial.error()));
-  else if (trial->wrong.empty())
-    context.log.info("the test restore to {} succeeded", trial->moment);
+  if (!pair || pair->maker != context.self.name || !test_restore_is_due(context)) return;
+  const auto test_restore =
+      try_restore(context, backups, *context.cluster.find(pair->primary),
+                  [&](const std::string& step) { context.log.info("{}", step); });
+  if (!test_restore)
+    context.log.warn("the test restore did not run: {}", to_string(test_restore.error()));
+  else if (test_restore->wrong.empty())
+    context.log.info("the test restore to {} succeeded", test_restore->moment);
   else
-    context.log.error("the test restore to {} failed: {}", trial->moment, trial->wrong);
+    context.log.error("the test restore to {} failed: {}", test_restore->moment,
+                      test_restore->wrong);
 }
 
 model::Result<void> write_ledger(const Context& context) {

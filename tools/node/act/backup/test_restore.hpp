@@ -17,7 +17,7 @@ namespace pgmahout::act {
     const std::function<void(const std::string&)>& on_step);
 
 /// Runs a test restore if no node has run one since the last time scheduled in the inventory.
-void make_due_trial(const Context& context, ports::Backups& backups);
+void make_due_test_restore(const Context& context, ports::Backups& backups);
 
 // The ledger is a table of timestamps in the database postgres. It shows whether restored data are
 // from the requested moment.

@@ -71,7 +71,7 @@ model::Result<void> start_and_watch(const Context& context, const Request& reque
 
 // If the copy fails, the old standby is started again.
 model::Result<std::uint64_t> stop_and_copy(const Context& context, const Request& request,
-                                           const Workplace& workplace, const Journal& earlier) {
+                                           const Workplace& workplace, const UndoList& earlier) {
   if (auto done = context.server.stop(ports::StopMode::orderly, context.deadline); !done)
     return std::unexpected(done.error());
   auto copied = copy_from(context, request, workplace, earlier);
@@ -86,7 +86,7 @@ model::Result<std::uint64_t> stop_and_copy(const Context& context, const Request
 model::Result<std::uint64_t> copy(const Context& context, const Request& request,
                                   decide::CloneAction action) {
   const Workplace workplace = workplace_of(context);
-  const auto earlier = workplace.read_journal();
+  const auto earlier = workplace.read_undo_list();
   if (!earlier) return std::unexpected(earlier.error());
   if (action == decide::CloneAction::stop_and_copy)
     return stop_and_copy(context, request, workplace, *earlier);
@@ -107,7 +107,7 @@ model::Result<Outcome> carry_out(const Context& context, const Request& request,
     // The data that a fence applied to have been replaced by the primary's.
     if (auto done = forget_primary(context); !done) return std::unexpected(done.error());
     if (auto done = unfence(context); !done) return std::unexpected(done.error());
-  } else if (auto done = workplace_of(context).remove_journal(); !done) {
+  } else if (auto done = workplace_of(context).remove_undo_list(); !done) {
     return std::unexpected(done.error());
   }
   if (outcome.changed && request.start)
@@ -143,7 +143,7 @@ model::Result<Outcome> run(const Context& context, const Request& request) {
 model::Result<Outcome> run_locked(const Context& context, const Workplace& workplace,
                                   const Request& request) {
   if (auto free = check_not_held(context); !free) return std::unexpected(free.error());
-  const auto earlier = workplace.read_journal();
+  const auto earlier = workplace.read_undo_list();
   if (!earlier) return std::unexpected(earlier.error());
   if (auto done = clean_up(context, workplace, *earlier); !done)
     return std::unexpected(done.error());

@@ -33,7 +33,7 @@ model::Result<TablespaceMap> find_room(const Context& context, const Request& re
 }
 
 // Drops a slot that an interrupted run left on another primary.
-void forget_elsewhere(const Context& context, const Request& request, const Journal& earlier) {
+void forget_elsewhere(const Context& context, const Request& request, const UndoList& earlier) {
   const model::Node* node = context.cluster.find(earlier.slot_node);
   if (node == nullptr || node->name == request.primary.name || earlier.slot.empty()) return;
   Context brief = context;
@@ -43,18 +43,18 @@ void forget_elsewhere(const Context& context, const Request& request, const Jour
                      to_string(done.error()));
 }
 
-// Writes the journal before creating the slot, so that after a kill the next run knows that it may
-// drop the slot.
+// Writes the undo list before creating the slot, so that after a kill the next run knows that it
+// may drop the slot.
 model::Result<void> claim_slot(const Context& context, const Request& request,
-                               const Workplace& workplace, Journal& journal) {
+                               const Workplace& workplace, UndoList& undo_list) {
   const auto primary = superuser_at(context, request.primary);
   const auto before = find_slot(context, primary, context.self.slot_name);
   if (!before) return std::unexpected(before.error());
-  if (!*before || !journal.slot.empty()) {
-    journal.slot = context.self.slot_name;
-    journal.slot_node = request.primary.name;
+  if (!*before || !undo_list.slot.empty()) {
+    undo_list.slot = context.self.slot_name;
+    undo_list.slot_node = request.primary.name;
   }
-  if (auto done = workplace.write_journal(journal); !done) return done;
+  if (auto done = workplace.write_undo_list(undo_list); !done) return done;
   const auto made = ensure_slot(context, primary, context.self);
   if (!made) return std::unexpected(made.error());
   context.log.info("slot {} on {}: {}", context.self.slot_name, request.primary.name,
@@ -75,35 +75,35 @@ model::Result<std::uint64_t> fill_and_swap(const Context& context, const BaseBac
   return copied;
 }
 
-model::Result<void> drop_ours(const Context& context, const Journal& journal) {
-  const model::Node* node = context.cluster.find(journal.slot_node);
-  if (node == nullptr || journal.slot.empty()) return {};
+model::Result<void> drop_ours(const Context& context, const UndoList& undo_list) {
+  const model::Node* node = context.cluster.find(undo_list.slot_node);
+  if (node == nullptr || undo_list.slot.empty()) return {};
   // Its WAL sender may need a moment to notice that the copy is gone.
   model::Result<void> dropped;
   const auto try_drop = [&] {
-    dropped = drop_slot(context, superuser_at(context, *node), journal.slot);
+    dropped = drop_slot(context, superuser_at(context, *node), undo_list.slot);
     return dropped.has_value();
   };
   (void)ports::wait_until(try_drop, context.deadline, ports::Duration{300});
   return dropped;
 }
 
-// If a step fails, the journal stays for the next run.
+// If a step fails, the undo list stays for the next run.
 model::Result<void> undo(const Context& context, const Workplace& workplace,
-                         const Journal& journal) {
-  const auto cleaned = clean_up(context, workplace, journal);
-  auto dropped = drop_ours(context, journal);
+                         const UndoList& undo_list) {
+  const auto cleaned = clean_up(context, workplace, undo_list);
+  auto dropped = drop_ours(context, undo_list);
   if (!cleaned) return cleaned;
   if (!dropped) return dropped;
-  return workplace.remove_journal();
+  return workplace.remove_undo_list();
 }
 
 model::Result<std::uint64_t> claim_and_copy(const Context& context, const Request& request,
-                                            const Workplace& workplace, Journal& journal) {
+                                            const Workplace& workplace, UndoList& undo_list) {
   auto map = find_room(context, request, workplace);
   if (!map) return std::unexpected(map.error());
-  for (const auto& [from, to] : *map) journal.tablespaces.push_back(to);
-  if (auto done = claim_slot(context, request, workplace, journal); !done)
+  for (const auto& [from, to] : *map) undo_list.tablespaces.push_back(to);
+  if (auto done = claim_slot(context, request, workplace, undo_list); !done)
     return std::unexpected(done.error());
   const BaseBackup backup{.primary = request.primary,
                           .directory = workplace.copy(),
@@ -115,11 +115,11 @@ model::Result<std::uint64_t> claim_and_copy(const Context& context, const Reques
 }  // namespace
 
 model::Result<void> clean_up(const Context& context, const Workplace& workplace,
-                             const Journal& journal) {
+                             const UndoList& undo_list) {
   constexpr ports::Duration kCleanUpRetryTimeout{5000};
   model::Result<void> done;
   const auto try_clean = [&] {
-    done = workplace.clean(journal);
+    done = workplace.clean(undo_list);
     return done.has_value();
   };
   (void)ports::wait_until(try_clean, context.deadline.within(kCleanUpRetryTimeout),
@@ -128,13 +128,13 @@ model::Result<void> clean_up(const Context& context, const Workplace& workplace,
 }
 
 model::Result<std::uint64_t> copy_from(const Context& context, const Request& request,
-                                       const Workplace& workplace, const Journal& earlier) {
+                                       const Workplace& workplace, const UndoList& earlier) {
   forget_elsewhere(context, request, earlier);
-  Journal journal;
-  if (earlier.slot_node == request.primary.name) journal.slot = earlier.slot;
-  auto copied = claim_and_copy(context, request, workplace, journal);
+  UndoList undo_list;
+  if (earlier.slot_node == request.primary.name) undo_list.slot = earlier.slot;
+  auto copied = claim_and_copy(context, request, workplace, undo_list);
   if (!copied) {
-    if (const auto undone = undo(with_time_to_clean(context), workplace, journal); !undone)
+    if (const auto undone = undo(with_time_to_clean(context), workplace, undo_list); !undone)
       context.log.warn("could not clean up, the next run will: {}", to_string(undone.error()));
     return copied;
   }
@@ -142,7 +142,7 @@ model::Result<std::uint64_t> copy_from(const Context& context, const Request& re
   if (auto done = clean_up(context, workplace, {}); !done)
     context.log.warn("the replaced data directory was not fully removed: {}",
                      to_string(done.error()));
-  if (auto done = workplace.remove_journal(); !done) return std::unexpected(done.error());
+  if (auto done = workplace.remove_undo_list(); !done) return std::unexpected(done.error());
   return copied;
 }
 

@@ -33,19 +33,19 @@ bool contains(const std::vector<std::string>& all, const std::string& one) {
 
 }  // namespace
 
-std::string to_text(const Journal& journal) {
-  return model::to_line({{"slot", journal.slot},
-                         {"slot_node", journal.slot_node},
-                         {"tablespaces", journal.tablespaces}}) +
+std::string to_text(const UndoList& undo_list) {
+  return model::to_line({{"slot", undo_list.slot},
+                         {"slot_node", undo_list.slot_node},
+                         {"tablespaces", undo_list.tablespaces}}) +
          "\n";
 }
 
-std::optional<Journal> parse_journal(const std::string& text) {
+std::optional<UndoList> parse_undo_list(const std::string& text) {
   try {
     const auto json = model::parse_json(text);
-    return Journal{.slot = json.value("slot", ""),
-                   .slot_node = json.value("slot_node", ""),
-                   .tablespaces = json.value("tablespaces", std::vector<std::string>{})};
+    return UndoList{.slot = json.value("slot", ""),
+                    .slot_node = json.value("slot_node", ""),
+                    .tablespaces = json.value("tablespaces", std::vector<std::string>{})};
   } catch (const nlohmann::json::exception&) {
     return std::nullopt;
   }
@@ -56,27 +56,27 @@ Workplace::Workplace(const std::string& data_directory, int major_version)
       data_(real_path(data_directory)),
       copy_(data_ + ".pgmahout-new"),
       aside_(data_ + ".pgmahout-old"),
-      journal_(data_ + ".pgmahout-journal"),
+      undo_list_(data_ + ".pgmahout-journal"),
       lock_(data_ + ".pgmahout-lock") {}
 
 model::Result<ports::FileDescriptor> Workplace::lock() const {
   return ports::lock_file(lock_, "clone or rejoin");
 }
 
-model::Result<Journal> Workplace::read_journal() const {
-  if (!fs::exists(journal_)) return Journal{};
-  const auto text = ports::read_file(journal_);
+model::Result<UndoList> Workplace::read_undo_list() const {
+  if (!fs::exists(undo_list_)) return UndoList{};
+  const auto text = ports::read_file(undo_list_);
   if (!text) return std::unexpected(text.error());
-  if (auto journal = parse_journal(*text)) return std::move(*journal);
-  return std::unexpected(model::Error{.what = "the journal " + journal_ + " is damaged",
+  if (auto undo_list = parse_undo_list(*text)) return std::move(*undo_list);
+  return std::unexpected(model::Error{.what = "the undo list " + undo_list_ + " is damaged",
                                       .hint = "inspect it, then remove it"});
 }
 
-model::Result<void> Workplace::write_journal(const Journal& journal) const {
-  return ports::write_file(journal_, to_text(journal));
+model::Result<void> Workplace::write_undo_list(const UndoList& undo_list) const {
+  return ports::write_file(undo_list_, to_text(undo_list));
 }
 
-model::Result<void> Workplace::remove_journal() const { return ports::remove_tree(journal_); }
+model::Result<void> Workplace::remove_undo_list() const { return ports::remove_tree(undo_list_); }
 
 model::Result<void> Workplace::remove_cluster(const std::string& directory) const {
   const auto in_use = used_locations(data_);
@@ -86,13 +86,13 @@ model::Result<void> Workplace::remove_cluster(const std::string& directory) cons
   return ports::remove_tree(directory);
 }
 
-model::Result<void> Workplace::clean(const Journal& journal) const {
+model::Result<void> Workplace::clean(const UndoList& undo_list) const {
   if (!holds_something(data_) && holds_something(aside_)) {
     const auto done = ports::exchange(aside_, data_, aside_);
     if (!done) return std::unexpected(done.error());
   }
   const auto in_use = used_locations(data_);
-  for (const auto& location : journal.tablespaces)
+  for (const auto& location : undo_list.tablespaces)
     if (!contains(in_use, location))
       if (auto done = clear_location(location, major_); !done) return done;
   for (const auto& leftover : {copy_, aside_})

@@ -7,7 +7,7 @@
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/cluster_restore/prepare.hpp"
-#include "node/act/failover/certificate.hpp"
+#include "node/act/failover/failover_record.hpp"
 #include "node/act/failover/promote.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
@@ -73,7 +73,7 @@ class Lead {
  private:
   // The record is removed last: it shows the next command that work remains.
   [[nodiscard]] model::Result<void> end() const {
-    certify();
+    write_record();
     resume_all();
     return forget_prepared(context_);
   }
@@ -255,8 +255,8 @@ class Lead {
         context_.log.error("{} stays paused: {}", node->name, to_string(done.error()));
   }
 
-  void certify() const {
-    auto line = to_json(Certificate{
+  void write_record() const {
+    auto line = to_json(FailoverRecord{
         .from = from_ == nullptr ? "" : from_->name,
         .to = context_.self.name,
         .why = std::string(model::kWentBackTo) + moment_ +

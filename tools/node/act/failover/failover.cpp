@@ -12,7 +12,7 @@
 #include "decide/present_primary.hpp"
 #include "model/names.hpp"
 #include "node/act/ask_nodes.hpp"
-#include "node/act/failover/certificate.hpp"
+#include "node/act/failover/failover_record.hpp"
 #include "node/act/failover/locked_standbys.hpp"
 #include "node/act/failover/old_primary.hpp"
 #include "node/act/failover/promote.hpp"
@@ -73,8 +73,8 @@ class FailoverRun {
 
   [[nodiscard]] const model::Node& node(int id) const { return context_.cluster.at(id); }
   [[nodiscard]] std::set<int> silent_hosts() const;
-  void certify(const decide::Election& election, int winner) const;
-  [[nodiscard]] Certificate certificate(const decide::Election& election, int winner) const;
+  void write_record(const decide::Election& election, int winner) const;
+  [[nodiscard]] FailoverRecord record(const decide::Election& election, int winner) const;
 
   const Context& context_;
   const decide::PgpoolCall& call_;
@@ -301,7 +301,7 @@ model::Result<void> FailoverRun::elect_and_promote() {
     new_history_.reset();
     context_.log.info("node={} is elected: {}", node(winner_).name, election.reason);
     const auto done = carry_out(plan::promote(winner_, call_.node_id, frozen));
-    if (done) certify(election, winner_);
+    if (done) write_record(election, winner_);
     if (done || done.error().kind == model::ErrorKind::incomplete) return done;
     context_.log.error("node={} not promoted: {}", node(winner_).name, to_string(done.error()));
     drop(done.error());
@@ -331,7 +331,7 @@ model::Error FailoverRun::refusal(const std::string& reason) const {
           .hint = std::move(hint)};
 }
 
-Certificate FailoverRun::certificate(const decide::Election& election, int winner) const {
+FailoverRecord FailoverRun::record(const decide::Election& election, int winner) const {
   return {.from = node(call_.node_id).name,
           .to = node(winner).name,
           .why = decision_.old_primary_answers
@@ -346,8 +346,8 @@ Certificate FailoverRun::certificate(const decide::Election& election, int winne
           .ended = context_.deadline.clock().now()};
 }
 
-void FailoverRun::certify(const decide::Election& election, int winner) const {
-  const auto made = certificate(election, winner);
+void FailoverRun::write_record(const decide::Election& election, int winner) const {
+  const auto made = record(election, winner);
   context_.log.info("node={} is primary now; lost: {} ({})", node(winner).name,
                     model::name_of(made.verdict.loss), made.verdict.reason);
   journal_.note(to_json(made));
@@ -447,8 +447,7 @@ model::Result<ManualFailoverOutcome> failover_by_hand(const Context& context,
         .hint = "see pgmahout status: another node may be primary already, or about to be"});
   auto after = last_change(context);
   if (before && after && before->at == after->at) after.reset();
-  return ManualFailoverOutcome{.primary = context.cluster.find(primary->name),
-                               .certificate = after};
+  return ManualFailoverOutcome{.primary = context.cluster.find(primary->name), .record = after};
 }
 
 }  // namespace pgmahout::act

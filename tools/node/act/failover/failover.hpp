@@ -29,7 +29,7 @@ struct ManualFailover {
 
 struct ManualFailoverOutcome {
   const model::Node* primary = nullptr;
-  std::optional<model::ChangeNote> certificate;  ///< nothing: another node was primary already
+  std::optional<model::ChangeNote> record;  ///< nothing: another node was primary already
 };
 
 /// Runs failover(), also during a pause.

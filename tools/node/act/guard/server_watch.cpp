@@ -23,7 +23,7 @@ constexpr ports::Duration kServerWatchInterval{250};
 // HAProxy sends no clients to a new primary before this watch has seen it accepted.
 constexpr ports::Duration kAcceptancePoll{20};
 constexpr ports::Duration kAcceptanceWait{2000};
-// While the postmaster is frozen or waits for a disk.
+// While the postmaster hangs or waits for a disk.
 constexpr ports::Duration kBlockedLoginInterval{1000};
 // Shorter than the standby's note of its last contact stays valid (model::silence_by).
 constexpr ports::Duration kStandbyWatchInterval{900};

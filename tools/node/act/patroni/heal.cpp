@@ -71,7 +71,7 @@ class Upkeep {
     if (leads) {
       report(hand_over_if_full(bounded));
       report(keep_line(bounded, *self.server));
-      report(certify_promotion(bounded));
+      report(record_promotion(bounded));
       report(keeps_removed
                  ? expire_absent_members(bounded)
                  : write_settings_to_etcd(bounded, std::ranges::count_if(seen.nodes, streams) >=

@@ -97,8 +97,8 @@ model::Result<ManualFailoverOutcome> order_failover(const Context& context,
   if (key->value != candidate->name)
     answer = patroni::ask_patroni(context, "POST", "/failover", {{"candidate", candidate->name}});
   if (is_declined(answer)) return std::unexpected(answer.error());
-  const auto is_certified = [&] { return last_change(context).value_or(before).at != before.at; };
-  if (!ports::wait_until(is_certified, context.deadline, kPatroniLeaderPoll))
+  const auto is_recorded = [&] { return last_change(context).value_or(before).at != before.at; };
+  if (!ports::wait_until(is_recorded, context.deadline, kPatroniLeaderPoll))
     return std::unexpected(not_promoted_yet(answer));
   return ManualFailoverOutcome{candidate, last_change(context)};
 }

@@ -4,7 +4,7 @@
 
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
-#include "node/act/failover/certificate.hpp"
+#include "node/act/failover/failover_record.hpp"
 #include "node/act/failover/freeze.hpp"
 #include "node/act/failover/promote.hpp"
 #include "node/act/failover/silence.hpp"
@@ -66,38 +66,36 @@ class PromotionGate {
         timers_(timers),
         voters_(voters_of(context, sync)),
         line_(std::move(line)),
-        certificate_{.from = model::field<std::string>(sync, "leader", ""),
-                     .to = context.self.name,
-                     .why = "Patroni elected it",
-                     .began = now()},
+        record_{.from = model::field<std::string>(sync, "leader", ""),
+                .to = context.self.name,
+                .why = "Patroni elected it",
+                .began = now()},
         silent_(lost_hosts(context)),
         fed_(now()),
         is_switchover_(is_switchover) {}
 
   [[nodiscard]] model::Result<void> pass() {
     for (; !context_.deadline.over(); context_.deadline.sleep(
-             now() - certificate_.began < timers_.promotion_wait ? kRoundInterval
-                                                                 : kRoundTimeout)) {
+             now() - record_.began < timers_.promotion_wait ? kRoundInterval : kRoundTimeout)) {
       poll();
       if (is_first_start()) return {};
       const auto decision = decide_now();
-      if (decision.verdict != certificate_.verdict) {
+      if (decision.verdict != record_.verdict) {
         context_.log.info("promotion: {}", decision.verdict.reason);
         note_trouble(context_, model::kFailoverTrouble,
                      {.what = "it may not be promoted yet: " + decision.verdict.reason});
       }
-      certificate_.verdict = decision.verdict;
+      record_.verdict = decision.verdict;
       if (!decision.better.empty()) recommend(decision.better);
       if (decision.action == decide::Promotion::give_way) break;
       if (decision.action == decide::Promotion::open && open_line(context_, *self().server))
-        return leave_certificate();
+        return leave_record();
       repoint_standbys();
       freeze_self();
     }
-    return std::unexpected(
-        model::Error{.kind = model::ErrorKind::refused,
-                     .what = "it may not be promoted: " + certificate_.verdict.reason,
-                     .hint = "Patroni elects again; see pgmahout status"});
+    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                        .what = "it may not be promoted: " + record_.verdict.reason,
+                                        .hint = "Patroni elects again; see pgmahout status"});
   }
 
  private:
@@ -118,15 +116,15 @@ class PromotionGate {
     if (self().server->receiving && !seen_.has_writer())
       fed_ = std::max(fed_, now() - ports::Duration{self().server->heard_ms_ago.value_or(0)});
     if (!is_first) return;
-    if (!self().server->follows.empty()) certificate_.from = self().server->follows;
+    if (!self().server->follows.empty()) record_.from = self().server->follows;
     Silence silence(timers_.wal_receiver_timeout);
-    silence.add_observation(seen_, certificate_.began);
-    certificate_.heard = silence.last_heard();
+    silence.add_observation(seen_, record_.began);
+    record_.heard = silence.last_heard();
   }
 
   // Patroni starts even a new cluster's first server as a standby. It has no passwords yet.
   [[nodiscard]] bool is_first_start() const {
-    return certificate_.from.empty() && others_have_no_data(context_);
+    return record_.from.empty() && others_have_no_data(context_);
   }
 
   [[nodiscard]] decide::PromotionDecision decide_now() const {
@@ -173,16 +171,15 @@ class PromotionGate {
   }
 
   // A full disk must not stop a failover.
-  [[nodiscard]] model::Result<void> leave_certificate() {
+  [[nodiscard]] model::Result<void> leave_record() {
     repoint_standbys();
-    certificate_.ended = now();
+    record_.ended = now();
     // Patroni stops the old primary in order before a switchover, so all of its WAL has arrived.
     if (is_switchover_)
-      certificate_.why = "a change was ordered while " + certificate_.from + " accepted writes";
+      record_.why = "a change was ordered while " + record_.from + " accepted writes";
     else
-      certificate_.verdict = for_all_commits(context_, context_.self, certificate_.verdict);
-    if (const auto done =
-            context_.store.write(kPromotionRecord, model::to_line(to_json(certificate_)));
+      record_.verdict = for_all_commits(context_, context_.self, record_.verdict);
+    if (const auto done = context_.store.write(kPromotionRecord, model::to_line(to_json(record_)));
         !done)
       context_.log.error("the journal will lack this promotion: {}", done.error().what);
     return {};
@@ -192,7 +189,7 @@ class PromotionGate {
   settings::Timers timers_;
   std::optional<decide::Voters> voters_;
   std::optional<decide::Line> line_;
-  Certificate certificate_;
+  FailoverRecord record_;
   std::set<int> silent_;
   ports::TimePoint fed_;  ///< the old primary may have had contact with a standby until then
   bool is_switchover_;
@@ -224,15 +221,15 @@ model::Result<void> allow_loss(const Context& context) {
   return note_until_deadline(context, kLossNote);
 }
 
-model::Result<void> certify_promotion(const Context& context) {
+model::Result<void> record_promotion(const Context& context) {
   const auto record = context.store.read(kPromotionRecord);
   if (!record) return std::unexpected(record.error());
   if (!*record) return {};
   const auto history = settle_as_primary(context, context.self);
   if (!history) return std::unexpected(history.error());
-  auto certificate = to_json(Certificate{.history = *history});
-  if (const auto left = model::parse_json(**record); left.is_object()) certificate.update(left);
-  Journal(context, "failover").note(certificate);
+  auto line = to_json(FailoverRecord{.history = *history});
+  if (const auto left = model::parse_json(**record); left.is_object()) line.update(left);
+  Journal(context, "failover").note(line);
   drop_note(context, kLossNote);
   return context.store.remove(kPromotionRecord);
 }

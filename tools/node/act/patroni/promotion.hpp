@@ -12,8 +12,8 @@ namespace pgmahout::act::patroni {
 /// Lets this node's gate open without proof that no data is lost, until this context's deadline.
 [[nodiscard]] model::Result<void> allow_loss(const Context& context);
 
-/// Completes the certificate left by the gate once the new timeline is known, and writes it to the
-/// journal. Does nothing if there is no certificate.
-[[nodiscard]] model::Result<void> certify_promotion(const Context& context);
+/// Completes the record left by the gate once the new timeline is known, and writes it to the
+/// journal. Does nothing if there is no record.
+[[nodiscard]] model::Result<void> record_promotion(const Context& context);
 
 }  // namespace pgmahout::act::patroni

@@ -57,7 +57,7 @@ std::string control_words(const Context& context) {
          was + ", on timeline " + std::to_string(control->timeline().number);
 }
 
-// The latest refused failover in the journal; empty if a failover was certified after it.
+// The latest refused failover in the journal; empty if a failover was recorded after it.
 std::string last_refusal(const Context& context) {
   const auto journal = observe::read_journal(
       kJournalRecord, [&](const std::string& part) { return context.store.read(part); });

@@ -134,7 +134,7 @@ model::NodeReport report_own_side(const Context& context, observe::Units units,
       .agent_version = PGMAHOUT_VERSION,
       .last_change = last_change(context),
       .backup = backup_if_wanted(context),
-      .trial = noted_trial(context),
+      .test_restore = noted_test_restore(context),
       .going_back = cluster_restore::prepared(context),
       .keeps_out = observe::sshd_login_obstacles(observe::this_user(), kSshdConfig),
       .settings = model::deployed_settings(context.cluster)};

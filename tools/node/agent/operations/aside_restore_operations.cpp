@@ -63,14 +63,15 @@ model::Result<nlohmann::json> restore_try(const Request& request, const Session&
   const auto primary = node_named(asked->primary, session.context);
   if (!primary) return std::unexpected(primary.error());
   auto place = act::backups_of(session.context);
-  const auto trial = act::try_restore(session.context, place,
-                                      *primary == nullptr ? session.context.self : **primary,
-                                      [&](const std::string& step) {
-                                        session.progress({{"step", step}});
-                                      });
-  if (!trial) return std::unexpected(trial.error());
-  return to_wire(
-      TestRestoreAnswer{.moment = trial->moment, .seconds = trial->seconds, .wrong = trial->wrong});
+  const auto test_restore = act::try_restore(session.context, place,
+                                             *primary == nullptr ? session.context.self : **primary,
+                                             [&](const std::string& step) {
+                                               session.progress({{"step", step}});
+                                             });
+  if (!test_restore) return std::unexpected(test_restore.error());
+  return to_wire(TestRestoreAnswer{.moment = test_restore->moment,
+                                   .seconds = test_restore->seconds,
+                                   .wrong = test_restore->wrong});
 }
 
 model::Result<nlohmann::json> restore_dump(const Request& request, const Session& session) {

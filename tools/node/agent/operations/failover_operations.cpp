@@ -36,7 +36,7 @@ model::Result<nlohmann::json> failover(const Request& request, const Session& se
       session.context, {.lost = **lost, .to = *to, .allow_data_loss = *allow_data_loss});
   if (!outcome) return std::unexpected(outcome.error());
   nlohmann::json answer{{"primary", outcome->primary->name}, {"loss", nullptr}};
-  if (outcome->certificate) answer["loss"] = outcome->certificate->loss;
+  if (outcome->record) answer["loss"] = outcome->record->loss;
   return answer;
 }
 

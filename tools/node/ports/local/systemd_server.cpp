@@ -163,7 +163,7 @@ model::Result<void> SystemdServer::stop_orderly(const Deadline& deadline) {
 }
 
 // SIGQUIT makes the postmaster stop its children and exit at once. If it still runs after half of
-// the time, it is killed. So are its children: frozen ones would keep Patroni waiting for an
+// the time, it is killed. So are its children: hung ones would keep Patroni waiting for an
 // answer.
 model::Result<void> SystemdServer::stop_at_once(StopMode mode, const Deadline& deadline) {
   if (const auto pid = postmaster()) {

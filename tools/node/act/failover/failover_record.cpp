@@ -1,4 +1,4 @@
-#include "node/act/failover/certificate.hpp"
+#include "node/act/failover/failover_record.hpp"
 
 #include <algorithm>
 
@@ -24,18 +24,18 @@ void add_history(const model::TimelineHistory& history, nlohmann::json& json) {
 
 }  // namespace
 
-nlohmann::json to_json(const Certificate& certificate) {
+nlohmann::json to_json(const FailoverRecord& record) {
   nlohmann::json json{{"certificate", "failover"},
-                      {"from", certificate.from},
-                      {"to", certificate.to},
-                      {"why", certificate.why},
-                      {"loss", model::name_of(certificate.verdict.loss)},
-                      {"proof", certificate.verdict.reason},
-                      {"took_ms", milliseconds(certificate.began, certificate.ended)}};
-  if (certificate.history) add_history(*certificate.history, json);
-  if (certificate.heard) {
-    json["heard_ms_ago"] = milliseconds(*certificate.heard, certificate.began);
-    json["gap_ms"] = milliseconds(*certificate.heard, certificate.ended);
+                      {"from", record.from},
+                      {"to", record.to},
+                      {"why", record.why},
+                      {"loss", model::name_of(record.verdict.loss)},
+                      {"proof", record.verdict.reason},
+                      {"took_ms", milliseconds(record.began, record.ended)}};
+  if (record.history) add_history(*record.history, json);
+  if (record.heard) {
+    json["heard_ms_ago"] = milliseconds(*record.heard, record.began);
+    json["gap_ms"] = milliseconds(*record.heard, record.ended);
   }
   return json;
 }

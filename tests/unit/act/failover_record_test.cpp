@@ -1,4 +1,4 @@
-#include "node/act/failover/certificate.hpp"
+#include "node/act/failover/failover_record.hpp"
 
 #include <doctest/doctest.h>
 
@@ -11,7 +11,7 @@ namespace {
 
 constexpr ports::TimePoint kBegan{std::chrono::seconds{100}};
 
-act::Certificate whole_certificate() {
+act::FailoverRecord whole_record() {
   return {.from = "n1",
           .to = "n2",
           .why = "n1 does not answer",
@@ -25,7 +25,7 @@ act::Certificate whole_certificate() {
 }  // namespace
 
 TEST_CASE("a certificate has the reason, the timeline fork and the length of the gap") {
-  const auto json = act::to_json(whole_certificate());
+  const auto json = act::to_json(whole_record());
   CHECK(json == nlohmann::json{{"certificate", "failover"},
                                {"from", "n1"},
                                {"to", "n2"},
@@ -41,24 +41,24 @@ TEST_CASE("a certificate has the reason, the timeline fork and the length of the
 }
 
 TEST_CASE("values that are unknown when a failover ends are left out of its certificate") {
-  auto certificate = whole_certificate();
-  certificate.history.reset();
-  certificate.heard.reset();
-  const auto json = act::to_json(certificate);
+  auto record = whole_record();
+  record.history.reset();
+  record.heard.reset();
+  const auto json = act::to_json(record);
   for (const char* field : {"timeline", "parent", "fork", "heard_ms_ago", "gap_ms"})
     CHECK_FALSE(json.contains(field));
 }
 
 TEST_CASE("a primary that was heard during the failover counts as heard 0 ms ago") {
-  auto certificate = whole_certificate();
-  certificate.heard = kBegan + ports::Duration{300};
-  const auto json = act::to_json(certificate);
+  auto record = whole_record();
+  record.heard = kBegan + ports::Duration{300};
+  const auto json = act::to_json(record);
   CHECK(json.at("heard_ms_ago") == 0);
   CHECK(json.at("gap_ms") == 500);
 }
 
-TEST_CASE("the history reader understands a failover's certificate") {
-  auto line = act::to_json(whole_certificate());
+TEST_CASE("the history reader understands a failover's record") {
+  auto line = act::to_json(whole_record());
   line.update({{"at", "2026-03-01T12:00:05.000Z"}, {"operation", "failover"}, {"id", "i"}});
   CHECK(observe::is_primary_change(line));
   const auto history = observe::history_from_json({{"journal", {line}},

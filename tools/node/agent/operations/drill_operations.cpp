@@ -22,19 +22,20 @@ constexpr const char* kCommit =
 
 // Samples the role and commits in parallel, on separate connections. A commit may wait for standbys
 // indefinitely. It is never cancelled, because a cancelled commit counts as committed.
-class Watch {
+class DrillObserver {
  public:
-  explicit Watch(const Session& session) : session_(session) {}
+  explicit DrillObserver(const Session& session) : session_(session) {}
 
   [[nodiscard]] std::int64_t run() {
     const auto& context = session_.context;
-    context.runner.run({[this] { repeat(&Watch::poll); }, [this] { repeat(&Watch::commit); }});
+    context.runner.run(
+        {[this] { repeat(&DrillObserver::poll); }, [this] { repeat(&DrillObserver::commit); }});
     return samples_;
   }
 
  private:
   using Connection = std::unique_ptr<ports::SqlSession>;
-  using Sample = void (Watch::*)(Connection&);
+  using Sample = void (DrillObserver::*)(Connection&);
 
   void repeat(Sample sample) {
     const auto& deadline = session_.context.deadline;
@@ -71,7 +72,7 @@ class Watch {
   }
 
   // The server cancels statements that exceed the connection's deadline, so the commit connection
-  // gets the deadline of the whole watch.
+  // gets the deadline of the whole observation.
   [[nodiscard]] model::Result<ports::Rows> ask(Connection& connection, const char* text,
                                                const ports::Deadline& deadline) {
     if (!connection) {
@@ -104,7 +105,7 @@ class Watch {
 }  // namespace
 
 model::Result<nlohmann::json> watch(const Request& /*request*/, const Session& session) {
-  return nlohmann::json{{"samples", Watch(session).run()}};
+  return nlohmann::json{{"samples", DrillObserver(session).run()}};
 }
 
 model::Result<nlohmann::json> ledger(const Request& /*request*/, const Session& session) {

@@ -12,7 +12,7 @@
 namespace pgmahout::act {
 
 /// The journal's record of a finished failover.
-struct Certificate {
+struct FailoverRecord {
   std::string from;
   std::string to;
   std::string why;  ///< why the old primary was replaced
@@ -26,7 +26,7 @@ struct Certificate {
 /// The journal entry, without unknown fields. "gap_ms" runs from the last message of the old
 /// primary to the end of the failover. An idle primary sends only every few seconds, so this is an
 /// upper bound.
-[[nodiscard]] nlohmann::json to_json(const Certificate& certificate);
+[[nodiscard]] nlohmann::json to_json(const FailoverRecord& record);
 
 /// The verdict on all commits, given one on those that standbys have confirmed. It asks the new
 /// primary whether some roles or databases commit without waiting.
