@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from failoverlib import health, watch
+from failoverlib import built, health, watch
 from failoverlib.cluster import HANGS, LAB, ROOT, Cluster, Failed, run
 
 LOGS = ROOT / "build/test-logs/failover"
@@ -18,12 +18,15 @@ FATAL = re.compile(r"^fatal: .{0,400}", re.M)
 
 
 @contextmanager
-def standing(cluster: Cluster, *, keep: bool, reuse: bool,
+def standing(cluster: Cluster, *, keep: bool, reuse: bool, as_before: bool = False,
              before_site: Callable[[], object] = lambda: None) -> Iterator[None]:
-    """A healthy deployed cluster, with the ledger's tables and a snapshot."""
+    """A healthy deployed cluster, with the ledger's tables and a snapshot. `as_before` is for a suite that does not
+    judge site.yml: it takes the disks of an earlier suite, if the same files have built them."""
     try:
         if reuse:
             put_back(cluster)
+        elif as_before:
+            _make_once(cluster)
         else:
             _make(cluster, before_site)
         yield
@@ -39,6 +42,17 @@ def _make(cluster: Cluster, before_site: Callable[[], object]) -> None:
     if warnings := re.findall(r"^\[(?:DEPRECATION )?WARNING\].*", play_site(cluster), re.M):
         raise Failed(f"site.yml warns on fresh hosts: {warnings}")
     take(cluster)
+
+
+def _make_once(cluster: Cluster) -> None:
+    place = built.place_of(cluster)
+    if not place.exists():
+        _make(cluster, lambda: None)
+        return built.keep(cluster, place)
+    run(LAB, "down", "--name", cluster.name)
+    cluster.lab("up", "-i", cluster.inventory)
+    built.fetch(cluster, place)
+    put_back(cluster)
 
 
 def play_site(cluster: Cluster, *options: str) -> str:

@@ -1,4 +1,7 @@
 #!/bin/sh
+# dash and bash both know -ef and \>.
+# shellcheck source=/dev/null disable=SC3012,SC3013
+#
 # Arguments: VIP, its port, PostgreSQL's data directory, its archive, its major version, the
 # package origin (pgdg, distribution, none), the inventory's PostgreSQL settings (JSON), then
 # ADDRESS:PORT of each peer. The script arrives on standard input, so no command may read from it.
@@ -59,7 +62,7 @@ data_directory() {
     [ "$(id -u)" = 0 ] && say data none
   elif ! entries=$(ls -A "$1" 2>/dev/null); then
     say data unknown
-  elif [ -z "$(printf '%s\n' "$entries" | grep -vx lost+found)" ]; then
+  elif [ -z "$entries" ] || [ "$entries" = lost+found ]; then
     say data none
   elif [ -e "$1/PG_VERSION" ]; then
     say data cluster

@@ -27,7 +27,7 @@ installed() {
 patroni() {
   say uses "postgresql patroni"
   age=$(ps -o etimes= -p "$pid") &&
-    [ $(($(date +%s) - $(stat -c %Z /usr/bin/patroni))) -lt $age ] && say outdated postgresql
+    [ $(($(date +%s) - $(stat -c %Z /usr/bin/patroni))) -lt "$age" ] && say outdated postgresql
   pid=$(cat /var/run/postgresql/"$major"-*.pid | while read -r each; do
     grep -qs "$1" "/proc/$each/cgroup" && echo "$each"; done)
 }
@@ -43,7 +43,8 @@ service() {
     readlink "/proc/$pid/exe"
     sed -n 's/^[^ ]* ..x[^ ]* [^ ]* [^ ]* [^ ]* *\(\/usr\/.*\)/\1/p' "/proc/$pid/maps"
   } | sort -u)
-  # One call for all files, because each call is slow. Unquoted, so that the names are split.
+  # One call for all files, because each call is slow.
+  # shellcheck disable=SC2046 # the names must be split
   dpkg-query -S $(printf '%s\n' "$files" | sed 's/ (deleted)$//') | while read -r package file; do
     package=${package%%:*}
     case $1:$package in
@@ -76,11 +77,12 @@ changes() {
   error=$(grep -E '^(E:|W: (Failed|GPG|An error))' "$work/said" | head -n 2)
   [ -z "$error" ] || say source_error "$error"
   names=$(installed | sed -n 's/^installed=\([^ ]*\) .*/\1/p' | grep -v '^pgmahout')
-  # Unquoted, so that the names are split.
+  # shellcheck disable=SC2086 # the names must be split
   apt-get "$@" --simulate --no-install-recommends --allow-change-held-packages --only-upgrade \
     install $names >"$work/said" 2>&1 || say apt_error "$(grep '^E:' "$work/said" | head -n 2)"
   sed -n 's/^\(Inst\|Remv\) /change=\1 /p' "$work/said"
   changed=$(sed -n 's/^Inst \([^ ]*\) .*/\1/p' "$work/said")
+  # shellcheck disable=SC2086
   [ -z "$changed" ] || apt-cache "$@" show --no-all-versions $changed |
     awk '/^Size: / {bytes += $2} /^Installed-Size: / {kb += $2}
       END {printf "needs_kb=%d\n", kb + bytes / 1024}'

@@ -9,6 +9,7 @@ list | sed 's/^/instance=/'
 chosen=$(list | awk -v wanted="$1" '
   $4 ~ /^online/ && (wanted == "" || $2 == wanted || $1 "/" $2 == wanted)')
 [ "$(printf '%s\n' "$chosen" | grep -c .)" = 1 ] || exit 0
+# shellcheck disable=SC2086 # one argument a column
 set -- $chosen
 printf 'chosen=%s\n' "$chosen"
 printf 'package=%s\n' "$(dpkg-query -W -f '${Version}' "postgresql-$1")"
@@ -62,6 +63,7 @@ union select regexp_replace(name, '^([$]libdir/|(?!/))', :'lib') from (
   where name like '%preload_libraries') libraries (name)
 SQL
 )
+# shellcheck disable=SC2016 # the inner shell expands them
 runuser -u "$5" -- psql --cluster "$1/$2" -XAtqw0 -d postgres </dev/null \
   -c 'select datname from pg_catalog.pg_database where datallowconn' |
   xargs -0 -r -n 1 runuser -u "$5" -- sh -c 'printf "%s\n" "$3" |

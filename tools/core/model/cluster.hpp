@@ -246,8 +246,8 @@ struct Backup {
   Secret copy_key;          ///< reads the object store of the cluster that this one is a copy of
   Secret copy_secret;
   Schedule full;
-  Schedule difference;    ///< differential backups
-  Schedule test_restore;  ///< test restores
+  Schedule difference;  ///< differential backups
+  Schedule test_restore;
   int keep_days = 14;
   int processes = 2;
 

@@ -13,7 +13,7 @@ constexpr int kParts = 25;
 constexpr std::size_t kMostBytes = std::size_t{768} << 10U;
 constexpr std::size_t kLongestLine = std::size_t{64} << 10U;
 // A refused failover is retried every few seconds, possibly for days. Refusals have their own limit
-// so that they do not push out the records.
+// so that they do not push out the records of failovers.
 constexpr std::size_t kMostRefusals = 1000;
 constexpr std::size_t kMostOthers = 2000;
 

@@ -134,7 +134,7 @@ class Merge {
 
   void remark_on(const RecordedFailover& failover) {
     result_.remarks.push_back(fmt::format(
-        "{} records a failover from {} to {} that began timeline {}, but other records disagree",
+        "{} reports a failover from {} to {} that began timeline {}, but other records disagree",
         failover.place.node, failover.from, failover.to, failover.timeline->number));
   }
 
