@@ -26,5 +26,5 @@ FILES = (
     copies("pg_hba.conf", "host all all all ldap ldapbindpasswd=0ldK3y",
            "host all all all ldap ldapbindpasswd=n3wK3y\n", "++host all all all ldap ldapbindpasswd=(not shown, now)",
            OPTION),
-    copies("pgpass", "0ldK3y", "n3wK3y\n", "+the output has been hidden", secret=True),
+    copies("pgpass", "0ldK3y", "n3wK3y\n", "+pgpass is secret, and not shown", secret=True),
 )

@@ -39,10 +39,15 @@
 - name: Apply the changed configuration
   ansible.builtin.meta: flush_handlers
 
-- name: Start the monitoring services, now and at every boot
-  ansible.builtin.systemd:
-    name: "{{ item }}.service"
-    state: started
-    enabled: true
-    daemon_reload: true
-  loop: "{{ __monitoring_to_start }}"
+- name: Show what would be started
+  ansible.builtin.debug:
+    msg: "Would start: {{ __monitoring_to_start | join(' ') }}"
+  changed_when: true
+  when: ansible_check_mode and __monitoring_to_start | length > 0
+
+# The module systemd would reload the daemon for each.
+- name: Start the monitoring services, now and at every boot # noqa: command-instead-of-module
+  ansible.builtin.command:
+    argv: "{{ ['systemctl', 'enable', '--now'] + __monitoring_to_start }}"
+  changed_when: true
+  when: not ansible_check_mode and __monitoring_to_start | length > 0

@@ -49,11 +49,15 @@
         lock_timeout: 300
 
     # At the next boot they would start with the packages' configuration, and take the ports of our own services.
-    - name: Disable the packages' services that pgmahout's units replace
-      ansible.builtin.systemd:
-        name: "{{ item | regex_replace('-server$', '') }}.service"
-        enabled: false
-      loop: "{{ __packages_missing | intersect(__packages_replaced) }}"
+    # The module systemd would reload the daemon for each.
+    - name: Disable the packages' services that pgmahout's units replace # noqa: command-instead-of-module
+      ansible.builtin.command:
+        argv: "{{ ['systemctl', 'disable'] + __packages_units }}"
+      changed_when: true
+      when: __packages_units | length > 0
+      vars:
+        __packages_units: >-
+          {{ __packages_missing | intersect(__packages_replaced) | map('regex_replace', '-server$', '') | list }}
 
     - name: Read the versions that are installed now
       ansible.builtin.package_facts:

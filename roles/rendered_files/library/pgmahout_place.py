@@ -17,9 +17,8 @@ description:
   - Missing parent directories are created with the owner of the directory above them.
 options:
   path:
-    description: Destination path.
+    description: Destination path. Either this or I(files) is required.
     type: path
-    required: true
   content:
     description: The file's content in Base64. Without it a directory is made.
     type: str
@@ -30,9 +29,8 @@ options:
     description: Its group.
     type: str
   mode:
-    description: Its mode, in octal digits.
+    description: Its mode, in octal digits. Required with I(path).
     type: str
-    required: true
   validate:
     description: Command that validates the file before it is installed; C(%s) stands for a copy of the file.
     type: str
@@ -46,6 +44,13 @@ options:
     description: >-
       Root-owned directory in which a replaced file is saved under its full path. If omitted, no copy is saved.
     type: path
+  files:
+    description:
+      - Several files, each with the options above. With C(secret), neither its diff nor the words of I(validate) are
+        returned.
+      - A missing directory gets the owner of its first file.
+    type: list
+    elements: dict
 attributes:
   check_mode:
     support: full
@@ -69,8 +74,12 @@ EXAMPLES = r"""
 RETURN = r"""
 path:
   description: The destination path.
-  returned: always
+  returned: with I(path)
   type: str
+paths:
+  description: The files that have changed.
+  returned: with I(files)
+  type: list
 """
 
 import base64
@@ -189,9 +198,9 @@ def difference(path, before, after, hidden):
     return dict(before_header=path, after_header=path, before=before, after=after)
 
 
-def judge(module, content):
-    """Fails the module if the validate command rejects the content."""
-    command = module.params["validate"]
+def judge(module, file, content):
+    """Raises Refused if the validate command rejects the content."""
+    command = file["validate"]
     if not command:
         return
     with tempfile.NamedTemporaryFile() as copy:
@@ -199,8 +208,8 @@ def judge(module, content):
         copy.flush()
         code, out, error = module.run_command([copy.name if word == "%s" else word for word in shlex.split(command)])
     if code != 0:
-        module.fail_json(msg="%s was not installed because %s rejects it: %s" % (
-            module.params["path"], command, (error or out).strip()))
+        raise Refused("%s was not installed because %s rejects it: %s" % (
+            file["path"], command, "(not shown)" if file.get("secret") else (error or out).strip()))
 
 
 def look(name, parent, owner, mode):
@@ -245,27 +254,26 @@ def keep(directory, path, content):
     os.rename(copy.name, place)
 
 
-def place_file(module, content, owner, mode):
+def place_file(module, file, owner, mode):
     """Installs the file. Returns whether it changed, and the diff."""
-    path = module.params["path"]
+    path, content = file["path"], base64.b64decode(file["content"])
     try:
         parent = open_directory(os.path.dirname(path), not module.check_mode)
     except FileNotFoundError:
-        return True, difference(path, b"", content, module.params["hidden"])
+        return True, difference(path, b"", content, file["hidden"])
     before, is_given = look(os.path.basename(path), parent, owner, mode)
     if is_given and before == content:
         return False, None
-    judge(module, content)
+    judge(module, file, content)
     if not module.check_mode:
-        if before and module.params["keep"]:
-            keep(module.params["keep"], path, before)
+        if before and file["keep"]:
+            keep(file["keep"], path, before)
         write(path, parent, content, owner, mode)
-    return True, difference(path, before, content, module.params["hidden"])
+    return True, difference(path, before, content, file["hidden"])
 
 
-def place_directory(module, owner, mode):
+def place_directory(module, path, owner, mode):
     """Like place_file, for a directory."""
-    path = module.params["path"]
     try:
         fd = open_directory(path, not module.check_mode)
     except FileNotFoundError:
@@ -277,35 +285,60 @@ def place_directory(module, owner, mode):
     return True, None
 
 
-def main():
-    module = AnsibleModule(supports_check_mode=True, argument_spec=dict(
-        path=dict(type="path", required=True),
-        content=dict(type="str", no_log=True),
-        owner=dict(type="str"),
-        group=dict(type="str"),
-        mode=dict(type="str", required=True),
-        validate=dict(type="str"),
-        hidden=dict(type="str", default=""),
-        keep=dict(type="path"),
-    ))
-    params = module.params
-    path, mode = params["path"], int(params["mode"], 8)
+def place(module, file):
+    """Installs a file or directory, or fails the module."""
+    path, mode = file["path"], int(file["mode"], 8)
     try:
         try:
-            owner = ids(params)
+            owner = ids(file)
         except KeyError as error:
             if not module.check_mode:
                 raise Refused("%s is to belong to a user or group that is not there: %s" % (path, error))
             owner = (-2, -2)  # a package will create the user later
-        if params["content"] is None:
-            changed, told = place_directory(module, owner, mode)
-        else:
-            changed, told = place_file(module, base64.b64decode(params["content"]), owner, mode)
+        if file["content"] is None:
+            return place_directory(module, path, owner, mode)
+        return place_file(module, file, owner, mode)
     except Refused as why:
         module.fail_json(msg=str(why))
     except (IOError, OSError) as error:
         module.fail_json(msg="%s cannot be put in place: %s" % (path, error))
-    module.exit_json(changed=changed, path=path, **({"diff": told} if told else {}))
+
+
+def place_all(module, files):
+    """Installs the files. Returns the paths of those that changed, and their diffs."""
+    firsts = {}
+    for file in files:
+        firsts.setdefault(os.path.dirname(file["path"]), file)
+    for path in [path for path in firsts if not os.path.isdir(path)]:
+        place(module, dict(firsts[path], path=path, content=None, mode="0700" if path.endswith("/.ssh") else "0755"))
+    paths, diffs = [], []
+    for file in files:
+        changed, told = place(module, file)
+        if changed:
+            paths.append(file["path"])
+            diffs.append({"prepared": "%s is secret, and not shown\n" % file["path"]} if file["secret"] else told)
+    return paths, diffs
+
+
+def main():
+    one = dict(
+        path=dict(type="path"),
+        content=dict(type="str", no_log=True),
+        owner=dict(type="str"),
+        group=dict(type="str"),
+        mode=dict(type="str"),
+        validate=dict(type="str"),
+        hidden=dict(type="str", default=""),
+        keep=dict(type="path"),
+    )
+    files = dict(type="list", elements="dict", options=dict(one, secret=dict(type="bool", default=False, no_log=False)))
+    module = AnsibleModule(supports_check_mode=True, argument_spec=dict(one, files=files),
+                           required_one_of=[("path", "files")], required_together=[("path", "mode")])
+    if module.params["files"]:
+        paths, diffs = place_all(module, module.params["files"])
+        module.exit_json(changed=bool(paths), paths=paths, diff=diffs)
+    changed, told = place(module, module.params)
+    module.exit_json(changed=changed, path=module.params["path"], **({"diff": told} if told else {}))
 
 
 if __name__ == "__main__":

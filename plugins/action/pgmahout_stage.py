@@ -1,0 +1,1 @@
+../../roles/rendered_files/action_plugins/pgmahout_stage.py
