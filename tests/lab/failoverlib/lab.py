@@ -75,7 +75,7 @@ def settings(cluster: Cluster, more: str) -> Iterator[None]:
         return
     cluster.configure(more)
     try:
-        play_site(cluster)
+        play_site(cluster, "-e", "pgmahout_restart_primary=true")
         yield
     finally:
         cluster.configure()
