@@ -2,12 +2,14 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <ctime>
 #include <set>
 #include <vector>
 
 #include "inventory/fixture.hpp"
 #include "model/server_certificate.hpp"
+#include "model/services.hpp"
 
 using pgmahout::inventory::all_rules;
 using pgmahout::inventory::test::load_sample;
@@ -543,4 +545,17 @@ TEST_CASE("any other password is fine") {
     CHECK(load_sample(with("    pgmahout_postgres_password: " + password + "\n")).has_value());
   CHECK(load_sample(with("    pgmahout_postgres_password: '" + std::string(100, 'x') + "'\n"))
             .has_value());
+}
+
+TEST_CASE("the rule of distinct ports reads the setting of every port") {
+  namespace model = pgmahout::model;
+  const auto rules = all_rules();
+  const auto rule = std::ranges::find(rules, "distinct-ports", &pgmahout::inventory::Rule::name);
+  model::Cluster cluster{.proxy = {.wanted = true},
+                         .monitoring = {.kind = model::Monitors::prometheus}};
+  for (const auto stack : {model::Stack::pgpool, model::Stack::patroni}) {
+    cluster.stack = stack;
+    for (const auto& port : model::ports_of(cluster))
+      CHECK_MESSAGE(std::ranges::count(rule->reads, port.setting) == 1, port.setting);
+  }
 }

@@ -17,11 +17,14 @@ constexpr std::array<std::string_view, 2> kAddressOnly{"pgmahout_address", "ansi
 constexpr std::array<std::string_view, 2> kVip{"pgmahout_vip", "pgmahout_network"};
 constexpr std::array<std::string_view, 3> kVipAddress{"pgmahout_vip", "pgmahout_address",
                                                       "ansible_host"};
-constexpr std::array<std::string_view, 17> kPorts{"pgmahout_postgresql_port",
+constexpr std::array<std::string_view, 20> kPorts{"pgmahout_postgresql_port",
                                                   "pgmahout_pgpool_port",
                                                   "pgmahout_pcp_port",
                                                   "pgmahout_watchdog_port",
                                                   "pgmahout_heartbeat_port",
+                                                  "pgmahout_patroni_port",
+                                                  "pgmahout_etcd_port",
+                                                  "pgmahout_etcd_peer_port",
                                                   "pgmahout_haproxy",
                                                   "pgmahout_write_port",
                                                   "pgmahout_read_port",
