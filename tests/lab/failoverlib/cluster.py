@@ -10,11 +10,14 @@ import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from lablib import cgroups, hosts as lab_hosts
+from lablib.errors import LabError
+from lablib.lab import Lab, need
 from lablib.systems import SYSTEM
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -113,10 +116,22 @@ class Cluster:
     # The lab.
 
     def argv(self, verb: str, *words: str | Path) -> list[str]:
+        if verb == "exec" and words[1:2] == ("--",):
+            with suppress(LabError, OSError):  # the lab's command then says what is wrong
+                return self._inside(str(words[0]), words[2:])
         if verb == "run" and self.hosts_file:
             words = ("--", "unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts && exec "$@"',
                      self.hosts_file, *words[1:])
         return [str(word) for word in (sys.executable, LAB, verb, "--name", self.name, *words)]
+
+    def _inside(self, name: str, command: Sequence[str | Path]) -> list[str]:
+        """What `lab exec` would become. Starting Python for every question would take half of the machine."""
+        lab = Lab(self.name)
+        host = need(lab).plan.host(name)
+        enter = lab_hosts.enter_argv(lab, host)
+        group = lab_hosts.group(lab, host) / "exec"
+        group.mkdir(exist_ok=True)
+        return cgroups.joined([group], [*enter, *map(str, command)])
 
     def lab(self, verb: str, *words: str | Path, seconds: float = 300) -> str:
         done = run(*self.argv(verb, *words), seconds=seconds)
