@@ -11,7 +11,7 @@ add_custom_command(
   DEPENDS ${PGMAHOUT_TEMPLATES} ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
   COMMENT "Embedding the templates")
 
-# Embeds the scripts of controller/observe/scripts.hpp. One contains the node check of the roles.
+# Embeds the scripts of controller/observe/embedded_scripts.hpp. One contains the node check of the roles.
 set(PGMAHOUT_SCRIPTS_CPP ${CMAKE_BINARY_DIR}/generated/embedded_scripts.cpp)
 set(obstacles ${CMAKE_SOURCE_DIR}/roles/cluster_state/module_utils/pgmahout_obstacles.py)
 file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/tools/controller/scripts/*.sh)
@@ -25,7 +25,7 @@ foreach(path IN LISTS scripts)
   string(APPEND functions "std::string_view ${name}() { return R\"__script__(${text})__script__\"; }\n")
 endforeach()
 file(CONFIGURE OUTPUT ${PGMAHOUT_SCRIPTS_CPP} @ONLY CONTENT
-"#include \"controller/observe/scripts.hpp\"
+"#include \"controller/observe/embedded_scripts.hpp\"
 
 namespace pgmahout::scripts {
 

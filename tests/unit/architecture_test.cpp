@@ -258,7 +258,7 @@ TEST_CASE("the wall clock is read only for people, certificates, backups and tho
                          "controller/agent/today.hpp",
                          "controller/commands/whole_restore.cpp",
                          "controller/commands/render_command.cpp",
-                         "controller/commands/restore_command.cpp",
+                         "controller/commands/recovery_target.cpp",
                          "controller/commands/status_command.cpp",
                          "controller/inventory/rules/tls_rules.cpp",
                          "core/ports/clock.cpp",

@@ -77,12 +77,24 @@ TEST_CASE("a description comes back as it was written") {
 TEST_CASE("every field of the model is described") {
   // A field of the model that is added and forgotten here would be lost on the nodes.
   const auto json = to_json(sample());
-  CHECK(json.size() == 19);
+  CHECK(json.size() == 20);
   CHECK(json["replication"].size() == 4);
   CHECK(json["guard_timers"].size() == 3);
   CHECK(json["postgresql"].size() == 16);
   CHECK(json["pgpool"].size() == 10);
   CHECK(json["nodes"][0].size() == 16);
+}
+
+TEST_CASE("the stack is stored by its name, and known without it too") {
+  for (const auto stack : {model::Stack::pgpool, model::Stack::patroni}) {
+    auto cluster = sample();
+    cluster.stack = stack;
+    auto json = to_json(cluster);
+    CHECK(json.at("stack") == (stack == model::Stack::pgpool ? "pgpool" : "patroni"));
+    CHECK(from_json(json).value().stack == stack);
+    json.erase("stack");
+    CHECK(from_json(json).value().stack == stack);
+  }
 }
 
 TEST_CASE("a description holds no secret") {

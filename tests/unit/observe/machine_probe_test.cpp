@@ -5,8 +5,8 @@
 #include <string>
 
 #include "controller/observe/controller_probe.hpp"
+#include "controller/observe/embedded_scripts.hpp"
 #include "controller/observe/playbook_event.hpp"
-#include "controller/observe/scripts.hpp"
 
 using namespace pgmahout;
 

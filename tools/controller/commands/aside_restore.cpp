@@ -119,7 +119,8 @@ model::ExitCode restore_aside(const RestoreOptions& options, Access& access) {
   const auto answer = agent::from_wire<agent::AsideAnswer>(
       beside.order(agent::AsideRequest{{}, options.directory}));
   if (!answer) return refuse({answer.error()});
-  std::cout << report::aside_text(beside.node(), *answer);
+  std::cout << report::aside_text(beside.node(), answer->directory, answer->last_commit,
+                                  answer->pg_ctl);
   return model::ExitCode::ok;
 }
 

@@ -5,8 +5,8 @@
 #include <functional>
 #include <utility>
 
+#include "controller/observe/embedded_scripts.hpp"
 #include "controller/observe/root_script.hpp"
-#include "controller/observe/scripts.hpp"
 #include "model/json.hpp"
 #include "model/lower_case.hpp"
 #include "model/names.hpp"

@@ -4,8 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "controller/observe/embedded_scripts.hpp"
 #include "controller/observe/root_script.hpp"
-#include "controller/observe/scripts.hpp"
 #include "model/layout.hpp"
 #include "model/parse.hpp"
 #include "model/stack.hpp"

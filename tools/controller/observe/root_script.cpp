@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "controller/observe/scripts.hpp"
+#include "controller/observe/embedded_scripts.hpp"
 
 namespace pgmahout::observe {
 

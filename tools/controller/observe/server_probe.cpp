@@ -5,7 +5,7 @@
 #include <cctype>
 #include <sstream>
 
-#include "controller/observe/scripts.hpp"
+#include "controller/observe/embedded_scripts.hpp"
 #include "model/json.hpp"
 #include "settings/address.hpp"
 

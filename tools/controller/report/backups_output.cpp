@@ -83,14 +83,14 @@ std::string clusters_text(const std::vector<model::StoredCluster>& clusters,
   return clusters.empty() ? "no cluster has a backup there\n" : text;
 }
 
-std::string aside_text(const std::string& node, const agent::AsideAnswer& aside) {
+std::string aside_text(const std::string& node, const std::string& directory,
+                       const std::string& last_commit, const std::string& pg_ctl) {
   return fmt::format(
       "on {0} a server is running with the restored data{1}\n"
       "connect there:     sudo -u postgres psql -h {2}\n"
       "stop it:           sudo -u postgres {3} -D {2} stop\n"
       "and remove it:     sudo rm -r {2}\n",
-      node, aside.last_commit.empty() ? "" : " up to the commit of " + aside.last_commit,
-      aside.directory, aside.pg_ctl);
+      node, last_commit.empty() ? "" : " up to the commit of " + last_commit, directory, pg_ctl);
 }
 
 }  // namespace pgmahout::report

@@ -4,7 +4,6 @@
 
 #include "controller/report/text_style.hpp"
 #include "model/backup.hpp"
-#include "ports/agent/restore_messages.hpp"
 
 namespace pgmahout::report {
 
@@ -25,6 +24,7 @@ namespace pgmahout::report {
                                         const std::string& present);
 
 /// How to use and remove the server that `restore --aside` has started on that node.
-[[nodiscard]] std::string aside_text(const std::string& node, const agent::AsideAnswer& aside);
+[[nodiscard]] std::string aside_text(const std::string& node, const std::string& directory,
+                                     const std::string& last_commit, const std::string& pg_ctl);
 
 }  // namespace pgmahout::report

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "controller/observe/scripts.hpp"
+#include "controller/observe/embedded_scripts.hpp"
 
 namespace pgmahout::act {
 
