@@ -24,7 +24,7 @@ act::FailoverRecord whole_record() {
 
 }  // namespace
 
-TEST_CASE("a certificate has the reason, the timeline fork and the length of the gap") {
+TEST_CASE("a record has the reason, the timeline fork and the length of the gap") {
   const auto json = act::to_json(whole_record());
   CHECK(json == nlohmann::json{{"certificate", "failover"},
                                {"from", "n1"},
@@ -40,7 +40,7 @@ TEST_CASE("a certificate has the reason, the timeline fork and the length of the
                                {"gap_ms", 2000}});
 }
 
-TEST_CASE("values that are unknown when a failover ends are left out of its certificate") {
+TEST_CASE("values that are unknown when a failover ends are left out of its record") {
   auto record = whole_record();
   record.history.reset();
   record.heard.reset();

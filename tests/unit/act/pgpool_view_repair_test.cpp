@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+#include <utility>
+
 #include "fake_node.hpp"
 #include "node/act/journal.hpp"
 
@@ -36,6 +38,20 @@ TEST_CASE("a Pgpool-II that keeps disagreeing with its leader is restarted") {
   auto node = disagreeing();
   CHECK_FALSE(killed_within(node, Duration{15000}));
   CHECK(killed_within(node, Duration{30000}));
+}
+
+TEST_CASE("a view that could not be compared at the start is compared again soon") {
+  auto node = disagreeing();
+  const auto context = node.context();
+  act::PgpoolViewRepair repair(context);
+  const auto quorum = std::exchange(node.watchdog.quorum, "QUORUM ABSENT");
+  repair.poll();
+  node.watchdog.quorum = quorum;
+  for (int second = 0; second < 30; ++second) {
+    node.clock.sleep_for(Duration{1000});
+    repair.poll();
+  }
+  CHECK(node.store.records[act::kJournalRecord].contains("differs from the leader's"));
 }
 
 TEST_CASE("only one Pgpool-II is restarted at a time") {

@@ -102,7 +102,7 @@ FailoverRun::FailoverRun(const Context& context, const decide::PgpoolCall& call,
       poll_timeout_(std::clamp(timers.connect_timeout, kMinPollTimeout, kMaxPollTimeout)),
       journal_(context, "failover"),
       began_(context.deadline.clock().now()),
-      old_primary_(context, context.cluster.at(call.node_id), seen_, timers, journal_.id()),
+      old_primary_(context, call.node_id, seen_, timers, journal_.id()),
       standbys_(context, call.node_id, seen_) {}
 
 model::Observation FailoverRun::poll() const {

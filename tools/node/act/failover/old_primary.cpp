@@ -66,11 +66,10 @@ model::Result<void> fence_by_sql(const Context& context, const model::Node& node
 
 }  // namespace
 
-OldPrimary::OldPrimary(const Context& context, const model::Node& lost,
-                       const model::Observation& seen, const settings::Timers& timers,
-                       std::string operation)
+OldPrimary::OldPrimary(const Context& context, int lost_id, const model::Observation& seen,
+                       const settings::Timers& timers, std::string operation)
     : context_(context),
-      lost_(lost),
+      lost_id_(lost_id),
       seen_(seen),
       timers_(timers),
       operation_(std::move(operation)),
@@ -84,7 +83,7 @@ model::Result<void> OldPrimary::fence(const Circumstances& now) {
       decide::is_powerless(now.frozen_standbys, static_cast<int>(context_.cluster.nodes.size()) - 1,
                            context_.cluster.replication);
   if (is_powerless && is_host_gone()) {
-    context_.log.info("node={} is out of reach, and no commit of it is confirmed", lost_.name);
+    context_.log.info("node={} is out of reach, and no commit of it is confirmed", lost().name);
     return {};
   }
   const nlohmann::json request{{"operation", "fence"},
@@ -92,7 +91,7 @@ model::Result<void> OldPrimary::fence(const Circumstances& now) {
                                {"reason", "it was replaced as primary"},
                                {"for", operation_}};
   const auto answer = ask_agent(
-      within(context_, answers ? kOrderlyFenceTimeout : silent_fence_timeout(is_powerless)), lost_,
+      within(context_, answers ? kOrderlyFenceTimeout : silent_fence_timeout(is_powerless)), lost(),
       request);
   if (answer) {
     const auto outcome = outcome_from_json(*answer);
@@ -103,44 +102,44 @@ model::Result<void> OldPrimary::fence(const Circumstances& now) {
     if (fenced_first_) end_ = outcome.end;
     return {};
   }
-  context_.log.warn("node={} not fenced: {}", lost_.name, to_string(answer.error()));
+  context_.log.warn("node={} not fenced: {}", lost().name, to_string(answer.error()));
   if (answers && fence_without_ssh(request)) return {};
   if (answers) return std::unexpected(still_writes(answer.error()));
   if (is_powerless) {
-    context_.log.info("node={} may live, but no commit of it is confirmed any more", lost_.name);
+    context_.log.info("node={} may live, but no commit of it is confirmed any more", lost().name);
     return {};
   }
   if (stays_down()) return {};
   if (auto waited = wait_until_silent(now); !waited) return waited;
-  if (!came_up(context_, lost_)) return {};
+  if (!came_up(context_, lost())) return {};
   return std::unexpected(still_writes(answer.error()));
 }
 
 // A fence by SQL cannot be undone without SSH. So it is used only if enough standbys answer for a
 // promotion.
 bool OldPrimary::fence_without_ssh(const nlohmann::json& request) const {
-  if (decide::too_few_standbys(seen_, lost_.id, context_.cluster.replication)) return false;
-  const auto done = fence_by_sql(within(context_, kOrderlyFenceTimeout), lost_, request);
+  if (decide::too_few_standbys(seen_, lost_id_, context_.cluster.replication)) return false;
+  const auto done = fence_by_sql(within(context_, kOrderlyFenceTimeout), lost(), request);
   if (!done)
-    context_.log.warn("node={} not fenced by SQL either: {}", lost_.name, to_string(done.error()));
+    context_.log.warn("node={} not fenced by SQL either: {}", lost().name, to_string(done.error()));
   return done.has_value();
 }
 
 model::Result<void> OldPrimary::release() {
   const char* lift =
-      fenced_first_ && decide::is_followed_alone(seen_, lost_.id) ? "unfence" : "release";
-  const auto lifted = ask_agent(context_, lost_, {{"operation", lift}, {"for", operation_}});
+      fenced_first_ && decide::is_followed_alone(seen_, lost_id_) ? "unfence" : "release";
+  const auto lifted = ask_agent(context_, lost(), {{"operation", lift}, {"for", operation_}});
   if (!lifted) return std::unexpected(lifted.error());
-  return model::without_value(ask_agent(context_, lost_, {{"operation", "start"}}));
+  return model::without_value(ask_agent(context_, lost(), {{"operation", "start"}}));
 }
 
 // A server may have passed its gate just before the freeze. So its port must refuse for a while,
 // not only once.
 bool OldPrimary::stays_down() const {
   const auto refuses = [&] {
-    return refuses_connections(poll_server(context_, lost_, kLateStartWait));
+    return refuses_connections(poll_server(context_, lost(), kLateStartWait));
   };
-  bool refused = refuses_connections(seen_.at(lost_.id));
+  bool refused = refuses_connections(seen_.at(lost_id_));
   const auto answered = [&] {
     refused = refused && refuses();
     return !refused;
@@ -158,7 +157,7 @@ ports::Duration OldPrimary::until_silent() const {
 // The time to spend on reaching the lost host. Once its guard must have stopped it, an answer
 // changes nothing.
 ports::Duration OldPrimary::silent_fence_timeout(bool is_powerless) const {
-  const bool silent = lost_hosts(context_).contains(lost_.id);
+  const bool silent = lost_hosts(context_).contains(lost_id_);
   const auto quickest = silent ? kLostHostTimeout : kMinSilentFenceTimeout;
   return is_powerless ? quickest : std::clamp(until_silent(), quickest, kMaxSilentFenceTimeout);
 }
@@ -166,8 +165,8 @@ ports::Duration OldPrimary::silent_fence_timeout(bool is_powerless) const {
 // The guard has given the host up, and it did not answer this failover either. Clients would wait
 // for one more attempt in vain.
 bool OldPrimary::is_host_gone() const {
-  const auto& silence = seen_.at(lost_.id).silence;
-  return silence && observe::is_out_of_reach(*silence) && lost_hosts(context_).contains(lost_.id);
+  const auto& silence = seen_.at(lost_id_).silence;
+  return silence && observe::is_out_of_reach(*silence) && lost_hosts(context_).contains(lost_id_);
 }
 
 model::Result<void> OldPrimary::wait_until_silent(const Circumstances& now) {

@@ -24,7 +24,7 @@ class OldPrimary {
 
   /// `seen` is the failover's latest observation, and must outlive this object. `operation` is the
   /// failover's id in the journal.
-  OldPrimary(const Context& context, const model::Node& lost, const model::Observation& seen,
+  OldPrimary(const Context& context, int lost_id, const model::Observation& seen,
              const settings::Timers& timers, std::string operation);
 
   /// Notes when the standbys heard it last. The observation was begun at `asked`.
@@ -42,6 +42,7 @@ class OldPrimary {
   [[nodiscard]] std::optional<ports::TimePoint> last_heard() const { return silence_.last_heard(); }
 
  private:
+  [[nodiscard]] const model::Node& lost() const { return context_.cluster.at(lost_id_); }
   [[nodiscard]] bool fence_without_ssh(const nlohmann::json& request) const;
   [[nodiscard]] bool stays_down() const;
   [[nodiscard]] bool is_host_gone() const;
@@ -50,7 +51,8 @@ class OldPrimary {
   [[nodiscard]] model::Result<void> wait_until_silent(const Circumstances& now);
 
   const Context& context_;
-  const model::Node& lost_;
+  int lost_id_;  ///< Pgpool-II may name a node that the cluster lacks; the failover then does
+                 ///< nothing
   const model::Observation& seen_;
   const settings::Timers& timers_;
   std::string operation_;

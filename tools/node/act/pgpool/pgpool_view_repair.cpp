@@ -12,6 +12,7 @@ namespace {
 
 constexpr ports::Duration kViewComparisonTimeout{6000};
 constexpr ports::Duration kAgreedViewLifetime{120000};
+constexpr ports::Duration kUnknownViewDelay{10000};
 // Longer than a failover, after which the leader updates the other nodes.
 constexpr ports::Duration kDisagreementLimit{15000};
 
@@ -19,8 +20,10 @@ constexpr ports::Duration kDisagreementLimit{15000};
 
 void PgpoolViewRepair::poll() {
   if (now() < next_poll_) return;
-  const bool disagrees = disagrees_with_leader();
-  if (!disagrees) next_poll_ = now() + kAgreedViewLifetime;
+  const auto found = compare_with_leader();
+  const bool disagrees = found == Comparison::disagrees;
+  if (!disagrees)
+    next_poll_ = now() + (found == Comparison::agrees ? kAgreedViewLifetime : kUnknownViewDelay);
   if (disagreeing_.poll(disagrees, now()) < kDisagreementLimit) return;
   disagreeing_.restart();
   if (!restart_.is_due(now())) return;
@@ -28,17 +31,22 @@ void PgpoolViewRepair::poll() {
     restart_.failed(now());
 }
 
-// No answer is not a disagreement: either Pgpool-II may be in the middle of a failover.
-bool PgpoolViewRepair::disagrees_with_leader() const {
+// No answer is not a disagreement: either Pgpool-II may be in the middle of a failover. Nor is it
+// an agreement: one that starts beside the leader may copy its view before that has a primary.
+PgpoolViewRepair::Comparison PgpoolViewRepair::compare_with_leader() const {
   const Context bounded = within(context_, kViewComparisonTimeout);
   const auto watchdog = ask_watchdog(bounded);
-  if (!watchdog || watchdog->leader || !watchdog->quorum) return false;
+  if (!watchdog || !watchdog->quorum) return Comparison::unknown;
+  if (watchdog->leader) return Comparison::agrees;
   const auto others = peers(bounded);
   const auto leader = std::ranges::find(others, watchdog->leader_host, &model::Node::address);
-  if (leader == others.end()) return false;
+  if (leader == others.end()) return Comparison::unknown;
   const auto here = ask_pgpool_view(bounded);
   const auto there = ask_pgpool_view_of(bounded, **leader);
-  return here && there && *here != *there;
+  if (!here || !there) return Comparison::unknown;
+  if (*here != *there) return Comparison::disagrees;
+  return std::ranges::any_of(*here, &model::BackendView::primary) ? Comparison::agrees
+                                                                  : Comparison::unknown;
 }
 
 }  // namespace pgmahout::act

@@ -16,7 +16,9 @@ class PgpoolViewRepair {
   void poll();
 
  private:
-  [[nodiscard]] bool disagrees_with_leader() const;
+  enum class Comparison : std::uint8_t { agrees, disagrees, unknown };
+
+  [[nodiscard]] Comparison compare_with_leader() const;
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   const Context& context_;
