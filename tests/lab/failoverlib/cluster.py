@@ -166,7 +166,9 @@ class Cluster:
     def configure(self, more: str = "") -> None:
         """Adds these settings to the inventory, for the next run of site.yml."""
         text = ZZ_VARIANT.format(name=self.name, password=LEDGER_PASSWORD, system=SYSTEM,
-                                 confirmations=len(self.nodes) // 2) + SYSTEM.settings + more
+                                 confirmations=len(self.nodes) // 2) + SYSTEM.settings
+        replaced = tuple(line.partition(":")[0] + ":" for line in more.splitlines() if line[:1].isalpha())
+        text = "".join(line for line in text.splitlines(keepends=True) if not line.startswith(replaced)) + more
         if len(self.nodes) > 3:
             text += 'pgmahout_monitoring: "off"\n'  # two processors cannot carry five of each
         manager = "pgmahout_stack: patroni" if self.stack == "patroni" else f'pgmahout_pgpool_version: "{SYSTEM.pgpool}"'

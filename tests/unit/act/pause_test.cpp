@@ -47,6 +47,11 @@ TEST_CASE("no standby is promoted during a pause") {
   CHECK(done.error().hint.contains("resume"));
 }
 
+TEST_CASE("a failover of a node that the cluster lacks does nothing") {
+  FakeNode node;
+  CHECK(act::automatic_failover(node.context(), {.node_id = 7, .new_main_id = 0}).has_value());
+}
+
 TEST_CASE("a primary that has only run out of connections is not fenced") {
   const auto is_ordered_to_stop = [](bool crowded) {
     FakeNode node;
