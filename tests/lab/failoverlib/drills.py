@@ -17,9 +17,8 @@ ROUNDS = 3
 PAGES = ROOT / "build/test-logs"
 # How far the gaps that two ledgers measure may differ: each is off by an interval, an answer and the pause before
 # reconnecting. The median of the rounds is compared, because a login that hangs in Pgpool-II until its timeout affects
-# only one client. On a slow machine gaps and logins both take longer, so a share of the gap is allowed too.
+# only one client.
 APART_SECONDS = 0.15
-APART_SHARE = 0.2
 
 
 def drill_of(scenario: str) -> Scenario:
@@ -65,8 +64,7 @@ def _compare_rounds(trial: Trial, scenario: str, rounds: list[dict]) -> None:
     breaks = [*(_monotonic(told["broke_at"]) for told in rounds), time.monotonic()]
     apart = [_compare(trial, scenario, told, begun, ended)
              for told, (begun, ended) in zip(rounds, pairwise(breaks))]
-    allowed = max(APART_SECONDS, APART_SHARE * min((told["gap_ms"] for told in rounds), default=0) / 1000)
-    expect(trial, bool(apart) and median(apart) <= allowed,
+    expect(trial, bool(apart) and median(apart) <= APART_SECONDS,
            f"drill {scenario} and the ledger tell gaps that are {apart} s apart")
 
 
