@@ -14,7 +14,7 @@ namespace pgmahout::model {
 /// The ports that every node of that cluster opens.
 [[nodiscard]] std::vector<ServicePort> ports_of(const Cluster& cluster);
 
-// Units are named without ".service". Those that the layout's node does not run are left out.
+// These name units without ".service", and leave out those that the layout's node does not run.
 
 /// The units that a failover depends on. Every cluster has them.
 [[nodiscard]] std::vector<std::string> failover_units(const Layout& layout);
