@@ -9,7 +9,10 @@ from record import Records
 from table import Suite, Table
 
 # The lines in which the compiler, the linters and the test programs name what is wrong.
-CAUSE = re.compile(r"^(FAIL |FAILED |ERROR |said |Traceback)|error: |ERROR: |: NOT CAUGHT|^seed \d+: |Sanitizer: |^  (values|logged): ")
+CAUSE = re.compile(r"^(FAIL |FAILED (?!- RETRYING)|ERROR |said |Traceback)|error: |(?<! x )ERROR: |: NOT CAUGHT|^seed \d+: |Sanitizer: "
+                   r"|^  (values|logged): ")
+# A verdict of the lab may quote a command's output, so it lasts until the next verdict or scenario.
+VERDICT = re.compile(r"^FAIL .*(?:\n(?!FAIL |ok  |----  |\d+ passed).*)*", re.M)
 # The last line of pytest, of doctest, or of a program of our own.
 COUNT = re.compile(r"^=+ .* in [\d.]+s.* =+$|^\[doctest\] test cases:.*|^(?:\w+: )?\d+ passed, \d+ failed.*", re.M)
 KINDS = {"passed": "passed", "failed": "failed", "error": "failed", "errors": "failed", "skipped": "skipped"}
@@ -29,6 +32,12 @@ def counted(log: str, code: int) -> Counter:
     elif not count["failed"] and (code != 0 or not count["passed"]):
         count["failed"] = 1
     return count
+
+
+def causes_in(log: str) -> list[str]:
+    verdicts = [line for verdict in VERDICT.findall(log) for line in verdict.splitlines()[:40]]
+    lines = log.splitlines()
+    return verdicts[:80] + [line for line in lines if CAUSE.search(line) and line not in verdicts][:12] or lines[-3:]
 
 
 class Run:
@@ -66,9 +75,8 @@ class Run:
         self.records.write(suite, not count["failed"], seconds)
         self.say(f"{'FAIL' if count['failed'] else 'ok  '}  {suite.name} ({seconds}s)")
         if count["failed"]:
-            lines = text.splitlines()
-            self.causes[suite.name] = [line for line in lines if CAUSE.search(line)][:12] or lines[-3:]
-            print(*self.causes[suite.name], f"      the end of {self.log(suite)}:", *lines[-20:], sep="\n", flush=True)
+            self.causes[suite.name] = causes_in(text)
+            print(*self.causes[suite.name], f"      the end of {self.log(suite)}:", *text.splitlines()[-20:], sep="\n", flush=True)
         return not count["failed"]
 
     def play_all(self, suites: list[Suite]) -> bool:

@@ -8,7 +8,7 @@ import pytest
 import table
 from main import ROOT, main
 from record import CURRENT, FAILED, FOLDER, NEVER_RUN, PRODUCT_CHANGED, TESTS_CHANGED, Records
-from running import counted
+from running import causes_in, counted
 
 SUITES = table.load(ROOT)
 SMALL = """
@@ -69,6 +69,13 @@ def test_every_record_has_its_suite():
 def test_count(log, code, passed, failed):
     count = counted(log, code)
     assert (count["passed"], count["failed"]) == (passed, failed)
+
+
+def test_causes_are_the_whole_verdict_and_no_retries():
+    verdict = ["FAIL  put_back (330 s): status does not say that all is well: Cluster", "", "  warning  the backups lack WAL"]
+    noise = ["FAILED - RETRYING: [postgres1]: Wait (60 retries left)."] * 20 + ["      5 x ERROR: unable to read message kind"]
+    log = [*noise, "said  postgres1: no way", *verdict, "----  next", "ok    next (9 s)", "1 passed, 1 failed"]
+    assert causes_in("\n".join(log)) == [*verdict, "said  postgres1: no way"]
 
 
 def commit(root, **files):
