@@ -22,23 +22,24 @@ FORGOTTEN_SECONDS = 3
 @contextmanager
 def _snapshot(cluster: Cluster, host: str) -> Iterator[Callable[[], None]]:
     """Copies the data and pgmahout's records at one instant. Yields what puts them back while the host is off."""
-    root = Lab(cluster.name).root / "hosts" / host / "root"
-    places = [root / path.lstrip("/") for path in (cluster.sql(host, "SHOW data_directory"), "/var/lib/pgmahout")]
+    machine = Lab(cluster.name).root / "hosts" / host
+    places = [path.lstrip("/") for path in (cluster.sql(host, "SHOW data_directory"), "/var/lib/pgmahout")]
 
     def copy(source: Path, target: Path) -> None:
         shutil.rmtree(target, ignore_errors=True)
-        if (done := run("cp", "-a", source, target)).returncode:
+        if (done := run("cp", "-a", "--no-preserve=xattr", source, target)).returncode:
             raise Failed(done.stdout)
 
     with TemporaryDirectory() as kept:
         def put_back() -> None:
             for number, place in enumerate(places):
-                copy(Path(kept, str(number)), place)
+                copy(Path(kept, str(number)), machine / "root" / place)
 
         cluster.lab("diskhang", host)
         try:
+            # From below the overlay: there a writer that waits for the disk keeps its directory locked, also for readers.
             for number, place in enumerate(places):
-                copy(place, Path(kept, str(number)))
+                copy(machine / "disk/upper" / place, Path(kept, str(number)))
         finally:
             cluster.lab("diskwake", host)
         yield put_back
