@@ -567,6 +567,26 @@ def test_killed_primary_is_rewound(w):
     check(kind == "result" and answer["action"] == "nothing", f"second run: {kind} {answer}")
 
 
+def test_rewound_node_opens_beside_an_idle_primary(w):
+    """As at night after archive_timeout: the primary's next record would be the first of a file."""
+    w.lose_commits()
+    primary = w.nodes[1]
+    primary.sql("ALTER SYSTEM SET autovacuum = off")
+    primary.sql("SELECT pg_reload_conf()")
+    # It would write a record of its own within 15 s, because this switch is made by hand.
+    writer = primary.sql("SELECT pid FROM pg_stat_activity WHERE backend_type = 'background writer'")
+    primary.sql("CHECKPOINT")
+    primary.run("kill", "-STOP", writer)
+    try:
+        primary.sql("SELECT pg_switch_wal()")
+        kind, answer = w.rejoin(0, 1)
+        control = w.nodes[0].run(f"{lan.BIN}/pg_controldata", lan.DATA).stdout
+        check(kind == "result" and answer["action"] == "rewind", f"{kind} {answer}\n{control}")
+        lan_wait(lambda: in_recovery(w.nodes[0]) == "t", "the server to open")
+    finally:
+        primary.run("kill", "-CONT", writer)
+
+
 def test_stopped_primary_loses_nothing(w):
     w.nodes[0].sql("CREATE TABLE kept AS SELECT generate_series(1, 1000) n")
     status, log = w.failover(0, proposed=1, old_primary=0)

@@ -89,14 +89,30 @@ model::Result<bool> rehearse(const Context& context, const model::Node& primary,
   return (done->errors + done->output).find("no rewind required") == std::string::npos;
 }
 
+// The rewound server opens only when it has replayed up to where the primary would write next. At
+// the beginning of a page that lies after the page's header, which an idle primary never sends.
+void write_one_record(const Context& context, const model::Node& primary) {
+  constexpr ports::Duration kOneRecordTimeout{5000};
+  const auto done =
+      ports::query(context.sql, superuser_at(context, primary), {"SELECT pg_current_xact_id()", {}},
+                   context.deadline.within(kOneRecordTimeout));
+  if (!done)
+    context.log.warn("the server may open only after the primary's next write: {}",
+                     to_string(done.error()));
+}
+
 model::Result<void> rewind_for_good(const Context& context, const model::Node& primary,
                                     const Lost& lost) {
   if (auto done = mark_rewind(context, lost); !done) return done;
   auto done = run_here(context, rewind_argv(context, primary));
-  if (done) return unmark_rewind(context);
-  done.error().kind = model::ErrorKind::incomplete;
-  done.error().hint = "the data directory is unusable now: the node must be cloned again";
-  return std::unexpected(done.error());
+  if (!done) {
+    done.error().kind = model::ErrorKind::incomplete;
+    done.error().hint = "the data directory is unusable now: the node must be cloned again";
+    return std::unexpected(done.error());
+  }
+  auto unmarked = unmark_rewind(context);
+  write_one_record(context, primary);
+  return unmarked;
 }
 
 model::Error nothing_to_rewind(const RejoinState& observed) {
