@@ -54,6 +54,16 @@ TEST_CASE("a view that could not be compared at the start is compared again soon
   CHECK(node.store.records[act::kJournalRecord].contains("differs from the leader's"));
 }
 
+TEST_CASE("a leader that leaves a streaming standby out is no reason to restart another") {
+  auto node = disagreeing();
+  node.shell.down_at = {{"192.0.2.2", "2"}};
+  node.sql.standbys = {"n1", "n2"};
+  node.sql.senders["n2"] = "192.0.2.1";
+  CHECK_FALSE(killed_within(node, Duration{60000}));
+  node.sql.senders.clear();
+  CHECK(killed_within(node, Duration{60000}));
+}
+
 TEST_CASE("only one Pgpool-II is restarted at a time") {
   auto node = disagreeing();
   node.sql.standbys = {"n1", "n2"};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/act/ask_nodes.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/pgpool/pgpool_remedies.hpp"
 #include "node/act/pgpool/watchdog_view.hpp"
@@ -15,6 +16,16 @@ constexpr ports::Duration kAgreedViewLifetime{120000};
 constexpr ports::Duration kUnknownViewDelay{10000};
 // Longer than a failover, after which the leader updates the other nodes.
 constexpr ports::Duration kDisagreementLimit{15000};
+constexpr ports::Duration kLeftOutPollTimeout{1000};
+
+// Then the leader's own guard is at work, and may need the one turn to restart a Pgpool-II.
+bool leaves_a_standby_out(const Context& context, const model::BackendViews& views) {
+  const auto seen = poll_servers(context, kLeftOutPollTimeout);
+  return std::ranges::any_of(views, [&](const model::BackendView& backend) {
+    const auto node = std::ranges::find(seen.nodes, backend.id, &model::NodeState::id);
+    return !backend.up && node != seen.nodes.end() && node->is_standby() && node->server->receiving;
+  });
+}
 
 }  // namespace
 
@@ -44,7 +55,8 @@ PgpoolViewRepair::Comparison PgpoolViewRepair::compare_with_leader() const {
   const auto here = ask_pgpool_view(bounded);
   const auto there = ask_pgpool_view_of(bounded, **leader);
   if (!here || !there) return Comparison::unknown;
-  if (*here != *there) return Comparison::disagrees;
+  if (*here != *there)
+    return leaves_a_standby_out(bounded, *there) ? Comparison::unknown : Comparison::disagrees;
   return std::ranges::any_of(*here, &model::BackendView::primary) ? Comparison::agrees
                                                                   : Comparison::unknown;
 }
