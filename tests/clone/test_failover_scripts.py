@@ -20,6 +20,8 @@ pytestmark = pytest.mark.apart
 TOOLS = ("node", "failover", "follow_primary", "escalation", "de_escalation", "recovery_1st_stage",
          "pgpool_remote_start", "guard")
 OK, REFUSED, INCOMPLETE = 0, 4, 6
+# No guard runs here that would create them. A primary that rejects Pgpool-II is not replaced.
+OWN_ROLES = {"pgmahout_node": "SUPERUSER", "pgpool": ""}
 
 
 class World:
@@ -38,6 +40,8 @@ class World:
         described = lan.call(str(build / "tools/pgmahout"), "inventory", "-i", inventory).stdout
         for machine in self.nodes:
             machine.write("/etc/pgmahout/cluster.json", described)
+            with open(machine.path("/var/lib/postgresql/.pgpass"), "a", encoding="utf-8") as passfile:
+                passfile.writelines(f"*:*:*:{role}:secret\n" for role in OWN_ROLES)
             machine.write("/etc/sudoers.d/vip", mode=0o440, content="".join(
                 f"postgres ALL=(root) NOPASSWD: /usr/bin/ip addr {verb} 10.97.0.99/24 dev eth0\n"
                 for verb in ("add", "del")))
@@ -49,6 +53,8 @@ class World:
             node.run("ip", "addr", "flush", "dev", "eth0", "to", "10.97.0.99/32")
             lan.call("ip", "link", "set", node.link, "up")
         self.nodes[0].make_primary()
+        for role, rights in OWN_ROLES.items():
+            self.nodes[0].sql(f"CREATE USER {role} {rights} PASSWORD 'secret'")
         for node in self.nodes[1:]:
             kind, answer, _ = node.agent("clone", primary=self.nodes[0].name, start=True)
             check(kind == "result", f"{kind} {answer}")
@@ -866,6 +872,11 @@ def test_ways_are_tried(w):
     """Each fault blocks only the route to the first node, or from the second; none stops a server."""
     first, second = w.nodes[:2]
     place, sudoers, known = "/var/lib/pgmahout", "/etc/sudoers.d/pgmahout", "/var/lib/postgresql/.ssh/known_hosts"
+
+    def set_passwords(own, spare):
+        first.sql(f"SET synchronous_commit = local; ALTER USER pgmahout_node PASSWORD '{own}';"
+                  f" ALTER USER postgres PASSWORD '{spare}'")
+
     faults = (
         ("sudo is taken away", "ssh", "may not run",
          lambda: first.run("mv", sudoers, "/root/sudoers"), lambda: first.run("mv", "/root/sudoers", sudoers)),
@@ -880,9 +891,8 @@ def test_ways_are_tried(w):
                             f"k=$(ssh-keygen -q -t ed25519 -N '' -f /tmp/k; cut -d' ' -f2 /tmp/k.pub); "
                             f"sed -i \"/{first.address}]/s|[^ ]*$|$k|\" {known}"),
          lambda: second.run("sh", "-c", f"cat /root/known >{known}")),
-        ("the password is another one", "sql", "password",
-         lambda: first.sql("SET synchronous_commit = local; ALTER USER postgres PASSWORD 'another'"),
-         lambda: first.sql("SET synchronous_commit = local; ALTER USER postgres PASSWORD 'super secret'")))
+        ("the passwords of both superusers are others", "sql", "password",
+         lambda: set_passwords("another", "another"), lambda: set_passwords("secret", "super secret")))
     check(not closed_ways(w), f"to begin with: {closed_ways(w)}")
     for name, by, said, hurt, heal in faults:
         hurt()
