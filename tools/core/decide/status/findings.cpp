@@ -571,9 +571,8 @@ std::string outlook_of_waiting_wal(const BackupNote& note) {
 
 void add_backup_note(const model::Node& node, const BackupNote& note, Findings& findings) {
   if (!note.failing_since.empty())
-    findings.add(
-        "backup.missing", node.name,
-        "a backup is due since " + note.failing_since + " and cannot be made: " + note.why);
+    findings.add("backup.missing", node.name,
+                 "no backup can be made since " + note.failing_since + ": " + note.why);
   if (!note.wal_waits_since.empty())
     findings.add("backup.wal_waits", node.name,
                  "WAL does not get to the backups since " + note.wal_waits_since + ": " +
