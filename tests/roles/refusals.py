@@ -80,6 +80,7 @@ PREFLIGHT = (
     machine("haproxy listens at 5000/tcp", **BALANCER),
     machine("+", listening=BALANCER["listening"]),
     machine("+", units={"pgmahout-proxy": RUNS}, **BALANCER),
+    machine("+", units={"pgmahout-proxy": {"active": "reloading"}}, **BALANCER),
     machine("p1: etcd listens at 2380/tcp.", units={"pgmahout-patroni": RUNS}, **PATRONI),
     machine("+", units={"pgmahout-patroni": RUNS, "pgmahout-etcd": RUNS}, **PATRONI),
     machine("address 52:54 answers at 127.0.0.2", vip="127.0.0.2", neighbour="dev eth0 lladdr 52:54"),

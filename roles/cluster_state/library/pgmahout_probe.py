@@ -270,6 +270,9 @@ def listening_sockets(module):
     if not ss_command:
         return []
     _rc, out, _err = module.run_command([ss_command, "-Hlntup"])
+    # ss reads the processes before the sockets, so a socket that opens meanwhile has no owner at first.
+    if any("users:" not in line for line in out.splitlines()):
+        _rc, out, _err = module.run_command([ss_command, "-Hlntup"])
     sockets = []
     for line in out.splitlines():
         fields = line.split()

@@ -86,7 +86,9 @@ void read_probed_services(const json& probe, model::MachineProbe& machine) {
                                .directory = {}});
   const json units = probed_part(probe, "units");
   for (const auto& [name, unit] : units.items())
-    if (unit.value("active", "").starts_with("activ")) machine.running_units.push_back(name);
+    if (const auto state = unit.value("active", "");
+        state.starts_with("activ") || state == "reloading" || state == "deactivating")
+      machine.running_units.push_back(name);
 }
 
 }  // namespace

@@ -40,13 +40,20 @@ working_directory() {
   fi
 }
 
+# ss reads the processes before the sockets, so a socket that opens meanwhile has no owner at first.
+sockets() {
+  listed=$(ss -Hlntup)
+  [ -n "$listed" ] || return
+  if printf '%s\n' "$listed" | grep -qv 'users:'; then ss -Hlntup; else printf '%s\n' "$listed"; fi
+}
+
 network() {
   ip -o addr show 2>/dev/null | while read -r _ device family address _; do
     case $family in inet | inet6) say address "${device%%@*} ${address%%/*}" ;; esac
   done
   ip -o link show 2>/dev/null | sed -n 's/.* link\/ether \([^ ]*\).*/link=\1/p'
   have ss && say sockets known
-  ss -Hlntup 2>/dev/null | while read -r line; do
+  sockets 2>/dev/null | while read -r line; do
     say socket "$line$(working_directory "$line" "$1")"
   done
 }
@@ -80,8 +87,8 @@ services() {
     id=$(systemctl show -P Id "$unit.service" 2>/dev/null)
     systemctl is-active --quiet "$unit.service" 2>/dev/null && say time "${id%.service}"
   done
-  systemctl list-units --plain --no-legend --state=active,activating 'pgmahout-*.service' \
-    2>/dev/null | while read -r unit _; do say unit "${unit%.service}"; done
+  systemctl list-units --plain --no-legend --state=active,activating,reloading,deactivating \
+    'pgmahout-*.service' 2>/dev/null | while read -r unit _; do say unit "${unit%.service}"; done
   for file in /etc/systemd/logind.conf.d/*.conf; do
     [ -e "$file" ] && [ "$(basename "$file")" \> pgmahout.conf ] &&
       grep -qiE '^ *RemoveIPC *= *(yes|true|1|on) *$' "$file" && say remove_ipc "$file"
