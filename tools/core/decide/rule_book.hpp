@@ -281,9 +281,8 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "the node reports the reason, and how long its disk space will last",
      "this WAL is lost if all nodes are lost, and is deleted when the space runs out",
      "remove the reported cause; pgmahout-archive then catches up by itself"},
-    {"backup.missing", "backup.missing", model::Severity::warning,
-     "{node} cannot make the backup that is due", "its last attempt failed; the reason is shown",
-     "a restore has more WAL to replay each day",
+    {"backup.missing", "backup.missing", model::Severity::warning, "{node} cannot make a backup",
+     "its last attempt failed; the reason is shown", "a restore has more WAL to replay each day",
      "remove the reported cause; the backup is retried every 15 minutes, or now by pgmahout "
      "backup"},
     {"backup.late", "backup.late", model::Severity::warning, "the last backup is old",
