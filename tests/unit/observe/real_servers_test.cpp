@@ -5,6 +5,7 @@
 #include <random>
 
 #include "../act/fake_node.hpp"
+#include "node/act/guard/replay_watch.hpp"
 #include "node/act/login_keeper.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/server_evidence.hpp"
@@ -75,8 +76,7 @@ class RealServers {
   void await_replay() {
     const std::string replayed =
         "SELECT pg_last_wal_replay_lsn() >= '" + ask("SELECT pg_current_wal_lsn()") + "'";
-    REQUIRE(ports::wait_until([&] { return ask(replayed, kRealStandby) == "t"; }, soon(),
-                              ports::Duration{1}));
+    REQUIRE(comes_true(replayed, kRealStandby));
   }
   [[nodiscard]] model::Result<std::size_t> put_back() {
     const auto context = act::with_sql_port(node_.context(), sql_);
@@ -120,6 +120,35 @@ class RealServers {
     return answers;
   }
 
+  /// A session on the standby that has run these statements.
+  [[nodiscard]] std::unique_ptr<ports::SqlSession> reader(const std::vector<const char*>& texts) {
+    auto session =
+        sql_.connect(
+                {.host = home(), .port = kRealStandby, .user = "postgres", .database = "template1"},
+                soon())
+            .value();
+    REQUIRE(session->run({.text = "SET application_name = report"}, soon()));
+    for (const char* text : texts) REQUIRE_MESSAGE(session->run({.text = text}, soon()), text);
+    return session;
+  }
+  [[nodiscard]] bool is_open(ports::SqlSession& session) {
+    return session.run({.text = "SELECT 1"}, soon()).has_value();
+  }
+  [[nodiscard]] bool comes_true(const std::string& question, std::uint16_t port) {
+    return ports::wait_until([&] { return ask(question, port) == "t"; }, soon(),
+                             ports::Duration{1});
+  }
+  /// The standby's guard looks after the replay once.
+  void watch_replay(bool is_cut_off) {
+    auto cluster = node_.cluster;
+    cluster.postgresql.port = kRealStandby;
+    auto context = act::with_cluster(act::with_sql_port(node_.context(), sql_), cluster);
+    context.deadline = soon();
+    act::LastObservation observed;
+    observed.set({.postmaster = context.server.postmaster().value(), .is_cut_off = is_cut_off});
+    act::ReplayWatch(context, observed).poll();
+  }
+
  private:
   [[nodiscard]] ports::Deadline soon() { return {clock_, ports::Duration{60000}}; }
 
@@ -127,6 +156,13 @@ class RealServers {
   ports::SystemClock clock_;
   ports::postgres::LibpqSql sql_;
   std::map<std::uint16_t, std::unique_ptr<ports::SqlSession>> admins_;
+};
+
+/// What a reader on the standby does, and what the primary then does against it.
+struct Conflict {
+  const char* wait_event;  ///< of the replay
+  std::vector<const char*> reader;
+  std::vector<const char*> primary;
 };
 
 }  // namespace
@@ -175,6 +211,42 @@ TEST_SUITE("real servers" * doctest::skip()) {
       CHECK(servers.put_back().value_or(0) > 0);
       CHECK(servers.all_answers(true) == usual);
       CHECK(servers.put_back() == std::size_t{0});
+    }
+  }
+
+  TEST_CASE("a standby that does not stream ends the readers in its replay's way, and no others") {
+    RealServers servers;
+    servers.ask("CREATE TABLE other ()");
+    for (const auto& conflict :
+         std::vector<Conflict>{{"relation", {"BEGIN", "TABLE held"}, {"TRUNCATE held"}},
+                               {"RecoveryConflictSnapshot",
+                                {"BEGIN ISOLATION LEVEL REPEATABLE READ", "SELECT 1"},
+                                {"DELETE FROM held", "VACUUM (TRUNCATE false) held"}},
+                               {"BufferPin",
+                                {"BEGIN", "DECLARE open CURSOR FOR TABLE held", "FETCH open"},
+                                {"VACUUM (TRUNCATE false) held"}}}) {
+      CAPTURE(std::string(conflict.wait_event));
+      // The row that is rolled back gives VACUUM work which no snapshot minds.
+      for (const char* text : {"CREATE TABLE held AS SELECT generate_series(1, 2)", "BEGIN",
+                               "INSERT INTO held VALUES (3)", "ROLLBACK", "SELECT pg_switch_wal()"})
+        servers.ask(text);
+      servers.await_replay();
+      const auto reader = servers.reader(conflict.reader);
+      const auto bystander = servers.reader({"BEGIN", "TABLE other"});
+      for (const char* text : conflict.primary) servers.ask(text);
+      servers.ask("SELECT pg_switch_wal()");
+      REQUIRE(servers.comes_true(
+          fmt::format(
+              "SELECT wait_event = '{}' FROM pg_stat_activity WHERE backend_type = 'startup'",
+              conflict.wait_event),
+          kRealStandby));
+      servers.watch_replay(false);
+      CHECK(servers.is_open(*reader));
+      servers.watch_replay(true);
+      servers.await_replay();
+      CHECK_FALSE(servers.is_open(*reader));
+      CHECK(servers.is_open(*bystander));
+      servers.ask("DROP TABLE held");
     }
   }
 

@@ -18,12 +18,14 @@ constexpr ports::Duration kDelayRestoredAfter{10000};
 constexpr const char* kDelayRecord = "apply_delay";
 
 // Only a lock tells who holds it. In the other conflicts any session with a snapshot may be the
-// one.
+// one. pg_blocking_pids() knows nothing of the replay's process.
 constexpr const char* kEndObstacles = R"(
   SELECT (SELECT count(pg_terminate_backend(reader.pid)) FROM pg_stat_activity reader
            WHERE reader.backend_type = 'client backend' AND reader.application_name <> 'pgmahout'
              AND reader.usename <> session_user
-             AND CASE WHEN replay.wait_event_type = 'Lock' THEN reader.pid = ANY (pg_blocking_pids(replay.pid))
+             AND CASE WHEN replay.wait_event_type = 'Lock' THEN reader.pid IN (
+                        SELECT held.pid FROM pg_locks held JOIN pg_locks wanted USING (database, relation)
+                         WHERE wanted.pid = replay.pid AND NOT wanted.granted AND held.granted)
                       WHEN replay.wait_event_type = 'BufferPin' OR replay.wait_event LIKE 'RecoveryConflict%'
                       THEN reader.backend_xmin IS NOT NULL END),
          replay.wait_event = 'RecoveryApplyDelay',
