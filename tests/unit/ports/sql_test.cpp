@@ -106,3 +106,22 @@ TEST_CASE("only a server that says so is starting; any other error of its own re
   for (const char* what : {"Connection refused", "No route to host", "No such file or directory"})
     CHECK_FALSE(observe::rejects(said(what, "")));
 }
+
+TEST_CASE("a connection that breaks is no answer of a living server") {
+  const auto failed = [](const std::string& why) {
+    return model::Error{.what = "connection to server at \"192.0.2.1\", port 5432 failed: " + why};
+  };
+  const std::string hint = " Is the server running on that host and accepting TCP/IP connections?";
+  for (const auto& why : std::vector<std::string>{
+           "Software caused connection abort" + hint, "Permission denied" + hint,
+           "Cannot assign requested address" + hint,
+           "could not receive data from server: Software caused connection abort",
+           "could not send startup packet: Broken pipe", "SSL SYSCALL error: EOF detected",
+           "SSL error: unexpected eof while reading",
+           "SSL connection has been closed unexpectedly"}) {
+    CAPTURE(why);
+    CHECK_FALSE(observe::rejects(failed(why)));
+    CHECK(observe::is_out_of_reach(failed(why)) == why.contains("abort"));
+  }
+  CHECK(observe::rejects(failed("SSL error: certificate verify failed")));
+}

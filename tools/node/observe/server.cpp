@@ -101,12 +101,16 @@ std::int64_t uptime_ms(const std::string& text) {
   return seconds > 0 && seconds < kLongest ? static_cast<std::int64_t>(seconds * 1000) : 0;
 }
 
-// Messages of strerror(3) in the C locale, which our executables keep.
-constexpr std::array<std::string_view, 5> kOutOfReach{"No route to host", "Network is unreachable",
-                                                      "Network is down", "Connection timed out",
-                                                      "Host is down"};
-constexpr std::array<std::string_view, 3> kFromThere{"Connection refused", "Connection reset",
-                                                     "closed the connection"};
+// Messages of strerror(3) in the C locale, which our executables keep. A connection is aborted when
+// the guard gives its host up (end_connections).
+constexpr std::array<std::string_view, 6> kOutOfReach{"No route to host", "Network is unreachable",
+                                                      "Network is down",  "Connection timed out",
+                                                      "Host is down",     "connection abort"};
+// How libpq words any other failure of the socket.
+constexpr std::array<std::string_view, 9> kBrokenConnection{
+    "Connection refused",       "Connection reset", "closed the connection",
+    "Is the server running on", "could not send",   "could not receive data",
+    "SSL SYSCALL error",        "unexpected eof",   "closed unexpectedly"};
 
 template <std::size_t N>
 bool says_one_of(const model::Error& error, const std::array<std::string_view, N>& words) {
@@ -165,7 +169,7 @@ model::Result<model::ServerState> ask_server(ports::SqlSession& session,
 
 bool turns_away(const model::Error& error) {
   return error.kind == model::ErrorKind::failed && !says_one_of(error, kOutOfReach) &&
-         !says_one_of(error, kFromThere);
+         !says_one_of(error, kBrokenConnection);
 }
 
 // A local postmaster creates its socket a moment after its start.
