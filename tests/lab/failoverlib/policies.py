@@ -101,8 +101,10 @@ def asynchronous_primary_returns_during_a_recovery(trial: Trial) -> None:
     def unit(host: str, *words: str) -> None:
         cluster.on(host, "systemctl", *words, cluster.unit, seconds=60)
     trial.fault(f"{absent} is stopped", lambda: unit(absent, "stop"))
-    # A stop in order loses no row. The mask keeps the server from starting before the scene is set.
-    cluster.on(old, "sh", "-c", f"systemctl mask {cluster.unit} && sync && systemctl stop {cluster.unit}", seconds=60)
+    # A stop in order loses no row. The mask keeps the server from starting before the scene is set. Once
+    # systemd has read the mask, it knows no ExecStop, and ends the WAL senders before they have sent everything.
+    cluster.on(old, "sh", "-c", f"systemctl mask --no-reload {cluster.unit} && sync && systemctl stop {cluster.unit}",
+               seconds=60)
     trial.power_off(old)
     trial.wait_for_writes()
     trial.fault(f"{new} is stopped", lambda: unit(new, "stop"))
