@@ -158,7 +158,7 @@ class RealServers {
   std::map<std::uint16_t, std::unique_ptr<ports::SqlSession>> admins_;
 };
 
-/// What a reader on the standby does, and what the primary then does against it.
+/// A reader on the standby runs its statements, and then the primary runs conflicting ones.
 struct Conflict {
   const char* wait_event;  ///< of the replay
   std::vector<const char*> reader;
