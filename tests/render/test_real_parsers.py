@@ -402,6 +402,17 @@ def test_archive_script(world):
           str(list(archive.iterdir())))
 
 
+def test_archive_two_promotions_in_one_segment(world):
+    """The first one was undone. Both hand in the same name, and the archive must go on."""
+    script = str(world.path("/etc/pgmahout/archive_wal"))
+    source = world.top / "a segment"
+    for _ in range(2):
+        source.write_bytes(os.urandom(1 << 20))
+        done = run([script, str(source), "00000009000000000000000F.partial"])
+        assert done.returncode == 0, done.stderr
+    assert not list((world.top / "arch ive").rglob("00000009*"))
+
+
 def test_archive_full_disk(world):
     script = str(world.path("/etc/pgmahout/archive_wal"))
     archive = world.top / "arch ive"

@@ -53,6 +53,18 @@ TEST_CASE("archived files of an undone promotion are renamed, the common history
                                           "+000000030000000000000005.partial"});
 }
 
+TEST_CASE("files of an undone promotion leave the queue for the backups") {
+  const pgmahout::test::TemporaryDirectory archive;
+  fill(archive.path() / "waiting",
+       {"000000020000000000000004", "00000003.history", "000000030000000000000005", "dropped"});
+  FakeNode node;
+  node.cluster.postgresql.archive_directory = archive.path();
+  auto own = way(3, {1, 2});
+  own.ancestors.back().at = {1500};
+  REQUIRE(act::rejoin::undo_archived(node.context(), own, way(3, {1, 2})));
+  CHECK(names_in(archive.path() / "waiting") == Names{"000000020000000000000004", "dropped"});
+}
+
 TEST_CASE("a timeline that only shares its number with the primary's is renamed too") {
   const pgmahout::test::TemporaryDirectory archive;
   fill(archive.path(), {"00000002.history", "00000003.history"});

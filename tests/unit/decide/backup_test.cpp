@@ -57,7 +57,7 @@ std::optional<model::BackupKind> due(const model::StoredBackups& there, const ch
 TEST_CASE("WAL of the cluster's timeline history is archived") {
   for (const char* file :
        {"000000030000000000000009", "00000003.history", "00000002.history",
-        "000000010000000000000004", "000000020000000000000007", "000000020000000000000008.partial",
+        "000000010000000000000004", "000000020000000000000007",
         "000000020000000000000006.00000028.backup", "000000020000000000000008.00000028.backup"})
     CHECK_MESSAGE(fate(file) == WalFate::push, file);
 }
@@ -68,6 +68,11 @@ TEST_CASE("WAL of another timeline history is not archived") {
         "000000020000000000000008",  // whole, so it goes on where the cluster did not
         "00000004.history",          // of a promotion that was undone
         "000000040000000000000009", "000000020000000000000009.partial", "something"})
+    CHECK_MESSAGE(fate(file) == WalFate::discard, file);
+}
+
+TEST_CASE("the unfinished segment of a promotion is not archived: two promotions differ in it") {
+  for (const char* file : {"000000020000000000000008.partial", "000000030000000000000009.partial"})
     CHECK_MESSAGE(fate(file) == WalFate::discard, file);
 }
 

@@ -135,7 +135,7 @@ bool Archiver::bring(const std::string& file, const Server& server) {
       decide::fate_of(file, server.state, server.accepted, server.control.wal_segment_bytes);
   if (fate == decide::WalFate::wait) return false;
   if (fate == decide::WalFate::discard)
-    context_.log.warn("{} belongs to an abandoned timeline branch: it is not sent to the backups",
+    context_.log.warn("{} is not sent to the backups: it is unfinished, or on an abandoned branch",
                       file);
   if (fate == decide::WalFate::push) {
     const auto done =

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "model/wal_file.hpp"
+#include "node/act/backup/queue.hpp"
 #include "ports/clock.hpp"
 #include "ports/files.hpp"
 
@@ -68,6 +69,17 @@ model::Error cannot(const Context& context, const std::string& what, const std::
           "archived files of a discarded timeline keep the server from starting: move them away"};
 }
 
+template <typename Wanted>
+model::Result<void> remove_from(const Context& context, const fs::path& directory,
+                                Wanted&& wanted) {
+  const auto files = list(directory, wanted);
+  if (!files) return std::unexpected(cannot(context, "list " + directory.string(), files.error()));
+  if (files->empty()) return {};
+  for (const auto& file : *files)
+    if (auto done = ports::remove_tree(file); !done) return done;
+  return ports::sync_directory(directory);
+}
+
 }  // namespace
 
 model::Result<void> undo_archived(const Context& context, const model::TimelineHistory& own,
@@ -75,8 +87,9 @@ model::Result<void> undo_archived(const Context& context, const model::TimelineH
   const auto undone = beginnings(own, primary);
   if (undone.empty()) return {};
   const fs::path& archive = context.cluster.postgresql.archive_directory;
-  const auto files =
-      list(archive, [&](const std::string& name) { return begins_with_one(name, undone); });
+  const auto is_undone = [&](const std::string& name) { return begins_with_one(name, undone); };
+  if (auto done = remove_from(context, waiting_directory(context), is_undone); !done) return done;
+  const auto files = list(archive, is_undone);
   if (!files) return std::unexpected(cannot(context, "list " + archive.string(), files.error()));
   if (files->empty()) return {};
   const std::string suffix = "." + ports::timestamp(context.deadline.clock()) + kUndone;
@@ -95,14 +108,8 @@ model::Result<void> remove_newer_wal(const Context& context, model::Timeline pri
     const auto number = model::parse_hex(name.substr(0, kTimelineDigits));
     return name.size() > kTimelineDigits && number && *number > primary.number;
   };
-  for (const auto& directory : {wal, wal / "archive_status"}) {
-    const auto files = list(directory, is_newer);
-    if (!files)
-      return std::unexpected(cannot(context, "list " + directory.string(), files.error()));
-    for (const auto& file : *files)
-      if (auto done = ports::remove_tree(file); !done) return done;
-    if (auto done = ports::sync_directory(directory); !done) return done;
-  }
+  for (const auto& directory : {wal, wal / "archive_status"})
+    if (auto done = remove_from(context, directory, is_newer); !done) return done;
   return {};
 }
 

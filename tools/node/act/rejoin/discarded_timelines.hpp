@@ -12,6 +12,7 @@ namespace pgmahout::act::rejoin {
 /// if that timeline is not on its own history (rescanLatestTimeLine(), readRecoverySignalFile() and
 /// the code after it in xlogrecovery.c);
 /// - the files that the next promotion archives under these names would be refused.
+/// They also leave the queue for the backups, where they would pass for a later timeline's files.
 [[nodiscard]] model::Result<void> undo_archived(const Context& context,
                                                 const model::TimelineHistory& own,
                                                 const model::TimelineHistory& primary);

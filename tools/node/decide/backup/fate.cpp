@@ -26,6 +26,8 @@ bool was_written_before(const model::TimelineSwitch& left, std::string_view name
 WalFate fate_of(std::string_view file, const model::ServerState& server, bool is_accepted,
                 std::uint64_t segment_bytes) {
   if (!is_accepted || segment_bytes == 0) return WalFate::wait;
+  // Queued by an earlier archive_wal. Two promotions can differ in it, and no restore reads it.
+  if (file.ends_with(".partial")) return WalFate::discard;
   const auto timeline = model::parse_hex(file.substr(0, kTimelineDigits));
   if (!timeline) return WalFate::discard;
   if (*timeline == server.timeline.number) return WalFate::push;

@@ -11,7 +11,7 @@ namespace pgmahout::decide {
 enum class WalFate : std::uint8_t {
   push,
   wait,     ///< not yet known whether the file is part of the cluster's history
-  discard,  ///< the file is on an abandoned branch
+  discard,  ///< the file is on an abandoned branch, or is an unfinished segment
 };
 
 /// Decides from the current state of this node's server. WAL from outside the cluster's history
