@@ -138,6 +138,20 @@ TEST_CASE("one node is asked about") {
   CHECK(reported.diagnose("n0").found.empty());
 }
 
+TEST_CASE("a server that dies in recovery is diagnosed during its next try, unless that lasts") {
+  const auto during_a_try_since = [](const std::string& time) {
+    Diagnosed reported;
+    reported.node(1).server = std::unexpected(model::Error{.what = "it is starting up"});
+    for (const char* line :
+         {"LOG:  starting PostgreSQL 17.6", "FATAL:  directory \"/data2/fast\" does not exist",
+          "LOG:  shutting down due to startup process failure", "LOG:  starting PostgreSQL 17.6"})
+      reported.log(1, "2026-03-01 " + time + ".000 UTC [7] " + line);
+    return ids_of(reported.diagnose());
+  };
+  CHECK(during_a_try_since("11:59:55") == std::vector<std::string>{"server.tablespace n1"});
+  CHECK(during_a_try_since("11:59:00") == std::vector<std::string>{"server.silent n1"});
+}
+
 TEST_CASE("problems in the log that are over are not reported") {
   Diagnosed reported;
   reported.log(

@@ -231,6 +231,25 @@ std::optional<Sighting> failed_start(const Case& seen, const model::Node& node) 
   return Sighting{"server.start_failed", node.name, std::move(evidence)};
 }
 
+// A line without a time may be of any age, and does not count.
+bool is_within(const model::NodeEvidence& known, const std::string& line, std::int64_t seconds) {
+  const auto now = seconds_of(known.at);
+  const auto then = seconds_of(line);
+  return now && then && *now - *then < seconds;
+}
+
+// A server that dies in recovery is started again and again, and is often seen during a try.
+std::optional<Sighting> failed_last_try(const Case& seen, const model::Node& node) {
+  constexpr std::int64_t kLongestTrySeconds = 30;
+  auto lines = seen.log(node);
+  if (!died_in_recovery(lines)) return std::nullopt;
+  while (!lines.back().contains(kLogDiedInRecovery)) lines.pop_back();
+  const auto logged = last_message(lines, starting_messages(), kLogStarting);
+  if (!logged || !is_within(*seen.known(node), lines.back(), kLongestTrySeconds))
+    return std::nullopt;
+  return Sighting{logged->diagnosis, node.name, {logged->line}};
+}
+
 void find_failed_start(const Case& seen, const model::Node& node, Sightings& found) {
   const auto* server = seen.seen.server(node);
   if (server != nullptr && server->state.in_recovery && server->replay_paused) {
@@ -239,19 +258,16 @@ void find_failed_start(const Case& seen, const model::Node& node, Sightings& fou
     if (logged && logged->diagnosis == "replication.parameters")
       found.push_back({logged->diagnosis, node.name, {logged->line}});
   } else if (const auto* report = seen.seen.report(node);
-             report != nullptr && !report->postmaster) {
-    if (auto sighting = failed_start(seen, node)) found.push_back(std::move(*sighting));
+             report != nullptr && (!report->postmaster || server == nullptr)) {
+    auto sighting = report->postmaster ? failed_last_try(seen, node) : failed_start(seen, node);
+    if (sighting) found.push_back(std::move(*sighting));
   }
 }
 
-// A crash within the last hour. A line without a time may be of any age, and does not count.
 std::optional<FoundMessage> recent_crash(const Case& seen, const model::Node& node) {
   constexpr std::int64_t kHourSeconds = 3600;
   auto crash = last_message(seen.log(node), crash_messages(), "");
-  if (!crash) return std::nullopt;
-  const auto now = seconds_of(seen.known(node)->at);
-  const auto then = seconds_of(crash->line);
-  if (!now || !then || *now - *then >= kHourSeconds) return std::nullopt;
+  if (!crash || !is_within(*seen.known(node), crash->line, kHourSeconds)) return std::nullopt;
   return crash;
 }
 
