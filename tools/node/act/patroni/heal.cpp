@@ -62,7 +62,8 @@ class Upkeep {
     };
     const auto& self = seen.at(context_.self.id);
     const bool leads = leader->id == self.id;
-    const auto not_streaming = not_streaming_.poll(!leads && !streams(self), now());
+    const auto not_streaming =
+        not_streaming_.poll(!leads && !streams(self) && !is_stopped(bounded), now());
     if (self.server) report(leave_names_to_patroni());
     end_trouble(context_, model::kFailoverTrouble);
     if (leads || streams(self)) end_trouble(context_, model::kRejoinTrouble);
@@ -173,6 +174,12 @@ class Upkeep {
       for (const auto& name : document["retain_slots"])
         if (name.is_string()) slots.insert(name.get<std::string>());
     return slots;
+  }
+
+  // The time that a node was stopped on purpose must not use up the grace of its next start.
+  [[nodiscard]] static bool is_stopped(const Context& context) {
+    return !context.server.postmaster() &&
+           context.server.service_state(context.deadline) == model::ServiceState::stopped;
   }
 
   // A node that was stopped on purpose stays down. A node that is starting or being cloned is given
