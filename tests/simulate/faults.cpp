@@ -94,15 +94,15 @@ Schedule draw_crashes(Random& random, int hosts, Time from) {
 }
 
 // A standby alone with the primary receives WAL that no other node gets. It is away while another
-// is promoted, and returns when that primary is lost.
+// is promoted, and returns when that primary is lost: so soon that it still has the most bytes.
 Schedule draw_straggler(Random& random, int hosts, Time from) {
-  constexpr Time kToBeReplaced{9'000'000};
+  constexpr Time kToBeReplaced{4'200'000};
   Fault cut = drawn(random, "the network falls in two", kPrimary, from);
   cut.other = 1 + random.below(hosts - 1);
-  cut.lasts = random.between(kToBeReplaced - kClose, kToBeReplaced);
+  cut.lasts = random.between(kToBeReplaced, kToBeReplaced + kQuick);
   const Time healed = cut.when + cut.lasts;
   return {cut, drawn(random, "power loss", kPrimary, healed - Time{500'000}),
-          drawn_from(random, kLosses, kWhoeverIsPrimary, healed + random.between(Time{0}, kClose))};
+          drawn_from(random, kLosses, kWhoeverIsPrimary, healed + random.between(Time{0}, kQuick))};
 }
 
 // A user runs the failover command while Pgpool-II runs it, or two users do.
