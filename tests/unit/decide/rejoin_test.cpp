@@ -192,3 +192,30 @@ TEST_CASE("the fork of two timeline histories is found") {
   CHECK_FALSE(model::fork_of(history(1), history(1)).has_value());
   CHECK_FALSE(model::fork_of(history(2), history(1)).has_value());
 }
+
+// The primary knew of a timeline 2 from 9000 on, and was promoted at 500, long before it got there.
+TEST_CASE("a history that names a later fork than the true one does not hide diverged WAL") {
+  const auto misstated = observed::history(3, {{1, 9000}, {2, 500}});
+  const auto under = [&](decide::RejoinFacts facts) {
+    facts.primary.history = misstated;
+    facts.primary.timeline = misstated.timeline;
+    return facts;
+  };
+  CHECK(action_for(under(stopped(true, 500))) == RejoinAction::start);
+  CHECK(action_for(under(stopped(true, 501))) == RejoinAction::clone);
+  CHECK(action_for(under(stopped(false, 9500))) == RejoinAction::clone);
+
+  auto receiving = under(running(observed::standby(0, 900, misstated)));
+  receiving.control->min_recovery = {{1}, {500}};
+  CHECK(action_for(receiving) == RejoinAction::repoint);
+  receiving.control->min_recovery = {{1}, {600}};
+  receiving.policy = Rejoin::manual;
+  CHECK(is_refused(receiving, "it came to 0/258 on timeline 1, which is not in n1's history"));
+}
+
+TEST_CASE("a misstated fork in the common past does not keep a node from being rewound") {
+  auto facts = stopped(false, 900, observed::history(3, {{1, 9000}, {2, 500}}));
+  facts.primary.history = observed::history(4, {{1, 9000}, {2, 500}, {3, 800}});
+  facts.primary.timeline = facts.primary.history.timeline;
+  CHECK(action_for(facts) == RejoinAction::rewind);
+}

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <span>
 
 #include "model/parse.hpp"
 
@@ -40,6 +41,12 @@ bool is_blank_or_comment(std::string_view line) {
   return first.empty() || first.front() == '#';
 }
 
+using Switches = std::span<const TimelineSwitch>;
+
+// A standby learns of a timeline before it has replayed up to it. Promoted in between, it lists
+// that timeline although it never got there. So a timeline ends at the lowest switch from it on.
+Lsn first_end(Switches switches) { return std::ranges::min(switches, {}, &TimelineSwitch::at).at; }
+
 // One timeline of a history, and where it was left (nullopt for the current one).
 struct Leg {
   Timeline timeline;
@@ -48,7 +55,8 @@ struct Leg {
 
 std::optional<Leg> leg_of(const TimelineHistory& history, std::size_t index) {
   if (index < history.ancestors.size())
-    return Leg{history.ancestors[index].from, history.ancestors[index].at};
+    return Leg{history.ancestors[index].from,
+               first_end(Switches(history.ancestors).subspan(index))};
   if (index == history.ancestors.size()) return Leg{history.timeline, std::nullopt};
   return std::nullopt;
 }
@@ -108,7 +116,8 @@ Lineage lineage_of(const WalPosition& position, const TimelineHistory& history) 
   if (position.timeline == history.timeline) return Lineage::ancestor;
   const auto left = std::ranges::find(history.ancestors, position.timeline, &TimelineSwitch::from);
   if (left == history.ancestors.end()) return Lineage::unknown;
-  return position.lsn <= left->at ? Lineage::ancestor : Lineage::diverged;
+  return position.lsn <= first_end({left, history.ancestors.end()}) ? Lineage::ancestor
+                                                                    : Lineage::diverged;
 }
 
 Lineage lineage_of(const WalPosition& position, const TimelineHistory& own,

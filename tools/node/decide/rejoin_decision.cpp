@@ -1,5 +1,7 @@
 #include "node/decide/rejoin_decision.hpp"
 
+#include <algorithm>
+
 #include "decide/refuse.hpp"
 #include "node/decide/went_back.hpp"
 
@@ -13,8 +15,15 @@ Decision decision(RejoinAction action, std::string reason) {
   return RejoinDecision{action, std::move(reason)};
 }
 
+// A standby that has replayed past the fork may still receive the primary's WAL, which it cannot
+// replay. Then only its control file tells where it is.
 model::WalPosition position_of(const RejoinFacts& facts) {
-  return facts.server ? facts.server->position() : facts.end;
+  if (!facts.server) return facts.end;
+  const auto& replayed = facts.control->min_recovery;
+  const bool is_past_the_fork =
+      facts.server->in_recovery && facts.server->timeline == facts.primary.timeline &&
+      lineage_of(replayed, facts.primary.history) == model::Lineage::diverged;
+  return is_past_the_fork ? replayed : facts.server->position();
 }
 
 const model::TimelineHistory& history_of(const RejoinFacts& facts) {
@@ -76,6 +85,20 @@ Decision follow(const RejoinFacts& facts, RejoinAction action, std::string reaso
   return copy(facts, facts.primary_name + " does not have the WAL any more that it needs next");
 }
 
+// Whether that timeline was left earlier than its own line in the history says.
+bool misstates_end(const model::TimelineHistory& history, model::Timeline timeline) {
+  const auto line = std::ranges::find(history.ancestors, timeline, &model::TimelineSwitch::from);
+  return line != history.ancestors.end() &&
+         lineage_of({timeline, line->at}, history) == model::Lineage::diverged;
+}
+
+// pg_rewind believes the line, and would undo too little or nothing.
+bool fork_is_misstated(const RejoinFacts& facts) {
+  const auto fork = fork_of(history_of(facts), facts.primary.history);
+  return fork && (misstates_end(facts.primary.history, fork->timeline) ||
+                  misstates_end(history_of(facts), fork->timeline));
+}
+
 // Why pg_rewind cannot help, or empty.
 std::string no_way_to_rewind(const RejoinFacts& facts) {
   if (facts.rewind_cut_off) return "an earlier rewind was interrupted";
@@ -83,6 +106,7 @@ std::string no_way_to_rewind(const RejoinFacts& facts) {
   if (facts.unused_copy) return "it is a copy of WAL that the primary does not have";
   if (is_rival(facts)) return "another promotion took the primary's timeline for itself here";
   if (on_its_timeline(facts)) return "it is ahead of the primary on the primary's own timeline";
+  if (fork_is_misstated(facts)) return "a timeline history names a later fork than the true one";
   if (!facts.control->checksums && !facts.control->hint_bits_logged)
     return "it has neither data checksums nor wal_log_hints, and pg_rewind needs one of them";
   return "";
