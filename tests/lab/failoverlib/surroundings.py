@@ -83,9 +83,8 @@ def crash_on_full_disk(trial: Trial) -> None:
     """No room for the server to start again in place, nor for the record that it is fenced."""
     cluster, host = trial.cluster, trial.primary
     data = cluster.sql(host, "SHOW data_directory")
-    # The checkpoint after a crash may remove WAL. With a second link to each file that makes no room.
-    cluster.on(host, "cp", "-al", f"{data}/pg_wal/.", f"{data}.held")
-    cluster.lab("diskfull", host, data)
+    # An etcd that dies of the full disk gives back what it had reserved.
+    cluster.lab("diskfull", host, data, "--for-good")
     trial.note(f"the disk of {host} is full")
     kill_postmaster(trial)
     trial.wait_for_writes()
@@ -93,7 +92,6 @@ def crash_on_full_disk(trial: Trial) -> None:
         trial.wrong.append(f"{host} was restarted in place")
     time.sleep(AWAY_SECONDS)
     trial.repair(host, f"{host} has room again", lambda: cluster.lab("diskfree", host))
-    cluster.on(host, "rm", "-r", f"{data}.held")
 
 
 def escalation_in_the_dark(trial: Trial) -> None:

@@ -156,8 +156,10 @@ def _add_faults(verb: Callable[..., argparse.ArgumentParser]) -> None:
                 host="1")
     for key, unit in (("delay", "MS"), ("jitter", "MS"), ("loss", "PCT")):
         slow.add_argument(f"--{key}", type=float, default=0.0, metavar=unit)
-    verb("diskfull", "fill the disk that PATH lies on", lambda o, _: faults.disk_full(
-        lab_of(o), o.host, o.path), host="1").add_argument("path", metavar="PATH")
+    full = verb("diskfull", "fill the disk that PATH lies on",
+                lambda o, _: faults.disk_full(lab_of(o), o.host, o.path, o.for_good), host="1")
+    full.add_argument("path", metavar="PATH")
+    full.add_argument("--for-good", action="store_true", help="removing files makes no room")
     verb("diskfree", "end diskfull", lambda o, _: faults.disk_free(lab_of(o), o.host), host="1")
     verb("diskhang", "every write to the host's disk waits",
          lambda o, _: faults.disk_hang(lab_of(o), o.host), host="1")

@@ -22,6 +22,7 @@ from lablib.shell import run
 DISK_BYTES = 20 << 30
 _FILLER = "filler"
 _HANGS = "hangs"
+_RESERVE = "reserve"
 _NSPAWN_LOCKS = Path("/run/systemd/nspawn/locks")
 _CHUNKS = (1 << 30, 64 << 20, 1 << 20, 64 << 10, 4096)
 
@@ -171,6 +172,22 @@ def fill(lab: Lab, host: Host) -> None:
     fill_with(lab.dir(host) / "disk" / _FILLER)
 
 
+def keep_full(lab: Lab, host: Host) -> None:
+    """Let the file system keep for itself the blocks that programs give back."""
+    setting, before = _reserve(lab, host), lab.dir(host) / _RESERVE
+    if not before.exists():
+        before.write_text(setting.read_text(encoding="ascii"), encoding="ascii")
+    setting.write_text(str(os.statvfs(lab.dir(host) / "disk").f_blocks), encoding="ascii")
+
+
+def _reserve(lab: Lab, host: Host) -> Path:
+    number = (lab.dir(host) / "disk").stat().st_dev
+    device = Path(f"/sys/dev/block/{os.major(number)}:{os.minor(number)}").resolve().name
+    if not is_mounted(lab.dir(host) / "disk") or not device.startswith("loop"):
+        raise LabError(f"{host.name}: its disk is not mounted")
+    return Path("/sys/fs/ext4") / device / "reserved_clusters"
+
+
 def fill_with(file: Path) -> None:
     """Give that file every free block of its disk."""
     with file.open("ab") as handle:
@@ -192,7 +209,11 @@ def _grow(handle: int, size: int) -> bool:
 
 
 def free(lab: Lab, host: Host) -> None:
-    """Give the blocks back that fill took."""
+    """Give the blocks back that fill and keep_full took."""
+    before = lab.dir(host) / _RESERVE
+    if before.exists():
+        _reserve(lab, host).write_text(before.read_text(encoding="ascii"), encoding="ascii")
+        before.unlink()
     (lab.dir(host) / "disk" / _FILLER).unlink(missing_ok=True)
 
 

@@ -96,12 +96,14 @@ def _check_netem(values: dict[str, float]) -> None:
             raise LabError(f"--{key} {values[key]:g} is out of range (0 to {limit:g})")
 
 
-def disk_full(lab: Lab, name: str, path: str) -> None:
+def disk_full(lab: Lab, name: str, path: str, for_good: bool) -> None:
     """Fill the file system that a path inside a host lies on."""
     with working(lab):
         host = need(lab).plan.host(name)
         _check_path(lab, host, path)
         disk.fill(lab, host)
+        if for_good:
+            disk.keep_full(lab, host)
         progress(f"{name}: no block left for {path}")
 
 
