@@ -41,6 +41,9 @@ TEST_CASE("the ranges of a timeline history after a fork") {
         Stretches{{{2}, {500}, model::Lsn{600}}, {{3}, {600}, std::nullopt}});
   CHECK(rejoin::ranges_after_fork({{1}, {400}}, way) ==
         Stretches{{{2}, {400}, model::Lsn{600}}, {{3}, {600}, std::nullopt}});
+  const auto never_on_two = observed::history(3, {{1, 400}, {2, 300}});
+  CHECK(rejoin::ranges_after_fork({{1}, {200}}, never_on_two) ==
+        Stretches{{{1}, {200}, model::Lsn{300}}, {{3}, {300}, std::nullopt}});
 }
 
 TEST_CASE("names of WAL files") {

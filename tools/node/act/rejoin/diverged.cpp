@@ -100,9 +100,12 @@ std::vector<TimelineRange> ranges_after_fork(const model::WalPosition& fork,
                                              const model::TimelineHistory& history) {
   std::vector<TimelineRange> stretches;
   model::Lsn from = fork.lsn;
-  for (const auto& [timeline, at] : history.ancestors) {
-    if (timeline < fork.timeline) continue;
-    if (at > from) stretches.push_back({timeline, from, at});
+  const auto last = history.ancestors.end();
+  for (auto left = history.ancestors.begin(); left != last; ++left) {
+    if (left->from < fork.timeline) continue;
+    // A history may list a switch that its server never reached. A later one is then lower.
+    const auto at = std::ranges::min_element(left, last, {}, &model::TimelineSwitch::at)->at;
+    if (at > from) stretches.push_back({left->from, from, at});
     from = std::max(from, at);
   }
   stretches.push_back({history.timeline, from, std::nullopt});
