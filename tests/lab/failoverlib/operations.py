@@ -25,6 +25,9 @@ SILENCE = ("does not answer", "do not answer", "does not report its view")
 VALIDATE = ("/usr/bin/python3", "-c",
             "import json, sys, jsonschema; "
             "jsonschema.validate(json.load(sys.stdin), json.load(open(sys.argv[1])))")
+# Prints the process ids of Pgpool-II's health checks.
+HEALTH_CHECKS = ("ps -o pid=,args= --ppid $(systemctl show -p MainPID --value pgpool2)"
+                 " | awk '/health check/ {print $1}'")
 # How long no standby may be promoted while automatic failover is paused; without the pause it takes ten seconds.
 PAUSED_SECONDS = 20
 # Long enough for pgmahout-heal to poll several times.
@@ -353,11 +356,25 @@ def _sleeping_guards(cluster: Cluster) -> Iterator[None]:
         cluster.everywhere(lambda host: kill(host, "CONT"))
 
 
+# At its next health check, each Pgpool-II would reattach a node that streams.
+@contextmanager
+def _sleeping_health_checks(cluster: Cluster) -> Iterator[None]:
+    def kill(host: str, signal: str) -> None:
+        cluster.on(host, "sh", "-c", f"kill -{signal} $({HEALTH_CHECKS})")
+
+    try:
+        cluster.everywhere(lambda host: kill(host, "STOP"))
+        yield
+    finally:
+        cluster.everywhere(lambda host: kill(host, "CONT"))
+
+
 def attached_by_hand(trial: Trial) -> None:
     """Pgpool-II marks a streaming standby as down; with the guards suspended it must be attached by hand."""
     cluster, away = trial.cluster, trial.bystander()
-    with _sleeping_guards(cluster):
-        trial.fault(f"{away} is detached, and the guards sleep", lambda: _detach(cluster, away))
+    with _sleeping_guards(cluster), _sleeping_health_checks(cluster):
+        trial.fault(f"{away} is detached, and the guards sleep",
+                    lambda: cluster.pcp(cluster.leader(), "pcp_detach_node", "-n", str(cluster.node(away).number)))
         down = wait_for(lambda: "pgpool.calls_down" in _findings(cluster, away), 20)
         expect(trial, down, f"status of {away}: {_findings(cluster, away)}")
         done = pgmahout(cluster, "attach", away, "--yes", "--json")
@@ -366,16 +383,6 @@ def attached_by_hand(trial: Trial) -> None:
         again = pgmahout(cluster, "attach", away, "--yes")
         expect(trial, "already" in again.said, f"attached twice: {again.said}")
     trial.wait_for_writes()
-
-
-# Each Pgpool-II reattaches the node by itself, but only once within auto_failback_interval.
-def _detach(cluster: Cluster, away: str) -> None:
-    number = str(cluster.node(away).number)
-    for _ in range(2 * len(cluster.names)):
-        cluster.pcp(cluster.leader(), "pcp_detach_node", "-n", number)
-        time.sleep(8)  # several health checks
-        if " down " in cluster.pcp(cluster.leader(), "pcp_node_info", "-n", number):
-            return
 
 
 # The transcripts of the documentation.

@@ -323,7 +323,7 @@ def _lets_in(cluster: Cluster) -> bool:
 def _detach(cluster: Cluster, host: str) -> None:
     for _ in range(2 * len(cluster.hosts)):
         cluster.pcp("pcp_detach_node", host)
-        time.sleep(8)  # several health checks
+        time.sleep(8)  # a later health check may still take it back: see `lasts`
         if cluster.is_detached(host):
             _until(lambda: _lets_in(cluster), "Pgpool-II lets everybody in")
             return
