@@ -251,3 +251,20 @@ TEST_CASE("a machine that is briefly busy is not reported") {
   watch.poll(agents);
   CHECK(way_to(act::report_self(node.context()).links, "n1").is_open());
 }
+
+TEST_CASE("a host whose sshd does not listen yet is silent, and is cleared seconds later") {
+  auto node = a_node();
+  ReachableAgents agents;
+  const auto context = with(node, node.store, agents);
+  const act::ReachabilityWatch watch(context);
+  const auto noted = [&] { return way_to(act::recorded_links(context), "n1"); };
+  agents.refusals["192.0.2.2"] = {.what = "cannot connect to 192.0.2.2 port 22: Connection refused",
+                                  .hint = "is the machine up, and does sshd listen there?"};
+  watch.poll(agents);
+  CHECK_FALSE(noted().is_open());
+  CHECK(noted().silent);
+  agents.refusals.clear();
+  node.clock.sleep_for(Duration{4000});
+  watch.poll(agents);
+  CHECK(noted().is_open());
+}

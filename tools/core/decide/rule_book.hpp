@@ -364,7 +364,7 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "systemctl enable --now pgmahout-guard pgmahout-heal on {node}"},
     {"way.orders", "way.orders", model::Severity::warning,
      "other nodes cannot stop or start {node}",
-     "the SSH login of a failover, tried three times a minute: sshd refuses it, the host key "
+     "the SSH login of a failover, tried every few minutes: sshd refuses it, the host key "
      "differs, no fence can be stored, or sudo refuses",
      "a switchover is refused; a failover waits until {node} must have stopped itself, or promotes "
      "no node",

@@ -50,7 +50,8 @@ model::Link try_agent_login(const Context& context, ports::Shell& shell, const m
   const auto& error = answer.error();
   link.obstacle = error.what;
   link.next = remedy(error);
-  link.silent = error.kind == model::ErrorKind::no_answer;
+  // A host that boots or shuts down has its network up and no sshd.
+  link.silent = error.kind == model::ErrorKind::no_answer || observe::is_refused(error);
   link.turned_away = error.kind == model::ErrorKind::failed && error.hint.empty();
   return link;
 }
