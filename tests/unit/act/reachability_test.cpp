@@ -268,3 +268,13 @@ TEST_CASE("a host whose sshd does not listen yet is silent, and is cleared secon
   watch.poll(agents);
   CHECK(noted().is_open());
 }
+
+TEST_CASE("an agent that tells of a refused connection of its own is not silent") {
+  auto node = a_node();
+  ReachableAgents agents;
+  agents.refusals["192.0.2.2"] = {.kind = model::ErrorKind::invalid,
+                                  .what = "sudo: cannot reach the log server: Connection refused"};
+  const auto link = way_to(act::test_reachability(with(node, node.store, agents)), "n1");
+  CHECK_FALSE(link.is_open());
+  CHECK_FALSE(link.silent);
+}

@@ -28,6 +28,12 @@ std::string remedy(const model::Error& error) {
          "look for AllowUsers and the like in /etc/ssh/sshd_config and sshd_config.d";
 }
 
+// A host that boots or shuts down has its network up and no sshd. An agent's own error may tell of
+// a refused connection, too.
+bool has_no_sshd(const model::Error& error) {
+  return error.what.starts_with("cannot connect to ") && observe::is_refused(error);
+}
+
 // Retries only after no answer: the machine may be busy, and a retry costs only time. A rejected
 // login is not retried immediately, because fail2ban counts failures.
 template <typename Try>
@@ -50,8 +56,7 @@ model::Link try_agent_login(const Context& context, ports::Shell& shell, const m
   const auto& error = answer.error();
   link.obstacle = error.what;
   link.next = remedy(error);
-  // A host that boots or shuts down has its network up and no sshd.
-  link.silent = error.kind == model::ErrorKind::no_answer || observe::is_refused(error);
+  link.silent = error.kind == model::ErrorKind::no_answer || has_no_sshd(error);
   link.turned_away = error.kind == model::ErrorKind::failed && error.hint.empty();
   return link;
 }
