@@ -11,8 +11,10 @@ __etcd_urls: >-
 __etcd_peers: >-
   {{ etcd_members | map(attribute='slot_name') | zip(__etcd_urls) | map('join', '=')
   | product([etcd_cluster.patroni.etcd_peer_port]) | map('join', ':') | list }}
+# A dry run skips this role on a bare host, which then has no __etcd_data.
 __etcd_is_new: >-
-  {{ ansible_play_hosts | map('extract', hostvars, ['__etcd_data', 'stat', 'exists']) | select | list | length == 0 }}
+  {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__etcd_data', 'defined')
+  | selectattr('__etcd_data.stat.exists') | list | length == 0 }}
 __etcd_authority: "{{ etcd_manifest | selectattr('destination', 'search', '/members[.]crt$') | first }}"
 __etcd_script:
   - sh
