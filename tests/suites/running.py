@@ -3,6 +3,7 @@ import re
 import subprocess
 import time
 from collections import Counter
+from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 
 from record import Records
@@ -47,7 +48,8 @@ class Run:
         self.count: Counter = Counter()
         self.seconds: dict[str, int] = {}
         self.causes: dict[str, list[str]] = {}  # of the suites that failed
-        self.started: dict[str, subprocess.Popen] = {}
+        self.started: dict[str, Future[tuple[int, int]]] = {}  # the exit code and the seconds
+        self.running = ThreadPoolExecutor(len(table))
 
     def say(self, text: str) -> None:
         print(f"[{time.monotonic() - self.begun:4.0f}s] {text}", flush=True)
@@ -55,20 +57,24 @@ class Run:
     def log(self, suite: Suite) -> Path:
         return self.root / f"build/test-logs/{suite.name}.log"
 
-    def start(self, suite: Suite) -> None:
+    def execute(self, suite: Suite) -> tuple[int, int]:
+        begun = time.monotonic()
         self.log(suite).parent.mkdir(parents=True, exist_ok=True)
         with self.log(suite).open("wb") as log:
-            self.started[suite.name] = subprocess.Popen(
+            code = subprocess.call(
                 ["bash", "-uo", "pipefail", "-c", f"root=$PWD; . tests/support.sh\n{suite.run}", "test"], cwd=self.root,
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        return code, round(time.monotonic() - begun)
+
+    def start(self, suite: Suite) -> None:
+        if suite.name not in self.started:
+            self.started[suite.name] = self.running.submit(self.execute, suite)
 
     def play(self, suite: Suite) -> bool:
         """Prints one line if it passes. Otherwise it prints the causes, and the end of its log."""
-        begun = time.monotonic()
-        if suite.name not in self.started:
-            self.start(suite)
-        code = self.started[suite.name].wait()
-        seconds = self.seconds[suite.name] = round(time.monotonic() - begun)
+        self.start(suite)
+        code, seconds = self.started[suite.name].result()
+        self.seconds[suite.name] = seconds
         text = self.log(suite).read_text("utf-8", "replace")
         count = counted(text, code)
         self.count.update(count)
@@ -82,16 +88,18 @@ class Run:
     def play_all(self, suites: list[Suite]) -> bool:
         """False if a suite failed that others need: that ends the run."""
         left = [suite for suite in suites if suite.name not in self.seconds]
-        for suite in left:
-            if suite.early:
-                self.start(suite)
         needed = {name for suite in self.table.values() for name in suite.needs}
-        return all(self.play(suite) or suite.name not in needed for suite in left)
+        for suite in left:
+            for other in left:
+                if other.early and self.seconds.keys() >= set(other.needs):
+                    self.start(other)
+            if not self.play(suite) and suite.name in needed:
+                return False
+        return True
 
     def wait(self) -> None:
         """For what was started early, and for a suite that cleans up after Ctrl-C."""
-        for process in self.started.values():
-            process.wait()
+        self.running.shutdown()
 
     def summary(self) -> list[str]:
         lines = [f"{'FAIL' if name in self.causes else 'ok  '} {seconds:5d}s  {name}" for name, seconds in self.seconds.items()]

@@ -126,6 +126,20 @@ def test_failed_build_ends_the_run(root):
     assert main(root, ["--all"]) == 1 and state(root) == NEVER_RUN
 
 
+def test_early_suite_runs_beside_the_others_after_what_it_needs(root):
+    early = """
+[suite.early]
+about = ""
+run = "test -e build/built && touch build/early"
+minutes = 1
+needs = ["build"]
+early = true
+"""
+    suites = SMALL.replace("test ! -e build/broken", "sleep 0.3; touch build/built") + early
+    commit(root, short="timeout 10 sh -c 'until test -e build/early; do sleep 0.1; done'", **{"tests/suites/suites.toml": suites})
+    assert main(root, ["--only", "short", "early"]) == 0
+
+
 def test_stale_runs_what_fits(root):
     assert main(root, ["--stale", "--minutes", "10"]) == 0
     assert [state(root, name) for name in ("short", "long-1")] == [CURRENT, NEVER_RUN]
