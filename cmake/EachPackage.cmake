@@ -9,3 +9,5 @@ endif()
 if(CPACK_GENERATOR STREQUAL "RPM")
   set(CPACK_COMPONENTS_ALL node)
 endif()
+
+include(${CMAKE_CURRENT_LIST_DIR}/LibraryBounds.cmake)

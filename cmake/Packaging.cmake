@@ -31,11 +31,14 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION database)
 set(CPACK_DEBIAN_PACKAGE_HOMEPAGE "https://pgmahout.invalid")
 # Written out, not taken from dpkg-shlibdeps: Ubuntu 24.04 and Debian 13 renamed libssh-4 and
-# libssl3 for the 64-bit time_t transition, and the shared objects' names stayed the same. The
-# versions are those of the symbols that are used; tests/packages checks them against the executables.
+# libssl3 for the 64-bit time_t transition, and the shared objects' names stayed the same.
+# LibraryBounds.cmake adds the C and C++ libraries.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS OFF)
+set(CPACK_OBJDUMP_EXECUTABLE ${CMAKE_OBJDUMP})
+set(CPACK_PGMAHOUT_PROGRAMS ${CMAKE_BINARY_DIR}/tools/pgmahout ${CMAKE_BINARY_DIR}/tools/on_node)
+string(REGEX MATCH "^[0-9]+" CPACK_PGMAHOUT_COMPILER ${CMAKE_CXX_COMPILER_VERSION})
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
-  "libc6 (>= 2.34), libstdc++6 (>= 11), libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64")
+  "libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64")
 set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS
   "${CPACK_DEBIAN_PACKAGE_DEPENDS}, libcurl4 | libcurl4t64, libmicrohttpd12 (>= 0.9.71) | libmicrohttpd12t64")
 # Only recommended, because Ansible may be installed by other means. Older versions have too old an ansible-core.
@@ -54,6 +57,8 @@ set(CPACK_RPM_PACKAGE_RELEASE 2)
 set(CPACK_RPM_NODE_PACKAGE_NAME pgmahout-node)
 set(CPACK_RPM_NODE_PACKAGE_OBSOLETES "pgmahout < 0.1.0-2")
 set(CPACK_RPM_NODE_USER_FILELIST "%config(noreplace) /etc/logrotate.d/pgmahout")
+# Only Debian's libcurl gives its symbols a version. EL's has the same ones without.
+set(CPACK_RPM_SPEC_MORE_DEFINE "%define __requires_exclude CURL_OPENSSL")
 set(CPACK_RPM_PACKAGE_LICENSE PostgreSQL)
 set(CPACK_RPM_FILE_NAME RPM-DEFAULT)
 set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_CURRENT_LIST_DIR}/EachPackage.cmake)

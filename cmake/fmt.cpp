@@ -9,3 +9,8 @@ template fmt::detail::thousands_sep_result<char> fmt::detail::thousands_sep_impl
     fmt::detail::locale_ref);
 template char fmt::detail::decimal_point_impl<char>(fmt::detail::locale_ref);
 template std::locale fmt::detail::locale_ref::get<std::locale>() const;
+#if FMT_VERSION >= 100000 && FMT_VERSION < 110000
+template void fmt::detail::vformat_to(fmt::detail::buffer<char>&, fmt::string_view,
+                                      fmt::detail::vformat_args<char>::type,
+                                      fmt::detail::locale_ref);
+#endif

@@ -141,6 +141,12 @@ def test_what_is_linked_is_depended_on(folder: Path) -> None:
             expect(stated and stated[1] == newest, f"{name} needs {library} {newest}, and says {depends}")
 
 
+def test_the_rpm_requires_nothing_that_only_debian_has(folder: Path) -> None:
+    said("cpack", "-G", "RPM", "-B", folder, "-D", "CPACK_RPM_COMPRESSION_TYPE=gzip", cwd=BUILD)
+    required = said("rpm", "-qpR", *folder.glob("*.rpm"))
+    expect("libcurl.so.4()" in required and "CURL_OPENSSL" not in required, required)
+
+
 def test_every_command_has_its_manual_page(folder: Path) -> None:
     """With every option that its help names."""
     tree = unpacked("pgmahout", folder)
