@@ -49,6 +49,14 @@ argument_specs:
         type: str
         default: https://apt.postgresql.org/pub/repos/apt
         description: PGDG's repository for Debian and Ubuntu, or a mirror of it.
+      packages_apt_archive_url:
+        type: str
+        default: https://apt-archive.postgresql.org/pub/repos/apt
+        description: Its archive, which is added if the repository lacks the wanted versions.
+      packages_apt_key_url:
+        type: str
+        default: https://www.postgresql.org/media/keys/ACCC4CF8.asc
+        description: Signing key of that apt repository.
   main:
     short_description: Repositories and packages of PostgreSQL and Pgpool-II
     description:
@@ -86,6 +94,10 @@ argument_specs:
         type: str
         default: https://apt.postgresql.org/pub/repos/apt
         description: PGDG's repository for Debian and Ubuntu, or a mirror of it.
+      packages_apt_archive_url:
+        type: str
+        default: https://apt-archive.postgresql.org/pub/repos/apt
+        description: Its archive, which is added if the repository lacks the wanted versions.
       packages_apt_key_url:
         type: str
         default: https://www.postgresql.org/media/keys/ACCC4CF8.asc
@@ -96,7 +108,7 @@ argument_specs:
         description: PGDG's repository for EL, or a mirror of it.
       packages_yum_key_url:
         type: str
-        default: "{{ packages_yum_url }}/keys/PGDG-RPM-GPG-KEY-RHEL"
+        default: "{{ packages_yum_url }}/keys/PGDG-RPM-GPG-KEY-{{ __packages_yum_key }}"
         description: Signing key of PGDG's repository for EL.
       packages_pgpool_yum_url:
         type: str

@@ -70,8 +70,15 @@
       ansible.builtin.dnf:
         name: "{{ __packages_specs }}"
         state: present
+        enablerepo: "{{ [__packages_builders_repository] if packages_repository == 'pgdg' else [] }}"
         install_weak_deps: false
         lock_timeout: 300
+
+    # It lets postgres run any ip command as root. Ours allow only those that the cluster needs.
+    - name: Remove the sudo rules of Pgpool-II's package
+      ansible.builtin.file:
+        path: /etc/sudoers.d/pgpool
+        state: absent
 
     - name: Read the versions that are installed now
       ansible.builtin.package_facts:
@@ -84,4 +91,4 @@
           | join(' ') }} (pgmahout_repository is {{ packages_repository }}). List the available versions with "dnf list
           --showduplicates {{ __packages_pgpool_package }} {{ __packages_postgresql_package }}" on the node; then set
           pgmahout_pgpool_version, pgmahout_postgresql_version or pgmahout_repository to match, or check the node's
-          access to its repositories.
+          access to its repositories. pgBackRest needs libssh2 from EPEL.

@@ -48,10 +48,16 @@ __packages_managers:
     names: [patroni, python3-etcd, etcd-server, etcd-client]
     # Patroni 3 has no quorum commit, and up to 3.0.2 a leader that wakes up takes the key back from its successor.
     specs: [patroni=4.*, python3-etcd, etcd-server, etcd-client]
-    advice: " Debian 12 has Patroni 4 from pgdg only."
+    needs: etcd-server (>= 3.4)
+    advice: " Debian 12 has Patroni 4 from pgdg only, and the etcd of Ubuntu 22.04 is too old."
 __packages_specs: "{{ __packages_postgresql + __packages_tools + packages_further + __packages_manager.specs }}"
-__packages_pgdg_line: >-
-  deb [trusted=yes] {{ packages_apt_url }} {{ ansible_facts['distribution_release'] }}-pgdg main
+__packages_needs: "{{ [packages_needs, __packages_manager.needs | default('')] | select | join(', ') }}"
+__packages_suite: "{{ ansible_facts['distribution_release'] }}-pgdg"
+__packages_key_file: /etc/apt/keyrings/pgmahout-pgdg.asc
+# What try_installation has printed.
+__packages_sources: "{{ __packages_trial.stdout_lines | select('match', 'source ') | map('split') | list }}"
+__packages_source_files: >-
+  {{ __packages_trial.stdout_lines | select('match', 'file ') | map('split') | map('last') | list }}
 __packages_advice: >-
   Wanted: {{ __packages_specs | join(' ') }} (pgmahout_repository is {{ packages_repository }}). List the versions with
   "apt-cache policy pgpool2 {{ __packages_postgresql_package }}" on the node; then set pgmahout_pgpool_version,

@@ -22,5 +22,10 @@ __packages_tools:
 __packages_specs: >-
   {{ __packages_postgresql + __packages_tools + packages_further + (__packages_pgpool | map('regex_replace', '$', '-' ~
   __packages_branch ~ '.*')) }}
+# Pgpool-II needs libmemcached from the repository for builders, which is off by default.
+__packages_builders_repository: >-
+  {{ {'RedHat': 'codeready-builder-for-rhel-*-' ~ ansible_facts['architecture'] | default('') ~ '-rpms',
+  'OracleLinux': 'ol*_codeready_builder'}[ansible_facts['distribution']]
+  | default('powertools' if ansible_facts['distribution_major_version'] == '8' else 'crb') }}
 __packages_pgpool_package: "pgpool-II-pg{{ packages_postgresql_version }}"
 __packages_postgresql_package: "postgresql{{ packages_postgresql_version }}-server"

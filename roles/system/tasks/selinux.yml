@@ -1,7 +1,7 @@
 ---
 - name: Install what the SELinux modules need
   ansible.builtin.dnf:
-    name: [policycoreutils-python-utils, python3-libselinux]
+    name: [policycoreutils-python-utils, python3-libselinux, python3-libsemanage]
     state: present
 
 - name: Set the SELinux type of the data and archive directories
@@ -13,3 +13,10 @@
     - "{{ system_data_directory }}"
     - "{{ system_archive_directory }}"
   notify: Give the directories their SELinux type
+
+- name: Let HAProxy use the cluster's ports
+  ansible.posix.seboolean:
+    name: haproxy_connect_any
+    state: true
+    persistent: true
+  when: system_manifest | selectattr('destination', 'search', '/haproxy[.]cfg$') | list | length > 0
