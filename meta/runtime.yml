@@ -1,2 +1,2 @@
 ---
-requires_ansible: ">=2.14.0,<2.22.0"
+requires_ansible: ">=2.14.0"

@@ -28,6 +28,8 @@ SECRETS = ("pgmahout_postgres_password", "pgmahout_replication_password", "pgmah
 # docs/exit-codes.md
 OK, USAGE, INVALID, REFUSED, FAILED, INCOMPLETE, INTERRUPTED = 0, 2, 3, 4, 5, 6, 8
 TIME_LIMIT = 60
+# init calls the nodes, whose addresses must lead nowhere.
+pytestmark = pytest.mark.apart
 
 
 class Place:
@@ -111,6 +113,43 @@ def test_suggestions(place):
     expect((host["pgmahout_postgresql_version"], host["pgmahout_failover_profile"],
             host["pgmahout_synchronous"], host["pgmahout_cluster_name"], host["ansible_user"])
            == (17, "balanced", "quorum", "pgmahout", "root"), f"{host}")
+
+
+def test_silent_hosts(place):
+    """The guess is named, with the way to correct it."""
+    assert "the packages are those of Debian 13. For another system, use --system" in place.init("mine", *NEEDED).stderr
+
+
+def test_enterprise_linux(place):
+    assert "EL 9 is experimental" in place.init("mine", *NEEDED, "--system", "el9").stderr
+    host = place.hosts("mine", "mine/.vault-password")[0]["postgres1"]
+    assert (host["pgmahout_repository"], host["pgmahout_monitoring"]) == ("pgdg", "off")
+
+
+@pytest.mark.parametrize("network, banner, key, version", ((1, "yes", False, 15), (2, "no", True, 15), (3, "no", False, 17)))
+def test_hosts_tell_their_system(place, network, banner, key, version):
+    """This machine's sshd is Debian 12's. A hardened one hides that from those who cannot log in."""
+    address, home = f"10.7.{network}.1", place.path / "home"
+    home.mkdir()
+    pathlib.Path("/run/sshd").mkdir(exist_ok=True)
+    place.run("ip", "address", "add", address, "dev", "lo")
+    place.run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", home / "key")
+    (home / ".ssh").mkdir()
+    if key:
+        (home / ".ssh/known_hosts").write_text(f"{address} {(home / 'key.pub').read_text()}")
+        place.run("cp", home / "key", home / ".ssh/id_ed25519")
+    options = (f"ListenAddress={address}", f"DebianBanner={banner}", f"AuthorizedKeysFile={home}/key.pub", "StrictModes=no",
+               "PidFile=none", "UsePAM=yes")
+    words = ["/usr/sbin/sshd", "-De", "-f", "/dev/null", "-h", home / "key", *(f"-o{each}" for each in options)]
+    with subprocess.Popen(words, stderr=subprocess.PIPE, text=True) as sshd:
+        try:
+            assert "listening" in sshd.stderr.readline()
+            made = place.run("unshare", "--mount", "sh", "-c", 'mount --bind "$0" ~root && exec "$@"', home, place.pgmahout,
+                             "init", "mine", "--json", "--vip", f"10.7.{network}.9",
+                             "--nodes", f"a={address},b=10.7.{network}.2,c=10.7.{network}.3")
+        finally:
+            sshd.terminate()
+    assert json.loads(made.stdout)["postgresql_version"] == version
 
 
 def test_patroni(place):
@@ -263,7 +302,7 @@ def test_usage(place):
 def test_two_nodes(place):
     """A warning is printed and does not stop the command."""
     nodes = "a=10.0.0.1,b=10.0.0.2"
-    done = place.init("mine", "--nodes", nodes, "--vip", "10.0.0.9", "--json")
+    done = place.init("mine", "--nodes", nodes, "--vip", "10.0.0.9", "--system", "debian13", "--json")
     warnings = json.loads(done.stdout)["warnings"]
     expect(len(warnings) == 1 and warnings[0].startswith("mine/hosts.yml:"), f"{warnings}")
     expect("with two nodes" in done.stderr, done.stderr)

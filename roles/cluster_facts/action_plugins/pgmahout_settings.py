@@ -19,7 +19,7 @@ OURS = re.compile(r"pgmahout_|ansible_(ssh_)?(host|port|user|pass|password|priva
                   r"ansible_ssh_(common_|extra_)?args$")
 # Internal variables that our playbooks pass to each other; not user settings.
 BETWEEN_PLAYBOOKS = ("pgmahout_converting", "pgmahout_described", "pgmahout_leaving", "pgmahout_pgpool_anew",
-                     "pgmahout_pgpool_runs", "pgmahout_prove_in_check_mode")
+                     "pgmahout_pgpool_runs", "pgmahout_prove_in_check_mode", "pgmahout_servers_changed")
 
 
 # Connection settings from -u, --private-key or ansible.cfg, used where the inventory has none.

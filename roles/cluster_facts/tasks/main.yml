@@ -3,13 +3,18 @@
   ansible.builtin.assert:
     that:
       - ansible_version.full is version(cluster_facts_ansible_minimum, '>=')
-      - ansible_version.full is version(cluster_facts_ansible_below, '<')
     fail_msg: >-
       This is ansible-core {{ ansible_version.full }}; the roles are written for {{ cluster_facts_ansible_minimum }}
-      up to
-      (not including) {{ cluster_facts_ansible_below }}. Nodes with EL 8 need ansible-core 2.16 or older, because its
-      package modules need the platform's Python 3.6.
+      and newer.
     quiet: true
+  run_once: true
+
+- name: Warn of an untested Ansible
+  ansible.builtin.debug:
+    msg: >-
+      ansible-core {{ ansible_version.full }} is newer than any that the roles were tested with. If a task fails, try
+      one below {{ cluster_facts_ansible_below }}.
+  when: ansible_version.full is version(cluster_facts_ansible_below, '>=')
   run_once: true
 
 - name: Check that every node of the group takes part

@@ -14,10 +14,10 @@ __cluster_facts_monitoring: "{{ cluster_facts_result.msg.cluster.monitoring | de
 __cluster_facts_inventories: "{{ ['--inventory'] | product(ansible_inventory_sources) | flatten }}"
 __cluster_facts_all_unresolved: >-
   {{ groups['postgres'] | map('extract', hostvars, '__cluster_facts_unresolved') | flatten | unique }}
-# Ubuntu's releases are named by year and month, the others' by one number.
+# Ubuntu's releases are named by year and month, the others' by one number. Debian testing has none.
 __cluster_facts_os_version: >-
   {{ ansible_facts['distribution_version'] if ansible_facts['distribution'] == 'Ubuntu'
-  else ansible_facts['distribution_major_version'] }}
+  else ansible_facts['distribution_major_version'] | regex_replace('^[^0-9].*', '') }}
 __cluster_facts_address: "{{ pgmahout_address | default(ansible_host | default(inventory_hostname, true), true) }}"
 # Maps each address to its device. Device names are never guessed (eth1, ens6, host0 ...).
 __cluster_facts_devices: >-

@@ -6,6 +6,7 @@ __preflight_facts:
   - date_time
   - distribution
   - distribution_major_version
+  - distribution_release
   - distribution_version
   - fqdn
   - memtotal_mb

@@ -48,8 +48,9 @@ TEST_CASE("the firewall knows the ports of Patroni, HAProxy and the monitoring")
   CHECK(ports.tcp == PortNumbers{5432, 8009, 2379, 2380, 5000, 5001, 5002, 8404, 8008, 9094});
   CHECK(ports.internal_tcp == PortNumbers{8009, 2379, 2380, 5002, 8008, 9094});
   CHECK(ports.watched_tcp == PortNumbers{9100, 9187, 9090, 9093});
-  CHECK(ports.udp.empty());
-  CHECK(ports.internal_udp.empty());
+  CHECK(ports.udp == PortNumbers{9094});
+  CHECK(ports.internal_udp == PortNumbers{9094});
+  CHECK(ports.proxy_tcp == PortNumbers{5000, 5001, 8404});
 }
 
 TEST_CASE("a conversion keeps the ports that the old stack really uses") {

@@ -41,7 +41,8 @@ RoleJson firewall_json(const decide::FirewallPorts& ports) {
           {"udp", ports.udp},
           {"internal_tcp", ports.internal_tcp},
           {"internal_udp", ports.internal_udp},
-          {"watched_tcp", ports.watched_tcp}};
+          {"watched_tcp", ports.watched_tcp},
+          {"proxy_tcp", ports.proxy_tcp}};
 }
 
 RoleAnswer answer_state(const RoleJson& given) {

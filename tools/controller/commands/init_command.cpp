@@ -5,8 +5,11 @@
 #include "controller/act/init/adopt.hpp"
 #include "controller/act/init/complete.hpp"
 #include "controller/act/init/make_inventory.hpp"
+#include "controller/act/init/new_hosts.hpp"
 #include "controller/act/init/place.hpp"
+#include "controller/model/platforms.hpp"
 #include "controller/ports/local/standard_terminal.hpp"
+#include "controller/ports/ssh/ssh_host_probe.hpp"
 #include "controller/report/made_inventory.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/signal_stop.hpp"
@@ -27,6 +30,21 @@ struct InitOptions {
 constexpr const char* kAnyVersion = "17";
 // Long enough for a slow machine; nothing is copied.
 constexpr std::chrono::seconds kServerProbeTimeout{60};
+
+// Hosts that do not exist yet must not hold the user up.
+constexpr std::chrono::seconds kSystemProbeTimeout{4};
+
+std::string system_of_nodes(const inventory::InitInput& input, std::stop_token stop) {
+  const auto nodes = inventory::parse_nodes(input.nodes);
+  if (!nodes) return {};
+  ports::SystemClock clock;
+  ports::MachineShell shell;
+  ports::ssh::SshHostProbe probe;
+  ports::ThreadRunner runner;
+  const ports::Deadline deadline(clock, kSystemProbeTimeout, std::move(stop));
+  const std::string user = input.ssh_user.empty() ? "root" : input.ssh_user;
+  return act::ask_for_system(*nodes, {user, shell, deadline}, probe, runner);
+}
 
 // Takes the settings of the adopted server, including its version, from the server itself.
 std::expected<void, model::Errors> describe_adopted(const InitOptions& options,
@@ -67,7 +85,9 @@ model::ExitCode init(const InitOptions& options) {
   inventory::InitInput begun = options.input;
   if (!options.adopt.host.empty() && begun.postgresql_version.empty())
     begun.postgresql_version = kAnyVersion;
-  const auto input = act::complete(begun, terminal);
+  const auto input = act::complete(begun, terminal, [&](const inventory::InitInput& given) {
+    return options.adopt.host.empty() ? system_of_nodes(given, stop.token()) : "";
+  });
   if (!input) return refuse(input.error());
   auto inventory = inventory::new_inventory(*input);
   const auto described = describe_adopted(options, terminal, stop.token(), inventory);
@@ -79,6 +99,38 @@ model::ExitCode init(const InitOptions& options) {
                                          .stop = stop.token()});
   if (!made) return refuse(made.error());
   return print_made(*made, options.json);
+}
+
+void add_package_options(CLI::App& command, inventory::InitInput& input) {
+  std::vector<std::string> systems;
+  for (const auto& platform : model::platforms()) systems.emplace_back(platform.id);
+  command.add_option("--system", input.system, "System of the nodes (default: ask them)")
+      ->check(CLI::IsMember(systems))
+      ->excludes("--adopt");
+  command
+      .add_flag("--pgdg", input.pgdg,
+                "Take the PostgreSQL project's packages, also where the system's own are tested")
+      ->excludes("--adopt");
+}
+
+void add_adoption_options(CLI::App& command, act::AdoptServer& adopt) {
+  command.add_option("--adopt", adopt.host,
+                     "Node whose running PostgreSQL becomes the cluster's primary");
+  command
+      .add_option("--instance", adopt.instance,
+                  "Instance to adopt if that node runs several, such as 15/main")
+      ->needs("--adopt");
+  command
+      .add_option("--passwords", adopt.passwords,
+                  "File of ROLE=PASSWORD lines for roles whose password is stored as SCRAM")
+      ->needs("--adopt");
+  command.add_option("--lose-slots", adopt.lost_slots, "Logical slots that a failover may lose")
+      ->delimiter(',')
+      ->needs("--adopt");
+  command
+      .add_flag("--keep-trust", adopt.keeps_trust,
+                "Keep the server's pg_hba.conf rules that allow logins without a password")
+      ->needs("--adopt");
 }
 
 }  // namespace
@@ -103,7 +155,7 @@ void add_init(CLI::App& app, Action& action) {
   command->add_option("--cluster-name", input.cluster_name,
                       "Name of the cluster (default: pgmahout)");
   command->add_option("--pg-version", input.postgresql_version,
-                      "Major version of PostgreSQL (default: 17)");
+                      "Major version of PostgreSQL (default: that of the nodes' system)");
   command->add_option("--profile", input.profile,
                       "How soon a node counts as failed: fast, balanced (default) or safe");
   command->add_option("--synchronous", input.synchronous,
@@ -111,26 +163,10 @@ void add_init(CLI::App& app, Action& action) {
   command->add_option("--ssh-user", input.ssh_user, "SSH user on the hosts (default: root)");
   command->add_option("--vault-password-file", options->vault_password_file,
                       "File with the vault's password (default: generate a new one)");
-  auto& adopt = options->adopt;
-  command->add_option("--adopt", adopt.host,
-                      "Node whose running PostgreSQL becomes the cluster's primary");
+  add_adoption_options(*command, options->adopt);
   command->add_option("--stack", input.stack, "Cluster manager: pgpool (default) or patroni")
       ->excludes("--adopt");
-  command
-      ->add_option("--instance", adopt.instance,
-                   "Instance to adopt if that node runs several, such as 15/main")
-      ->needs("--adopt");
-  command
-      ->add_option("--passwords", adopt.passwords,
-                   "File of ROLE=PASSWORD lines for roles whose password is stored as SCRAM")
-      ->needs("--adopt");
-  command->add_option("--lose-slots", adopt.lost_slots, "Logical slots that a failover may lose")
-      ->delimiter(',')
-      ->needs("--adopt");
-  command
-      ->add_flag("--keep-trust", adopt.keeps_trust,
-                 "Keep the server's pg_hba.conf rules that allow logins without a password")
-      ->needs("--adopt");
+  add_package_options(*command, input);
   command->add_flag("--json", options->json, "Print the result as JSON");
   command->callback([options, &action] { action = [options] { return init(*options); }; });
 }

@@ -16,6 +16,7 @@ struct FirewallPorts {
   Numbers internal_tcp;  ///< refused to all but the nodes
   Numbers internal_udp;
   Numbers watched_tcp;  ///< of the monitoring, which has no authentication
+  Numbers proxy_tcp;    ///< opened to pgmahout_client_networks too
 };
 
 /// The ports of the inventory's cluster. A node that still runs another stack adds that stack's

@@ -42,6 +42,10 @@ struct NewInventory {
   std::string synchronous;
   Stack stack = Stack::pgpool;
   std::string ssh_user;
+  Repository repository = Repository::pgdg;
+  std::string pgpool_version = "4.7";
+  bool has_monitoring = true;
+  std::vector<std::string> cautions;     ///< about the choice of packages
   std::optional<AdoptedServer> adopted;  ///< nullopt: a new server is created
 };
 
@@ -52,7 +56,7 @@ struct MadeInventory {
   std::vector<std::string> files;      ///< relative to the directory
   std::string vault_password_file;     ///< where the vault's password is
   bool vault_password_is_new = false;  ///< it was generated, and its file is in the directory
-  std::vector<std::string> warnings;   ///< from validation
+  std::vector<std::string> warnings;   ///< the cautions, and those of validation
 };
 
 }  // namespace pgmahout::model

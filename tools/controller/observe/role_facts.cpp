@@ -112,6 +112,8 @@ model::MachineProbe probed_machine(const json& machine) {
   found.privilege = model::Privilege::root;
   found.os_id = facts.at("distribution");
   found.os_version = facts.at("distribution_major_version");
+  // Debian testing has no number.
+  if (facts.value("distribution_release", "") == "forky") found.os_version = "14";
   found.os_name = found.os_id + " " + facts.value("distribution_version", "");
   found.architecture = facts.at("architecture");
   found.init = facts.at("service_mgr");

@@ -15,7 +15,8 @@ have() { command -v "$1" >/dev/null 2>&1; }
 identity() {
   say clock_ms "$(date +%s%3N)"
   say os_id "$(. /etc/os-release; printf %s "$ID")"
-  say os_version "$(. /etc/os-release; printf %s "$VERSION_ID")"
+  # Debian testing has no VERSION_ID.
+  say os_version "$(. /etc/os-release; [ "$VERSION_CODENAME" != forky ] || VERSION_ID=14; printf %s "$VERSION_ID")"
   say os_name "$(. /etc/os-release; printf %s "$PRETTY_NAME")"
   say architecture "$(uname -m)"
   say init "$(cat /proc/1/comm)"
@@ -135,9 +136,10 @@ apt_sources() {
   mkdir -p "$work/lists/partial" "$work/cache/archives/partial"
   chmod -R 0755 "$work"
   set -- -o "Dir::State::lists=$work/lists" -o "Dir::Cache=$work/cache" -o APT::Sandbox::User=root
-  if [ "$origin" = pgdg ] && ! grep -qsr apt.postgresql.org /etc/apt/sources.list \
-    /etc/apt/sources.list.d; then
-    codename=$(. /etc/os-release; printf %s "$VERSION_CODENAME")
+  codename=$(. /etc/os-release; printf %s "$VERSION_CODENAME")
+  # shellcheck disable=SC2016 # apt fills it in
+  if [ "$origin" = pgdg ] && ! apt-get indextargets --no-release-info --format '$(RELEASE)' |
+    grep -qxF "$codename-pgdg"; then
     printf 'deb [trusted=yes] https://apt.postgresql.org/pub/repos/apt %s-pgdg main\n' \
       "$codename" >"$work/sources"
     set -- "$@" -o "Dir::Etc::sourcelist=$work/sources" -o Dir::Etc::sourceparts=-

@@ -7,8 +7,10 @@ trap 'rm -f "$draft"' EXIT
 cat >"$draft" <<END
 # Written by pgmahout bootstrap: Ansible logs in as this user.
 $1 ALL=(ALL:ALL) NOPASSWD: ALL
-Defaults:$1 !requiretty
 END
+# sudo-rs never asks for a terminal, and rejects the line.
+no_terminal="Defaults:$1 !requiretty"
+if echo "$no_terminal" | visudo -cqf - >/dev/null 2>&1; then echo "$no_terminal" >>"$draft"; fi
 chmod 0440 "$draft"
 visudo -cqf "$draft"
 mv "$draft" /etc/sudoers.d/90-pgmahout-login

@@ -57,7 +57,9 @@ ServicePorts alertmanager_ports(const Cluster& cluster) {
   const Monitoring& monitoring = cluster.monitoring;
   return {{"pgmahout_alertmanager_port", monitoring.alertmanager_port, "prometheus",
            Callers::monitoring},
-          {"pgmahout_alertmanager_peer_port", monitoring.alertmanager_peer_port, "prometheus"}};
+          {"pgmahout_alertmanager_peer_port", monitoring.alertmanager_peer_port, "prometheus"},
+          {"pgmahout_alertmanager_peer_port", monitoring.alertmanager_peer_port, "prometheus",
+           Callers::nodes, "udp"}};
 }
 
 constexpr std::array kServices{

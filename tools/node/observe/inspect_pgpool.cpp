@@ -174,7 +174,7 @@ model::Result<WatchdogState> inspect_watchdog(const InspectRequest& request, por
                                               const ports::Deadline& deadline) {
   const model::Layout layout = layout_for(request);
   const ports::Command command{
-      .argv = {layout.pcp_bin + "/pcp_watchdog_info", "-h", "localhost", "-p",
+      .argv = {layout.pcp_bin + "/pcp_watchdog_info", "-h", "127.0.0.1", "-p",
                std::to_string(request.pcp_port), "-U", request.pgpool_user, "-w", "-v"},
       .environment = {{"PCPPASSFILE", layout.postgres_home + "/.pcppass"}}};
   const ports::Target here{.node = request.node, .ssh = {}};

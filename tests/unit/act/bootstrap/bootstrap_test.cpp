@@ -28,6 +28,10 @@ class FakeDoor : public ports::HostProbe {
                                          const ports::Deadline& /*deadline*/) override {
     return model::HostKey{.node = target.node};
   }
+  model::Result<std::string> greeting(const ports::Target& /*target*/,
+                                      const ports::Deadline& /*deadline*/) override {
+    return "";
+  }
   model::Result<bool> lets_in(const ports::Target& target,
                               const ports::Deadline& /*deadline*/) override {
     knocked.push_back(target.ssh->user + (target.ssh->password.empty() ? " key" : " password"));

@@ -84,6 +84,16 @@ TEST_CASE("without a terminal the other values take their defaults") {
   CHECK(said->postgresql_version == "17");
 }
 
+TEST_CASE("the suggested PostgreSQL is that of the nodes' system") {
+  FakeTerminal terminal({"", kNodes, "10.0.0.180", "", "", ""});
+  const auto said = act::complete(
+      {}, terminal, [](const InitInput& input) { return input.nodes == kNodes ? "debian12" : ""; });
+  REQUIRE(said);
+  CHECK(contains(terminal.asked[4], "[15]"));
+  CHECK(inventory::new_inventory(*said).pgpool_version == "4.3");
+  CHECK(inventory::new_inventory(*said).cautions.empty());
+}
+
 TEST_CASE("all invalid options are reported at once, before any question") {
   FakeTerminal terminal({"shop"});
   const auto said =

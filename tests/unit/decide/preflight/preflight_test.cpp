@@ -99,22 +99,36 @@ const std::vector<Fault>& faults() {
        [](Fleet& f) { f.seen.controller.ansible_version = "2.13.9"; },
        {"controller.ansible fail"}},
       {"a new Ansible",
-       [](Fleet& f) { f.seen.controller.ansible_version = "2.22.0b1"; },
-       {"controller.ansible fail"}},
+       [](Fleet& f) { f.seen.controller.ansible_version = "2.23.0b1"; },
+       {"controller.ansible warn"}},
       {"no collection",
        [](Fleet& f) { f.seen.controller.collections.erase("community.general"); },
        {"controller.collections fail"}},
       {"a collection that is too new",
        [](Fleet& f) { f.seen.controller.collections["ansible.posix"] = "3.0.0"; },
+       {"controller.collections warn"}},
+      {"a collection that is too old",
+       [](Fleet& f) { f.seen.controller.collections["ansible.posix"] = "1.5.3"; },
        {"controller.collections fail"}},
+      {"packages of the PostgreSQL project",
+       [](Fleet& f) { f.cluster.repository = model::Repository::pgdg; },
+       {"packages.tested warn"}},
+      {"the newest Ubuntu",
+       [](Fleet& f) {
+         f.at("n2").os_id = "ubuntu";
+         f.at("n2").os_version = "26.04";
+       },
+       {"packages.tested warn"}},
       {"sudo asks",
        [](Fleet& f) { f.at("n2").privilege = model::Privilege::refused; },
        {"node.sudo fail"}},
       {"no Python", [](Fleet& f) { f.at("n2").python.clear(); }, {"node.python fail"}},
       {"a system that needs a package of its own",
        [](Fleet& f) { f.at("n2").os_version = "11"; },
-       {"node.system warn"}},
-      {"an old system", [](Fleet& f) { f.at("n2").os_version = "10"; }, {"node.system fail"}},
+       {"node.system warn", "packages.tested warn"}},
+      {"an old system",
+       [](Fleet& f) { f.at("n2").os_version = "10"; },
+       {"node.system fail", "packages.tested warn"}},
       {"no systemd", [](Fleet& f) { f.at("n2").init = "init"; }, {"node.system fail"}},
       {"a small machine's processor",
        [](Fleet& f) { f.at("n2").architecture = "armv7l"; },
@@ -199,7 +213,7 @@ const std::vector<Fault>& faults() {
        [](Fleet& f) {
          f.cluster.pgpool.version = {4, 1, 0};
        },
-       {"packages.source fail"}},
+       {"packages.source fail", "packages.tested warn"}},
       {"an extension that is missing",
        [](Fleet& f) { f.at("n1").packages.available.erase("postgresql-15-pgpool2"); },
        {"packages.source fail"}},
@@ -326,6 +340,27 @@ TEST_CASE("the role refuses for its own rules, all at once, and ignores the othe
   REQUIRE_FALSE(refused);
   CHECK(refused.error().what ==
         "n2: it has 100 MiB of memory, 900 are needed; n3: /data has 5 MiB free, 1024 are needed");
+}
+
+TEST_CASE("EL is called experimental") {
+  Fleet fleet;
+  fleet.at("n1").os_id = "almalinux";
+  fleet.at("n1").os_version = "9.4";
+  CHECK(evidence(fleet, "packages.tested") ==
+        std::vector<std::string>{"n1: EL 9 is experimental: pgmahout has never run there"});
+}
+
+TEST_CASE("Patroni needs etcd 3.4") {
+  Fleet fleet;
+  fleet.cluster.stack = model::Stack::patroni;
+  for (const char* name : {"n1", "n2", "n3"}) {
+    fleet.at(name).packages.available["patroni"] = {"4.0.7-3"};
+    fleet.at(name).packages.available["etcd-server"] = {"3.4.23-4"};
+  }
+  fleet.at("n2").packages.available["etcd-server"] = {"3.3.25+dfsg-7"};
+  CHECK(evidence(fleet, "packages.source") ==
+        std::vector<std::string>{
+            "n2: etcd-server 3, newer than 3.3, is wanted; its sources have 3.3.25+dfsg-7"});
 }
 
 TEST_CASE("extreme clock values do not overflow") {

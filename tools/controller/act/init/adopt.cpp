@@ -4,10 +4,9 @@
 #include <sstream>
 
 #include "controller/act/bootstrap/password.hpp"
+#include "controller/act/init/new_hosts.hpp"
 #include "controller/decide/adoption.hpp"
-#include "controller/inventory/configuration.hpp"
 #include "controller/observe/server_probe.hpp"
-#include "controller/observe/ssh_config.hpp"
 #include "model/stored_password.hpp"
 #include "settings/derived.hpp"
 
@@ -33,17 +32,10 @@ const model::NewNode* find_node(const model::NewInventory& inventory, const std:
 model::Result<model::FoundServer> probe_server(const model::NewNode& node, const std::string& user,
                                                const std::string& instance, ports::Shell& shell,
                                                const ports::Deadline& deadline) {
-  const auto route = observe::ask_ssh_route(
-      shell, {.node = node.name, .host = node.address, .user = user, .words = {}}, deadline);
-  if (!route) return std::unexpected(route.error());
-  const ports::SshEndpoint configured{
-      .host = node.address,
-      .user = user,
-      .known_hosts_file = inventory::expand_home("~/.ssh/known_hosts").string()};
-  const ports::Target target{.node = node.name,
-                             .ssh = *route ? observe::with_route(configured, **route) : configured};
+  const auto target = target_of(node, {user, shell, deadline});
+  if (!target) return std::unexpected(target.error());
   const auto question = observe::server_question(instance);
-  auto answer = ports::run_checked(shell, target, question, deadline);
+  auto answer = ports::run_checked(shell, *target, question, deadline);
   if (answer) return observe::read_found_server(answer->output);
   answer.error().command.clear();  // the whole script would be unreadable in a message
   return std::unexpected(answer.error());
@@ -160,6 +152,7 @@ std::expected<void, model::Errors> describe_server(model::NewInventory& inventor
   if (!passwords) return std::unexpected(passwords.error());
   wanted.passwords = *std::move(passwords);
   inventory.adopted = decide::adopt(*found, wanted);
+  inventory.cautions.clear();  // they are about packages that init would have chosen
   inventory.postgresql_version = found->instance.version;
   settle_connections(inventory, *inventory.adopted);
   return {};

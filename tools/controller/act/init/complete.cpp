@@ -55,12 +55,16 @@ model::Error missing(const Question& question) {
 
 }  // namespace
 
-std::expected<InitInput, model::Errors> complete(InitInput input, ports::Terminal& terminal) {
+std::expected<InitInput, model::Errors> complete(InitInput input, ports::Terminal& terminal,
+                                                 const FindSystem& find_system) {
   model::Errors errors = objections(input);
   if (!errors.empty()) return std::unexpected(std::move(errors));
   const bool can_ask = terminal.is_terminal();
   for (const Question& question : inventory::questions()) {
     std::string& answer = input.*question.answer;
+    // The nodes are known by now, and the suggested version depends on their system.
+    const bool needs_system = &answer == &input.postgresql_version && input.system.empty();
+    if (needs_system && find_system && errors.empty()) input.system = find_system(input);
     if (!answer.empty()) continue;
     if (can_ask && !question.text.empty()) {
       if (const auto done = ask_until_possible(question, terminal, input); !done)

@@ -91,7 +91,8 @@ std::expected<model::MadeInventory, model::Errors> make_inventory(const MakeInve
   model::MadeInventory made{.inventory = request.inventory,
                             .directory = request.directory,
                             .vault_password_file = password_file(request),
-                            .vault_password_is_new = !request.key.file.has_value()};
+                            .vault_password_is_new = !request.key.file.has_value(),
+                            .warnings = request.inventory.cautions};
   for (const auto& file : *files) made.files.push_back(file.path);
   const auto check = [&](const fs::path& written) { return read_back(request, written, made); };
   const auto done = place({request.target, *std::move(files), check, request.stop});

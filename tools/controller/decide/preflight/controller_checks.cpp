@@ -6,6 +6,8 @@ namespace pgmahout::decide {
 
 namespace {
 
+constexpr const char* kNewerThanTested = " is newer than any that the roles were tested with";
+
 // Drops a suffix: "2.19.0b1" becomes "2.19.0".
 std::string numbers_of(const std::string& version) {
   const auto end = version.find_first_not_of("0123456789.");
@@ -26,15 +28,16 @@ model::Result<model::Version> parsed_version(const std::string& text) {
 Outcome judge_ansible(const PreflightSituation& situation) {
   const auto& here = situation.seen.controller;
   const auto& limits = situation.limits;
-  const std::string window = "from " + model::to_string(limits.ansible_at_least) + " to below " +
-                             model::to_string(limits.ansible_below);
+  const std::string wanted = "wanted: " + model::to_string(limits.ansible_at_least) + " or newer";
   Outcome outcome;
   const auto version = parsed_version(here.ansible_version);
   if (!version)
-    outcome.fail("ansible-playbook does not report its version (wanted: " + window + ")" +
+    outcome.fail("ansible-playbook does not report its version (" + wanted + ")" +
                  (here.error.empty() ? "" : ": " + here.error));
-  else if (*version < limits.ansible_at_least || *version >= limits.ansible_below)
-    outcome.fail("ansible-core is " + here.ansible_version + ", wanted: " + window);
+  else if (*version < limits.ansible_at_least)
+    outcome.fail("ansible-core is " + here.ansible_version + ", " + wanted);
+  else if (*version >= limits.ansible_below)
+    outcome.add(model::Verdict::warn, "ansible-core " + here.ansible_version + kNewerThanTested);
   return outcome;
 }
 
@@ -48,15 +51,16 @@ Outcome judge_collections(const PreflightSituation& situation) {
   for (const auto& needed : needed_collections()) {
     const std::string name(needed.name);
     const auto found = here.collections.find(name);
-    const std::string wanted = " (wanted: from " + model::to_string(needed.at_least) +
-                               " to below " + std::to_string(needed.below) + ")";
+    const std::string wanted = " (wanted: " + model::to_string(needed.at_least) + " or newer)";
     if (found == here.collections.end()) {
       outcome.fail(name + " is not installed" + wanted);
       continue;
     }
     const auto version = parsed_version(found->second);
-    if (!version || *version < needed.at_least || version->major_number >= needed.below)
+    if (!version || *version < needed.at_least)
       outcome.fail(name + " is " + found->second + wanted);
+    else if (version->major_number >= needed.below)
+      outcome.add(model::Verdict::warn, name + " " + found->second + kNewerThanTested);
   }
   return outcome;
 }

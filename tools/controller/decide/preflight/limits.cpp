@@ -4,8 +4,8 @@ namespace pgmahout::decide {
 
 namespace {
 
-constexpr std::array<SupportedSystem, 7> kSystems{{{"Debian", "debian", "12 13", "11"},
-                                                   {"Ubuntu", "ubuntu", "22 24", ""},
+constexpr std::array<SupportedSystem, 7> kSystems{{{"Debian", "debian", "12 13 14", "11"},
+                                                   {"Ubuntu", "ubuntu", "22 24 26", ""},
                                                    {"AlmaLinux", "almalinux", "9", "8"},
                                                    {"Rocky", "rocky", "9", "8"},
                                                    {"RedHat", "rhel", "9", "8"},
@@ -15,7 +15,7 @@ constexpr std::array<SupportedSystem, 7> kSystems{{{"Debian", "debian", "12 13",
 constexpr std::array<std::string_view, 2> kArchitectures{"x86_64", "aarch64"};
 
 constexpr std::array<NeededCollection, 3> kCollections{{{"ansible.posix", {1, 5, 4}, 3},
-                                                        {"community.general", {6, 6, 2}, 13},
+                                                        {"community.general", {6, 6, 2}, 14},
                                                         {"community.postgresql", {2, 4, 2}, 5}}};
 
 }  // namespace

@@ -18,7 +18,7 @@ struct SupportedSystem {
   std::string_view older;         ///< versions that need a pgmahout_package built by the user
 };
 
-/// A collection that the roles use, with its minimum version and first unsupported major version.
+/// A collection that the roles use, with its minimum version and first untested major version.
 struct NeededCollection {
   std::string_view name;
   model::Version at_least;
@@ -32,7 +32,7 @@ struct PreflightLimits {
   std::int64_t clocks_apart_ms = 10'000;   ///< preflight_maximum_time_difference
   bool older_system_fails = false;         ///< known: pgmahout_package names no package of the user
   model::Version ansible_at_least{2, 14};  ///< cluster_facts_ansible_minimum
-  model::Version ansible_below{2, 22};     ///< cluster_facts_ansible_below
+  model::Version ansible_below{2, 23};     ///< cluster_facts_ansible_below: untested from here
 };
 
 /// Every supported system.

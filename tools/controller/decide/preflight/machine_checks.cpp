@@ -315,14 +315,15 @@ constexpr auto kMachineChecks = std::to_array<PreflightRule>({
      judge_reach},
     {"node.sudo", "the login is root or becomes root without a password",
      "pgmahout bootstrap sets that up with the user's password; by hand write NAME ALL=(ALL:ALL) "
-     "NOPASSWD: ALL and Defaults:NAME !requiretty into a file of /etc/sudoers.d",
+     "NOPASSWD: ALL into a file of /etc/sudoers.d, and Defaults:NAME !requiretty if sudo asks for "
+     "a terminal",
      judge_sudo},
     {"node.python", "Python 3 is installed, which Ansible needs",
      "apt-get install python3, or dnf install python3", judge_python},
     {"node.system", "the operating system is supported",
-     "supported are Debian 12 and 13, Ubuntu 22.04 and 24.04, AlmaLinux, Rocky Linux, RHEL, CentOS "
-     "Stream and Oracle Linux 9, with systemd, on x86_64 and aarch64; older ones lack the "
-     "libraries that pgmahout's package needs: upgrade the machine first",
+     "accepted are Debian 12, 13 and testing, Ubuntu 22.04 to 26.04, and as an experiment EL 9, "
+     "with systemd, on x86_64 and aarch64; older ones lack the libraries that pgmahout's package "
+     "needs: upgrade the machine first",
      judge_system},
     {"node.identity", "machine ids and host names differ from machine to machine",
      "cloned machines: empty /etc/machine-id, boot, and set a name with hostnamectl",

@@ -6,6 +6,7 @@
 
 #include "controller/decide/known_holes.hpp"
 #include "controller/decide/preflight/preflight_tables.hpp"
+#include "controller/model/platforms.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::decide {
@@ -34,7 +35,8 @@ Outcome judge_package_manager(const PreflightSituation& situation) {
 struct Wanted {
   std::string package;
   std::string branch;
-  std::optional<Program> program;  ///< whose security holes are known
+  std::optional<Program> program;    ///< whose security holes are known
+  std::vector<std::string> too_old;  ///< within the branch
 };
 
 std::vector<Wanted> wanted_for_pgpool(const model::Cluster& cluster, const std::string& manager) {
@@ -59,7 +61,8 @@ std::vector<Wanted> wanted_for_patroni(const model::Cluster& cluster,
   const auto major = std::to_string(cluster.postgresql.version.major_number);
   return {{"postgresql-" + major, major, Program::postgresql},
           {"patroni", model::traits_of(cluster).branch, {}},
-          {"etcd-server", "3", {}}};
+          // Learners and the present etcdctl came with 3.4.
+          {"etcd-server", "3", {}, {"3.0", "3.1", "3.2", "3.3"}}};
 }
 
 std::vector<Wanted> wanted_of(const model::Cluster& cluster, const std::string& manager) {
@@ -67,9 +70,14 @@ std::vector<Wanted> wanted_of(const model::Cluster& cluster, const std::string& 
   return kWanted.of(cluster.stack)(cluster, manager);
 }
 
+bool will_do(const std::string& version, const Wanted& wanted) {
+  const auto is_in = [&](const std::string& branch) { return is_of_branch(version, branch); };
+  return is_in(wanted.branch) && std::ranges::none_of(wanted.too_old, is_in);
+}
+
 bool is_installed(const PackageState& packages, const Wanted& wanted) {
   const auto found = packages.installed.find(wanted.package);
-  return found != packages.installed.end() && is_of_branch(found->second, wanted.branch);
+  return found != packages.installed.end() && will_do(found->second, wanted);
 }
 
 std::vector<std::string> available(const PackageState& packages, const Wanted& wanted) {
@@ -98,13 +106,14 @@ void judge_wanted(const model::Cluster& cluster, const PackageState& packages, c
                   Outcome& outcome) {
   if (is_installed(packages, wanted)) return;
   const auto versions = available(packages, wanted);
-  if (std::ranges::any_of(versions, [&](const std::string& version) {
-        return is_of_branch(version, wanted.branch);
-      }))
+  if (std::ranges::any_of(versions,
+                          [&](const std::string& version) { return will_do(version, wanted); }))
     return;
-  outcome.add(
-      verdict_on_missing(cluster, packages),
-      wanted.package + " " + wanted.branch + " is wanted; its sources have " + list_of(versions));
+  const std::string newer =
+      wanted.too_old.empty() ? "" : ", newer than " + wanted.too_old.back() + ",";
+  outcome.add(verdict_on_missing(cluster, packages), wanted.package + " " + wanted.branch + newer +
+                                                         " is wanted; its sources have " +
+                                                         list_of(versions));
 }
 
 Outcome judge_package_source(const PreflightSituation& situation) {
@@ -132,7 +141,7 @@ std::vector<std::string> repaired_names(const PackageState& packages) {
 std::string version_of(const PackageState& packages, const Wanted& wanted) {
   if (is_installed(packages, wanted)) return packages.installed.at(wanted.package);
   for (const auto& version : available(packages, wanted))
-    if (is_of_branch(version, wanted.branch)) return version;
+    if (will_do(version, wanted)) return version;
   return {};
 }
 
@@ -154,6 +163,22 @@ Outcome judge_known_holes_of_packages(const PreflightSituation& situation) {
   return outcome;
 }
 
+Outcome judge_tested(const PreflightSituation& situation) {
+  const auto& cluster = situation.cluster;
+  const auto& pgpool = cluster.pgpool.version;
+  return each_machine(situation, [&](const Node& /*node*/, const MachineProbe& probe) {
+    Outcome outcome;
+    const auto caution = model::caution_about(
+        {.system = model::system_id(probe.os_id, probe.os_version),
+         .stack = cluster.stack,
+         .repository = cluster.repository,
+         .postgresql = std::to_string(cluster.postgresql.version.major_number),
+         .pgpool = model::to_string(model::Version{pgpool.major_number, pgpool.minor_number})});
+    if (!caution.empty()) outcome.add(Verdict::warn, caution);
+    return outcome;
+  });
+}
+
 Outcome judge_upgrades(const PreflightSituation& situation) {
   return each_machine(situation, [](const Node& /*node*/, const MachineProbe& probe) {
     Outcome outcome;
@@ -172,6 +197,10 @@ constexpr auto kPackageChecks = std::to_array<PreflightRule>({
      "set pgmahout_postgresql_version, pgmahout_pgpool_version or pgmahout_repository to match "
      "(pgmahout init --pg-version), or check that the machine can reach its package sources",
      judge_package_source},
+    {"packages.tested", "the system, the source and the versions were tested together",
+     "it may well work: rehearse with pgmahout drill before you rely on it; "
+     "docs/getting-started.md lists the tested platforms",
+     judge_tested},
     {"packages.holes", "PostgreSQL and Pgpool-II have no known security hole",
      "install the fixed release, or the distribution's fixed package, one node at a time",
      judge_known_holes_of_packages},

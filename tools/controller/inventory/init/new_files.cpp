@@ -8,6 +8,7 @@
 
 #include "controller/inventory/init/adopted.hpp"
 #include "model/lower_case.hpp"
+#include "model/names.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::inventory {
@@ -83,15 +84,20 @@ std::string network_text(const model::NewInventory& inventory) {
       yaml_text(inventory.network), yaml_text(inventory.vip));
 }
 
-std::string patroni_versions_text(const model::NewInventory& inventory) {
+std::string source_text(const model::NewInventory& inventory) {
   return fmt::format(
       "---\n"
-      "# Packages of the PostgreSQL project.\n"
-      "pgmahout_repository: pgdg\n"
-      "pgmahout_postgresql_version: {}\n"
-      "# The cluster manager. playbooks/convert.yml changes it later.\n"
-      "pgmahout_stack: patroni\n",
-      inventory.postgresql_version);
+      "# distribution: the system's own packages. pgdg: the PostgreSQL project's.\n"
+      "# The versions must be ones that this source has for the nodes' system.\n"
+      "pgmahout_repository: {}\n"
+      "pgmahout_postgresql_version: {}\n",
+      model::name_of(inventory.repository), inventory.postgresql_version);
+}
+
+std::string patroni_versions_text(const model::NewInventory& inventory) {
+  return source_text(inventory) +
+         "# The cluster manager. playbooks/convert.yml changes it later.\n"
+         "pgmahout_stack: patroni\n";
 }
 
 std::string pgpool_versions_text(const model::NewInventory& inventory) {
@@ -104,14 +110,8 @@ std::string pgpool_versions_text(const model::NewInventory& inventory) {
         "pgmahout_pgpool_version: \"{}\"\n",
         inventory.adopted->repository, inventory.postgresql_version,
         inventory.adopted->pgpool_version);
-  return fmt::format(
-      "---\n"
-      "# Packages of the PostgreSQL project. The Pgpool-II version must match the\n"
-      "# installed one.\n"
-      "pgmahout_repository: pgdg\n"
-      "pgmahout_postgresql_version: {}\n"
-      "pgmahout_pgpool_version: \"4.7\"\n",
-      inventory.postgresql_version);
+  return source_text(inventory) +
+         fmt::format("pgmahout_pgpool_version: \"{}\"\n", inventory.pgpool_version);
 }
 
 std::string versions_text(const model::NewInventory& inventory) {
@@ -196,7 +196,7 @@ std::string monitoring_text(const model::NewInventory& inventory) {
       "# Where alerts are sent. Put a webhook URL that contains a key into the vault.\n"
       "# pgmahout_alert_receivers: ops@example.com, https://hooks.example.com/KEY\n"
       "# pgmahout_mail_server: smtp.example.com:587\n",
-      inventory.adopted ? "off" : "prometheus");
+      inventory.adopted || !inventory.has_monitoring ? "off" : "prometheus");
 }
 
 constexpr const char* kDatabasesText =

@@ -7,6 +7,7 @@
 #include <cctype>
 #include <sstream>
 
+#include "controller/model/platforms.hpp"
 #include "model/names.hpp"
 #include "settings/address.hpp"
 #include "settings/settings.hpp"
@@ -73,8 +74,26 @@ std::string objection_to_node(const model::NewNode& node,
   return {};
 }
 
-// The newest version that pgdg will ship for all supported distributions for some years.
-constexpr std::string_view kSuggestedVersion = "17";
+model::Stack stack_of(const InitInput& input) {
+  return input.stack.empty() ? model::Stack::pgpool : model::value_of<model::Stack>(input.stack);
+}
+
+model::Combination combination_for(const InitInput& input) {
+  return model::choose_combination(
+      {.system = input.system,
+       .stack = stack_of(input),
+       .repository = input.pgdg ? model::Repository::pgdg : model::Repository::distribution,
+       .postgresql = input.postgresql_version});
+}
+
+std::vector<std::string> cautions_for(const InitInput& input, const model::Combination& chosen) {
+  if (auto caution = model::caution_about(chosen); !caution.empty()) return {caution};
+  if (!input.system.empty()) return {};
+  return {fmt::format(
+      "the hosts did not tell their system, so the packages are those of {}. For another system, "
+      "use --system or edit group_vars/postgres/versions.yml",
+      model::find_platform(chosen.system)->name)};
+}
 
 // The settings table's first complaint about the value; empty if it is valid.
 std::string objection_of_table(std::string_view key, const std::string& text) {
@@ -183,7 +202,8 @@ constexpr std::array kQuestions{
              "10.0.0.0/24", &InitInput::network, usual_network, objection_to_network},
     Question{"--pg-version", "pgmahout_postgresql_version", "Major version of PostgreSQL", "17",
              &InitInput::postgresql_version,
-             [](const InitInput&) { return std::string(kSuggestedVersion); }, objection_to_version},
+             [](const InitInput& input) { return combination_for(input).postgresql; },
+             objection_to_version},
     Question{"--profile", "pgmahout_failover_profile",
              "How soon a silent node counts as failed: fast, balanced or safe", "balanced",
              &InitInput::profile,
@@ -237,6 +257,7 @@ std::expected<std::vector<model::NewNode>, std::string> parse_nodes(const std::s
 std::span<const Question> questions() { return kQuestions; }
 
 model::NewInventory new_inventory(const InitInput& input) {
+  const auto chosen = combination_for(input);
   return {.cluster_name = input.cluster_name,
           .nodes = nodes_of(input),
           .vip = input.vip,
@@ -244,9 +265,12 @@ model::NewInventory new_inventory(const InitInput& input) {
           .postgresql_version = input.postgresql_version,
           .profile = input.profile,
           .synchronous = input.synchronous,
-          .stack = input.stack.empty() ? model::Stack::pgpool
-                                       : model::value_of<model::Stack>(input.stack),
-          .ssh_user = input.ssh_user};
+          .stack = chosen.stack,
+          .ssh_user = input.ssh_user,
+          .repository = chosen.repository,
+          .pgpool_version = chosen.pgpool,
+          .has_monitoring = !chosen.system.starts_with("el"),  // EL has no packages for it
+          .cautions = cautions_for(input, chosen)};
 }
 
 model::Error with_option_names(model::Error error) {

@@ -22,6 +22,8 @@ struct InitInput {
   std::string synchronous;
   std::string stack;
   std::string ssh_user;
+  std::string system;  ///< of the nodes, as controller/model/platforms.hpp names it
+  bool pgdg = false;   ///< the PostgreSQL project's packages are wanted
 };
 
 /// One value that a new inventory needs.

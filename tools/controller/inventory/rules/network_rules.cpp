@@ -102,7 +102,7 @@ void distinct_ports(const RuleContext& context) {
   std::map<std::uint16_t, std::string_view> owners;
   for (const auto& port : model::ports_of(context.cluster())) {
     const auto [owner, is_new] = owners.try_emplace(port.number, port.setting);
-    if (is_new) continue;
+    if (is_new || owner->second == port.setting) continue;  // one setting, for TCP and UDP
     RuleContext about = context;
     about.key = port.setting;
     about.refuse(fmt::format("{} is the port of {} too", port.number, owner->second),

@@ -16,6 +16,10 @@ model::Result<model::HostKey> SshHostProbe::host_key(const Target& target,
   return Session::scan_host_key(target, deadline.within(kProbeTimeout));
 }
 
+model::Result<std::string> SshHostProbe::greeting(const Target& target, const Deadline& deadline) {
+  return Session::greeting(target, deadline.within(kProbeTimeout));
+}
+
 model::Result<bool> SshHostProbe::lets_in(const Target& target, const Deadline& deadline) {
   return Session::lets_in(target, deadline.within(kProbeTimeout));
 }

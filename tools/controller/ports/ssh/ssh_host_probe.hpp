@@ -9,6 +9,8 @@ class SshHostProbe : public HostProbe {
  public:
   [[nodiscard]] model::Result<model::HostKey> host_key(const Target& target,
                                                        const Deadline& deadline) override;
+  [[nodiscard]] model::Result<std::string> greeting(const Target& target,
+                                                    const Deadline& deadline) override;
   [[nodiscard]] model::Result<bool> lets_in(const Target& target,
                                             const Deadline& deadline) override;
 };

@@ -357,6 +357,14 @@ model::Result<model::HostKey> Session::scan_host_key(const Target& target,
                         .state = state_of(known)};
 }
 
+model::Result<std::string> Session::greeting(const Target& target, const Deadline& deadline) {
+  Session opened(target);
+  if (auto done = opened.configure(); !done) return std::unexpected(done.error());
+  if (auto done = opened.handshake(deadline); !done) return std::unexpected(done.error());
+  const char* line = ssh_get_serverbanner(opened.session_.get());
+  return line == nullptr ? "" : line;
+}
+
 model::Result<bool> Session::lets_in(const Target& target, const Deadline& deadline) {
   Session opened(target);
   if (auto done = opened.configure(); !done) return std::unexpected(done.error());

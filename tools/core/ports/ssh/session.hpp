@@ -40,6 +40,9 @@ class Session {
   /// in.
   [[nodiscard]] static model::Result<model::HostKey> scan_host_key(const Target& target,
                                                                    const Deadline& deadline);
+  /// The first line that the host's sshd sends. Does not log in, nor check the host's key.
+  [[nodiscard]] static model::Result<std::string> greeting(const Target& target,
+                                                           const Deadline& deadline);
   /// Whether open() can log in; false if the host rejects the login. Other errors are as for
   /// open().
   [[nodiscard]] static model::Result<bool> lets_in(const Target& target, const Deadline& deadline);
