@@ -58,6 +58,11 @@
 - name: Monitoring
   ansible.builtin.import_playbook: playbooks/monitoring.yml
 
+- name: Firewall, without the former ports
+  ansible.builtin.import_playbook: playbooks/firewall.yml
+  vars:
+    pgmahout_servers_changed: true
+
 - name: Verify
   ansible.builtin.import_playbook: playbooks/proof.yml
 

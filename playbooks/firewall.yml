@@ -1,4 +1,5 @@
 ---
+# The servers use their former ports until they restart, so site.yml closes those in a second pass.
 - name: Firewall
   hosts: postgres
   gather_facts: false
@@ -7,12 +8,20 @@
   tags: [firewall]
   roles:
     - role: firewall
+      when: not pgmahout_servers_changed | default(false) or firewall_has_former | default(false) | bool
       vars:
+        firewall_keeps_former: "{{ not pgmahout_servers_changed | default(false) }}"
         firewall_kind: "{{ cluster_facts_result.msg.cluster.firewall }}"
         firewall_active: "{{ cluster_state_probe.firewall }}"
         firewall_network: "{{ cluster_facts_result.msg.cluster.network }}"
         firewall_tcp_ports: "{{ cluster_state_seen.ports.tcp }}"
         firewall_udp_ports: "{{ cluster_state_seen.ports.udp }}"
+        firewall_client_tcp_ports: "{{ cluster_state_seen.ports.proxy_tcp }}"
+        firewall_client_networks: "{{ cluster_facts_result.msg.cluster.proxy.networks | default([]) }}"
+        firewall_nodes: "{{ cluster_facts_result.msg.cluster.nodes | map(attribute='address') | list }}"
+        firewall_ssh_port: >-
+          {{ cluster_facts_result.msg.cluster.nodes | selectattr('name', 'equalto', inventory_hostname)
+          | map(attribute='ssh_port') | first }}
         firewall_internal_tcp_ports: "{{ cluster_state_seen.ports.internal_tcp }}"
         firewall_internal_udp_ports: "{{ cluster_state_seen.ports.internal_udp }}"
         firewall_watched_tcp_ports: "{{ cluster_state_seen.ports.watched_tcp }}"

@@ -16,7 +16,7 @@
         preflight_probe: "{{ cluster_state_probe }}"
         preflight_own_package: "{{ pgmahout_package | default('') | length > 0 }}"
   tasks:
-    - name: Check that the node package exists
+    - name: Check that the node package exists and can run
       ansible.builtin.include_role:
         name: tools
         tasks_from: look
@@ -41,6 +41,16 @@
       when: >-
         cluster_state_is_bare
         or cluster_facts_further_packages | difference(cluster_state_probe.packages | list) | length > 0
+
+    - name: Check that nftables can take our rules
+      ansible.builtin.include_role:
+        name: firewall
+        tasks_from: look
+        apply:
+          tags: [preflight]
+      when:
+        - cluster_state_probe.firewall == 'nftables'
+        - cluster_facts_result.msg.cluster.firewall in ['auto', 'nftables']
 
     - name: Check that the database locales are available
       ansible.builtin.include_role:

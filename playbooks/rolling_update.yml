@@ -83,6 +83,20 @@
       loop_control:
         label: "{{ item.node }}"
 
+- name: Check the pgmahout package before any node gets it
+  hosts: pgmahout_updated
+  gather_facts: false
+  any_errors_fatal: true
+  become: true
+  tasks:
+    - name: Check that the package can run
+      ansible.builtin.include_role:
+        name: tools
+        tasks_from: look
+      vars:
+        tools_package: "{{ pgmahout_package | default('') }}"
+      when: update_node.packages | selectattr('name', 'equalto', 'pgmahout-node') | list | length > 0
+
 - name: Update one node at a time
   hosts: pgmahout_updated
   serial: 1

@@ -31,17 +31,28 @@ OPENED = (
 )
 
 
-def writes_rules(udp_ports: list[int], *includes: str) -> Row:
-    """The real nft checks the rules, in a network namespace of its own."""
-    return Row("firewall/nftables", "+", {
-        "firewall_network": "10.0.0.0/24", "firewall_tcp_ports": [5432], "firewall_udp_ports": udp_ports,
-        "firewall_nftables_includes": includes,
-        "firewall_nftables_conf": "{{ here }}/nftables.conf", "__firewall_nftables_file": "{{ here }}/rules/ours.nft"},
-        # The stage gives every file the two first lines of a shell script.
-        programs={"systemctl": SYSTEMCTL, "nft": 'tail -n +3 "$3" | unshare --net /usr/sbin/nft -c -f -',
-                  "nftables.conf": "table inet filter { chain input { type filter hook input priority 0; }; }"},
-        hosts=("p1",), done="reload nftables.service")
+# The real nft, in a network namespace of its own. The stage gives every file the two first lines of a shell script.
+NFT = """tail -n +3 "$here/nftables.conf" >"$here/loaded.nft"
+case "$1" in -c) tail -n +3 "$3" >"$here/checked.nft"; set -- -c -f "$here/checked.nft" ;; --file) echo loaded >>"$here/done" ;; esac
+unshare --net sh -c 'grep -v ^include "$0" | /usr/sbin/nft -f - && exec /usr/sbin/nft "$@"' "$here/loaded.nft" "$@"
+"""
+INPUT = "table inet filter { chain input { type filter hook input priority 0; }; }"
 
 
-# The stack patroni has no UDP port. A first run includes a file that a later role writes.
-NFTABLES = (writes_rules([9694]), writes_rules([]), writes_rules([], "{{ here }}/later*.nft"))
+def writes_rules(wanted: str, done: str, rules: str = INPUT, **given: object) -> Row:
+    return Row("firewall/nftables", wanted, {
+        "firewall_network": "10.0.0.0/24", "firewall_tcp_ports": [5432], "firewall_nftables_conf": "{{ here }}/nftables.conf",
+        "__firewall_nftables_file": "{{ here }}/rules/ours.nft", **given},
+        programs={"nft": NFT, "nftables.conf": rules}, hosts=("p1",), done=done)
+
+
+NFTABLES = (
+    writes_rules("+", "loaded", firewall_udp_ports=[9694], firewall_nodes=["10.0.0.1"]),
+    writes_rules("+", "loaded", firewall_client_tcp_ports=[5000], firewall_client_networks=["fd00::/64"]),
+    # A first run includes a file that a later role writes.
+    writes_rules("+", "loaded", firewall_nftables_includes=["{{ here }}/later*.nft"]),
+    writes_rules("Incoming traffic passes: ip wall input.", "", INPUT.replace("inet filter", "ip wall")),
+    writes_rules("/none, which does not exist", "", firewall_nftables_conf="/none"),
+    # Nothing filters, as on a fresh EL.
+    writes_rules("+", "", ""),
+)

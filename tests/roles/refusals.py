@@ -26,11 +26,12 @@ FACTS = (
     Row("playbooks/facts.yml", 'The inventory has 1 host(s) in group "postgres"', hosts=ONE),
     Row("playbooks/facts.yml", "No pgmahout binary on the controller", {"pgmahout_command": "/none"}, hosts=TWO),
     facts("the roles are written for 99", cluster_facts_ansible_minimum="99"),
-    facts("(not including) 2.0", cluster_facts_ansible_below="2.0"),
     facts("Now: hosts p1 of p1, p2", ("--limit", "p1"), TWO),
     facts("No answer over SSH from p2", hosts=TWO, of={"p2": SILENT}),
     Row("playbooks/facts.yml", HIDDEN, BUILT, hosts=TWO, of=dict.fromkeys(TWO, dict(SILENT, ansible_password="Ab{{cdEfGh}"))),
     facts("hosts.yml:3:5: no such setting", render="cat >/dev/null; echo hosts.yml:3:5: no such setting >&2; exit 3"),
+    facts("+is newer than any that the roles were tested with", render=f"cat >/dev/null; echo '{RENDERED}'",
+          cluster_facts_ansible_below="2.0"),
     facts("+", render=f"cat >/dev/null; echo '{RENDERED}'"),
     facts("+", ("-i", "elsewhere,"), render=f"""case "$* $(cat)" in
       *"hosts.json --inventory elsewhere, --facts - --json"*'"settings": "'*) echo '{RENDERED}' ;; esac"""),
@@ -65,6 +66,7 @@ PREFLIGHT = (
     machine("+", TWO),
     machine("p1: it runs Slackware", distribution="Slackware"),
     machine("+", distribution="RedHat", distribution_major_version="9"),
+    machine("+", distribution_major_version="forky/sid", distribution_release="forky"),
     machine("p1: it runs Debian 11.1", distribution_major_version="11", distribution_version="11.1"),
     machine("+", given={"preflight_own_package": True}, distribution_major_version="11"),
     machine("architecture is riscv64; p1: its init process is openrc", service_mgr="openrc", architecture="riscv64"),
@@ -91,7 +93,7 @@ PREFLIGHT = (
 MODULES = """case "$(cat)" in
   *ansible.modules.{manager}*) echo '{installs}' ;;
   *ansible.modules.package_facts*) echo '{{"ansible_facts": {{"packages": {packages}}}}}' ;;
-  *) echo '{{"changed": false, "rc": 0, "stdout": "", "stderr": "", "matched": 0, "stat": {{"exists": false}}}}' ;;
+  *) echo '{{"changed": false, "rc": 0, "stdout": "", "stdout_lines": [], "stderr": "", "matched": 0, "stat": {{"exists": false}}}}' ;;
 esac"""
 
 
@@ -110,7 +112,8 @@ def packages(wanted: str, family: str = "Debian", postgresql: str = "15.6-1", pg
 
 def looks(wanted: str, apt: str, pgpool: str = "4.3", **given: object) -> Row:
     """A machine whose apt tries the installation."""
-    return Row("packages/look", wanted, {"packages_postgresql_version": "15", "packages_pgpool_version": pgpool, **given},
+    return Row("packages/look", wanted, {"packages_postgresql_version": "15", "packages_pgpool_version": pgpool,
+                                         "packages_repository": "distribution", **given},
                machine={"os_family": "Debian", "distribution_release": "bookworm"}, hosts=ONE,
                programs={"apt-get": apt, "dpkg": "exit 0"})
 
@@ -139,6 +142,7 @@ PACKAGES = (
           TRIES.format(library="libpgpool2"), "4.7"),
     looks("Unable to satisfy libssl3", OLD, packages_needs="libssl3 | libssl3t64"),
     looks("+", OLD),
+    looks("Unable to satisfy libssl3", OLD.replace("libssl3*", '"etcd-server (>= 3.4)"*'), packages_stack="patroni"),
     looks("Unable to locate package postgis", NO_POSTGIS, packages_further=["postgis"]),
     looks("+", NO_POSTGIS),
     packages("+", installs=NO_PACKAGE, packages_installed=INSTALLED),

@@ -1,9 +1,4 @@
 ---
-- name: Reload nftables
-  ansible.builtin.systemd:
-    name: nftables.service
-    state: reloaded
-
 # A dry run has not written the unit.
 - name: Load the rules for internal ports
   ansible.builtin.systemd:

@@ -1,5 +1,8 @@
 ---
 argument_specs:
+  look:
+    short_description: Check that nftables has the chain for our rules, and change nothing
+    options: {}
   main:
     short_description: Open the cluster's ports to the cluster's network
     description:
@@ -29,6 +32,29 @@ argument_specs:
         elements: int
         default: []
         description: UDP port of the watchdog's heartbeat.
+      firewall_client_tcp_ports:
+        type: list
+        elements: int
+        default: []
+        description: TCP ports that are also open to the clients' networks.
+      firewall_client_networks:
+        type: list
+        elements: str
+        default: []
+        description: Networks (CIDR) of clients outside the cluster's network.
+      firewall_nodes:
+        type: list
+        elements: str
+        default: []
+        description: Addresses of the nodes, which may reach SSH and the monitoring ports.
+      firewall_ssh_port:
+        type: int
+        default: 22
+        description: Port of this node's sshd.
+      firewall_keeps_former:
+        type: bool
+        default: false
+        description: Leave open what earlier runs opened, because the servers still use it.
       firewall_watched_tcp_ports:
         type: list
         elements: int
@@ -48,8 +74,7 @@ argument_specs:
         description: Chain that filters incoming traffic.
       firewall_nftables_conf:
         type: str
-        default: /etc/nftables.conf
-        description: File that nftables.service loads (EL has /etc/sysconfig/nftables.conf).
+        description: File that nftables.service loads; by default /etc/nftables.conf, on EL in /etc/sysconfig.
       firewall_nftables_includes:
         type: list
         elements: str

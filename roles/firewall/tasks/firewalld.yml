@@ -1,12 +1,10 @@
 ---
-- name: Open the ports in firewalld
+- name: Open the ports in firewalld, and close the former ones
   ansible.posix.firewalld:
     rich_rule: >-
-      rule family="{{ 'ipv6' if ':' in item.2 else 'ipv4' }}" source address="{{ item.2 }}" port port="{{ item.0 }}"
-      protocol="{{ item.1 }}" accept
+      rule family="{{ 'ipv6' if ':' in item.2 else 'ipv4' }}" source address="{{ item.2 }}" port port="{{ item.1 }}"
+      protocol="{{ item.0 }}" accept
     permanent: true
     immediate: true
-    state: enabled
-  loop: "{{ __firewall_rules }}"
-  loop_control:
-    label: "{{ item.0 }}/{{ item.1 }}"
+    state: "{{ 'disabled' if item | join(' ') in __firewall_stale else 'enabled' }}"
+  loop: "{{ (__firewall_rules + __firewall_stale) | map('split') | list }}"

@@ -11,7 +11,7 @@
     quiet: true
 
 - name: Open the ports to the cluster's network
-  ansible.builtin.include_tasks: "{{ __firewall_backend }}.yml"
+  ansible.builtin.include_tasks: rules.yml
   when: __firewall_backend != 'none'
 
 - name: Restrict the internal ports to the cluster's nodes

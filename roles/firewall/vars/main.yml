@@ -2,11 +2,28 @@
 # An inactive firewall stays inactive: enabling it could lock the administrators out.
 __firewall_backend: "{{ firewall_active if firewall_kind == 'auto' else firewall_kind }}"
 __firewall_nft_family: "{{ 'ip6' if ':' in firewall_network else 'ip' }}"
-# Each rule is a port, a protocol and a source network.
-__firewall_rules: >-
-  {{ firewall_tcp_ports | map('string') | product(['tcp'], [firewall_network]) | list
-  + firewall_udp_ports | map('string') | product(['udp'], [firewall_network]) | list
-  + firewall_watched_tcp_ports | map('string') | product(['tcp'], [firewall_watchers]) | list }}
+# Each rule is a protocol, a port and a source: "tcp 5432 10.0.0.0/24".
+__firewall_ssh_rules: "{{ ['tcp'] | product([firewall_ssh_port], firewall_nodes) | map('join', ' ') | list }}"
+__firewall_watching: "{{ [firewall_watchers] + (firewall_nodes if firewall_watchers != firewall_network else []) }}"
+__firewall_wanted: >-
+  {{ ((['tcp'] | product(firewall_tcp_ports, [firewall_network]) | list
+  + ['udp'] | product(firewall_udp_ports, [firewall_network]) | list
+  + ['tcp'] | product(firewall_client_tcp_ports, firewall_client_networks) | list
+  + ['tcp'] | product(firewall_watched_tcp_ports, __firewall_watching) | list)
+  | map('join', ' ') | list + __firewall_ssh_rules) | unique | sort }}
+__firewall_record: /etc/pgmahout/firewall_rules
+__firewall_former: "{{ __firewall_recorded.stdout_lines | default([]) }}"
+__firewall_rules: "{{ (__firewall_wanted + (__firewall_former if firewall_keeps_former else [])) | unique | sort }}"
+__firewall_stale: "{{ __firewall_former | reject('in', __firewall_rules) | list }}"
+__firewall_chain: "{{ firewall_nftables_table }} {{ firewall_nftables_chain }}"
+__firewall_input_chains: >-
+  {%- set found = [] -%}
+  {%- for each in (__firewall_listed.stdout | from_json).nftables if each.chain.hook | default('') == 'input' -%}
+  {%- if not each.chain.table.startswith('pgmahout') -%}
+  {%- set _ = found.append([each.chain.family, each.chain.table, each.chain.name] | join(' ')) -%}
+  {%- endif -%}
+  {%- endfor -%}
+  {{- found -}}
 __firewall_watched: >-
   {{ 'ip6' if ':' in firewall_watchers else 'ip' }} saddr {{ firewall_watchers }} tcp dport {{ '{' }} {{
   firewall_watched_tcp_ports | join(', ') }} {{ '}' }} accept

@@ -40,7 +40,7 @@
     argv:
       - "{{ membership_layout.pcp_bin }}/pcp_detach_node"
       - -h
-      - localhost
+      - 127.0.0.1
       - -p
       - "{{ membership_cluster.pgpool.pcp_port | string }}"
       - -U

@@ -17,6 +17,7 @@ __membership_keys:
 # The certificates would let an attacker impersonate a server. The manifest lists them only when they are renewed.
 __membership_of_root:
   - /etc/sudoers.d/pgmahout
+  - /etc/sudoers.d/pgmahout-terminal
   - "{{ membership_layout.etc }}/tls/postgresql.pem"
   - "{{ membership_layout.etc }}/tls/pgpool.pem"
   - /var/backups/pgmahout/replaced # by role rendered_files

@@ -43,8 +43,7 @@ EXAMPLES = r"""
 RETURN = r"""
 places:
   description:
-    - Zero-based indexes into C(users) of the roles whose passwords changed or would change. Names would be masked along
-      with the passwords.
+    - Zero-based indexes into C(users) of the roles whose passwords changed or would change.
   returned: success
   type: list
   elements: int
@@ -104,8 +103,10 @@ def changes(users):
 
 
 def main():
+    # Only the password is secret: a new Ansible would hide the name "postgres" in all later output.
+    user = {"name": {"type": "str", "required": True}, "password": {"type": "str", "required": True, "no_log": True}}
     module = AnsibleModule(
-        argument_spec={"users": {"type": "list", "elements": "dict", "required": True, "no_log": True},
+        argument_spec={"users": {"type": "list", "elements": "dict", "required": True, "options": user},
                        "psql": {"type": "list", "elements": "str", "required": True}},
         supports_check_mode=True)
 

@@ -11,7 +11,9 @@ __passwords_psql:
 __passwords_known: >-
   {{ __passwords_psql + ["--command=select md5(string_agg(rolname || coalesce(rolpassword, ''), ',' order by rolname))
   from pg_authid"] }}
-__passwords_known_users: "{{ passwords_users | rejectattr('hashed', 'defined') | list }}"
+__passwords_known_users: >-
+  {{ passwords_users | rejectattr('hashed', 'defined') | items2dict(key_name='name', value_name='password')
+  | dict2items(key_name='name', value_name='password') }}
 __passwords_changing: >-
   {{ (hostvars[passwords_primary].__passwords_wanted | default({})).places | default([])
   | map('extract', __passwords_known_users) | map(attribute='name') | list }}

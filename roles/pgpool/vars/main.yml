@@ -11,7 +11,7 @@ __pgpool_some_do_not: >-
 # Before Pgpool-II 4.5 the PCP commands read .pcppass only with -w.
 __pgpool_pcp_options:
   - -h
-  - localhost
+  - 127.0.0.1 # those of 4.7 try only the first address of localhost, which may be ::1
   - -p
   - "{{ pgpool_cluster.pgpool.pcp_port | string }}"
   - -U

@@ -8,7 +8,7 @@
 - name: Let the nodes' users reach each other's node agent
   when: ssh_trust_user_exists
   vars:
-    ansible_remote_tmp: /tmp # else modules leave a directory in that user's home, and Ansible warns of it
+    ansible_remote_tmp: /tmp # that user has no such directory yet
   block:
     - name: Create the directory of the keys
       pgmahout_place:
@@ -37,6 +37,17 @@
         chdir: /
       become: true
       become_user: "{{ ssh_trust_user }}"
+      register: __ssh_trust_created
+
+    # A module that may not read the login's home moves there, and warns if it has to create it.
+    - name: Create Ansible's directory for this user # noqa: no-handler
+      ansible.builtin.file:
+        path: "{{ ssh_trust_home }}/.ansible/tmp"
+        state: directory
+        mode: "0700"
+      become: true
+      become_user: "{{ ssh_trust_user }}"
+      when: __ssh_trust_created is changed
 
     - name: Read the public key
       ansible.builtin.command:

@@ -9,7 +9,7 @@ argument_specs:
         description: >-
           Path of the pgmahout binary on the controller. If empty, this tree's build is used, or else the installed one.
   look:
-    short_description: Check that the node package exists, and set C(tools_needs) to its dependencies
+    short_description: Check that the node package exists and can run, and set C(tools_needs) to its dependencies
     options:
       tools_package:
         type: str

@@ -19,14 +19,19 @@
   register: __tools_inner
   when: __tools_name.stdout == 'pgmahout'
 
-# A newer package may need a further library. apt installs that first, so that the new programs run at once.
-- name: Read the package's dependencies
+- name: Read the package's architecture and dependencies
   ansible.builtin.command:
-    argv: [dpkg-deb, --field, "{{ __tools_chosen }}", Depends]
+    argv: [dpkg-deb, --show, --showformat, "{{ __tools_format }}", "{{ __tools_chosen }}"]
   register: __tools_needs
   changed_when: false
-  when: tools_installed_version | length > 0
 
+# Preflight has checked it, unless it was left out or the controller has no dpkg.
+- name: Check that the package suits this node
+  ansible.builtin.import_tasks: fit.yml
+  vars:
+    __tools_fields: "{{ __tools_needs.stdout_lines }}"
+
+# A newer package may need a further library. apt installs that first, so that the new programs run at once.
 # The apt module takes only names, not alternatives, and library names differ between distribution releases.
 - name: Install the package's dependencies # noqa: command-instead-of-module
   ansible.builtin.command:
@@ -36,13 +41,13 @@
       - --option=DPkg::Lock::Timeout=300
       - --no-install-recommends
       - satisfy
-      - "{{ __tools_needs.stdout }}"
+      - "{{ __tools_needs.stdout_lines[1] }}"
   environment:
     DEBIAN_FRONTEND: noninteractive
   changed_when: true
   when:
     - tools_installed_version | length > 0
-    - __tools_needs.stdout | length > 0
+    - __tools_needs.stdout_lines | length > 1
 
 # dpkg replaces an older package of ours file by file. apt would remove it first, leaving a failover nothing to run.
 - name: Replace the installed package with dpkg

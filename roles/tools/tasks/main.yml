@@ -45,5 +45,9 @@
   vars:
     __tools_there: "{{ tools_files_known[tools_layout.state] | default({}) }}"
 
+- name: Keep sudo from asking for a terminal
+  ansible.builtin.import_tasks: terminal.yml
+  when: tools_ready | bool
+
 - name: Install the files that all other roles need
   ansible.builtin.import_tasks: files.yml

@@ -6,8 +6,8 @@
     fail_msg: >-
       No .{{ __tools_extension }} package of pgmahout for the nodes ({{ __tools_file | default('looked in ' ~
       __tools_build ~ ' and ' ~ __tools_carried, true) }}). Install the package "pgmahout" on this machine, which
-      carries it; or build it: cmake --preset release && cmake --build --preset release && (cd build/release && cpack);
-      or name one with pgmahout_package.
+      carries it; or build it with ./package; or name one with pgmahout_package. Only a checkout makes an .rpm: install
+      rpm, then ./package && (cd build/release && cpack -G RPM).
     quiet: true
   delegate_to: localhost
   become: false

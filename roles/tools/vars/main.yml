@@ -22,6 +22,8 @@ __tools_candidates: >-
   {%- endfor -%}
   {{- found -}}
 __tools_file: "{{ tools_package if tools_package | length > 0 else (__tools_candidates | first | default('')) }}"
+__tools_format: "${Architecture}\n${Depends}"
+__tools_no_terminal: "Defaults:{{ tools_os_user }} !requiretty"
 __tools_cache: /var/cache/pgmahout
 __tools_marker: "{{ __tools_cache }}/package.sha256"
 __tools_marker_content: "{{ __tools_stat.stat.checksum }}\n"

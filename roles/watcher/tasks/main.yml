@@ -111,6 +111,7 @@
     firewall_watched_tcp_ports: ["{{ watcher_said.msg.ports.prometheus }}", "{{ watcher_said.msg.ports.alertmanager }}"]
     firewall_members: "{{ watcher_cluster.nodes | map(attribute='address') | list + __watcher_addresses }}"
     firewall_internal_tcp_ports: ["{{ watcher_said.msg.ports.alertmanager_peers }}"]
+    firewall_internal_udp_ports: ["{{ watcher_said.msg.ports.alertmanager_peers }}"]
   when:
     - watcher_closes_ports
     - not ansible_check_mode or __watcher_missing | length == 0
