@@ -2,7 +2,7 @@
 
 # Three virtual machines and the cluster on them:
 #   vagrant up                                  VirtualBox or libvirt, Debian 12
-#   PGMAHOUT_OS=almalinux9 vagrant up           AlmaLinux 9
+#   PGMAHOUT_OS=almalinux9 vagrant up           AlmaLinux 9 (experimental)
 #   vagrant up --provider=libvirt --no-parallel libvirt starts machines side by side otherwise
 # Afterwards "vagrant provision postgres3" runs site.yml again, and so does
 #   ansible-playbook -i inventories/vagrant site.yml

@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+import platform_table
+
 ROOT = Path(__file__).resolve().parents[2]
 PAGES = subprocess.run(["git", "ls-files", "*.md"], cwd=ROOT, stdout=subprocess.PIPE, text=True, check=True).stdout.splitlines()
 APP = {"pgmahout_users": [{"name": "app", "password": "x"}], "pgmahout_databases": [{"name": "app", "owner": "app"}]}
@@ -23,6 +25,27 @@ def test_generated_page(pgmahout, page, words):
 def test_connection_strings(pgmahout):
     printed = said(pgmahout, "status", "--connect", "-i", ROOT / "inventories/lab", "-e", json.dumps(APP))
     assert f"$ pgmahout status --connect\n{printed}```" in (ROOT / "docs/connecting.md").read_text("utf-8")
+
+
+def test_table_of_platforms():
+    assert f"\n\n{platform_table.table()}\n" in (ROOT / "docs/getting-started.md").read_text("utf-8")
+
+
+@pytest.mark.parametrize("stack", ("pgpool", "patroni"))
+def test_init_cautions_unless_a_suite_has_passed(pgmahout, here, stack):
+    systems = re.search(r"--system TEXT:\{(.*?)\}", said(pgmahout, "init", "--help"))[1].split(",")
+    written = set()
+    for system in systems:
+        made = json.loads(said(pgmahout, "init", here / system, "--system", system, "--stack", stack, "--json",
+                               "--nodes", "a=10.0.0.1,b=10.0.0.2,c=10.0.0.3", "--vip", "10.0.0.9"))
+        if not made["warnings"]:
+            versions = (here / system / "group_vars/postgres/versions.yml").read_text("utf-8")
+            assert "pgmahout_repository: distribution" in versions
+            written.add((system, str(made["postgresql_version"]), *re.findall(r'pgpool_version: "(.*)"', versions)))
+    passed = {(each["nodes"].replace("testing", "14").replace(" ", "").lower(), each["postgresql"],
+               *re.findall(r"Pgpool-II (.*)", each["manager"])) for each in platform_table.platforms()
+              if each["last_run"] == "passed" and each["source"] == "its own" and each["manager"].lower().startswith(stack)}
+    assert written == passed
 
 
 def leads_somewhere(page, link):

@@ -25,6 +25,7 @@ Table = dict[str, Suite]
 def _parts(name: str, row: dict, groups: dict[str, list[str]]) -> Iterator[Suite]:
     fields = {key: tuple(value) if isinstance(value, list) else value for key, value in row.items()}
     fields["reads"] = tuple(path for group in row.get("reads", ()) for path in groups[group])
+    fields.pop("platform", None)  # for the manual
     count = fields.pop("parts", 0)
     if not count:
         yield Suite(name, **fields)

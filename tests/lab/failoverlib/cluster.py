@@ -86,6 +86,7 @@ class Cluster:
         self.hosts_file: Path | None = None  # the controller's own /etc/hosts
         self.stack = STACK
         self.other_port = 0
+        self.ledger_options: tuple[str, ...] = ()
         self.snapshot = "healthy"
         self.hurt = False  # and not yet put back from the snapshot
         self.nodes = tuple(Node(f"postgres{n + 1}", f"10.0.0.{181 + n}", n) for n in range(hosts))
@@ -211,7 +212,7 @@ class Cluster:
     def pcp(self, host: str, tool: str, *words: str) -> str:
         """Runs a PCP tool against the Pgpool-II on that host."""
         return self.on(host, *AS_POSTGRES, "timeout", "10", "env",
-                       "PCPPASSFILE=/var/lib/postgresql/.pcppass", tool, "-h", "localhost", "-w",
+                       "PCPPASSFILE=/var/lib/postgresql/.pcppass", tool, "-h", "127.0.0.1", "-w",
                        "-U", "pgpool", *words)
 
     def order_change(self, primary: str) -> None:

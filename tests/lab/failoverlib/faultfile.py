@@ -26,7 +26,7 @@ export PCPPASSFILE=/var/lib/postgresql/.pcppass
 sql() { timeout 20 sudo -u postgres -H psql -XAtq -v ON_ERROR_STOP=1 -d postgres -c "$1"; }
 data() { sql 'SHOW data_directory'; }
 postmaster() { head -n 1 "$(data)/postmaster.pid"; }
-pcp() { tool=$1; shift; timeout 20 sudo -u postgres -E "$tool" -h localhost -w -U pgpool "$@"; }
+pcp() { tool=$1; shift; timeout 20 sudo -u postgres -E "$tool" -h 127.0.0.1 -w -U pgpool "$@"; }
 etcd() { tls=/etc/pgmahout/tls; . /etc/pgmahout/etcd.env; env -i etcdctl --endpoints "$ETCD_ADVERTISE_CLIENT_URLS" \\
   --cacert $tls/members.crt --cert $tls/member.pem --key $tls/member.pem "$@"; }
 # The shared disk can fail for etcd while PostgreSQL's disks stay well.

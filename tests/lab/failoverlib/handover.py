@@ -69,6 +69,7 @@ def hardened_firewalls(cluster: Cluster) -> Iterator[None]:
     try:
         cluster.everywhere(lambda host: cluster.put(host, CONFIGURATION, HARDENED))
         play_site(cluster, "--tags", "firewall")
+        everywhere("systemctl reload nftables")
         yield
     finally:
         everywhere(f"mv {CONFIGURATION}.mild {CONFIGURATION}; rm -f /etc/nftables.d/pgmahout.nft; systemctl stop nftables; "

@@ -25,7 +25,7 @@ export PCPPASSFILE=/var/lib/postgresql/.pcppass
 timeout 10 psql -XAtq -d postgres -c "{' '.join(SERVER.split())}" || echo
 timeout 10 psql -XAtq -h 127.0.0.1 -p 9999 -U pgpool -d postgres -c 'show pool_nodes' | tr '\\n' ';'
 echo
-timeout 10 pcp_watchdog_info -h localhost -w -U pgpool | tr '\\n' ';'
+timeout 10 pcp_watchdog_info -h 127.0.0.1 -w -U pgpool | tr '\\n' ';'
 echo
 ip -o -4 addr | grep -c ' {Cluster.vip}/'
 systemctl is-active {UNIT}

@@ -269,7 +269,7 @@ def _lose_data_and_recover(trial: Trial, host: str) -> None:
     cluster.pcp(leader, "pcp_detach_node", "-n", number)
     trial.repair(host, f"pcp_recovery_node of {host}", lambda: cluster.on(
         leader, *AS_POSTGRES, "timeout", "80", "env",
-        "PCPPASSFILE=/var/lib/postgresql/.pcppass", "pcp_recovery_node", "-h", "localhost", "-w",
+        "PCPPASSFILE=/var/lib/postgresql/.pcppass", "pcp_recovery_node", "-h", "127.0.0.1", "-w",
         "-U", "pgpool", "-n", number, seconds=90))
     cluster.on(host, "systemctl", "start", "pgmahout-guard", "pgmahout-heal")
     trial.wait_for_writes()

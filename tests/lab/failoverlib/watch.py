@@ -46,7 +46,8 @@ def refresh(cluster: Cluster) -> None:
 @contextmanager
 def writer(cluster: Cluster, notes: Path, run_name: str, host: str, port: int) -> Iterator[None]:
     """One more client that writes meanwhile, by another route."""
-    words = cluster.argv("run", "--", LEDGER, "write", notes, "--host", host, "--port", port, "--run", run_name)
+    words = cluster.argv("run", "--", LEDGER, "write", notes, "--host", host, "--port", port, "--run", run_name,
+                         *cluster.ledger_options)
     with subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL,
                           env=dict(os.environ, LEDGER_PASSWORD=LEDGER_PASSWORD)) as process:
         try:
@@ -78,7 +79,8 @@ class Watch:
 
     def _start(self, verb: str, name: str) -> subprocess.Popen[bytes]:
         words = self.cluster.argv("run", "--", LEDGER, verb, self.directory / name,
-                                  "--host", self._host, "--port", self._port, "--run", self.run_name)
+                                  "--host", self._host, "--port", self._port, "--run", self.run_name,
+                                  *self.cluster.ledger_options)
         with (self.directory / "client.log").open("ab") as log:
             return subprocess.Popen(words, stdin=subprocess.PIPE, stdout=log, stderr=log,
                                     env=dict(os.environ, LEDGER_PASSWORD=LEDGER_PASSWORD))

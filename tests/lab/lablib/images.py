@@ -158,8 +158,9 @@ def _build_base(system: str, path: Path) -> None:
     log = CACHE_ROOT / f"debootstrap-{system}.log"
     log.unlink(missing_ok=True)
     try:
+        # One script serves all releases, also those that are newer than this debootstrap.
         run_logged(["debootstrap", "--variant=minbase", f"--keyring={KEYRING}",
-                    f"--include={','.join(BASE_PACKAGES)}", suite, path, uri], log, _proxy_env())
+                    f"--include={','.join(BASE_PACKAGES)}", suite, path, uri, "sid"], log, _proxy_env())
     except LabError as error:
         raise LabError(f"cannot make the base image of {system} from this machine's package "
                        f"source: {error}") from error

@@ -113,7 +113,7 @@ class Cluster:
     def pcp(self, tool: str, host: str) -> str:
         pgpool = self.description["pgpool"]
         return self.on(self.leader(), "runuser", "-u", "postgres", "--", "env",
-                "PCPPASSFILE=/var/lib/postgresql/.pcppass", tool, "-h", "localhost", "-w",
+                "PCPPASSFILE=/var/lib/postgresql/.pcppass", tool, "-h", "127.0.0.1", "-w",
                 "-U", pgpool["user"], "-p", str(pgpool["pcp_port"]),
                 "-n", str(self.node(host)["id"]))
 

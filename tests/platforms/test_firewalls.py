@@ -1,0 +1,117 @@
+"""Each host has another firewall, active before pgmahout comes. The Ansible is that of Ubuntu 24.04."""
+import re
+import sys
+
+from controller import must, new_controller
+from failoverlib import trial
+from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run, wait_for
+from lablib.lab import Lab
+from story import FAILED, Story
+
+CLIENTS, CLIENT = "192.168.77.0/24", "192.168.77.2"
+UFW, FIREWALLD, NFTABLES = "postgres1", "postgres2", "postgres3"
+SWITCH_ON = {
+    UFW: """apt-get -qq -y install ufw
+ufw allow from 10.0.0.1 to any port 22 proto tcp && ufw limit 22/tcp && ufw --force enable && systemctl enable --now ufw""",
+    FIREWALLD: "apt-get -qq -y install firewalld && systemctl enable --now firewalld && firewall-cmd --state",
+    # Not Debian's sample: other names, and a reload would empty every table.
+    NFTABLES: """apt-get -qq -y install nftables
+cat >/etc/nftables.conf <<END
+flush ruleset
+table inet wall {
+  chain incoming {
+    type filter hook input priority 0; policy drop;
+    iif "lo" accept
+    ct state established,related accept
+    meta l4proto icmp accept
+    tcp dport 22 accept
+  }
+}
+END
+systemctl enable --now nftables && nft add table ip another_program"""}
+SETTINGS = {"firewall_nftables_table": "inet wall", "firewall_nftables_chain": "incoming",
+            "pgmahout_client_networks": f"10.0.0.0/24, {CLIENTS}"}
+RULES = {UFW: "ufw status", FIREWALLD: "firewall-cmd --list-rich-rules; firewall-cmd --permanent --list-rich-rules",
+         NFTABLES: "nft list table inet wall; cat /etc/nftables.d/pgmahout.nft"}
+METRICS = "import urllib.request; print(urllib.request.urlopen('http://127.0.0.1:9093/metrics').read().decode())"
+
+
+class Client:
+    """A machine of another network, on the same wire."""
+
+    def __init__(self, cluster):
+        self.cluster = cluster
+        lab = Lab(cluster.name)
+        self.name = f"{lab.prefix}:client"
+        must("ip", "netns", "add", self.name)
+        must("ip", "-n", lab.lan.name, "link", "add", "client", "master", "br0", "up", "type", "veth", "peer", "name",
+             "eth0", "netns", self.name)
+        for words in (f"addr add {CLIENT}/24 dev eth0", "link set eth0 up", "route add default dev eth0"):
+            must("ip", "-n", self.name, *words.split())
+
+    def run(self, *words):
+        """A host forgets its route when it boots."""
+        self.cluster.everywhere(lambda host: self.cluster.on(host, "ip", "route", "replace", CLIENTS, "dev", "eth0"))
+        return run("ip", "netns", "exec", self.name, *words)
+
+    def writes_at(self, address):
+        return self.run("env", f"PGPASSWORD={LEDGER_PASSWORD}", "psql", "-XAtc", "select pg_is_in_recovery()",
+                        f"host={address} port=5000 user=ledger dbname=ledger connect_timeout=10").stdout == "f\n"
+
+    def open_ports(self, address):
+        knock = ("import socket\nfor port in 5000, 5001, 8404, 5002, 5432, 9999, 9000, 9090:\n"
+                 f"    with socket.socket() as s: s.settimeout(3); s.connect_ex(('{address}', port)) or print(port)")
+        return self.run(sys.executable, "-c", knock).stdout.split()
+
+    def is_served(self):
+        for address in (self.cluster.vip, *(node.address for node in self.cluster.nodes)):
+            assert wait_for(lambda: self.writes_at(address), 60), address
+            assert self.open_ports(address) == ["5000", "5001", "8404"], address
+
+
+def alertmanagers_gossip(cluster):
+    """They count a ping only if its answer came by UDP."""
+    def peers(host):
+        return re.findall(r"^alertmanager_cluster_pings_seconds_count\{.* [1-9]", cluster.on(host, "python3", "-c", METRICS), re.M)
+    for host in cluster.names:
+        assert wait_for(lambda: len(peers(host)) >= 2, HANGS), host
+
+
+def nodes_are_not_throttled(cluster):
+    """ufw's limit refuses the sixth connection within half a minute."""
+    knock = f"import socket\nfor _ in range(12): socket.create_connection(('{cluster.node(UFW).address}', 22), 10).recv(4)"
+    cluster.on(NFTABLES, "python3", "-c", knock)
+
+
+def test_firewalls(cluster, scratch):
+    cluster.everywhere(lambda host: cluster.on(host, "sh", "-ec", f"apt-get -qq update\n{SWITCH_ON[host]}", seconds=600))
+    story = Story(cluster, new_controller("debian12", scratch))
+    story.controller.install()
+    story.controller.take_ansible_from_conda("2.16", "python=3.12")
+    story.has_ansible("2.16")
+    assert not story.init()
+    assert "Incoming traffic passes: inet wall incoming" in story.bootstrap(code=FAILED)
+    assert not cluster.try_on(UFW, "dpkg-query", "-W", "postgresql-common")
+
+    story.configure(**SETTINGS)
+    story.builds_the_cluster()
+    cluster.on(NFTABLES, "nft", "list", "table", "ip", "another_program")
+    client = Client(cluster)
+    client.is_served()
+    nodes_are_not_throttled(cluster)
+    alertmanagers_gossip(cluster)
+
+    for host, words in ((UFW, "ufw reload"), (FIREWALLD, "firewall-cmd --reload"), (NFTABLES, "systemctl reload nftables")):
+        cluster.on(host, *words.split(), seconds=120)
+    client.is_served()
+    cluster.lab("snapshot", "rebooted")  # shuts all hosts down, and boots them
+    trial.settle(cluster, "")
+    story.proves_itself()
+    client.is_served()
+
+    story.configure(**SETTINGS | {"pgmahout_client_networks": "10.0.0.0/24"})
+    story.play("--tags", "firewall")
+    for node in cluster.nodes:
+        assert not client.open_ports(node.address)
+        assert "192.168.77" not in cluster.on(node.name, "sh", "-ec", RULES[node.name])
+    trial.settle(cluster, "")

@@ -1,0 +1,25 @@
+"""Debian testing on the nodes and the controller: the newest PostgreSQL, cluster manager and Ansible, with sudo-rs."""
+from controller import new_controller
+from story import Story
+
+# As on Ubuntu 26.04. The user's sudo asks for the password.
+SUDO_RS = """apt-get -qq update && apt-get -qq -y install sudo-rs
+ln -s /usr/bin/sudo-rs /usr/local/bin/sudo && ln -s /usr/bin/visudo-rs /usr/local/sbin/visudo
+ln -sf /usr/bin/sudo-rs /usr/bin/sudo && ln -sf /usr/bin/visudo-rs /usr/sbin/visudo
+echo 'debian ALL=(ALL:ALL) ALL' >/etc/sudoers.d/90-lab"""
+
+
+def test_debian_testing(cluster, scratch):
+    cluster.everywhere(lambda host: cluster.on(host, "sh", "-ec", SUDO_RS, seconds=300))
+    story = Story(cluster, new_controller("testing", scratch))
+    story.controller.install()
+    story.has_ansible("2.22")
+    assert not story.init("--ssh-user", "debian")
+    assert "untested" not in story.builds_the_cluster()
+    host = cluster.primary()
+    assert cluster.sql(host, "show server_version").startswith("18.")
+    package, branch = ("patroni", "4.1.") if cluster.stack == "patroni" else ("pgpool2", "4.7.")
+    assert cluster.on(host, "dpkg-query", "-W", "-f", "${Version}", package).startswith(branch)
+    assert "sudo-rs" in cluster.on(host, "sudo", "--version")
+    cluster.on(host, "visudo", "-c")
+    story.proves_itself()
