@@ -13,8 +13,8 @@ from lablib.lab import Lab
 SETTINGS = {"pgmahout_users": [{"name": "ledger", "password": LEDGER_PASSWORD}],
             "pgmahout_databases": [{"name": "ledger", "owner": "ledger"}],
             "pgmahout_backup_target": "/srv/shared/backups"}
-# The newest Ansible warns of "six", which community.postgresql imports, and then says how to silence that.
-WARNING = re.compile(r"^\[(?:DEPRECATION )?WARNING\](?!.*(?:module_utils\.six|can be disabled)).*", re.M)
+# A new Ansible warns of two imports in community.postgresql and ansible.posix, and says how to silence that.
+WARNING = re.compile(r"^\[(?:DEPRECATION )?WARNING\](?!.*(?:module_utils\.(?:six|_text)|can be disabled)).*", re.M)
 # Exit codes of ansible-playbook and of pgmahout.
 FAILED_TASK, FAILED = 2, 5
 

@@ -80,6 +80,9 @@ TEST_CASE("the security page has every port, and where it listens") {
     for (const auto& port : matches(rendered(std::string("pgmahout-") + unit + ".service"),
                                     "--(?:web|cluster).listen-address=[^\" ]*:([0-9]+)"))
       ports[port + "/tcp"] = "*";
+  for (const auto& port : matches(rendered("pgmahout-alertmanager.service"),
+                                  "--cluster.listen-address=[^\" ]*:([0-9]+)"))
+    ports[port + "/udp"] = "*";
   auto other = test::sample_cluster();
   other.stack = model::Stack::patroni;
   for (const auto& port : model::traits_of(other).ports)
