@@ -38,7 +38,7 @@ def test_init_cautions_unless_a_suite_has_passed(pgmahout, here, stack):
     for system in systems:
         made = json.loads(said(pgmahout, "init", here / system, "--system", system, "--stack", stack, "--json",
                                "--nodes", "a=10.0.0.1,b=10.0.0.2,c=10.0.0.3", "--vip", "10.0.0.9"))
-        if not made["warnings"]:
+        if not re.search("untested|experimental", " ".join(made["warnings"])):
             versions = (here / system / "group_vars/postgres/versions.yml").read_text("utf-8")
             assert "pgmahout_repository: distribution" in versions
             written.add((system, str(made["postgresql_version"]), *re.findall(r'pgpool_version: "(.*)"', versions)))

@@ -302,7 +302,7 @@ def test_usage(place):
 def test_two_nodes(place):
     """A warning is printed and does not stop the command."""
     nodes = "a=10.0.0.1,b=10.0.0.2"
-    done = place.init("mine", "--nodes", nodes, "--vip", "10.0.0.9", "--system", "debian13", "--json")
+    done = place.init("mine", "--nodes", nodes, "--vip", "10.0.0.9", "--system", "debian12", "--json")
     warnings = json.loads(done.stdout)["warnings"]
     expect(len(warnings) == 1 and warnings[0].startswith("mine/hosts.yml:"), f"{warnings}")
     expect("with two nodes" in done.stderr, done.stderr)

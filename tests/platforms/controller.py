@@ -3,7 +3,6 @@ import hashlib
 import re
 import shutil
 import subprocess
-from pathlib import Path
 
 from failoverlib.cluster import ROOT, Failed, run
 from lablib import images

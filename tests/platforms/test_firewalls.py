@@ -1,4 +1,4 @@
-"""Each host has another firewall, active before pgmahout comes. The Ansible is that of Ubuntu 24.04."""
+"""Each host has another firewall, active before pgmahout comes, and a sudo that wants a terminal. The Ansible is that of Ubuntu 24.04."""
 import re
 import sys
 
@@ -85,6 +85,8 @@ def nodes_are_not_throttled(cluster):
 
 def test_firewalls(cluster, scratch):
     cluster.everywhere(lambda host: cluster.on(host, "sh", "-ec", f"apt-get -qq update\n{SWITCH_ON[host]}", seconds=600))
+    for host in cluster.names:
+        cluster.put(host, "/etc/sudoers.d/00-hardened", b"Defaults requiretty\nDefaults:root !requiretty\n", "0440")
     story = Story(cluster, new_controller("debian12", scratch))
     story.controller.install()
     story.controller.take_ansible_from_conda("2.16", "python=3.12")

@@ -9,13 +9,14 @@ PROGRAMS = ("sha256sum", "/usr/bin/pgmahout", "/usr/libexec/pgmahout/on_node")
 
 def repacked(controller, name, old, new):
     """The node package with another line in its description. Returns the option that names it."""
-    tree = controller.file(name)
-    must("dpkg-deb", "--raw-extract", next(controller.root.glob("usr/lib/pgmahout/*.deb")), tree)
+    package, tree = next(controller.root.glob("usr/lib/pgmahout/*.deb")), controller.file(f"{name}/tree")
+    tree.parent.mkdir()
+    must("dpkg-deb", "--raw-extract", package, tree)
     text, count = re.subn(old, new, (tree / "DEBIAN/control").read_text("utf-8"))
     assert count == 1
     (tree / "DEBIAN/control").write_text(text, "utf-8")
-    must("dpkg-deb", "-Znone", "--build", tree, controller.file(f"{name}.deb"))
-    return f"--extra-vars=pgmahout_package=/root/{name}.deb"
+    must("dpkg-deb", "-Znone", "--build", tree, tree.with_name(package.name))
+    return f"--extra-vars=pgmahout_package=/root/{name}/{package.name}"
 
 
 def test_newer_controller(cluster, scratch):

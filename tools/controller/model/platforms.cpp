@@ -28,6 +28,7 @@ constexpr auto kPlatforms = std::to_array<Platform>({
 constexpr std::array<std::string_view, 2> kLikelySystems{"debian13", "debian12"};
 constexpr std::string_view kPostgresqlOfPgdg = "17";
 constexpr std::string_view kPgpoolOfPgdg = "4.7";
+constexpr std::string_view kPgpoolWithIpv6 = "4.7";
 
 bool is_enterprise_linux(const std::string& os_id) {
   // By /etc/os-release, then by Ansible.
@@ -44,7 +45,8 @@ bool has_own_packages(const Platform* platform, const Combination& wish) {
   return platform != nullptr && platform->maturity == Maturity::tested &&
          wish.repository != Repository::pgdg &&
          (wish.postgresql.empty() || wish.postgresql == platform->postgresql) &&
-         (uses_pgpool(wish) || platform->has_patroni);
+         (uses_pgpool(wish) ? !wish.ipv6 || platform->pgpool >= kPgpoolWithIpv6
+                            : platform->has_patroni);
 }
 
 }  // namespace

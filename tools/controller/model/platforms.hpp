@@ -43,6 +43,7 @@ struct Combination {
   Repository repository = Repository::distribution;
   std::string postgresql;  ///< major version
   std::string pgpool;      ///< branch
+  bool ipv6 = false;
 };
 
 /// Completes a wish, whose system and PostgreSQL may be empty. The result is a tested combination

@@ -38,6 +38,7 @@ TEST_CASE("every other wish gets the PostgreSQL project's packages, and a cautio
         "pgdg 17 4.7: PostgreSQL 17 with Patroni from pgdg on Debian 12 is untested");
   CHECK(chosen_for({.system = "debian13", .repository = model::Repository::pgdg})
             .ends_with("from pgdg on Debian 13 is untested"));
+  CHECK(chosen_for({.system = "debian13", .ipv6 = true}).starts_with("pgdg 17 4.7: "));
   CHECK(chosen_for({.system = "ubuntu24"}).ends_with("on Ubuntu 24.04 is untested"));
   CHECK(chosen_for({.system = "mixed"}).ends_with("on nodes with different systems is untested"));
   CHECK(chosen_for({.system = "el9"}) ==

@@ -196,7 +196,7 @@ std::string monitoring_text(const model::NewInventory& inventory) {
       "# Where alerts are sent. Put a webhook URL that contains a key into the vault.\n"
       "# pgmahout_alert_receivers: ops@example.com, https://hooks.example.com/KEY\n"
       "# pgmahout_mail_server: smtp.example.com:587\n",
-      inventory.adopted || !inventory.has_monitoring ? "off" : "prometheus");
+      yaml_text(inventory.adopted || !inventory.has_monitoring ? "off" : "prometheus"));
 }
 
 constexpr const char* kDatabasesText =

@@ -83,7 +83,8 @@ model::Combination combination_for(const InitInput& input) {
       {.system = input.system,
        .stack = stack_of(input),
        .repository = input.pgdg ? model::Repository::pgdg : model::Repository::distribution,
-       .postgresql = input.postgresql_version});
+       .postgresql = input.postgresql_version,
+       .ipv6 = input.vip.contains(':')});
 }
 
 std::vector<std::string> cautions_for(const InitInput& input, const model::Combination& chosen) {
