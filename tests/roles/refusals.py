@@ -30,7 +30,7 @@ FACTS = (
     facts("No answer over SSH from p2", hosts=TWO, of={"p2": SILENT}),
     Row("playbooks/facts.yml", HIDDEN, BUILT, hosts=TWO, of=dict.fromkeys(TWO, dict(SILENT, ansible_password="Ab{{cdEfGh}"))),
     facts("hosts.yml:3:5: no such setting", render="cat >/dev/null; echo hosts.yml:3:5: no such setting >&2; exit 3"),
-    facts("+is newer than any that the roles were tested with", render=f"cat >/dev/null; echo '{RENDERED}'",
+    facts("+is newer than those that the roles are written for", render=f"cat >/dev/null; echo '{RENDERED}'",
           cluster_facts_ansible_below="2.0"),
     facts("+", render=f"cat >/dev/null; echo '{RENDERED}'"),
     facts("+", ("-i", "elsewhere,"), render=f"""case "$* $(cat)" in

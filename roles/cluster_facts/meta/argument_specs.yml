@@ -22,5 +22,5 @@ argument_specs:
         description: Oldest ansible-core that is accepted.
       cluster_facts_ansible_below:
         type: str
-        default: "2.23"
-        description: First ansible-core that is untested and gets a warning.
+        default: "2.22"
+        description: First ansible-core that gets a warning.

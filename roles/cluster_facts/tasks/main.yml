@@ -9,10 +9,10 @@
     quiet: true
   run_once: true
 
-- name: Warn of an untested Ansible
+- name: Warn of a newer Ansible
   ansible.builtin.debug:
     msg: >-
-      ansible-core {{ ansible_version.full }} is newer than any that the roles were tested with. If a task fails, try
+      ansible-core {{ ansible_version.full }} is newer than those that the roles are written for. If a task fails, try
       one below {{ cluster_facts_ansible_below }}.
   when: ansible_version.full is version(cluster_facts_ansible_below, '>=')
   run_once: true

@@ -10,8 +10,7 @@ firewall_ssh_port: 22
 firewall_keeps_former: false
 firewall_nftables_table: inet filter
 firewall_nftables_chain: input
-firewall_nftables_conf: >-
-  /etc/{{ 'sysconfig/' if ansible_facts['os_family'] | default('') == 'RedHat' else '' }}nftables.conf
+firewall_nftables_conf: /etc/nftables.conf
 firewall_nftables_includes: []
 firewall_watched_tcp_ports: []
 firewall_watchers: ""

@@ -74,7 +74,8 @@ argument_specs:
         description: Chain that filters incoming traffic.
       firewall_nftables_conf:
         type: str
-        description: File that nftables.service loads; by default /etc/nftables.conf, on EL in /etc/sysconfig.
+        default: /etc/nftables.conf
+        description: File that nftables.service loads. On EL the default stands for /etc/sysconfig/nftables.conf.
       firewall_nftables_includes:
         type: list
         elements: str

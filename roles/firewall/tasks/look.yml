@@ -8,7 +8,7 @@
 
 - name: Look for the file that nftables.service loads
   ansible.builtin.stat:
-    path: "{{ firewall_nftables_conf }}"
+    path: "{{ __firewall_service_file }}"
   register: __firewall_conf
 
 - name: Check that nftables has the chain and the file for our rules
@@ -18,7 +18,7 @@
       - __firewall_conf.stat.exists
     fail_msg: >-
       The ports must be opened in the chain "{{ __firewall_chain }}" of
-      {{ firewall_nftables_conf }}{{ '' if __firewall_conf.stat.exists else ', which does not exist' }}. Incoming
+      {{ __firewall_service_file }}{{ '' if __firewall_conf.stat.exists else ', which does not exist' }}. Incoming
       traffic passes: {{ __firewall_input_chains | join(', ') }}. Set firewall_nftables_table, firewall_nftables_chain
       and firewall_nftables_conf to match, or open the ports yourself and set pgmahout_firewall to none.
     quiet: true

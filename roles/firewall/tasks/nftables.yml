@@ -32,7 +32,7 @@
 
     - name: Include our rules
       ansible.builtin.lineinfile:
-        path: "{{ firewall_nftables_conf }}"
+        path: "{{ __firewall_service_file }}"
         line: include "{{ __firewall_nftables_file }}"
         insertafter: EOF
         validate: nft -c -f %s

@@ -15,6 +15,9 @@ __firewall_record: /etc/pgmahout/firewall_rules
 __firewall_former: "{{ __firewall_recorded.stdout_lines | default([]) }}"
 __firewall_rules: "{{ (__firewall_wanted + (__firewall_former if firewall_keeps_former else [])) | unique | sort }}"
 __firewall_stale: "{{ __firewall_former | reject('in', __firewall_rules) | list }}"
+__firewall_service_file: >-
+  {{ '/etc/sysconfig/nftables.conf' if ansible_facts['os_family'] | default('') == 'RedHat'
+  and firewall_nftables_conf == '/etc/nftables.conf' else firewall_nftables_conf }}
 __firewall_chain: "{{ firewall_nftables_table }} {{ firewall_nftables_chain }}"
 __firewall_input_chains: >-
   {%- set found = [] -%}

@@ -108,7 +108,7 @@ argument_specs:
         description: PGDG's repository for EL, or a mirror of it.
       packages_yum_key_url:
         type: str
-        default: "{{ packages_yum_url }}/keys/PGDG-RPM-GPG-KEY-{{ __packages_yum_key }}"
+        default: "{{ packages_yum_url }}/keys/PGDG-RPM-GPG-KEY-RHEL"
         description: Signing key of PGDG's repository for EL.
       packages_pgpool_yum_url:
         type: str

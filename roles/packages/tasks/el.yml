@@ -30,7 +30,7 @@
     baseurl: >-
       {{ packages_yum_url }}/{{ item.path }}/redhat/rhel-{{ ansible_facts['distribution_major_version'] }}-$basearch
     gpgcheck: true
-    gpgkey: "{{ packages_yum_key_url }}"
+    gpgkey: "{{ __packages_yum_key_url }}"
     # PGDG's pgpool differs from pgpool.net's in names, service and paths.
     exclude: "pgpool*"
     state: present

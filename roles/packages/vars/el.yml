@@ -27,5 +27,9 @@ __packages_builders_repository: >-
   {{ {'RedHat': 'codeready-builder-for-rhel-*-' ~ ansible_facts['architecture'] | default('') ~ '-rpms',
   'OracleLinux': 'ol*_codeready_builder'}[ansible_facts['distribution']]
   | default('powertools' if ansible_facts['distribution_major_version'] == '8' else 'crb') }}
+# PGDG signs for aarch64 with another key.
+__packages_yum_key_url: >-
+  {{ packages_yum_key_url | regex_replace('-KEY-RHEL$', '-KEY-AARCH64-RHEL')
+  if ansible_facts['architecture'] | default('') == 'aarch64' else packages_yum_key_url }}
 __packages_pgpool_package: "pgpool-II-pg{{ packages_postgresql_version }}"
 __packages_postgresql_package: "postgresql{{ packages_postgresql_version }}-server"

@@ -1,6 +1,5 @@
 ---
 __packages_family: "{{ 'debian' if ansible_facts['os_family'] == 'Debian' else 'el' }}"
-__packages_yum_key: "{{ 'AARCH64-RHEL' if ansible_facts['architecture'] | default('') == 'aarch64' else 'RHEL' }}"
 __packages_branch: "{{ packages_pgpool_version | regex_search('^[0-9]+[.][0-9]+') }}"
 __packages_manager: "{{ __packages_managers[packages_stack] }}"
 __packages_names: "{{ __packages_postgresql + __packages_manager.names + __packages_tools }}"

@@ -99,7 +99,7 @@ const std::vector<Fault>& faults() {
        [](Fleet& f) { f.seen.controller.ansible_version = "2.13.9"; },
        {"controller.ansible fail"}},
       {"a new Ansible",
-       [](Fleet& f) { f.seen.controller.ansible_version = "2.23.0b1"; },
+       [](Fleet& f) { f.seen.controller.ansible_version = "2.22.0b1"; },
        {"controller.ansible warn"}},
       {"no collection",
        [](Fleet& f) { f.seen.controller.collections.erase("community.general"); },

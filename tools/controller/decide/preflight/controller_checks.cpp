@@ -6,7 +6,7 @@ namespace pgmahout::decide {
 
 namespace {
 
-constexpr const char* kNewerThanTested = " is newer than any that the roles were tested with";
+constexpr const char* kNewerThanKnown = " is newer than those that the roles are written for";
 
 // Drops a suffix: "2.19.0b1" becomes "2.19.0".
 std::string numbers_of(const std::string& version) {
@@ -37,7 +37,7 @@ Outcome judge_ansible(const PreflightSituation& situation) {
   else if (*version < limits.ansible_at_least)
     outcome.fail("ansible-core is " + here.ansible_version + ", " + wanted);
   else if (*version >= limits.ansible_below)
-    outcome.add(model::Verdict::warn, "ansible-core " + here.ansible_version + kNewerThanTested);
+    outcome.add(model::Verdict::warn, "ansible-core " + here.ansible_version + kNewerThanKnown);
   return outcome;
 }
 
@@ -60,7 +60,7 @@ Outcome judge_collections(const PreflightSituation& situation) {
     if (!version || *version < needed.at_least)
       outcome.fail(name + " is " + found->second + wanted);
     else if (version->major_number >= needed.below)
-      outcome.add(model::Verdict::warn, name + " " + found->second + kNewerThanTested);
+      outcome.add(model::Verdict::warn, name + " " + found->second + kNewerThanKnown);
   }
   return outcome;
 }

@@ -32,7 +32,7 @@ struct PreflightLimits {
   std::int64_t clocks_apart_ms = 10'000;   ///< preflight_maximum_time_difference
   bool older_system_fails = false;         ///< known: pgmahout_package names no package of the user
   model::Version ansible_at_least{2, 14};  ///< cluster_facts_ansible_minimum
-  model::Version ansible_below{2, 23};     ///< cluster_facts_ansible_below: untested from here
+  model::Version ansible_below{2, 22};     ///< cluster_facts_ansible_below: a warning from here
 };
 
 /// Every supported system.
