@@ -5,7 +5,7 @@ import time
 
 from controller import COLLECTION
 from failoverlib import scenarios, trial, watch
-from failoverlib.cluster import LEDGER_PASSWORD, run
+from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run, wait_for
 from lablib import disk
 from lablib.images import PASSWORD
 from lablib.lab import Lab
@@ -90,7 +90,15 @@ class Story:
 
     def backs_up(self):
         self.type("pgmahout", "backup", "-i", "mine")
-        self.type("pgmahout", "backup", "prove", "-i", "mine")
+        # The cluster's own first test restore may still run.
+        prove = self.cluster.argv("run", "--", *self.controller.argv("pgmahout", "backup", "prove", "-i", "mine"))
+        tries = []
+
+        def had_its_turn():
+            tries.append(run(*prove))
+            return "another restore beside the data is running" not in tries[-1].stdout
+        wait_for(had_its_turn, HANGS, 5)
+        assert tries[-1].returncode == 0, tries[-1].stdout
 
     def changes_nothing_more(self):
         said = self.play()
