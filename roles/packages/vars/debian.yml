@@ -54,7 +54,7 @@ __packages_specs: "{{ __packages_postgresql + __packages_tools + packages_furthe
 __packages_needs: "{{ [packages_needs, __packages_manager.needs | default('')] | select | join(', ') }}"
 __packages_suite: "{{ ansible_facts['distribution_release'] }}-pgdg"
 __packages_key_file: /etc/apt/keyrings/pgmahout-pgdg.asc
-# What try_installation has printed.
+# try_installation prints these.
 __packages_sources: "{{ __packages_trial.stdout_lines | select('match', 'source ') | map('split') | list }}"
 __packages_source_files: >-
   {{ __packages_trial.stdout_lines | select('match', 'file ') | map('split') | map('last') | list }}

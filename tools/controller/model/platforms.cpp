@@ -24,7 +24,7 @@ constexpr auto kPlatforms = std::to_array<Platform>({
     {"el9", "EL 9", Maturity::experimental},
 });
 
-// What nodes of an unknown system are taken to run, the likeliest first.
+// The guesses for an unknown system, the likeliest first.
 constexpr std::array<std::string_view, 2> kLikelySystems{"debian13", "debian12"};
 constexpr std::string_view kPostgresqlOfPgdg = "17";
 constexpr std::string_view kPgpoolOfPgdg = "4.7";

@@ -36,7 +36,7 @@ inline constexpr std::string_view kMixedSystems = "mixed";
 /// Null if the id is unknown.
 [[nodiscard]] const Platform* find_platform(std::string_view id);
 
-/// What a cluster is made of.
+/// The system, package source and versions of a cluster.
 struct Combination {
   std::string system;  ///< an id; empty: not known
   Stack stack = Stack::pgpool;
