@@ -1,0 +1,23 @@
+"""`vagrant up` is the only command, in a clean clone."""
+import re
+
+import machines
+import pytest
+from machines import must, type_in
+
+pytestmark = pytest.mark.apart
+
+
+def test_vagrant_up_builds_a_cluster_that_verifies():
+    machines.forget()
+    machines.start_libvirt()
+    machines.clone()
+    said = type_in("vagrant", "up", "--no-destroy-on-error")
+    assert said.index("Building pgmahout") < said.index("Starting domain")
+    assert re.search(r"^localhost +: ok=[1-9]", said, re.M)
+    assert not re.findall(r"^\[(?:DEPRECATION )?WARNING\].*", said, re.M)
+    networks = [must("virsh", "net-dumpxml", name) for name in must("virsh", "net-list", "--name").splitlines()]
+    (private,) = [network for network in networks if "192.168.56." in network]
+    assert "<dhcp>" not in private
+    machines.note_built()
+    machines.verifies()
