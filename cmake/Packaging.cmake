@@ -38,9 +38,9 @@ set(CPACK_OBJDUMP_EXECUTABLE ${CMAKE_OBJDUMP})
 set(CPACK_PGMAHOUT_PROGRAMS ${CMAKE_BINARY_DIR}/tools/pgmahout ${CMAKE_BINARY_DIR}/tools/on_node)
 string(REGEX MATCH "^[0-9]+" CPACK_PGMAHOUT_COMPILER ${CMAKE_CXX_COMPILER_VERSION})
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
-  "libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64")
+  "libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64, libcurl4 | libcurl4t64")
 set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS
-  "${CPACK_DEBIAN_PACKAGE_DEPENDS}, libcurl4 | libcurl4t64, libmicrohttpd12 (>= 0.9.71) | libmicrohttpd12t64")
+  "${CPACK_DEBIAN_PACKAGE_DEPENDS}, libmicrohttpd12 (>= 0.9.71) | libmicrohttpd12t64")
 # Only recommended, because Ansible may be installed by other means. Older versions have too old an ansible-core.
 set(CPACK_DEBIAN_CONTROLLER_PACKAGE_RECOMMENDS "ansible (>= 7.7), openssh-client")
 # On a machine that is both controller and node, the controller's command wins, because it must match the playbooks.

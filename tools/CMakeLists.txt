@@ -23,7 +23,9 @@ file(GLOB_RECURSE CONTROLLER_SOURCES CONFIGURE_DEPENDS controller/*.cpp)
 file(GLOB COMMAND_SOURCES CONFIGURE_DEPENDS controller/commands/*.cpp)
 list(REMOVE_ITEM CONTROLLER_SOURCES ${COMMAND_SOURCES})
 add_library(pgmahout_controller STATIC ${CONTROLLER_SOURCES} ${PGMAHOUT_SCRIPTS_CPP})
-target_link_libraries(pgmahout_controller PUBLIC pgmahout_core)
+# Only the headers of libcurl: the command loads the library when it speaks to Proxmox.
+target_include_directories(pgmahout_controller SYSTEM PRIVATE ${LIBCURL_INCLUDE_DIRS})
+target_link_libraries(pgmahout_controller PUBLIC pgmahout_core PRIVATE ${CMAKE_DL_LIBS})
 
 # The user commands go into both packages, because they also work on a node.
 macro(install_for_people)

@@ -9,6 +9,7 @@
 #include "controller/observe/controller_probe.hpp"
 #include "controller/observe/machine_probe.hpp"
 #include "controller/observe/package_updates.hpp"
+#include "controller/observe/proxmox_probe.hpp"
 #include "controller/observe/ssh_config.hpp"
 
 namespace pgmahout::agent {
@@ -36,7 +37,11 @@ model::Preflight ask_machines(ports::Shell& shell, ports::TaskRunner& runner,
     return observe::ask_machine(shell, controller_target(cluster, node),
                                 observe::machine_question(cluster, node), deadline);
   };
-  runner.run({[&] { seen.controller = observe::ask_controller(shell, deadline); },
+  const auto ask_proxmox = [&] {
+    ports::ProxmoxApi api(cluster.proxmox, deadline);
+    if (cluster.proxmox.wanted()) seen.proxmox = observe::probe_proxmox(api, cluster);
+  };
+  runner.run({[&] { seen.controller = observe::ask_controller(shell, deadline); }, ask_proxmox,
               [&] { seen.nodes = ports::at_once_by_name(runner, cluster.nodes, ask); }});
   return seen;
 }

@@ -128,6 +128,7 @@ ExitCode restore_lost_cluster(const BootstrapWork& work) {
 }
 
 void carry_out(BootstrapWork& work, const std::filesystem::path& playbook) {
+  if (!provide_machines(work)) return;
   if (!trust_hosts(work) || !ensure_ansible_login(work) || !check_machines(work)) return;
   if (!ask_to_begin(work) || !play(work, playbook) || work.options.check) return;
   if (!run_verification(work) || !work.options.from_backups) return;
@@ -199,7 +200,7 @@ void BootstrapWork::print(const std::string& text) const {
 void add_bootstrap(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(
       "bootstrap",
-      "Set up a cluster on fresh machines: host keys, SSH login, preflight, install, verify");
+      "Set up a cluster on fresh machines: VMs, host keys, SSH login, preflight, install, verify");
   command->footer(
       "example: pgmahout bootstrap -i inventories/mine\n"
       "unattended: pgmahout bootstrap -i inventories/mine --yes --password-file FILE "

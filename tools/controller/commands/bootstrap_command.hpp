@@ -67,6 +67,8 @@ template <typename Value>
 /// The key-based SSH login that Ansible uses for each machine, according to the inventory.
 [[nodiscard]] std::vector<ports::Target> login_targets(const model::Cluster& cluster);
 
+/// Before step 1: makes the missing VMs, if the inventory names a Proxmox.
+[[nodiscard]] bool provide_machines(BootstrapWork& work);
 /// Step 1: pins every host key. The user has to confirm unknown keys.
 [[nodiscard]] bool trust_hosts(BootstrapWork& work);
 /// Step 2: ensures that Ansible's user can log in everywhere by key and become root.

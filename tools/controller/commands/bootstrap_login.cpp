@@ -4,14 +4,12 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <tuple>
 
 #include "bootstrap_command.hpp"
 #include "controller/act/bootstrap/key_pair.hpp"
 #include "controller/act/bootstrap/login_setup.hpp"
 #include "controller/act/bootstrap/password.hpp"
 #include "controller/agent/reach.hpp"
-#include "controller/inventory/configuration.hpp"
 
 namespace pgmahout::cli {
 
@@ -61,14 +59,6 @@ model::Result<model::Secret> password_for(BootstrapWork& work) {
   return work.terminal.ask_secret("Password of " + user + " on the machines: ");
 }
 
-// The private key that Ansible's ssh will use.
-std::filesystem::path key_file_of(const ports::Target& target) {
-  const auto& [named, configured] = std::tie(target.ssh->private_key_file, target.ssh->key_files);
-  if (!named.empty()) return named;
-  if (!configured.empty()) return configured.front();
-  return inventory::expand_home("~/.ssh/id_ed25519");
-}
-
 using PublicKeys = std::map<std::filesystem::path, std::string>;
 
 // Runs sequentially, because several machines may need the same new key.
@@ -76,7 +66,7 @@ model::Result<PublicKeys> public_keys(BootstrapWork& work) {
   PublicKeys keys;
   const ports::Deadline deadline(work.clock, kFirstContactTimeout, work.stop);
   for (std::size_t index = 0; index < work.targets.size(); ++index) {
-    const auto file = key_file_of(work.targets[index]);
+    const auto file = act::key_file_of(work.targets[index]);
     if (work.result.logins[index].key_works || keys.contains(file)) continue;
     auto line = act::ensure_key_pair(work.shell, file, deadline);
     if (!line) return std::unexpected(line.error());
@@ -102,7 +92,7 @@ bool set_up(BootstrapWork& work, const model::Secret& password, const PublicKeys
     const auto& found = work.result.logins[index];
     if (is_ready(found)) return model::Result<model::LoginOutcome>(found);
     const auto& target = work.targets[index];
-    const auto key = keys.find(key_file_of(target));
+    const auto key = keys.find(act::key_file_of(target));
     return act::set_up_login(context,
                              {.target = target,
                               .first_user = work.options.login,

@@ -32,6 +32,7 @@ void add_history(CLI::App& app, Action& action);
 void add_init(CLI::App& app, Action& action);
 void add_inventory(CLI::App& app, Action& action);
 void add_passwords(CLI::App& app, Action& action);
+void add_machines(CLI::App& app, Action& action);
 void add_manual(CLI::App& app, Action& action);
 void add_monitoring(CLI::App& app, Action& action);
 void add_pause(CLI::App& app, Action& action);

@@ -2,11 +2,14 @@
 #include <memory>
 
 #include "commands.hpp"
+#include "controller/act/bootstrap/password.hpp"
 #include "controller/act/init/adopt.hpp"
 #include "controller/act/init/complete.hpp"
 #include "controller/act/init/make_inventory.hpp"
 #include "controller/act/init/new_hosts.hpp"
 #include "controller/act/init/place.hpp"
+#include "controller/inventory/init/new_secrets.hpp"
+#include "controller/inventory/init/proxmox_questions.hpp"
 #include "controller/model/platforms.hpp"
 #include "controller/ports/local/standard_terminal.hpp"
 #include "controller/ports/ssh/ssh_host_probe.hpp"
@@ -23,11 +26,13 @@ struct InitOptions {
   inventory::InitInput input;
   std::optional<std::filesystem::path> vault_password_file;
   act::AdoptServer adopt;
+  std::optional<std::filesystem::path> token_file;
   bool json = false;
 };
 
 // Placeholder until the adopted server reports its real version.
 constexpr const char* kAnyVersion = "17";
+constexpr const char* kSystemOfNewVms = "debian13";
 // Long enough for a slow machine; nothing is copied.
 constexpr std::chrono::seconds kServerProbeTimeout{60};
 
@@ -64,6 +69,28 @@ std::expected<void, model::Errors> describe_adopted(const InitOptions& options,
        .hint = "omit --pg-version: an adopted server keeps its version"}});
 }
 
+model::Result<model::Secret> proxmox_token(const InitOptions& options, ports::Terminal& terminal) {
+  if (options.token_file) return act::read_password_file(*options.token_file);
+  if (!terminal.is_terminal())
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::usage,
+        .what = "--proxmox-token-file is missing, and there is no terminal to prompt for the token",
+        .hint = "write USER@REALM!NAME=SECRET into a file that only you can read"});
+  return terminal.ask_secret("API token, as USER@REALM!NAME=SECRET (not shown): ");
+}
+
+model::Result<void> add_token_and_mark(const InitOptions& options, ports::Terminal& terminal,
+                                       model::NewInventory& inventory) {
+  if (!inventory.proxmox) return {};
+  auto token = proxmox_token(options, terminal);
+  if (!token) return std::unexpected(token.error());
+  const auto mark = inventory::new_password();
+  if (!mark) return std::unexpected(mark.error());
+  inventory.proxmox->settings.token = *std::move(token);
+  inventory.proxmox->settings.mark = mark->reveal();
+  return {};
+}
+
 model::ExitCode print_made(const model::MadeInventory& made, bool json) {
   for (const auto& warning : made.warnings) std::cerr << "pgmahout: " << warning << "\n";
   std::cout << (json ? report::made_inventory_json(made) : report::made_inventory_text(made))
@@ -85,13 +112,18 @@ model::ExitCode init(const InitOptions& options) {
   inventory::InitInput begun = options.input;
   if (!options.adopt.host.empty() && begun.postgresql_version.empty())
     begun.postgresql_version = kAnyVersion;
+  // The VMs do not exist yet. Only an image of the user's choice leaves their system unknown.
+  if (begun.proxmox && begun.system.empty() && begun.proxmox_source.empty())
+    begun.system = kSystemOfNewVms;
   const auto input = act::complete(begun, terminal, [&](const inventory::InitInput& given) {
-    return options.adopt.host.empty() ? system_of_nodes(given, stop.token()) : "";
+    return options.adopt.host.empty() && !given.proxmox ? system_of_nodes(given, stop.token()) : "";
   });
   if (!input) return refuse(input.error());
   auto inventory = inventory::new_inventory(*input);
   const auto described = describe_adopted(options, terminal, stop.token(), inventory);
   if (!described) return refuse(described.error());
+  if (auto added = add_token_and_mark(options, terminal, inventory); !added)
+    return refuse({added.error()});
   const auto made = act::make_inventory({.inventory = std::move(inventory),
                                          .directory = options.directory,
                                          .target = *target,
@@ -111,6 +143,20 @@ void add_package_options(CLI::App& command, inventory::InitInput& input) {
       .add_flag("--pgdg", input.pgdg,
                 "Take the PostgreSQL project's packages, also where the system's own are tested")
       ->excludes("--adopt");
+}
+
+void add_proxmox_options(CLI::App& command, InitOptions& options) {
+  command.add_flag("--proxmox", options.input.proxmox, "Let pgmahout make the VMs on Proxmox")
+      ->excludes("--adopt");
+  for (const auto& question : inventory::proxmox_questions())
+    command
+        .add_option(std::string(question.option), options.input.*question.answer,
+                    std::string(question.text))
+        ->needs("--proxmox");
+  command
+      .add_option("--proxmox-token-file", options.token_file,
+                  "File with the API token, readable only by you (default: prompt)")
+      ->needs("--proxmox");
 }
 
 void add_adoption_options(CLI::App& command, act::AdoptServer& adopt) {
@@ -160,13 +206,15 @@ void add_init(CLI::App& app, Action& action) {
                       "How soon a node counts as failed: fast, balanced (default) or safe");
   command->add_option("--synchronous", input.synchronous,
                       "Synchronous replication: quorum (default), priority or off");
-  command->add_option("--ssh-user", input.ssh_user, "SSH user on the hosts (default: root)");
+  command->add_option("--ssh-user", input.ssh_user,
+                      "SSH user on the hosts (default: root; on Proxmox debian)");
   command->add_option("--vault-password-file", options->vault_password_file,
                       "File with the vault's password (default: generate a new one)");
   add_adoption_options(*command, options->adopt);
   command->add_option("--stack", input.stack, "Cluster manager: pgpool (default) or patroni")
       ->excludes("--adopt");
   add_package_options(*command, input);
+  add_proxmox_options(*command, *options);
   command->add_flag("--json", options->json, "Print the result as JSON");
   command->callback([options, &action] { action = [options] { return init(*options); }; });
 }

@@ -31,6 +31,7 @@ int run(int argc, char** argv) {
   cli::add_init(app, action);
   cli::add_inventory(app, action);
   cli::add_passwords(app, action);
+  cli::add_machines(app, action);
   cli::add_manual(app, action);
   cli::add_monitoring(app, action);
   cli::add_pause(app, action);

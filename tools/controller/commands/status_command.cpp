@@ -97,7 +97,8 @@ model::ExitCode give_up(const model::Errors& errors, Form form) {
   return static_cast<model::ExitCode>(report::kNagiosUnknown);
 }
 
-model::ClusterStatus ask(const StatusOptions& options, Access& access, std::stop_token stop) {
+model::ClusterStatus ask_status(const StatusOptions& options, Access& access,
+                                std::stop_token stop) {
   const auto reports = access.poll(std::move(stop), std::chrono::seconds(options.deadline_seconds));
   return decide::judge_status(access.cluster(), reports, options.limits);
 }
@@ -134,7 +135,7 @@ model::ExitCode status(const StatusOptions& options) {
   if (options.connect) return show_how_to_connect((*access)->cluster());
   ports::SignalStop stop;
   const auto form = options.form();
-  auto seen = ask(options, **access, stop.token());
+  auto seen = ask_status(options, **access, stop.token());
   if (options.watch_seconds <= 0 && !stop.token().stop_requested()) {
     std::cout << render_status(seen, form);
     return write_page(options, seen) ? exit_code_of(seen, form) : warn_of_missing_page(options);
@@ -145,7 +146,7 @@ model::ExitCode status(const StatusOptions& options) {
     if (!write_page(options, seen)) return warn_of_missing_page(options);
     const ports::Deadline wait((*access)->clock(), pause, stop.token());
     (void)ports::wait_until([] { return false; }, wait, ports::Duration{100});
-    seen = ask(options, **access, stop.token());
+    seen = ask_status(options, **access, stop.token());
   }
   return model::ExitCode::interrupted;
 }

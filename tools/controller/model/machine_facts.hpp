@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "controller/model/proxmox_state.hpp"
 #include "model/error.hpp"
 
 namespace pgmahout::model {
@@ -98,6 +99,7 @@ struct Preflight {
   std::int64_t day = 0;  ///< their date, in days since 1970
   ControllerProbe controller;
   std::map<std::string, Result<MachineProbe>> nodes;  ///< by name
+  std::optional<Result<ProxmoxState>> proxmox;        ///< empty: the inventory names none
 };
 
 }  // namespace pgmahout::model

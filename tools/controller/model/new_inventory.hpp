@@ -30,6 +30,12 @@ struct AdoptedServer {
   std::vector<std::string> notes;     ///< what is not kept, and other remarks
 };
 
+/// Where the VMs of a new inventory are to be made.
+struct NewProxmox {
+  Proxmox settings;
+  int template_id = 0;  ///< 0: the image is used
+};
+
 /// The content of a new inventory. Every field is set and valid on its own. The first node is the
 /// initial primary.
 struct NewInventory {
@@ -47,6 +53,7 @@ struct NewInventory {
   bool has_monitoring = true;
   std::vector<std::string> cautions;     ///< about the choice of packages
   std::optional<AdoptedServer> adopted;  ///< nullopt: a new server is created
+  std::optional<NewProxmox> proxmox;     ///< nullopt: the machines exist
 };
 
 /// An inventory that was written, without its secrets.

@@ -13,5 +13,6 @@ namespace pgmahout::scripts {
 [[nodiscard]] std::string_view describe_server();
 [[nodiscard]] std::string_view let_become_root();
 [[nodiscard]] std::string_view only_as_root();
+[[nodiscard]] std::string_view settle_cloud_init();
 
 }  // namespace pgmahout::scripts

@@ -142,6 +142,7 @@ std::string bootstrap_json(const model::Bootstrap& bootstrap) {
                       {"cluster", bootstrap.cluster},
                       {"exit_code", to_int(bootstrap.exit_code)},
                       {"check", bootstrap.check},
+                      {"machines", bootstrap.machines},
                       {"host_keys", host_keys_json(bootstrap.host_keys)},
                       {"logins", logins_json(bootstrap.logins)},
                       {"preflight", verification_or_null(bootstrap.preflight)},

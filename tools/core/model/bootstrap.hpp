@@ -95,7 +95,8 @@ struct ConnectionText {
 /// The results of the bootstrap steps that ran.
 struct Bootstrap {
   std::string cluster;
-  bool check = false;  ///< dry run
+  bool check = false;                 ///< dry run
+  std::vector<std::string> machines;  ///< what was done on Proxmox, or would be
   std::vector<HostKey> host_keys;
   std::vector<LoginOutcome> logins;
   std::optional<Verification> preflight;

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "model/proxmox.hpp"
 #include "model/replication.hpp"
 #include "model/schedule.hpp"
 #include "model/secret.hpp"
@@ -89,6 +90,7 @@ struct Node {
   std::optional<SshRoute> ssh_route;  ///< resolved by the controller's ssh; empty: TCP to ssh_host
   std::string given_certificate;      ///< PEM with its chain; empty: the cluster's CA signs one
   Secret given_key;
+  WantedVm vm;
 
   OsFamily os_family = OsFamily::debian;
   bool in_use = false;         ///< facts: it is a node of the cluster already
@@ -280,6 +282,7 @@ struct Cluster {
   Proxy proxy;
   Monitoring monitoring;
   Backup backup;
+  Proxmox proxmox;
   std::vector<Node> nodes;  ///< by id
 
   [[nodiscard]] const Node& at(int id) const { return nodes.at(static_cast<std::size_t>(id)); }

@@ -373,7 +373,8 @@ std::vector<Secret> secrets_of(const Cluster& cluster) {
                           cluster.backup.secret,
                           cluster.backup.copy_key,
                           cluster.backup.copy_secret,
-                          cluster.backup.passphrase};
+                          cluster.backup.passphrase,
+                          cluster.proxmox.token};
   for (const auto& user : cluster.postgresql.users) {
     all.push_back(user.password);
     all.push_back(user.password_hash);

@@ -129,7 +129,8 @@ model::Result<void> make_directories(const fs::path& path) {
     if (auto made = make_directories(above); !made) return made;
   if (mkdir(path.c_str(), 0700) != 0 && errno != EEXIST)
     return cannot("create the directory", path, errno);
-  return {};
+  // A synced file is still lost if the entry of its directory is.
+  return sync_directory(path.has_parent_path() ? path.parent_path() : ".");
 }
 
 model::Result<void> sync_directory(const fs::path& directory) {

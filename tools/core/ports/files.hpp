@@ -32,7 +32,7 @@ struct FileContent {
 [[nodiscard]] model::Result<void> create_file(const std::filesystem::path& path,
                                               std::string_view content, unsigned int mode);
 
-/// Creates the directory and any missing parents, with mode 0700.
+/// Creates the directory and any missing parents, with mode 0700. Durable on return.
 [[nodiscard]] model::Result<void> make_directories(const std::filesystem::path& path);
 
 /// Makes the creation, renaming and removal of the directory's entries durable.

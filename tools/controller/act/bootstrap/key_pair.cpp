@@ -1,5 +1,9 @@
 #include "controller/act/bootstrap/key_pair.hpp"
 
+#include <tuple>
+
+#include "controller/inventory/configuration.hpp"
+#include "model/parse.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act {
@@ -52,6 +56,23 @@ model::Result<std::string> ensure_key_pair(ports::Shell& shell, const fs::path& 
     line.error().hint =
         "the key must have mode 0600 and no passphrase; if you use an SSH agent, add the public "
         "key to ~/.ssh/authorized_keys on the machines yourself";
+  return line;
+}
+
+std::filesystem::path key_file_of(const ports::Target& target) {
+  const auto& [named, configured] = std::tie(target.ssh->private_key_file, target.ssh->key_files);
+  if (!named.empty()) return named;
+  if (!configured.empty()) return configured.front();
+  return inventory::expand_home("~/.ssh/id_ed25519");
+}
+
+model::Result<std::string> public_key_for(ports::Shell& shell, const fs::path& file,
+                                          const ports::Deadline& deadline) {
+  auto line = ensure_key_pair(shell, file, deadline);
+  if (line) return line;
+  const auto beside = ports::read_file(file.string() + ".pub");
+  if (beside && model::trimmed(*beside).contains(' ')) return std::string(model::trimmed(*beside));
+  line.error().hint = "the key must have mode 0600; one with a passphrase needs its .pub file";
   return line;
 }
 

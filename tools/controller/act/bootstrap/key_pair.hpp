@@ -14,4 +14,12 @@ namespace pgmahout::act {
                                                          const std::filesystem::path& file,
                                                          const ports::Deadline& deadline);
 
+/// The same, but a key with a passphrase is served by its .pub file. An agent then logs in with it.
+[[nodiscard]] model::Result<std::string> public_key_for(ports::Shell& shell,
+                                                        const std::filesystem::path& file,
+                                                        const ports::Deadline& deadline);
+
+/// The private key that Ansible's ssh will use.
+[[nodiscard]] std::filesystem::path key_file_of(const ports::Target& target);
+
 }  // namespace pgmahout::act

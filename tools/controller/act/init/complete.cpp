@@ -11,7 +11,7 @@ using inventory::Question;
 
 model::Errors objections(const InitInput& input) {
   model::Errors errors;
-  for (const Question& question : inventory::questions()) {
+  for (const Question& question : inventory::questions(input)) {
     if ((input.*question.answer).empty()) continue;
     if (const std::string why = question.objection(input); !why.empty())
       errors.push_back(
@@ -60,7 +60,7 @@ std::expected<InitInput, model::Errors> complete(InitInput input, ports::Termina
   model::Errors errors = objections(input);
   if (!errors.empty()) return std::unexpected(std::move(errors));
   const bool can_ask = terminal.is_terminal();
-  for (const Question& question : inventory::questions()) {
+  for (const Question& question : inventory::questions(input)) {
     std::string& answer = input.*question.answer;
     // The nodes are known by now, and the suggested version depends on their system.
     const bool needs_system = &answer == &input.postgresql_version && input.system.empty();
@@ -72,7 +72,9 @@ std::expected<InitInput, model::Errors> complete(InitInput input, ports::Termina
       continue;
     }
     answer = suggestion_of(question, input);
-    if (question.suggestion == nullptr) errors.push_back(missing(question));
+    // A suggestion may be empty only because an earlier answer is missing.
+    if (question.suggestion == nullptr || (answer.empty() && errors.empty()))
+      errors.push_back(missing(question));
   }
   if (!errors.empty()) return std::unexpected(std::move(errors));
   return input;

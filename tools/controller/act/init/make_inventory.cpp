@@ -33,6 +33,9 @@ model::Result<inventory::NewFile> vault_file(const MakeInventory& request) {
           : inventory::application_secret_text();
   if (!users) return std::unexpected(users.error());
   text = model::Secret(text->reveal() + users->reveal());
+  if (const auto& proxmox = request.inventory.proxmox)
+    text = model::Secret(text->reveal() + "pgmahout_proxmox_token: " +
+                         inventory::yaml_text(proxmox->settings.token.reveal()) + "\n");
   auto content = inventory::sealed(*text, request.key.password);
   if (!content) return std::unexpected(content.error());
   return inventory::NewFile{std::string(inventory::kVaultFile), *std::move(content), true};

@@ -33,12 +33,17 @@ bool has_address(const model::MachineProbe& probe, const std::string& address) {
 
 std::span<const PreflightRule> preflight_rules() {
   static const std::vector<PreflightRule> kAll =
-      all_rows({controller_checks(), machine_checks(), network_checks(), package_checks()});
+      all_rows({controller_checks(), machine_checks(), network_checks(), package_checks(),
+                proxmox_checks()});
   return kAll;
 }
 
 model::Verification judge_preflight(const PreflightSituation& situation) {
-  return run_checks(preflight_rules(), situation);
+  auto verification = run_checks(preflight_rules(), situation);
+  if (!situation.cluster.proxmox.wanted())
+    std::erase_if(verification.checks,
+                  [](const auto& check) { return check.id.starts_with("proxmox."); });
+  return verification;
 }
 
 model::Result<void> machines_are_fit(const PreflightSituation& situation) {

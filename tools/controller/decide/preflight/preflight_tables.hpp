@@ -25,6 +25,7 @@ using PreflightRule = Check<PreflightSituation>;
 [[nodiscard]] std::span<const PreflightRule> machine_checks();
 [[nodiscard]] std::span<const PreflightRule> network_checks();
 [[nodiscard]] std::span<const PreflightRule> package_checks();
+[[nodiscard]] std::span<const PreflightRule> proxmox_checks();
 
 /// Checks every machine that answered and prefixes the evidence with the node's name. Other
 /// machines are skipped, because the rule node.reach reports them.

@@ -7,6 +7,7 @@
 #include <cctype>
 
 #include "controller/inventory/init/adopted.hpp"
+#include "controller/inventory/init/proxmox_questions.hpp"
 #include "model/lower_case.hpp"
 #include "model/names.hpp"
 #include "model/stack.hpp"
@@ -260,6 +261,7 @@ std::vector<NewFile> open_files(const model::NewInventory& inventory) {
       {group + "ports.yml", ports_text(inventory)},
       {group + "tls.yml", tls_text(inventory)},
       {group + "versions.yml", versions_text(inventory)}};
+  if (inventory.proxmox) files.push_back({group + "proxmox.yml", proxmox_text(*inventory.proxmox)});
   if (adopted) files.push_back({group + "adopted.yml", adopted_text(*adopted)});
   return files;
 }

@@ -7,6 +7,7 @@
 #include <cctype>
 #include <sstream>
 
+#include "controller/inventory/init/proxmox_questions.hpp"
 #include "controller/model/platforms.hpp"
 #include "model/names.hpp"
 #include "settings/address.hpp"
@@ -94,21 +95,6 @@ std::vector<std::string> cautions_for(const InitInput& input, const model::Combi
       "the hosts did not tell their system, so the packages are those of {}. For another system, "
       "use --system or edit group_vars/postgres/versions.yml",
       model::find_platform(chosen.system)->name)};
-}
-
-// The settings table's first complaint about the value; empty if it is valid.
-std::string objection_of_table(std::string_view key, const std::string& text) {
-  model::Cluster cluster;
-  model::Node node;
-  settings::Policy policy;
-  settings::Target target{&cluster, &node, &policy};
-  const auto value = std::make_shared<const settings::Value>(settings::Value{.data = text});
-  const auto complaints = settings::apply(*find_setting(key), value, target);
-  return complaints.empty() ? "" : complaints.front().what;
-}
-
-std::string default_of_table(std::string_view key) {
-  return std::string(find_setting(key)->default_text);
 }
 
 std::vector<model::NewNode> nodes_of(const InitInput& input) {
@@ -218,7 +204,8 @@ constexpr std::array kQuestions{
         [](const InitInput&) { return default_of_table("pgmahout_stack"); },
         [](const InitInput& input) { return objection_of_table("pgmahout_stack", input.stack); }},
     Question{"--ssh-user", "ansible_user", "", "debian", &InitInput::ssh_user,
-             [](const InitInput&) { return std::string("root"); }, objection_to_ssh_user},
+             [](const InitInput& input) { return std::string(input.proxmox ? "debian" : "root"); },
+             objection_to_ssh_user},
 };
 
 // Whole names only: some setting names are prefixes of others.
@@ -255,7 +242,25 @@ std::expected<std::vector<model::NewNode>, std::string> parse_nodes(const std::s
   return nodes;
 }
 
-std::span<const Question> questions() { return kQuestions; }
+std::string objection_of_table(std::string_view key, const std::string& text) {
+  model::Cluster cluster;
+  model::Node node;
+  settings::Policy policy;
+  settings::Target target{&cluster, &node, &policy};
+  const auto value = std::make_shared<const settings::Value>(settings::Value{.data = text});
+  const auto complaints = settings::apply(*find_setting(key), value, target);
+  return complaints.empty() ? "" : complaints.front().what;
+}
+
+std::string default_of_table(std::string_view key) {
+  return std::string(find_setting(key)->default_text);
+}
+
+std::vector<Question> questions(const InitInput& input) {
+  std::vector<Question> all(kQuestions.begin(), kQuestions.end());
+  if (input.proxmox) std::ranges::copy(proxmox_questions(), std::back_inserter(all));
+  return all;
+}
 
 model::NewInventory new_inventory(const InitInput& input) {
   const auto chosen = combination_for(input);
@@ -271,13 +276,15 @@ model::NewInventory new_inventory(const InitInput& input) {
           .repository = chosen.repository,
           .pgpool_version = chosen.pgpool,
           .has_monitoring = !chosen.system.starts_with("el"),  // EL has no packages for it
-          .cautions = cautions_for(input, chosen)};
+          .cautions = cautions_for(input, chosen),
+          .proxmox = input.proxmox ? std::optional(new_proxmox(input)) : std::nullopt};
 }
 
 model::Error with_option_names(model::Error error) {
   error.where.reset();
   for (std::string* text : {&error.what, &error.hint}) {
-    for (const auto& question : kQuestions) replace_name(*text, question.key, question.option);
+    for (const auto& question : questions({.proxmox = true}))
+      replace_name(*text, question.key, question.option);
     replace_name(*text, "ansible_host", "--nodes");
   }
   return error;

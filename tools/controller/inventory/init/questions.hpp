@@ -1,7 +1,6 @@
 #pragma once
 
 #include <expected>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,8 +21,15 @@ struct InitInput {
   std::string synchronous;
   std::string stack;
   std::string ssh_user;
-  std::string system;  ///< of the nodes, as controller/model/platforms.hpp names it
-  bool pgdg = false;   ///< the PostgreSQL project's packages are wanted
+  std::string system;    ///< of the nodes, as controller/model/platforms.hpp names it
+  bool pgdg = false;     ///< the PostgreSQL project's packages are wanted
+  bool proxmox = false;  ///< the machines are to be made
+  std::string proxmox_url;
+  std::string proxmox_fingerprint;
+  std::string proxmox_storage;
+  std::string proxmox_bridge;
+  std::string proxmox_gateway;
+  std::string proxmox_source;  ///< the URL of an image, or the ID of a template
 };
 
 /// One value that a new inventory needs.
@@ -39,8 +45,12 @@ struct Question {
   std::string (*objection)(const InitInput& input);
 };
 
-/// Every question, in the order in which they are asked.
-[[nodiscard]] std::span<const Question> questions();
+/// The questions for this input, in the order in which they are asked.
+[[nodiscard]] std::vector<Question> questions(const InitInput& input = {});
+
+/// The settings table's first complaint about the value; empty if it is valid.
+[[nodiscard]] std::string objection_of_table(std::string_view key, const std::string& text);
+[[nodiscard]] std::string default_of_table(std::string_view key);
 
 /// Parses "NAME=ADDRESS,NAME=ADDRESS". The error is a message for the user.
 [[nodiscard]] std::expected<std::vector<model::NewNode>, std::string> parse_nodes(

@@ -23,5 +23,6 @@ namespace pgmahout::inventory::rules {
 [[nodiscard]] std::span<const Rule> backup_rules();
 [[nodiscard]] std::span<const Rule> monitoring_rules();
 [[nodiscard]] std::span<const Rule> stack_rules();
+[[nodiscard]] std::span<const Rule> proxmox_rules();
 
 }  // namespace pgmahout::inventory::rules

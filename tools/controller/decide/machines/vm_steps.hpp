@@ -1,0 +1,21 @@
+#pragma once
+
+#include "controller/model/machine_plan.hpp"
+#include "controller/model/proxmox_state.hpp"
+
+namespace pgmahout::decide {
+
+struct MachineSituation {
+  const model::Cluster& cluster;
+  const model::MachineWish& wish;
+  const model::ProxmoxState& state;
+  const model::AddressUses& addresses;  ///< of the wished nodes that have no VM
+};
+
+[[nodiscard]] bool is_wished(const model::MachineWish& wish, const std::string& node);
+
+/// What remains to be done, derived from what exists. Only VMs with our mark get a step. Errors:
+/// refused.
+[[nodiscard]] model::Result<model::MachinePlan> plan_machines(const MachineSituation& situation);
+
+}  // namespace pgmahout::decide
