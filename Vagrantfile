@@ -50,7 +50,7 @@ module Pgmahout
     end
     abort "pgmahout builds on Debian 12, Ubuntu 24.04 or newer, and this machine has no apt." unless File.exist?("/usr/bin/apt-get")
     out.info "Building pgmahout, which takes some minutes..."
-    abort "./package failed, so no machine was started." unless system("#{ROOT}/package")
+    abort "./package failed, so no machine was started." unless system("./package", chdir: ROOT)
   end
 
   # The machine made its host key in its first boot. Vagrant's own connection fetches it.
