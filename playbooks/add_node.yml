@@ -3,6 +3,11 @@
 #   ansible-playbook -i INVENTORY playbooks/add_node.yml -e node=postgres4 [--check --diff]
 # The other nodes get the new cluster description once the new node streams, and the primary gets it last. So no commit
 # relies on a standby that a failover would not ask, and failovers keep working while the data is copied.
+- name: The node's VM
+  ansible.builtin.import_playbook: parts/machines.yml
+  vars:
+    __machines_words: [--node, "{{ node | default('') }}"]
+
 - name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
 

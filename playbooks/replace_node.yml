@@ -1,8 +1,13 @@
 ---
 # Replaces a destroyed machine with a new one of the same name and address:
 #   ansible-playbook -i INVENTORY playbooks/replace_node.yml -e node=postgres3 [--check --diff]
-# Verify the new host key and add it to the controller's known_hosts first. The nodes take the key from there and drop
-# the old machine's keys.
+# On Proxmox it makes the VM. Elsewhere, verify the new host key and add it to the controller's known_hosts first. The
+# nodes take the key from there and drop the old machine's keys.
+- name: The node's VM
+  ansible.builtin.import_playbook: parts/machines.yml
+  vars:
+    __machines_words: [--replace, --node, "{{ node | default('') }}"]
+
 - name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
 

@@ -6,7 +6,7 @@ argument_specs:
       operation_name:
         type: str
         required: true
-        choices: [switchover, failover, rejoin, pause, resume, fence, restart, update]
+        choices: [switchover, failover, rejoin, pause, resume, fence, restart, update, machines]
         description: The pgmahout command to run.
       operation_words:
         type: list

@@ -28,7 +28,7 @@ __operation_complaint: >-
   {{- operation_name ~ ': ' ~ (__operation_run.stdout_lines + __operation_run.stderr_lines) | join(' ') -}}
   {%- else -%}
   {{- __operation_answer.error.what | regex_replace('[.]$', '') -}}
-  {%- for condition in __operation_answer.preconditions if not condition.holds -%}
+  {%- for condition in __operation_answer.preconditions | default([]) if not condition.holds -%}
   {{- '. Failed check: ' ~ condition.what ~ ' (' ~ condition.evidence ~ '; ' ~ condition.next ~ ')' -}}
   {%- endfor -%}
   {{- '. ' ~ __operation_answer.error.next -}}

@@ -63,7 +63,8 @@ model::MachinesOutcome change_machines(const MachinesOptions& options,
                             .dry_run = options.check,
                             .confirm =
                                 [&](const model::MachinePlan& plan) {
-                                  if (!options.yes || options.wish.destroys)
+                                  const bool is_asked = options.wish.destroys || !options.yes;
+                                  if (is_asked && (!options.json || terminal.is_terminal()))
                                     std::cerr << report::machine_plan_text(plan) << std::flush;
                                   return ask_about_machines(options, cluster.name, terminal);
                                 },
@@ -80,8 +81,8 @@ model::Result<void> check_wish(const model::MachineWish& wish, const model::Clus
   for (const auto& name : wish.nodes)
     if (!wish.destroys && cluster.find(name) == nullptr)
       return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
-                                          .what = "the inventory has no node " + name,
-                                          .hint = "add it to the group postgres first"});
+                                          .what = "the inventory has no node \"" + name + "\"",
+                                          .hint = "name a host of the group postgres"});
   return {};
 }
 

@@ -1,4 +1,4 @@
 ---
-# A user who may use sudo. Log in to each host once with ssh, or fill
-# ~/.ssh/known_hosts from your own records: unknown host keys are refused.
+# A user who may use sudo. For machines that pgmahout has not made, fill
+# ~/.ssh/known_hosts first: unknown host keys are refused.
 ansible_user: debian

@@ -1,0 +1,122 @@
+"""From no machines to a verified cluster. The stand-in for Proxmox starts hosts of the lab as its VMs."""
+import ctypes
+import json
+import os
+import re
+import shutil
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from datacenter import Datacenter
+from failoverlib.cluster import LAB, ROOT, Cluster, run
+from guests import LabHosts
+from lablib.lab import Lab
+from stand_in import SECRET, TOKEN, StandIn, new_certificate
+
+PGMAHOUT = ROOT / "build/release/tools/pgmahout"
+CLONE_NEWNET = 0x40000000
+
+
+class Owner:
+    """Has a Proxmox, but no VM, no SSH key and no known host."""
+
+    def __init__(self, cluster, home, proxmox):
+        self.cluster, self.home, self.proxmox = cluster, home, proxmox
+        self.mine = home / "mine"
+
+    def type(self, *words):
+        done = run(*self.cluster.argv("run", "--", "env", "-i", f"HOME={self.home}", "LANG=C.UTF-8", "PATH=/usr/sbin:/usr/bin",
+                                      f"ANSIBLE_VAULT_PASSWORD_FILE={self.mine}/.vault-password", *words, "-i", self.mine),
+                   seconds=1800)
+        print("$", *words, f"\n{done.stdout}", flush=True)
+        assert done.returncode == 0, done.stdout[-3000:]
+        assert SECRET not in done.stdout and "[WARNING]" not in done.stdout
+        return done.stdout
+
+    def configure(self, **more):
+        """ssh finds the home directory by the user, not by $HOME."""
+        (self.mine / "group_vars/postgres/zz.yml").write_text(json.dumps({
+            "ansible_ssh_private_key_file": f"{self.home}/key", "pgmahout_known_hosts_file": f"{self.home}/known_hosts",
+            "ansible_ssh_common_args": f"-o UserKnownHostsFile={self.home}/known_hosts", **more}), "utf-8")
+
+    def has_vms(self, *hosts):
+        assert [vm.node for _, vm in sorted(self.proxmox.datacenter.vms.items())] == list(hosts)
+        self.type(PGMAHOUT, "verify", "--settle", "120", "--deadline", "150")
+        for name in self.proxmox.datacenter.guests.names.values():
+            assert not self.cluster.try_on(name, "grep", "-rlsF", SECRET, "/etc", "/home", "/var/log", "/var/lib/pgmahout")
+
+
+def listening_in(network, datacenter, certificate):
+    """Only the thread that makes the socket enters the lab's network."""
+    def listen():
+        with network.open("rb") as file:
+            assert ctypes.CDLL(None).setns(file.fileno(), CLONE_NEWNET) == 0
+        return StandIn(datacenter, certificate)
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(listen).result()
+
+
+@pytest.fixture
+def owner(here, request):
+    os.environ["PGMAHOUT_LAB_SYSTEM"] = request.param
+    cluster = Cluster("proxmox", here / "hosts.yml", hosts=4)
+    cluster.inventory.write_text(json.dumps({"postgres": {
+        "vars": {"pgmahout_network": "10.0.0.0/24", "pgmahout_vip": cluster.vip},
+        "hosts": {node.name: {"ansible_host": node.address} for node in cluster.nodes}}}), "utf-8")
+    run(LAB, "down", "--name", cluster.name)
+    try:
+        cluster.lab("up", "-i", cluster.inventory, seconds=1200)
+        cluster.lab("kill", *cluster.names)
+        with listening_in(Lab(cluster.name).lan, Datacenter(LabHosts(cluster)), new_certificate(here / "pve.pem")) as proxmox:
+            yield Owner(cluster, here, proxmox)
+        assert proxmox.mistakes == []
+    finally:
+        run(LAB, "down", "--name", cluster.name)
+
+
+@pytest.mark.parametrize("owner", ["debian12"], indirect=True)
+def test_init_and_bootstrap_then_a_lost_vm_is_replaced_and_one_added(owner):
+    token, proxmox = owner.home / "token", owner.proxmox
+    token.touch(0o600)
+    token.write_text(TOKEN, "ascii")
+    nodes = ",".join(f"{node.name}={node.address}" for node in owner.cluster.nodes[:3])
+    made = run(PGMAHOUT, "init", owner.mine, "--nodes", nodes, "--vip", owner.cluster.vip, "--system", "debian12", "--proxmox",
+               "--proxmox-url", proxmox.url, "--proxmox-fingerprint", proxmox.certificates[0].fingerprint,
+               "--proxmox-token-file", token)
+    assert made.returncode == 0, made.stdout
+    owner.configure()
+    (owner.mine / "group_vars/postgres/monitoring.yml").unlink()  # two processors cannot carry four of each
+    owner.type(PGMAHOUT, "bootstrap", "--yes")
+    owner.has_vms("pve1", "pve2", "pve3")
+
+    owner.cluster.sql("postgres1", "CREATE TABLE kept AS SELECT 7")
+    proxmox.datacenter.lose(102)
+    owner.type("ansible-playbook", "playbooks/replace_node.yml", "-e", "node=postgres3")
+    owner.has_vms("pve1", "pve2", "pve3")
+
+    with (owner.mine / "hosts.yml").open("a", encoding="utf-8") as hosts:
+        hosts.write("    postgres4: {ansible_host: 10.0.0.184, pgmahout_node_id: 3}\n")
+    owner.type("ansible-playbook", "playbooks/add_node.yml", "-e", "node=postgres4")
+    owner.has_vms("pve1", "pve2", "pve3", "pve1")
+    assert [owner.cluster.sql(name, "TABLE kept") for name in ("postgres3", "postgres4")] == ["7", "7"]
+
+    owner.type(PGMAHOUT, "machines", "destroy", "--confirm", "pgmahout")
+    assert not proxmox.datacenter.vms and not (owner.home / "known_hosts").read_text("ascii")
+
+
+@pytest.mark.parametrize("owner", ["debian13"], indirect=True)
+def test_the_reference_inventory_by_the_playbook(owner):
+    shutil.copytree(ROOT / "inventories/proxmox", owner.mine)
+    filled = {"proxmox_url": owner.proxmox.url, "proxmox_fingerprint": owner.proxmox.certificates[0].fingerprint,
+              "proxmox_token": TOKEN}
+    example, vault = (owner.mine / "group_vars/postgres" / name for name in ("vault.yml.example", "vault.yml"))
+    vault.write_text(re.sub(r'^pgmahout_(\w+): ""', lambda line: f'pgmahout_{line[1]}: "{filled.get(line[1], os.urandom(16).hex())}"',
+                            example.read_text("utf-8"), flags=re.M), "utf-8")
+    (owner.mine / ".vault-password").write_text("of the vault\n", "ascii")
+    assert run("ansible-vault", "encrypt", "--vault-password-file", owner.mine / ".vault-password", vault).returncode == 0
+    owner.configure(pgmahout_repository="distribution", pgmahout_pgpool_version="4.6")  # the lab has no pgdg
+    owner.type("ansible-playbook", "playbooks/proxmox.yml")
+    owner.has_vms("pve1", "pve2", "pve3")
+    owner.proxmox.writes.clear()
+    assert set(re.findall(r"changed=(\d+)", owner.type("ansible-playbook", "playbooks/proxmox.yml"))) == {"0"}
+    assert owner.proxmox.writes == []
