@@ -25,6 +25,7 @@ module Pgmahout
     abort "PGMAHOUT_OS is #{name}; known are #{SYSTEMS.keys.join(' and ')}."
   end
   KVM = File.exist?("/dev/kvm")
+  EMULATED = "#{ROOT}/inventories/vagrant/group_vars/postgres/emulated.yml"
 
   # Runs before a machine boots, because site.yml would say the same only after the last one.
   def self.prepare_controller(out)
@@ -34,6 +35,18 @@ module Pgmahout
                   .reject { |name| collections.include?("#{name} ") }
     abort "Ansible lacks #{missing.join(' and ')}. Run: ansible-galaxy collection install -r requirements.yml" if missing.any?
     build(out) unless built?
+  end
+
+  # In the inventory, because the commands need the same settings as site.yml.
+  def self.note_pace(machine)
+    return FileUtils.rm_f(EMULATED) if KVM || machine.provider_name != :libvirt
+
+    File.write(EMULATED, <<~TEXT)
+      ---
+      # The Vagrantfile writes this while the machines are emulated.
+      pgmahout_failover_profile: safe
+      pgmahout_slowness: 6
+    TEXT
   end
 
   # The places in which the roles look.
@@ -86,7 +99,10 @@ Vagrant.configure("2") do |config|
   config.ssh.insert_key = false
   config.vm.synced_folder ".", "/vagrant", disabled: true
   config.trigger.before :up, :provision do |trigger|
-    trigger.ruby { |_, machine| Pgmahout.prepare_controller(machine.ui) }
+    trigger.ruby do |_, machine|
+      Pgmahout.prepare_controller(machine.ui)
+      Pgmahout.note_pace(machine)
+    end
   end
 
   config.vm.provider "virtualbox" do |virtualbox|

@@ -63,6 +63,9 @@
   vars:
     pgmahout_servers_changed: true
 
+- name: Make the files last
+  ansible.builtin.import_playbook: playbooks/parts/flush.yml
+
 - name: Verify
   ansible.builtin.import_playbook: playbooks/proof.yml
 

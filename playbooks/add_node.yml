@@ -82,5 +82,8 @@
 - name: Restart the primary if a parameter needs it
   ansible.builtin.import_playbook: restart_waiting.yml
 
+- name: Make the files last
+  ansible.builtin.import_playbook: parts/flush.yml
+
 - name: Verify
   ansible.builtin.import_playbook: proof.yml

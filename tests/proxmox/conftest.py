@@ -43,7 +43,7 @@ class User:
         """Returns all that it said."""
         variables = dict(os.environ, HOME=str(self.home), XDG_STATE_HOME=str(self.home / "state"), LC_ALL="C.UTF-8",
                          https_proxy="http://127.0.0.1:1")
-        with subprocess.Popen(["timeout", "--foreground", "600", *map(str, words)], cwd=ROOT, env=variables, text=True,
+        with subprocess.Popen(["timeout", "--foreground", "120", *map(str, words)], cwd=ROOT, env=variables, text=True,
                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               start_new_session=True) as self.process:
             said = self.process.stdout.read()

@@ -112,6 +112,9 @@ def test_a_key_with_a_passphrase_logs_in_by_the_agent(user, datacenter, monkeypa
             monkeypatch.setenv("SSH_AUTH_SOCK", str(socket))
             subprocess.run(["ssh-add", "-q", key], check=True)
             subprocess.run(["ssh-keygen", "-qp", "-P", "", "-N", "a passphrase", "-f", key], check=True)
+            monkeypatch.delenv("SSH_AUTH_SOCK")
+            assert "cannot read the private key" in user.creates(code=INCOMPLETE)
+            monkeypatch.setenv("SSH_AUTH_SOCK", str(socket))
             user.creates()
         finally:
             agent.terminate()

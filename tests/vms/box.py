@@ -28,13 +28,13 @@ FILES = {
     "etc/systemd/system/ssh.service.d/key.conf":
         "[Service]\nExecStartPre=\nExecStartPre=sh -c \"cd /etc/ssh; test -s ssh_host_ed25519_key || "
         "ssh-keygen -qt ed25519 -N '' -f ssh_host_ed25519_key\"\n"}
-# The box has no boot loader.
+# The box has no boot loader. With norandmaps QEMU can use the code again that it has translated.
 VAGRANTFILE = """Vagrant.configure("2") do |config|
   config.vm.provider "libvirt" do |libvirt|
     libvirt.disk_driver cache: "none"
     libvirt.kernel = "#{__dir__}/vmlinuz"
     libvirt.initrd = "#{__dir__}/initrd"
-    libvirt.cmd_line = "root=/dev/vda rw net.ifnames=0 mitigations=off tsc=reliable quiet"
+    libvirt.cmd_line = "root=/dev/vda rw net.ifnames=0 mitigations=off norandmaps tsc=reliable quiet"
   end
 end
 """
@@ -60,6 +60,7 @@ def install(root, packages):
     run(["systemctl", f"--root={root}", "disable", *SERVICES])
     run(["systemctl", f"--root={root}", "mask", "e2scrub_reap.service", "apt-daily.timer", "apt-daily-upgrade.timer"])
     (root / "usr/sbin/policy-rc.d").unlink()
+    (root / "var/lib/dbus/machine-id").unlink()  # systemd would give it to every machine
     (root / "etc/dpkg/dpkg.cfg.d/lab").unlink()  # here dpkg's fsync counts
 
 

@@ -18,8 +18,7 @@ HOME = CACHE_ROOT / "vms"
 CLONE = HOME / "my clone"
 ADDRESSES = {f"postgres{n}": f"192.168.56.18{n}" for n in (1, 2, 3)}
 VIP = "192.168.56.180"
-SETTINGS = {"pgmahout_failover_profile": "safe",
-            "pgmahout_users": [{"name": "ledger", "password": LEDGER_PASSWORD}],
+SETTINGS = {"pgmahout_users": [{"name": "ledger", "password": LEDGER_PASSWORD}],
             "pgmahout_databases": [{"name": "ledger", "owner": "ledger"}]}
 QEMU_CONF = ('user = "root"\ngroup = "root"\nsecurity_driver = "none"\ncgroup_controllers = []\nnamespaces = []\n'
              'remember_owner = 0\nstdio_handler = "file"\n')
@@ -88,8 +87,8 @@ def clone():
     (HOME / "lab.box").unlink()
 
 
-def configure(**more):
-    (CLONE / "inventories/vagrant/group_vars/postgres/zz.yml").write_text(json.dumps(SETTINGS | more), "utf-8")
+def configure():
+    (CLONE / "inventories/vagrant/group_vars/postgres/zz.yml").write_text(json.dumps(SETTINGS), "utf-8")
 
 
 def product():
@@ -122,7 +121,7 @@ def bring_up():
 
 
 def verifies():
-    pgmahout("verify", "--settle", "540", "--deadline", "600")
+    pgmahout("verify", "--settle", "100", "--deadline", "120")
 
 
 def domain(name):

@@ -12,6 +12,8 @@ def test_vagrant_up_builds_a_cluster_that_verifies():
     machines.forget()
     machines.start_libvirt()
     machines.clone()
+    said = type_in("env", "ANSIBLE_COLLECTIONS_SCAN_SYS_PATH=false", f"ANSIBLE_COLLECTIONS_PATH={machines.HOME}", "vagrant", "up", code=1)
+    assert "Ansible lacks ansible.posix" in said and must("virsh", "list", "--all", "--name") == ""
     said = type_in("vagrant", "up", "--no-destroy-on-error")
     assert said.index("Building pgmahout") < said.index("Starting domain")
     assert re.search(r"^localhost +: ok=[1-9]", said, re.M)

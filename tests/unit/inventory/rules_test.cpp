@@ -158,6 +158,8 @@ std::vector<Violation> about_timers() {
     return with("    pgmahout_pgpool_settings: {" + settings + "}\n");
   };
   return {
+      {"slow-only-if-strict", with("    pgmahout_slowness: 2\n    pgmahout_durability: preferred\n"),
+       "only timers prevent two writers"},
       {"timers-are-numbers", timers("wd_interval: 10s"), "wd_interval must be a plain number"},
       {"checks-run", timers("health_check_period: 0"), "switches health checks off"},
       {"checks-run", timers("health_check_timeout: 0, connect_timeout: 0"),
@@ -412,12 +414,43 @@ std::vector<Violation> about_monitoring() {
   };
 }
 
+std::vector<Violation> about_proxmox() {
+  const auto on = [](const std::string& changed, const std::string& value) {
+    std::map<std::string, std::string> settings{{"url", "https://pve1:8006"},
+                                                {"token", "me@pve!make=0-a"},
+                                                {"mark", "abcdefgh"},
+                                                {"gateway", "10.0.0.1"},
+                                                {"image", "https://example.com/a.qcow2"}};
+    settings[changed] = value;
+    std::string text;
+    for (const auto& [key, each] : settings)
+      text.append("    pgmahout_proxmox_").append(key).append(": \"").append(each) += "\"\n";
+    return text;
+  };
+  return {
+      {"proxmox-token-is-whole", with(on("token", "me@pve!make")), "must be an API token"},
+      {"proxmox-token-is-whole", with(on("token", "me@pve!make=a\\nHost: b")), "an API token"},
+      {"vms-have-a-mark", with(on("mark", "")), "the VMs need a mark"},
+      {"vms-have-a-gateway", with(on("gateway", "10.9.0.1")), "a router in 10.0.0.0/24"},
+      {"vms-have-a-source", with(on("image", "")), "the VMs need a cloud image"},
+      {"vms-have-a-source", with(on("image", "http://example.com/a.qcow2")), "nothing vouches"},
+      {"vms-can-be-named",
+       {.hosts = kTwo + "    post_gres: {ansible_host: 10.0.0.183}\n",
+        .variables = on("vlan", "0")},
+       "only a DNS name"},
+      {"vms-can-be-named",
+       {.hosts = kTwo + "    n3: {ansible_host: 10.0.0.183, pgmahout_proxmox_vmid: 99}\n",
+        .variables = on("vlan", "0")},
+       "begin at 100"},
+  };
+}
+
 std::vector<Violation> violations() {
   std::vector<Violation> all;
   for (const auto& part :
        {about_nodes(), about_network(), about_versions_and_capacity(), about_replication(),
         about_durability(), about_timers(), about_paths(), about_names(), about_secrets(),
-        about_access(), about_tls(), about_backups(), about_monitoring()})
+        about_access(), about_tls(), about_backups(), about_monitoring(), about_proxmox()})
     all.insert(all.end(), part.begin(), part.end());
   return all;
 }

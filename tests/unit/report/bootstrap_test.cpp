@@ -103,6 +103,7 @@ TEST_CASE("golden: a verification for programs") {
 
 TEST_CASE("golden: bootstraps for programs") {
   model::Bootstrap bootstrap{.cluster = "zoo",
+                             .machines = {"n1: start it"},
                              .host_keys = {{.node = "n1",
                                             .fingerprint = "SHA256:a",
                                             .type = "ssh-ed25519",

@@ -53,6 +53,7 @@ model::Result<void> Access::open_here() {
         .hint = "name the inventory with -i"});
   if (const auto done = ports::local::become("postgres"); !done) return done;
   auto cluster = observe::load_description(kDescription);
+  if (cluster) ports::slow_clocks_down(cluster->slowness);
   if (!cluster) return std::unexpected(cluster.error());
   cluster_ = std::move(*cluster);
   self_ = find_self(cluster_);

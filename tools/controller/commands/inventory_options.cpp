@@ -148,6 +148,7 @@ std::expected<inventory::Loaded, model::Errors> load_reachable(inventory::LoadOp
   options.needs_positions = false;
   auto loaded = inventory::load(options);
   if (!loaded) return loaded;
+  ports::slow_clocks_down(loaded->cluster.slowness);
   ports::SystemClock clock;
   ports::local::LocalShell shell;
   ports::ThreadRunner runner;

@@ -274,6 +274,7 @@ struct Cluster {
   Restart restart = Restart::first;
   Rejoin rejoin = Rejoin::clone;
   GuardTimers guard_timers;
+  int slowness = 1;  ///< our programs' clocks run so many times slower
   Tls tls;
   Postgresql postgresql;
   Stack stack = Stack::pgpool;

@@ -194,6 +194,7 @@ void stored_fields(Cluster& cluster, auto& visit) {
   restart_fields(cluster.restart, visit);
   stack_fields(cluster, visit);
   if (!visit.optional("tls", cluster.tls.mode)) cluster.tls.mode = TlsMode::off;
+  visit.optional("slowness", cluster.slowness, cluster.slowness > 1);
   visit.optional("adopt", cluster.adopt, !cluster.adopt.empty());
   cluster.proxy.wanted = visit.optional("proxy", cluster.proxy, cluster.proxy.wanted);
   visit.optional("backup", cluster.backup, cluster.backup.wanted());

@@ -10,22 +10,51 @@
 
 namespace pgmahout::ports {
 
-TimePoint SystemClock::now() const { return std::chrono::steady_clock::now(); }
+namespace {
 
-void SystemClock::sleep_for(Duration duration) { std::this_thread::sleep_for(duration); }
+struct ClockPace {
+  int factor = 1;
+  TimePoint real_start;
+  TimePoint shown_start;  // so that a deadline from before the change stays valid
+};
+
+ClockPace& clock_pace() {
+  static ClockPace pace;
+  return pace;
+}
+
+}  // namespace
+
+void slow_clocks_down(int factor) {
+  if (factor < 1 || factor == clock_pace().factor) return;
+  const TimePoint shown = SystemClock().now();
+  clock_pace() = {factor, std::chrono::steady_clock::now(), shown};
+}
+
+Duration in_real_time(Duration duration) { return duration * clock_pace().factor; }
+
+TimePoint SystemClock::now() const {
+  const ClockPace& pace = clock_pace();
+  return pace.shown_start + (std::chrono::steady_clock::now() - pace.real_start) / pace.factor;
+}
+
+void SystemClock::sleep_for(Duration duration) {
+  std::this_thread::sleep_for(in_real_time(duration));
+}
 
 void SystemClock::sleep_unless_stopped(Duration duration, const std::stop_token& stop) {
   std::mutex mutex;
   std::unique_lock lock(mutex);
   std::condition_variable_any never_notified;
-  (void)never_notified.wait_for(lock, stop, duration, [] { return false; });
+  (void)never_notified.wait_for(lock, stop, in_real_time(duration), [] { return false; });
 }
 
 Duration SystemClock::uptime() const {
   timespec time{};
   (void)clock_gettime(CLOCK_BOOTTIME, &time);  // fails only for clocks that do not exist
   return std::chrono::duration_cast<Duration>(std::chrono::seconds(time.tv_sec) +
-                                              std::chrono::nanoseconds(time.tv_nsec));
+                                              std::chrono::nanoseconds(time.tv_nsec)) /
+         clock_pace().factor;
 }
 
 std::chrono::system_clock::time_point SystemClock::wall_time() const {
@@ -58,7 +87,7 @@ void Deadline::sleep(Duration longest) const {
 
 int Deadline::poll_timeout() const {
   constexpr Duration kStopPoll{100};
-  return static_cast<int>(std::min(remaining(), kStopPoll).count());
+  return static_cast<int>(std::min(in_real_time(remaining()), kStopPoll).count());
 }
 
 std::string timestamp(std::chrono::system_clock::time_point time) {

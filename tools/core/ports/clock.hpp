@@ -28,6 +28,14 @@ class Clock {
   [[nodiscard]] virtual std::chrono::system_clock::time_point wall_time() const = 0;
 };
 
+/// From now on every SystemClock of this process runs so many times slower, except for its wall
+/// time. All timeouts, intervals and lifetimes thus keep their proportions. Call it before any
+/// thread starts.
+void slow_clocks_down(int factor);
+
+/// How long that duration of a SystemClock lasts for the kernel, or for another program.
+[[nodiscard]] Duration in_real_time(Duration duration);
+
 /// The machine's own clock.
 class SystemClock : public Clock {
  public:

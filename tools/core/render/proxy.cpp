@@ -83,14 +83,15 @@ model::Result<std::string> configuration(const Subject& subject) {
   data.set("own_server",
            server_line(subject, subject.node) + " track primary/" + subject.node.slot_name);
   const auto between = between_checks(*timers);
-  data.set("between_checks", number(between.count()));
+  const auto slowed = between * cluster.slowness;
+  data.set("between_checks", number(slowed.count()));
   // Less than the timeout of a check, which equals the interval.
-  data.set("longest_wait", number((3 * between / 4).count()));
+  data.set("longest_wait", number((3 * slowed / 4).count()));
   data.set("tries", number(time_of_retries(*timers).count()));
   data.set("tries_at_primary", number(time_of_retries(*timers) / between));
   data.set("checks_in_vain", number(failed_checks_allowed(*timers, between)));
   // Readers lose nothing if a standby is detected a little later.
-  data.set("between_checks_of_standbys", number((4 * between).count()));
+  data.set("between_checks_of_standbys", number((4 * slowed).count()));
   data.set("checks_of_standbys_in_vain", number(failed_checks_allowed(*timers, 4 * between)));
   data.set("keepalive_idle", number(timers->keepalives_idle.count()));
   data.set("keepalive_interval", number(timers->keepalives_interval.count()));

@@ -128,6 +128,18 @@ constexpr std::array kFailoverRows{
                    "After that the disk counts as hanging, and a primary on it is replaced. Raise "
                    "it if backups of the virtual machine freeze its disks for longer. 0: the "
                    "profile's value."},
+    Setting{.key = "pgmahout_slowness",
+            .scope = Scope::cluster,
+            .type = IntegerType{1, 20,
+                                [](Target& t,
+                                   std::int64_t v) { t.cluster->slowness = static_cast<int>(v); }},
+            .default_text = "1",
+            .doc =
+                "For emulated machines, on which a login takes seconds. The clocks of pgmahout's "
+                "programs run so many times slower: every timeout and interval of theirs lasts "
+                "longer, also those of options, and the durations that they report are too short. "
+                "Pgpool-II's and PostgreSQL's timers stay.",
+            .only = model::Stack::pgpool},
 };
 
 }  // namespace

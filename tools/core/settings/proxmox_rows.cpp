@@ -111,8 +111,9 @@ constexpr std::array kProxmoxRows{
     proxmox_text<&Proxmox::storage>(
         "pgmahout_proxmox_storage", form::kClusterName, "local-lvm",
         "Storage for the disks. Local storage is best: the nodes replicate by themselves."),
-    proxmox_text<&Proxmox::bridge>("pgmahout_proxmox_bridge", form::kClusterName, "vmbr0",
-                                   "The bridge that leads to pgmahout_network."),
+    proxmox_text<&Proxmox::bridge>(
+        "pgmahout_proxmox_bridge", form::kClusterName, "vmbr0",
+        "The bridge of the Proxmox nodes that leads to pgmahout_network."),
     Setting{.key = "pgmahout_proxmox_vlan",
             .scope = Scope::cluster,
             .type = IntegerType{0, 4094,
@@ -120,7 +121,7 @@ constexpr std::array kProxmoxRows{
                                   t.cluster->proxmox.vlan = static_cast<int>(v);
                                 }},
             .default_text = "0",
-            .doc = "VLAN tag on that bridge. 0: none."},
+            .doc = "VLAN tag of the VMs on that bridge. 0: their traffic is untagged."},
     proxmox_text<&Proxmox::gateway>("pgmahout_proxmox_gateway", kAddressOrNothing, "",
                                     "The VMs' router, by which they fetch their packages."),
     proxmox_text<&Proxmox::name_server>("pgmahout_proxmox_name_server", kAddressOrNothing, "",
@@ -142,15 +143,17 @@ constexpr std::array kProxmoxRows{
         .default_text = "",
         .doc = "The Proxmox node for a new VM. Empty: the one with the fewest of this cluster."},
     vm_number<&WantedVm::id>("pgmahout_proxmox_vmid", {0, kHighestVmId}, "0",
-                             "The ID for a new VM. 0: the next free one."),
+                             "The ID that a new VM gets in Proxmox. 0: the next free one."),
     vm_number<&WantedVm::template_id>(
         "pgmahout_proxmox_template", {0, kHighestVmId}, "0",
         "ID of a template with cloud-init, which is cloned in place of the image. 0: none."),
-    vm_number<&WantedVm::cores>("pgmahout_proxmox_cores", {1, 1024}, "2", "Cores of a new VM."),
+    vm_number<&WantedVm::cores>("pgmahout_proxmox_cores", {1, 1024}, "2",
+                                "Cores of a new VM. One that exists is never changed."),
     vm_number<&WantedVm::memory_mb>("pgmahout_proxmox_memory_mb", {1024, 1 << 24}, "4096",
                                     "Memory of a new VM, in MiB. Proxmox never takes it back."),
-    vm_number<&WantedVm::disk_gb>("pgmahout_proxmox_disk_gb", {8, 1 << 20}, "40",
-                                  "Disk of a new VM, in GiB."),
+    vm_number<&WantedVm::disk_gb>(
+        "pgmahout_proxmox_disk_gb", {8, 1 << 20}, "40",
+        "Disk of a new VM, in GiB. It holds the system, the data and the WAL archive."),
 };
 
 }  // namespace

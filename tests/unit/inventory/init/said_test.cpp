@@ -17,8 +17,9 @@ std::string why_no_nodes(const std::string& text) {
   return nodes ? "" : nodes.error();
 }
 
-const inventory::Question& question_of(std::string_view option) {
-  return *std::ranges::find(inventory::questions(), option, &inventory::Question::option);
+inventory::Question question_of(std::string_view option) {
+  const auto all = inventory::questions();
+  return *std::ranges::find(all, option, &inventory::Question::option);
 }
 
 std::string objection_to(std::string_view option, const InitInput& said) {

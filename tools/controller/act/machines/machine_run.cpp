@@ -23,7 +23,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr int kMostMachineTries = 4;
+constexpr int kMostMachineTries = 5;
 constexpr ports::Duration kMachineRetryDelay{1000};
 
 // After these, a new look at Proxmox shows how to go on.
@@ -68,13 +68,14 @@ class MachineRun {
     const auto alone = ports::lock_file(order_.state / "machines.lock", "change of these VMs");
     if (!alone) return std::unexpected(alone.error());
     agreed_ = plan->steps;
-    for (int failures = 0;;) {
+    std::map<std::string, int> failures;  // by step
+    for (;;) {
       const auto more = next_step();
       if (more && !*more) return {};
-      failures = more ? 0 : failures + 1;
-      if (!more && (!is_passing(more.error()) || failures == kMostMachineTries))
+      if (more) continue;
+      if (!is_passing(more.error()) || ++failures[latest_] == kMostMachineTries)
         return std::unexpected(more.error());
-      deadline_.sleep(kMachineRetryDelay * failures);
+      deadline_.sleep(kMachineRetryDelay * failures[latest_]);
     }
   }
 
@@ -106,6 +107,7 @@ class MachineRun {
     if (!plan) return std::unexpected(plan.error());
     if (plan->steps.empty()) return false;
     const model::MachineStep& step = plan->steps.front();
+    latest_ = step.words;
     auto done = may_do(step);
     if (done) order_.on_step(step.words);
     if (done) done = perform(step);
@@ -176,6 +178,7 @@ class MachineRun {
   model::ProxmoxState state_;
   model::AddressUses addresses_;
   std::vector<model::MachineStep> agreed_;
+  std::string latest_;  // the step that was begun last
   model::MachinesOutcome outcome_;
 };
 

@@ -61,7 +61,10 @@ model::Result<Claim> hear_claim(const HostKeyTools& tools, const ports::Target& 
 
 model::Result<Claim> await_claim(const HostKeyTools& tools, const ports::Target& target) {
   model::Result<Claim> claim;
-  const auto heard = [&] { return (claim = hear_claim(tools, target)).has_value(); };
+  const auto heard = [&] {
+    claim = hear_claim(tools, target);
+    return claim || claim.error().what.starts_with(ports::ssh::kUnreadableKey);
+  };
   if (wait_until(heard, tools.deadline.within(kFirstBootTimeout), kFirstLoginInterval))
     return claim;
   return std::unexpected(model::Error{

@@ -58,7 +58,8 @@ void vms_have_a_gateway(const RuleContext& context) {
   // An IPv6 router often has only a link-local address.
   if (!gateway || !network || gateway->v6 != network->base.v6 ||
       (!gateway->v6 && !network->contains(*gateway)))
-    context.refuse("must be the address of a router in " + cluster.network, "");
+    context.refuse("must be the address of a router in " + cluster.network,
+                   "the VMs fetch their packages through it");
 }
 
 void vms_have_a_source(const RuleContext& context) {
@@ -82,7 +83,8 @@ void vms_can_be_named(const RuleContext& context) {
     if (!is_word_with(node.name, "-.") || !is_word_with(node.name.substr(node.name.size() - 1), ""))
       context.refuse(node, "Proxmox takes only a DNS name for the name of a VM",
                      "rename the host, with letters, digits and \"-\"");
-    if (id != 0 && id < kLowestVmId) context.refuse(node, "Proxmox's IDs begin at 100", "");
+    if (id != 0 && id < kLowestVmId)
+      context.refuse(node, "Proxmox's IDs begin at 100", "0 takes the next free one");
     if (id != 0 && !owners.emplace(id, node.name).second)
       context.refuse(node, fmt::format("{} has the ID {} too", owners[id], id),
                      "give each host its own");

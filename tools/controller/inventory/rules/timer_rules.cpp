@@ -95,7 +95,17 @@ void fence_before_promotion(const RuleContext& context) {
                   (fence + settings::kFenceMargin).count()));
 }
 
-constexpr std::array<Rule, 6> kTimerRules{{
+constexpr std::array<std::string_view, 4> kSlowness{
+    "pgmahout_slowness", "pgmahout_synchronous", "pgmahout_durability", "pgmahout_standbys_lost"};
+
+// Nodes learn of a new value one after the other, and meanwhile their timers do not fit together.
+void slow_only_if_strict(const RuleContext& context) {
+  if (context.cluster().slowness > 1 && !context.cluster().replication.is_strict())
+    context.refuse("without strict synchronous replication, only timers prevent two writers",
+                   "remove it, or use the default replication settings");
+}
+
+constexpr std::array<Rule, 7> kTimerRules{{
     {"timers-are-numbers",
      "Timers in pgmahout_pgpool_settings are plain numbers, so that the "
      "rules below can be checked.",
@@ -117,6 +127,8 @@ constexpr std::array<Rule, 6> kTimerRules{{
      "An isolated primary is fenced before a standby may be promoted. Otherwise both accept "
      "commits.",
      kGuard, fence_before_promotion},
+    {"slow-only-if-strict", "Clocks are slowed only where no timer decides who may write.",
+     kSlowness, slow_only_if_strict},
 }};
 
 }  // namespace

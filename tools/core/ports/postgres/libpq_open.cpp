@@ -16,7 +16,7 @@ using Keyword = std::pair<const char*, std::string>;
 std::vector<Keyword> keywords_of(const SqlTarget& target, const Deadline& deadline) {
   // A server-side timeout too, so that a statement does not continue after its client has gone.
   const std::string timeout =
-      "-c statement_timeout=" + std::to_string(deadline.remaining().count() + 1);
+      "-c statement_timeout=" + std::to_string(in_real_time(deadline.remaining()).count() + 1);
   // SQL_ASCII converts nothing, so a name in another encoding cannot fail a question.
   std::vector<Keyword> keywords{{"host", target.host},
                                 {"port", std::to_string(target.port)},

@@ -238,7 +238,7 @@ model::Result<void> Session::by_key_file(const std::string& path, const Deadline
   if (ssh_pki_import_privkey_file(path.c_str(), "", nullptr, nullptr, &raw) != SSH_OK)
     return std::unexpected(model::Error{
         .kind = model::ErrorKind::failed,
-        .what = "cannot read the private key " + path,
+        .what = kUnreadableKey + path,
         .node = target_.node,
         .hint = "it must exist, belong to you and have no passphrase (or be in the SSH agent)"});
   const Key key(raw);
@@ -270,6 +270,11 @@ model::Result<void> Session::authenticate(const Deadline& deadline) {
   const bool password = !endpoint.password.empty();
   if (!endpoint.private_key_file.empty()) {
     auto done = by_key_file(endpoint.private_key_file, deadline);
+    // As with ssh, the agent may hold a key that has a passphrase.
+    const auto by_agent = [&] { return ssh_userauth_agent(session, nullptr); };
+    if (!done && done.error().what.starts_with(kUnreadableKey) &&
+        repeat(session, SSH_AUTH_AGAIN, deadline, by_agent) == SSH_AUTH_SUCCESS)
+      return {};
     if (done || !password || deadline.over()) return done;
   }
   int result = SSH_AUTH_DENIED;

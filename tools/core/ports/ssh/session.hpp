@@ -17,6 +17,9 @@ namespace pgmahout::ports::ssh {
 /// The substitute for a host name that libssh rejects, such as one with "_".
 inline constexpr const char* kStandIn = "pinned";
 
+/// How the error begins if the key file is missing, or has a passphrase that no agent knows.
+inline constexpr const char* kUnreadableKey = "cannot read the private key ";
+
 /// The name under which OpenSSH looks a host up in known_hosts.
 [[nodiscard]] std::string name_in_known_hosts(const std::string& host, unsigned int port);
 

@@ -114,7 +114,8 @@ model::Result<void> PrivateServer::order(std::vector<std::string> words,
   ports::Command command{.argv = {context_.layout.postgresql_bin + "/pg_ctl", "--pgdata=" + home_,
                                   "--log=" + home_ + kLog, "--wait"}};
   const auto seconds =
-      std::chrono::duration_cast<std::chrono::seconds>(deadline.remaining()).count();
+      std::chrono::duration_cast<std::chrono::seconds>(ports::in_real_time(deadline.remaining()))
+          .count();
   command.argv.push_back("--timeout=" + std::to_string(seconds));
   command.argv.insert(command.argv.end(), words.begin(), words.end());
   const ports::Target here{.node = context_.self.name};

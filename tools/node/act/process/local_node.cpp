@@ -87,6 +87,7 @@ model::Result<std::unique_ptr<LocalNode>> LocalNode::open(const LocalNodeOptions
                                                           spdlog::logger& log) {
   auto cluster = observe::load_description(options.description);
   if (!cluster) return std::unexpected(cluster.error());
+  ports::slow_clocks_down(cluster->slowness);
   const auto self = find_self(*cluster, options.node);
   if (!self)
     return std::unexpected(model::Error{

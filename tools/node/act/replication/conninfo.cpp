@@ -6,9 +6,13 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr const char* kAlive =
-    "connect_timeout=5 keepalives=1 keepalives_idle=5 keepalives_interval=2 keepalives_count=3 "
-    "tcp_user_timeout=10000";
+std::string patience_of(const Context& context) {
+  constexpr int kConnectSeconds = 5;
+  return fmt::format(
+      "connect_timeout={} keepalives=1 keepalives_idle=5 keepalives_interval=2 keepalives_count=3 "
+      "tcp_user_timeout=10000",
+      kConnectSeconds * context.cluster.slowness);
+}
 
 // Until every server has a certificate, libpq's default applies: encrypted if the server supports
 // it.
@@ -38,7 +42,8 @@ std::string primary_conninfo_of(const Context& context, const model::Node& stand
   return fmt::format("host={} port={} user={} passfile={} application_name={} {}",
                      conninfo_value(primary.address), context.cluster.postgresql.port,
                      conninfo_value(context.cluster.postgresql.replication_user),
-                     conninfo_value(home + "/.pgpass"), conninfo_value(standby.name), kAlive) +
+                     conninfo_value(home + "/.pgpass"), conninfo_value(standby.name),
+                     patience_of(context)) +
          verified(context);
 }
 
@@ -46,7 +51,8 @@ std::string superuser_conninfo(const Context& context, const model::Node& primar
   const auto target = as_accepted(context, superuser_at(context, primary));
   return fmt::format("host={} port={} user={} dbname={} passfile={} {}",
                      conninfo_value(target.host), target.port, conninfo_value(target.user),
-                     conninfo_value(target.database), conninfo_value(target.passfile), kAlive) +
+                     conninfo_value(target.database), conninfo_value(target.passfile),
+                     patience_of(context)) +
          verified(context);
 }
 

@@ -128,7 +128,8 @@ model::NodeEvidence of_machine(const Context& context) {
   auto& clock = context.deadline.clock();
   const auto text_of = [](const char* path) { return ports::read_file(path).value_or(""); };
   return {.at = ports::timestamp(clock),
-          .uptime_seconds = std::chrono::floor<std::chrono::seconds>(clock.uptime()).count(),
+          .uptime_seconds =
+              std::chrono::floor<std::chrono::seconds>(ports::in_real_time(clock.uptime())).count(),
           .load_percent = observe::load_percent_in(text_of("/proc/loadavg")),
           .oom_kills = observe::oom_kills_in(text_of("/proc/vmstat")),
           .disks = disks_of(context),

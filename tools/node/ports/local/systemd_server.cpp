@@ -54,7 +54,8 @@ bool SystemdServer::ends_within(const Deadline& deadline) {
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg): the C library of EL 9 has no wrapper
   const FileDescriptor process(static_cast<int>(syscall(SYS_pidfd_open, *pid, 0)));
   pollfd entry{.fd = process.get(), .events = POLLIN, .revents = 0};
-  if (process.is_open() && poll(&entry, 1, static_cast<int>(deadline.remaining().count())) > 0)
+  if (process.is_open() &&
+      poll(&entry, 1, static_cast<int>(in_real_time(deadline.remaining()).count())) > 0)
     return true;
   return wait_until([&] { return !postmaster(); }, deadline, kProcessPoll);
 }
@@ -204,7 +205,7 @@ void SystemdServer::rest_until_promoted(const Deadline& deadline) {
   if (inotify_add_watch(removals_.get(), file.c_str(), IN_DELETE_SELF) < 0)
     return LocalServer::rest_until_promoted(deadline);
   pollfd entry{.fd = removals_.get(), .events = POLLIN, .revents = 0};
-  if (poll(&entry, 1, static_cast<int>(deadline.remaining().count())) <= 0) return;
+  if (poll(&entry, 1, static_cast<int>(in_real_time(deadline.remaining()).count())) <= 0) return;
   std::array<char, 1024> events{};
   while (::read(removals_.get(), events.data(), events.size()) > 0) continue;
 }
