@@ -59,3 +59,19 @@ TEST_CASE("waiting asks at least once and never sleeps beyond the deadline") {
   CHECK(clock.now() == TimePoint{} + Duration{1000});
   CHECK(wait_until([] { return true; }, deadline, Duration{300}));
 }
+
+TEST_CASE("a slowed clock stretches sleeps and deadlines alike, and never goes back") {
+  SystemClock clock;
+  const auto before = clock.now();
+  const auto real_before = std::chrono::steady_clock::now();
+  slow_clocks_down(10);
+  const Deadline deadline(clock, Duration{10});
+  while (!deadline.over()) deadline.sleep(Duration{1});
+  const auto real = std::chrono::steady_clock::now() - real_before;
+  const auto shown = clock.now();
+  CHECK(in_real_time(Duration{10}) == Duration{100});
+  slow_clocks_down(1);
+  CHECK(real >= Duration{90});
+  CHECK(shown - before >= Duration{9});
+  CHECK(clock.now() >= shown);
+}
