@@ -25,7 +25,7 @@ module Pgmahout
     abort "PGMAHOUT_OS is #{name}; known are #{SYSTEMS.keys.join(' and ')}."
   end
   KVM = File.exist?("/dev/kvm")
-  EMULATED = "#{ROOT}/inventories/vagrant/group_vars/postgres/emulated.yml"
+  EMULATED = "#{ROOT}/inventories/vagrant/group_vars/postgres/zz_emulated.yml" # read last
 
   # Runs before a machine boots, because site.yml would say the same only after the last one.
   def self.prepare_controller(out)
@@ -45,7 +45,12 @@ module Pgmahout
       ---
       # The Vagrantfile writes this while the machines are emulated.
       pgmahout_failover_profile: safe
-      pgmahout_slowness: 6
+      pgmahout_slowness: 12
+      # Prometheus and the exporters would take half of each processor.
+      pgmahout_monitoring: "off"
+      # A login can take longer than each of the profile's three tries.
+      pgmahout_pgpool_settings: {health_check_timeout: 13, health_check_max_retries: 0, sr_check_period: 60}
+      pgmahout_postgresql_settings: {wal_retrieve_retry_interval: 10s}
     TEXT
   end
 

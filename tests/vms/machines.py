@@ -121,7 +121,8 @@ def bring_up():
 
 
 def verifies():
-    pgmahout("verify", "--settle", "100", "--deadline", "120")
+    """pgmahout_slowness stretches these seconds."""
+    pgmahout("verify", "--settle", "60", "--deadline", "90")
 
 
 def domain(name):

@@ -54,7 +54,7 @@
   register: __membership_detached
   changed_when: true
   failed_when: false # if this fails, those sessions end when the server stops, and reconnect
-  timeout: 30
+  timeout: "{{ 30 * pgmahout_slowness | default(1) | int }}"
   when:
     - not ansible_check_mode
     - membership_units[membership_layout.pgpool_service].active | default('') == 'active'

@@ -8,7 +8,7 @@
   changed_when: false
   failed_when: false # 1 and 7 mean that a node is down; the next task decides
   check_mode: false
-  timeout: 60
+  timeout: "{{ 60 * pgmahout_slowness | default(1) | int }}"
   when: inventory_hostname == membership_primary
 
 - name: Check that the node is fenced or permanently lost

@@ -25,7 +25,7 @@
         and (ansible_check_mode or not operation_only_look)
       failed_when: false # the next task fails and shows the output
       no_log: true # the settings hold secrets
-      timeout: "{{ operation_timeout }}"
+      timeout: "{{ operation_timeout | int * __operation_slowness | int }}"
   rescue:
     - name: Report why the command failed
       ansible.builtin.fail:

@@ -16,7 +16,7 @@
       no_log: true # the settings among the facts hold secrets
       delegate_to: localhost
       become: false
-      timeout: "{{ verify_timeout }}"
+      timeout: "{{ verify_timeout | int * pgmahout_slowness | default(1) | int }}"
   rescue:
     - name: Report why the command failed
       ansible.builtin.fail:
