@@ -158,7 +158,8 @@ std::vector<Violation> about_timers() {
     return with("    pgmahout_pgpool_settings: {" + settings + "}\n");
   };
   return {
-      {"slow-only-if-strict", with("    pgmahout_slowness: 2\n    pgmahout_durability: preferred\n"),
+      {"slow-only-if-strict",
+       with("    pgmahout_slowness: 2\n    pgmahout_durability: preferred\n"),
        "only timers prevent two writers"},
       {"timers-are-numbers", timers("wd_interval: 10s"), "wd_interval must be a plain number"},
       {"checks-run", timers("health_check_period: 0"), "switches health checks off"},
