@@ -15,7 +15,8 @@ STATE, HOME = "/var/lib/pgmahout", "/data1/pgsql/15"
 AGENT = "/usr/libexec/pgmahout/node"
 AS_POSTGRES = "runuser -u postgres --"
 WITHOUT_FSYNC = "strace -f -qq -o /dev/null -e trace=fsync,fdatasync -e inject=fsync,fdatasync:retval=0"
-KEEP_IN_MEMORY = """mount -o remount,commit=3600,noauto_da_alloc /
+# Without min_ratio, a few megabytes start the writeback of a disk that has written little so far.
+KEEP_IN_MEMORY = """mount -o remount,commit=3600,noauto_da_alloc /; echo 99 >/sys/class/bdi/$(cat /sys/block/vda/dev)/min_ratio
 sysctl -q vm.dirty_writeback_centisecs=0 vm.dirty_background_ratio=60 vm.dirty_ratio=70; sync; echo lost >/var/canary"""
 OUR_UNITS = "systemctl list-unit-files --state=enabled --no-legend 'pg*.service' 'postgresql*' | cut -d' ' -f1"
 
@@ -115,6 +116,8 @@ def test_archived_wal(standby):
 
 
 def test_fence(standby):
+    """The second suite begins here."""
+    pgmahout("pause", "--yes", "--reason", "power cuts")
     standby.order("fence", mode="immediate", reason="the test of a fence", **{"for": "test"})
     standby.keeps(f"{STATE}/fence.json")
     assert "the test of a fence" in standby.run(f"cat {STATE}/fence.json")
