@@ -17,7 +17,7 @@ struct MachineWish {
   bool destroys = false;
 };
 
-/// What is known of the address of a node without a VM.
+/// The address of a node without a VM, as the controller finds it.
 struct AddressUse {
   bool answers = false;  ///< an sshd does
   bool pinned = false;   ///< a key is pinned for it; if an sshd answers, its own

@@ -10,7 +10,7 @@ namespace pgmahout::act {
 
 inline constexpr std::size_t kVmRandomBytes = 36;
 
-/// What only a new VM needs.
+/// The login and the randomness of a new VM.
 struct VmIdentity {
   std::string user;
   std::string public_key;

@@ -14,7 +14,7 @@ struct MachineSituation {
 
 [[nodiscard]] bool is_wished(const model::MachineWish& wish, const std::string& node);
 
-/// What remains to be done, derived from what exists. Only VMs with our mark get a step. Errors:
+/// The remaining steps, derived from what exists. Only VMs with our mark get a step. Errors:
 /// refused.
 [[nodiscard]] model::Result<model::MachinePlan> plan_machines(const MachineSituation& situation);
 

@@ -7,7 +7,7 @@
 
 namespace pgmahout::inventory {
 
-/// What `init --proxmox` asks after the other questions. The token is asked apart, as a secret.
+/// `init --proxmox` asks these after the other questions. The token is asked apart, as a secret.
 [[nodiscard]] std::span<const Question> proxmox_questions();
 
 /// The answers as settings, without the token and the mark.
