@@ -52,7 +52,7 @@ struct MachinePlan {
   std::vector<std::string> notes;  ///< what is left as it is, and what endangers the cluster
 };
 
-/// What a run did, or as a dry run would do.
+/// The steps that a run did, or that a dry run would do.
 struct MachinesOutcome {
   std::vector<std::string> steps;
   std::vector<std::string> notes;

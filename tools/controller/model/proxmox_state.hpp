@@ -12,7 +12,7 @@
 
 namespace pgmahout::model {
 
-/// What a VM's own firewall does. The token cannot see whether the datacenter's switch is on.
+/// A VM's own firewall. The token cannot see whether the datacenter's switch is on.
 struct VmFirewall {
   bool drops_incoming = false;  ///< unless a rule allows it
   bool drops_vip = false;       ///< its filter of source addresses lacks the virtual IP

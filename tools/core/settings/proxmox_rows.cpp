@@ -148,7 +148,7 @@ constexpr std::array kProxmoxRows{
         "pgmahout_proxmox_template", {0, kHighestVmId}, "0",
         "ID of a template with cloud-init, which is cloned in place of the image. 0: none."),
     vm_number<&WantedVm::cores>("pgmahout_proxmox_cores", {1, 1024}, "2",
-                                "Cores of a new VM. One that exists is never changed."),
+                                "Cores of a new VM. An existing VM keeps its cores."),
     vm_number<&WantedVm::memory_mb>("pgmahout_proxmox_memory_mb", {1024, 1 << 24}, "4096",
                                     "Memory of a new VM, in MiB. Proxmox never takes it back."),
     vm_number<&WantedVm::disk_gb>(

@@ -119,7 +119,7 @@ ApiParameters cloud_init_drive(const model::Proxmox& proxmox, const ProxmoxVm& v
   return {{bus + std::to_string(slot), proxmox.storage + ":cloudinit"}};
 }
 
-// Whoever may look at the VM can read the serial number, so it goes when it has served.
+// Any user with VM.Audit can read the serial number, so it goes when it has served.
 ApiParameters finished(const ProxmoxVm& vm) {
   std::string notes;
   for (const auto& line : model::split_at(vm.setting("description"), '\n'))
