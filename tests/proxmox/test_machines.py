@@ -429,6 +429,18 @@ def test_destroying_asks_for_the_name_of_the_cluster(user, datacenter, proxmox):
     assert list(by_name(datacenter)) == ["postgres1"]
 
 
+def test_a_vm_that_appears_after_the_confirmation_is_not_destroyed(user, datacenter, proxmox):
+    user.creates()
+    late = datacenter.vms.pop(102)
+
+    def appear(carry_out):
+        datacenter.vms[102] = late
+        return carry_out()
+    proxmox.when(WRITE, appear)
+    assert "not in the plan that you confirmed" in user.type(*DESTROY, code=INCOMPLETE)
+    assert late.running and late.config["protection"] and user.hosts["postgres3"]["ansible_host"] in user.pinned()
+
+
 def test_init_asks_for_proxmox_and_keeps_the_token_secret(user, datacenter, proxmox):
     mine = user.home / "mine"
     nodes = ",".join(f"{name}={host['ansible_host']}" for name, host in user.hosts.items())
