@@ -3,11 +3,9 @@
 Its kernel writes nothing back by itself, and none of its services starts at a boot to write anything again.
 """
 import json
-import shlex
 
 import machines
 import pytest
-from failoverlib.during_failover import HUNTER
 from machines import on, pgmahout, sql
 
 pytestmark = pytest.mark.apart
@@ -19,6 +17,9 @@ WITHOUT_FSYNC = "strace -f -qq -o /dev/null -e trace=fsync,fdatasync -e inject=f
 KEEP_IN_MEMORY = """mount -o remount,commit=3600,noauto_da_alloc /; echo 99 >/sys/class/bdi/$(cat /sys/block/vda/dev)/min_ratio
 sysctl -q vm.dirty_writeback_centisecs=0 vm.dirty_background_ratio=60 vm.dirty_ratio=70; sync; echo lost >/var/canary"""
 OUR_UNITS = "systemctl list-unit-files --state=enabled --no-legend 'pg*.service' 'postgresql*' | cut -d' ' -f1"
+UNTIL_THE_FREEZE = f"""cat >/run/order; from=$(($(stat -c %s {STATE}/journal.jsonl) + 1))
+setsid {AS_POSTGRES} {AGENT} </run/order & agent=$!
+tail --pid=$agent -fc +$from {STATE}/journal.jsonl | {{ grep -q '"step":"freeze"' && kill -9 -$agent; }}"""
 
 
 def request(operation, **fields):
@@ -139,8 +140,6 @@ def test_saved_diverged_wal(standby):
 def test_freeze(standby):
     """A failover on the other standby is killed as soon as its journal has the freeze."""
     on(standby.primary, "systemctl stop postgresql@15-main")
-    order = request("failover", lost=standby.primary, to=standby.neighbour)
-    on(standby.neighbour, f"python3 -c {shlex.quote(HUNTER)} {AGENT} freeze & sleep 10; "
-                          f"echo {shlex.quote(order)} | {AS_POSTGRES} {AGENT} || :; wait")
+    on(standby.neighbour, UNTIL_THE_FREEZE, request("failover", lost=standby.primary, to=standby.neighbour))
     assert "primary_conninfo = ''" in standby.run(f"cat {HOME}/data/postgresql.auto.conf")
     standby.keeps(f"{HOME}/data/postgresql.auto.conf")
