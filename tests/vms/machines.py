@@ -143,7 +143,7 @@ def cut_power(name):
 
 
 def power_on(name):
-    for network in must("virsh", "net-list", "--inactive", "--name").split():
+    for network in must("virsh", "net-list", "--inactive", "--name").splitlines():
         must("virsh", "net-start", network)
     if not is_on(name):
         must("virsh", "start", domain(name))
