@@ -43,7 +43,8 @@ class Owner:
         assert [vm.node for _, vm in sorted(self.proxmox.datacenter.vms.items())] == list(hosts)
         self.type(PGMAHOUT, "verify", "--settle", "120", "--deadline", "150")
         for name in self.proxmox.datacenter.guests.names.values():
-            assert not self.cluster.try_on(name, "grep", "-rlsF", SECRET, "/etc", "/home", "/var/log", "/var/lib/pgmahout")
+            search = f"grep -rlF {SECRET} /etc /home /var/log /var/lib/pgmahout; echo $?"
+            assert self.cluster.on(name, "sh", "-c", search) == "1"
 
 
 def listening_in(network, datacenter, certificate):
