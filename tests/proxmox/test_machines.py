@@ -500,3 +500,13 @@ def test_the_playbooks_show_the_plan_and_the_refusal(user, datacenter, proxmox):
     assert "postgres3: create a VM on pve3" in said and "cannot be checked until the VMs run" in said
     datacenter.acl[USER].pop("/nodes")
     assert "pveum acl modify /nodes/pve1" in play("add_node", "-e", "node=postgres3")
+
+
+def test_an_empty_address_lets_bootstrap_and_the_playbooks_do_without_proxmox(user, proxmox):
+    """No node exists, so each goes on until it misses them."""
+    without = ("--check", "-e", "pgmahout_proxmox_url=")
+    assert "Network is unreachable" in user.type("bootstrap", *without, code=None)
+    for name in ("add_node", "replace_node"):
+        assert "PLAY [Gather facts" in user.run("ansible-playbook", "-i", user.inventory(), f"playbooks/{name}.yml",
+                                                "-e", "node=postgres3", *without, code=None)
+    assert proxmox.requests == []
