@@ -2,7 +2,7 @@
 # Builds a cluster on bare hosts, or brings a running cluster in line with the inventory:
 #   ansible-playbook -i inventories/lab site.yml [--check --diff] [--tags STAGE]
 # Stages (tags): preflight, system, packages, firewall, ssh, tools, etcd, postgresql, standbys, guard, pgpool,
-# haproxy, backup, monitoring, verify.
+# pgbouncer, haproxy, backup, monitoring, verify.
 # Once a node holds data, the primary is found by asking the servers, never taken from the inventory.
 - name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: playbooks/facts.yml
@@ -48,6 +48,10 @@
   vars:
     pgmahout_pgpool_runs: true
   when: cluster_state_adopted | default('') | length > 0
+
+# Before HAProxy, which reports a node without its PgBouncer as closed.
+- name: PgBouncer
+  ansible.builtin.import_playbook: playbooks/parts/pgbouncer.yml
 
 - name: HAProxy
   ansible.builtin.import_playbook: playbooks/haproxy.yml

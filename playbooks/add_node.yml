@@ -70,6 +70,9 @@
 - name: Pgpool-II
   ansible.builtin.import_playbook: pgpool.yml
 
+- name: PgBouncer
+  ansible.builtin.import_playbook: parts/pgbouncer.yml
+
 - name: HAProxy
   ansible.builtin.import_playbook: haproxy.yml
 

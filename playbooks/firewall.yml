@@ -14,6 +14,7 @@
         firewall_kind: "{{ cluster_facts_result.msg.cluster.firewall }}"
         firewall_active: "{{ cluster_state_probe.firewall }}"
         firewall_network: "{{ cluster_facts_result.msg.cluster.network }}"
+        firewall_other_networks: "{{ cluster_facts_result.msg.cluster.other_networks | default([]) }}"
         firewall_tcp_ports: "{{ cluster_state_seen.ports.tcp }}"
         firewall_udp_ports: "{{ cluster_state_seen.ports.udp }}"
         firewall_client_tcp_ports: "{{ cluster_state_seen.ports.proxy_tcp }}"
@@ -29,7 +30,8 @@
         # A node may send from the virtual IP while it holds it.
         firewall_members: >-
           {{ cluster_facts_result.msg.cluster.nodes | map(attribute='address') | list
-          + [cluster_facts_result.msg.cluster.vip] if pgmahout_close_internal_ports | default(true) | bool else [] }}
+          + [cluster_facts_result.msg.cluster.vip] | select | list
+          if pgmahout_close_internal_ports | default(true) | bool else [] }}
         # The role haproxy writes this file later, so a wildcard names it.
         firewall_nftables_includes: >-
           {{ ['/etc/pgmahout/handover*.nft'] if cluster_facts_result.msg.cluster.proxy is defined else [] }}

@@ -2,7 +2,7 @@
 # Removes a node from the cluster after it was removed from the inventory:
 #   ansible-playbook -i INVENTORY playbooks/remove_node.yml -e node=postgres4 [-e confirm=postgres4] [--check --diff]
 # Stop the node with retire_node.yml first. For a node that is permanently lost, pass -e node_is_gone=true. Pgpool-II
-# restarts on all nodes together, so the virtual IP is down until the watchdogs elect a leader.
+# restarts on all nodes together, which closes its port for a while; without HAProxy, the virtual IP too.
 - name: Ask for confirmation
   hosts: localhost
   connection: local

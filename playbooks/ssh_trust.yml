@@ -16,4 +16,4 @@
         # A node may send from the virtual IP while it holds it.
         ssh_trust_addresses: >-
           {{ cluster_facts_result.msg.cluster.nodes | map(attribute='address') | list
-          + [cluster_facts_result.msg.cluster.vip] }}
+          + [cluster_facts_result.msg.cluster.vip] | select | list }}

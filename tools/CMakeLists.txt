@@ -14,7 +14,8 @@ target_compile_definitions(pgmahout_core PUBLIC PGMAHOUT_VERSION="${PROJECT_VERS
 
 file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS node/*.cpp)
 file(GLOB PROGRAM_SOURCES CONFIGURE_DEPENDS node/programs/*.cpp)
-list(REMOVE_ITEM NODE_SOURCES ${PROGRAM_SOURCES})
+set(REWIND_FILTER_SOURCE ${CMAKE_CURRENT_SOURCE_DIR}/node/preload/rewind_filter.cpp)
+list(REMOVE_ITEM NODE_SOURCES ${PROGRAM_SOURCES} ${REWIND_FILTER_SOURCE})
 add_library(pgmahout_node STATIC ${NODE_SOURCES})
 # Only here: loading libcurl and what it needs would add milliseconds to every start of the command.
 target_link_libraries(pgmahout_node PUBLIC pgmahout_core PRIVATE PkgConfig::LIBCURL)
@@ -50,6 +51,13 @@ foreach(name IN ITEMS failover follow_primary escalation de_escalation recovery_
     COMMAND ${CMAKE_COMMAND} -E create_symlink on_node ${link} BYPRODUCTS ${link} VERBATIM)
   install(FILES ${link} DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/pgmahout COMPONENT node)
 endforeach()
+
+# pg_rewind loads it, and has no sanitizers: so it gets none of our options.
+add_library(rewind_filter MODULE ${REWIND_FILTER_SOURCE})
+set_target_properties(rewind_filter PROPERTIES PREFIX "")
+target_link_libraries(rewind_filter PRIVATE PkgConfig::LIBPQ ${CMAKE_DL_LIBS})
+add_dependencies(on_node rewind_filter)
+install(TARGETS rewind_filter DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/pgmahout COMPONENT node)
 
 # The distribution's tmpfiles and logrotate limit the files that grow on a node.
 install(FILES node/programs/tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME pgmahout.conf COMPONENT node)

@@ -182,6 +182,20 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: automatic failover is paused since more than an hour"
           next: pgmahout resume
+      - alert: Entrance
+        expr: pgmahout_finding{id=~"entrance[.].*"}
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.cluster }} {{ $labels.node }}: clients may not get in ({{ $labels.id }})"
+          next: pgmahout status explains it
+      - alert: PoolerWaits
+        expr: pgmahout_pooler_wait_seconds > 5
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.cluster }} {{ $labels.node }}: clients of PgBouncer wait {{ $value }} s for a session"
+          next: end long transactions, or raise pgmahout_pgbouncer_pool_size
       # Whatever else pgmahout status finds; what has an alert of its own above is left out.
       - alert: Finding
         expr: >-

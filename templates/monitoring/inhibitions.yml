@@ -7,7 +7,7 @@ inhibit_rules:
     target_matchers: [alertname!~"HostSilent|ClusterSilent|Heartbeat", node!=""]
     equal: [cluster, node]
   - source_matchers: [alertname="NoPrimary"]
-    target_matchers: [alertname=~"VirtualAddress|CommitsWait|NotStreaming|NoWayToWrite"]
+    target_matchers: [alertname=~"VirtualAddress|CommitsWait|NotStreaming|NoWayToWrite|PoolerWaits"]
     equal: [cluster]
   - source_matchers: [alertname="FailoverNotReady"]
     target_matchers: [alertname="Finding"]

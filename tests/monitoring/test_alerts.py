@@ -29,7 +29,7 @@ SETTINGS = {"pgmahout_monitoring": "prometheus", "pgmahout_mail_server": "smtp.e
 STEP = 5  # seconds between two values
 LENGTH = 1000  # values
 HEALTHY = {"node_fenced": 0, "node_guarded": 1, "node_paused": 0, "quorum": 1, "server_answers": 1,
-           "connections": 10, "connections_limit": 100, "pool_free": 20, "pool_size": 32,
+           "connections": 10, "connections_limit": 100, "pool_free": 20, "pooler_wait_seconds": 0, "pool_size": 32,
            "xid_age": 1000, "archive_failing": 0}
 OF_PRIMARY = {"synchronous_needed": 1, "synchronous_present": 2, "slot_limit_bytes": 1000}
 
@@ -112,6 +112,9 @@ CASES = [
     ("a node has no word for us", {("*", "n1"): None, ("up", "n1"): 1}, 70, {"Unguarded"}),
     ("many clients", {("connections", PRIMARY): 95}, 310, {"Connections"}),
     ("Pgpool-II is full", {("pool_free", "n1"): 0}, 70, {"PoolFull"}),
+    ("clients of PgBouncer wait", {("pooler_wait_seconds", "n1"): 20}, 70, {"PoolerWaits"}),
+    ("they wait for a switchover", {("pooler_wait_seconds", "n1"): 20}, 30, set()),
+    ("a hook fails", {"finding": "entrance.stuck"}, 40, {"Entrance"}),
     ("nothing is frozen", {("xid_age", PRIMARY): 6e8}, 610, {"TransactionIds"}),
     ("failover is paused for a lunch", {("node_paused", node): 1 for node in NODES}, 3000, set()),
     ("somebody forgot to resume", {("node_paused", node): 1 for node in NODES}, 3700, {"Paused"}),

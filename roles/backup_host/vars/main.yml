@@ -19,7 +19,7 @@ __backup_host_authorized: >-
   {%- for key in __backup_host_node_keys.results if key.rc | default(1) == 0 -%}
   {%- set facts = hostvars[key.item].ansible_facts -%}
   {%- set addresses = facts.all_ipv4_addresses + facts.all_ipv6_addresses | reject('match', 'fe80') | list
-  + [backup_host_cluster.vip] -%}
+  + [backup_host_cluster.vip] | select | list -%}
   {%- set _ = lines.append('from="' ~ addresses | unique | sort | join(',') ~ '",restrict,command="'
   ~ backup_host_wanted.etc ~ '/serve" ' ~ key.stdout.split()[:2] | join(' ')) -%}
   {%- endfor -%}

@@ -18,3 +18,4 @@ firewall_members: []
 firewall_internal_tcp_ports: []
 firewall_internal_udp_ports: []
 firewall_files_known: {}
+firewall_other_networks: []

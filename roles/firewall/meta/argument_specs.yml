@@ -12,6 +12,11 @@ argument_specs:
         type: str
         required: true
         description: Network (CIDR) that may reach the ports.
+      firewall_other_networks:
+        type: list
+        elements: str
+        default: []
+        description: Further networks of the nodes, which may reach the same ports.
       firewall_kind:
         type: str
         default: auto

@@ -1,4 +1,17 @@
 ---
+# It may hold a token, so no diff shows it.
+- name: Copy the hook that moves the clients' address
+  ansible.builtin.copy:
+    src: "{{ [inventory_dir, guard_cluster.entrance.hook] | path_join }}"
+    dest: "{{ guard_layout.etc }}/entry_hook"
+    owner: root
+    group: "{{ guard_os_user }}"
+    mode: "0750"
+  diff: false
+  when:
+    - guard_cluster.entrance.hook | default('') | length > 0
+    - guard_ready
+
 # In check mode the units may be missing still.
 - name: Show what would be started
   ansible.builtin.debug:

@@ -1,5 +1,5 @@
 ---
-- name: Stop the node's guard, cluster manager, HAProxy, backups and monitoring
+- name: Stop the node's guard, cluster manager, PgBouncer, HAProxy, backups and monitoring
   ansible.builtin.systemd:
     name: "{{ item }}"
     state: stopped
@@ -8,6 +8,8 @@
     {{ ([membership_layout.guard_service,
     membership_layout.arbiter_service | default(''),
     membership_layout.manager_service | default(membership_layout.pgpool_service)] | select | unique | list
+    + (membership_manifest | selectattr('on_change', 'equalto', 'restart_pooler') | map(attribute='destination')
+    | map('basename') | map('splitext') | map('first') | list)
     + ([membership_layout.proxy_service] if membership_manifest | selectattr('stage', 'equalto', 'proxy') | list
     else [])
     + ([membership_layout.archive_service] if __membership_has_backups | bool else []))

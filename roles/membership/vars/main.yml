@@ -20,6 +20,7 @@ __membership_of_root:
   - /etc/sudoers.d/pgmahout-terminal
   - "{{ membership_layout.etc }}/tls/postgresql.pem"
   - "{{ membership_layout.etc }}/tls/pgpool.pem"
+  - "{{ membership_layout.etc }}/entry_hook"
   - /var/backups/pgmahout/replaced # by role rendered_files
 # The forced command of the nodes' SSH keys.
 __membership_agent: "{{ membership_layout.libexec }}/node"

@@ -9,6 +9,8 @@ __operation_binary: >-
   else lookup('ansible.builtin.first_found', {'files': __operation_candidates, 'skip': true}) | default('', true) }}
 __operation_may_lose_slots: >-
   {{ allow_slot_loss | default(false) | bool and operation_name in ['switchover', 'restart', 'update'] }}
+__operation_ends_transactions: >-
+  {{ end_transactions | default(false) | bool and operation_name in ['switchover', 'restart', 'update'] }}
 __operation_slowness: >-
   {{ hostvars[(groups['postgres'] | default([]) + [inventory_hostname]) | first].pgmahout_slowness | default(1) }}
 __operation_inventories: "{{ ['--inventory'] | product(ansible_inventory_sources) | flatten }}"

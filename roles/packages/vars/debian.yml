@@ -34,6 +34,7 @@ __packages_replaced:
   - etcd-server
   - patroni
   - haproxy
+  - pgbouncer
   - prometheus
   - prometheus-alertmanager
   - prometheus-node-exporter

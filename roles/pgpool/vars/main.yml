@@ -24,7 +24,7 @@ __pgpool_show_nodes:
   - "{{ pgpool_layout.postgresql_bin }}/psql"
   - -XAtqw
   - --field-separator=,
-  - "--host={{ pgpool_cluster.vip }}"
+  - "--host={{ pgpool_cluster.vip or pgpool_address }}"
   - "--port={{ pgpool_cluster.pgpool.port }}"
   - "--username={{ pgpool_cluster.pgpool.user }}"
   - --dbname=postgres
@@ -34,7 +34,7 @@ __pgpool_member_line: " [0-9]+ (?:LEADER|STANDBY)"
 # Some Pgpool-II was started by this run.
 __pgpool_is_new: >-
   {{ ansible_play_hosts | map('extract', hostvars, 'pgpool_was_running') | select('false') | list | length > 0 }}
-# The leader last: each restart of a leader moves the VIP.
+# The leader last: each restart of a leader costs an election, and without HAProxy moves the VIP.
 __pgpool_leaders: >-
   {{ ansible_play_hosts | map('extract', hostvars) | selectattr('pgpool_is_leader', 'defined')
   | selectattr('pgpool_is_leader') | map(attribute='inventory_hostname') | list }}

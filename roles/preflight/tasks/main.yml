@@ -9,7 +9,22 @@
 
 - name: Find out whether another machine uses the VIP
   ansible.builtin.include_tasks: vip.yml
-  when: preflight_cluster.vip not in __preflight_addresses
+  when:
+    - preflight_cluster.vip | length > 0
+    - preflight_cluster.vip not in __preflight_addresses
+
+- name: Check the hook that moves the clients' address
+  ansible.builtin.assert:
+    that:
+      - __preflight_hook is file
+    fail_msg: >-
+      pgmahout_entry_hook names {{ __preflight_hook }}, which is no file on this machine. Give an absolute path, or one
+      relative to the inventory's directory. Nothing was changed.
+    quiet: true
+  vars:
+    __preflight_hook: "{{ [inventory_dir, preflight_cluster.entrance.hook] | path_join }}"
+  run_once: true
+  when: preflight_cluster.entrance.hook | default('') | length > 0
 
 - name: Check the machines and the network
   pgmahout_decide:

@@ -9,7 +9,7 @@ argument_specs:
       rendered_files_stage:
         type: str
         required: true
-        choices: [system, node, postgresql, pgpool, recovery, proxy, backup, monitoring, etcd]
+        choices: [system, node, postgresql, pgpool, recovery, proxy, backup, monitoring, etcd, pooler]
         description: The stage whose files are handled.
       rendered_files_manifest:
         type: list

@@ -68,7 +68,7 @@ class Client:
     """A program that writes, and its answers with their times."""
 
     def __init__(self, cluster: Cluster, driver: str, kind: str, strings: dict[str, str],
-                 directory: Path = WORKPLACE) -> None:
+                 directory: Path = WORKPLACE, environment: Iterable[str] = ()) -> None:
         self.driver = driver
         self.kind = kind
         self.told: list[tuple[float, bool, str]] = []
@@ -78,7 +78,7 @@ class Client:
         self._words = strings[row]
         # The lab's password, which is no secret.
         self._argv = cluster.argv("run", "--", "env", "-C", directory, "PGUSER=ledger",
-                                  f"PGPASSWORD={LEDGER_PASSWORD}", *program)
+                                  f"PGPASSWORD={LEDGER_PASSWORD}", *environment, *program)
         self.start()
 
     def __str__(self) -> str:

@@ -13,7 +13,7 @@ Fault = Callable[[Cluster], AbstractContextManager[None]]
 
 
 def holder(cluster: Cluster) -> str:
-    return next(host for host in cluster.names if cluster.vip in cluster.on(host, "ip", "-o", "address"))
+    return cluster.holders()[0]
 
 
 def switch_to(cluster: Cluster, host: str) -> None:

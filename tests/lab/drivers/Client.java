@@ -11,13 +11,19 @@ public class Client {
     pool.setUsername(System.getenv("PGUSER"));
     pool.setPassword(System.getenv("PGPASSWORD"));
     pool.setMaximumPoolSize(1);
+    boolean inTransactions = System.getenv("IN_TRANSACTIONS") != null;
     for (int number = 1;; ++number) {
       try (Connection session = pool.getConnection();
            PreparedStatement row =
                session.prepareStatement("insert into written values (?, ?) returning ballast(client)")) {
         row.setString(1, words[0]);
         row.setInt(2, number);
+        session.setAutoCommit(!inTransactions);
         row.execute();
+        if (inTransactions) {
+          session.createStatement().execute("select pg_sleep(0.05)");
+          session.commit();
+        }
         System.out.println("ok " + number);
       } catch (SQLException error) {
         System.out.println("no " + error.getSQLState());

@@ -1,9 +1,12 @@
 """Writes numbered rows by asyncpg; see ../test_drivers."""
 
 import asyncio
+import os
 import sys
 
 import asyncpg
+
+IN_TRANSACTIONS = "IN_TRANSACTIONS" in os.environ
 
 
 async def write(name, words):
@@ -13,7 +16,11 @@ async def write(name, words):
         try:
             if session is None:
                 session = await eval(f"asyncpg.connect({words})")
+            if IN_TRANSACTIONS:
+                await session.execute("begin")
             await session.execute("insert into written values ($1, $2) returning ballast(client)", name, number)
+            for statement in ("select pg_sleep(0.05)", "commit") if IN_TRANSACTIONS else ():
+                await session.execute(statement)
             print("ok", number, flush=True)
         except (asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError, OSError,
                 asyncio.TimeoutError) as error:

@@ -23,13 +23,21 @@ func code(err error) string {
 func main() {
 	var session *pgx.Conn
 	var err error
+	around := func(statement string) {
+		if err == nil && os.Getenv("IN_TRANSACTIONS") != "" {
+			_, err = session.Exec(context.Background(), statement)
+		}
+	}
 	for number := 1; ; number++ {
 		if session == nil {
 			session, err = pgx.Connect(context.Background(), os.Args[2])
 		}
+		around("begin")
 		if err == nil {
 			_, err = session.Exec(context.Background(), "insert into written values ($1, $2) returning ballast(client)", os.Args[1], number)
 		}
+		around("select pg_sleep(0.05)")
+		around("commit")
 		if err == nil {
 			fmt.Println("ok", number)
 		} else {

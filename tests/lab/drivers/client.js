@@ -5,10 +5,18 @@ const [name, words] = process.argv.slice(2)
 const pool = new Pool({ max: 1, ...eval(`(${words})`) })
 pool.on('error', () => {})
 
+// The pool has one session, so all statements meet there.
+async function around (statement) {
+  if (process.env.IN_TRANSACTIONS) await pool.query(statement)
+}
+
 async function write () {
   for (let number = 1; ; ++number) {
     try {
+      await around('begin')
       await pool.query('insert into written values ($1, $2) returning ballast(client)', [name, number])
+      await around('select pg_sleep(0.05)')
+      await around('commit')
       console.log(`ok ${number}`)
     } catch (error) {
       console.log(`no ${error.code || error.message.replaceAll(' ', '_')}`)

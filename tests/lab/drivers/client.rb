@@ -7,7 +7,9 @@ session = nil
 (1..).each do |number|
   begin
     session ||= PG.connect(words)
+    session.exec('begin') if ENV['IN_TRANSACTIONS']
     session.exec_params('insert into written values ($1, $2) returning ballast(client)', [name, number])
+    ['select pg_sleep(0.05)', 'commit'].each { |statement| session.exec(statement) } if ENV['IN_TRANSACTIONS']
     puts "ok #{number}"
   rescue PG::Error => error
     puts "no #{error.respond_to?(:sql_state) && error.sql_state || error.class}"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from failoverlib import (
+    address,
     administered,
     drills,
     during_failover,
@@ -45,6 +46,9 @@ class Case:
         return self.called or self.scenario.__name__
 
 
+# Pgpool-II moves the virtual IP then.
+WITHOUT_HAPROXY = "pgmahout_haproxy: false\npgmahout_pgbouncer: false\n"
+
 SCENARIOS = (
     Case(scenarios.lost_rows_are_seen, must_say=("1 acknowledged rows lost", "1 rows twice")),
     Case(scenarios.two_writers_are_seen, must_say=("two writers",)),
@@ -83,7 +87,12 @@ SCENARIOS = (
     Case(surroundings.escalation_in_the_dark, row="F16"),
     Case(handover.firewall_reloaded_and_emptied, "standby"),
     Case(scenarios.five_changes_in_a_row, row="F17"),
-    Case(scenarios.vip_left_behind, "standby", row="F16"),
+    Case(scenarios.vip_left_behind, "standby", row="F16", settings=WITHOUT_HAPROXY, routes=()),
+    Case(address.address_stays, row="F16"),
+    Case(address.address_leaves_before_maintenance, row="F16"),
+    Case(address.address_holder_loses_power, row="F1"),
+    Case(address.address_holder_is_cut_off, row="F16"),
+    Case(address.address_holder_has_no_guard, row="F16"),
     Case(scenarios.online_recovery, "standby"),
     Case(scenarios.online_recovery_of_the_old_primary, "standby"),
     Case(scenarios.restarted_past_the_gate),
@@ -112,9 +121,11 @@ SCENARIOS = (
     Case(left_behind.in_use_planned_change, row="U12"),
     *(Case(scenario, "primary") for scenario in (
         remedies.remedies_of_a_standby, remedies.remedies_of_lost_standbys, remedies.remedies_of_logins,
-        remedies.remedies_by_site, remedies.remedies_pgpool_by_hand, remedies.remedies_pgpool_stopped,
-        remedies.remedies_by_update, remedies.remedies_of_the_address, remedies.remedies_pgpool_lost_slot,
+        remedies.remedies_by_site, remedies.remedies_pgpool_by_hand,
+        remedies.remedies_by_update, remedies.remedies_pgpool_lost_slot,
         remedies.remedies_pgpool_full_or_mistaken, remedies.remedies_patroni_silent, remedies.remedies_patroni_etcd)),
+    *(Case(scenario, "primary", settings=WITHOUT_HAPROXY, routes=())
+      for scenario in (remedies.remedies_pgpool_stopped, remedies.remedies_pgpool_address)),
     Case(remedies.remedies_pgpool_two_leaders, "standby"),
     Case(remedies.remedies_pgpool_passwords_by_the_old_primary, "standby"),
     Case(remedies.remedies_pgpool_passwords_by_hand, "standby"),

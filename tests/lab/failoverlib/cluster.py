@@ -79,6 +79,7 @@ class Cluster:
     with as many hosts as are wanted."""
 
     vip = "10.0.0.180"
+    has_vip = True  # if not, `vip` is where the clients connect
 
     def __init__(self, name: str, inventory: Path, hosts: int = 3) -> None:
         self.name = name
@@ -100,12 +101,12 @@ class Cluster:
     @property
     def port(self) -> int:
         """The port of the ledger's first client. The second one always writes through HAProxy."""
-        return self.other_port or (5432 if self.stack == "patroni" else 9999)
+        return self.other_port or (6432 if self.stack == "patroni" else 9999)
 
     @property
     def routes(self) -> dict[str, tuple[str, int]]:
         """The hosts and the port of each way to the primary."""
-        return {"manager": (self.vip, self.port), "haproxy": (self.vip, 5000),
+        return {"manager": (self.vip, self.port), "haproxy": (self.vip, 5000), "pooler": (self.vip, 6432),
                 "list": (",".join(node.address for node in self.nodes), 5432)}
 
     def node(self, name: str) -> Node:
@@ -208,6 +209,10 @@ class Cluster:
         if not wait_for(is_clear, HANGS):
             raise Failed(f"not one primary: {found}")
         return found[0]
+
+    def holders(self, among: Sequence[str] = ()) -> list[str]:
+        """The hosts that have the virtual IP."""
+        return [host for host in among or self.names if f" {self.vip}/" in self.try_on(host, "ip", "-o", "address")]
 
     def pcp(self, host: str, tool: str, *words: str) -> str:
         """Runs a PCP tool against the Pgpool-II on that host."""

@@ -73,8 +73,9 @@ def complaints(cluster: Cluster) -> list[str]:
     outside = [f"PostgreSQL's service on {host} is {view.service}" for host, view in views.items()
                if view.service != "active"]
     if cluster.stack == "patroni":
-        return mute or [*outside, *_replication(cluster, views), *_patroni(views)]
-    return mute or [*outside, *_replication(cluster, views), *_pools(views), *_watchdogs(views)]
+        return mute or [*outside, *_replication(cluster, views), *_patroni(views), *_address(cluster, views)]
+    return mute or [*outside, *_replication(cluster, views), *_pools(views), *_watchdogs(views),
+                    *_address(cluster, views)]
 
 
 def _replication(cluster: Cluster, views: dict[str, View]) -> list[str]:
@@ -101,9 +102,7 @@ def _follows(cluster: Cluster, view: View, primary: str, timeline: int) -> bool:
 
 
 def _patroni(views: dict[str, View]) -> list[str]:
-    found = [f"{host} has standbys that do not vote" for host, view in views.items() if view.watchdog != "0"]
-    return found + [f"{host} {'has' if view.vip else 'lacks'} the virtual IP" for host, view in views.items()
-                    if view.vip == view.server["standby"]]
+    return [f"{host} has standbys that do not vote" for host, view in views.items() if view.watchdog != "0"]
 
 
 def _pools(views: dict[str, View]) -> list[str]:
@@ -117,11 +116,13 @@ def _pools(views: dict[str, View]) -> list[str]:
 
 
 def _watchdogs(views: dict[str, View]) -> list[str]:
-    found = [f"the watchdog on {host} says {view.watchdog.split(';')[0] or 'nothing'}"
-             for host, view in views.items()
-             if view.watchdog.split(" ")[:1] != [str(len(views))]]
+    return [f"the watchdog on {host} says {view.watchdog.split(';')[0] or 'nothing'}"
+            for host, view in views.items() if view.watchdog.split(" ")[:1] != [str(len(views))]]
+
+
+def _address(cluster: Cluster, views: dict[str, View]) -> list[str]:
     holders = [host for host, view in views.items() if view.vip]
-    return found + ([] if len(holders) == 1 else [f"the virtual IP is on {holders}"])
+    return [] if len(holders) == 1 or not cluster.has_vip else [f"the virtual IP is on {holders}"]
 
 
 def wait_healthy(cluster: Cluster, seconds: float) -> list[str]:

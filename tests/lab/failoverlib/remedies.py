@@ -180,7 +180,7 @@ def remedies_by_update(trial: Trial) -> None:
     _run_pgmahout(trial, "server.versions", "")
 
 
-def remedies_of_the_address(trial: Trial) -> None:
+def remedies_pgpool_address(trial: Trial) -> None:
     """The address is moved by hand to a node that does not lead. Without sudo Pgpool-II cannot take it back."""
     cluster, address = trial.cluster, f"{trial.cluster.vip}/32"
     holder = trial.primary  # it leads too

@@ -41,6 +41,19 @@ class Plan:
     controller: str
     hosts: tuple[Host, ...]
 
+    @property
+    def networks(self) -> list[Network]:
+        """Each is a bridge of its own, and the controller routes between them."""
+        return [ipaddress.ip_network(each) for each in self.network.split(",")]
+
+    def place_of(self, address: str) -> int:
+        """The index of the network that has the address."""
+        return next(index for index, each in enumerate(self.networks) if ipaddress.ip_address(address) in each)
+
+    def router(self, index: int) -> str:
+        """The controller's address in that network."""
+        return _free_address(self.networks[index], {host.address for host in self.hosts} | {self.vip})
+
     def host(self, name: str) -> Host:
         """Return the host of that name; LabError lists the names that exist."""
         for host in self.hosts:
@@ -61,13 +74,14 @@ def read_plan(inventory: Path) -> Plan:
     if not names:
         raise LabError(f"{inventory}: no host in the group postgres, nor any other host")
     variables = {name: listing["_meta"]["hostvars"].get(name, {}) for name in names}
-    network = _network(inventory, names[0], variables[names[0]])
-    hosts = tuple(_host(name, number, variables[name], network)
+    networks = _networks(inventory, names[0], variables[names[0]])
+    hosts = tuple(_host(name, number, variables[name], networks)
                   for number, name in enumerate(names, start=1))
-    vip = _vip(names[0], variables[names[0]], network)
+    vip = _vip(names[0], variables[names[0]], networks)
     _refuse_twins(hosts, vip)
     taken = {host.address for host in hosts} | {vip}
-    return Plan(str(inventory.resolve()), str(network), vip, _free_address(network, taken), hosts)
+    return Plan(str(inventory.resolve()), ",".join(map(str, networks)), vip,
+                _free_address(networks[0], taken), hosts)
 
 
 def _listing(inventory: Path) -> dict[str, Any]:
@@ -99,36 +113,36 @@ def _value(host: str, variables: dict[str, Any], key: str, default: object = Non
     return text
 
 
-def _network(inventory: Path, host: str, variables: dict[str, Any]) -> Network:
+def _networks(inventory: Path, host: str, variables: dict[str, Any]) -> list[Network]:
     text = _value(host, variables, "pgmahout_network")
     if not text:
         raise LabError(f"{inventory}: pgmahout_network is not set (the hosts' network in CIDR "
                        "form, for example 10.0.0.0/24)")
     try:
-        return ipaddress.ip_network(text)
+        return [ipaddress.ip_network(each.strip()) for each in text.split(",")]
     except ValueError as error:
         raise LabError(f"{host}: pgmahout_network: {error}") from error
 
 
-def _address(host: str, key: str, text: str, network: Network) -> Address:
+def _address(host: str, key: str, text: str, networks: list[Network]) -> Address:
     try:
         address = ipaddress.ip_address(text)
     except ValueError as error:
         raise LabError(f"{host}: {key}: {error}") from error
-    if address not in network:
-        raise LabError(f"{host}: {key} {address} is not in pgmahout_network {network}")
+    if not any(address in network for network in networks):
+        raise LabError(f"{host}: {key} {address} is not in pgmahout_network {', '.join(map(str, networks))}")
     return address
 
 
-def _vip(host: str, variables: dict[str, Any], network: Network) -> str:
+def _vip(host: str, variables: dict[str, Any], networks: list[Network]) -> str:
     text = _value(host, variables, "pgmahout_vip")
-    return str(_address(host, "pgmahout_vip", text, network)) if text else ""
+    return str(_address(host, "pgmahout_vip", text, networks)) if text else ""
 
 
-def _host(name: str, number: int, variables: dict[str, Any], network: Network) -> Host:
+def _host(name: str, number: int, variables: dict[str, Any], networks: list[Network]) -> Host:
     if not _HOST_NAME.fullmatch(name):
         raise LabError(f"{name!r} cannot be a host name: letters, digits, dots and dashes only")
-    address = _address(name, "ansible_host", _value(name, variables, "ansible_host", name), network)
+    address = _address(name, "ansible_host", _value(name, variables, "ansible_host", name), networks)
     port = _value(name, variables, "ansible_port", 22)
     if not port.isdigit() or not 0 < int(port) < 65536:
         raise LabError(f"{name}: ansible_port {port!r} is not a port number (1..65535)")

@@ -1,4 +1,4 @@
-"""The LAN: one namespace with a bridge, a namespace per host, and nftables rules for partitions.
+"""The LAN: one namespace with a bridge for each network, a namespace per host, and nftables rules for partitions.
 
 Interfaces exist only inside the namespaces, so labs cannot clash. A host's port is called pN in
 the LAN namespace; while netem is on, a relay stands between pN and nN, which then is in the bridge.
@@ -7,7 +7,6 @@ the LAN namespace; while netem is on, a relay stands between pN and nN, which th
 from __future__ import annotations
 
 import hashlib
-import ipaddress
 import subprocess
 import sys
 from pathlib import Path
@@ -37,7 +36,7 @@ def _add_netns(netns: Path) -> None:
 
 
 def _set_address(netns: Path, device: str, plan: Plan, address: str) -> None:
-    length = ipaddress.ip_network(plan.network).prefixlen
+    length = plan.networks[plan.place_of(address)].prefixlen
     words = ["addr", "add", f"{address}/{length}", "dev", device]
     # Without nodad an IPv6 address is unusable for the second after the link came up.
     _ip(netns, *words, *(["nodad"] if ":" in address else []))
@@ -53,10 +52,15 @@ def make_lan(lab: Lab, plan: Plan) -> None:
     """Make the LAN namespace with its bridge and the controller's address."""
     drop_netns(lab.lan)
     _add_netns(lab.lan)
-    _ip(lab.lan, "link", "add", "name", BRIDGE, "type", "bridge", "forward_delay", "0",
-        "mcast_snooping", "0")
-    _ip(lab.lan, "link", "set", "dev", BRIDGE, "up")
-    _set_address(lab.lan, BRIDGE, plan, plan.controller)
+    if len(plan.networks) > 1:
+        run(["ip", "netns", "exec", lab.lan.name, "sysctl", "-q", "net.ipv4.ip_forward=1",
+             "net.ipv6.conf.all.forwarding=1"])
+    # The first bridge comes last: has_lan() goes by it.
+    for index in reversed(range(len(plan.networks))):
+        _ip(lab.lan, "link", "add", "name", f"br{index}", "type", "bridge", "forward_delay", "0",
+            "mcast_snooping", "0")
+        _ip(lab.lan, "link", "set", "dev", f"br{index}", "up")
+        _set_address(lab.lan, f"br{index}", plan, plan.router(index))
 
 
 def drop_netns(netns: Path) -> None:
@@ -77,9 +81,11 @@ def plug_in(lab: Lab, plan: Plan, host: Host) -> None:
     _add_netns(netns)
     _ip(lab.lan, "link", "add", "name", port, "type", "veth", "peer", "name", "eth0",
         "address", _mac(lab, host), "netns", netns.name)
-    _enslave(lab, port)
+    _enslave(lab, plan, host, port)
     _set_address(netns, "eth0", plan, host.address)
     _ip(netns, "link", "set", "dev", "eth0", "up")
+    if len(plan.networks) > 1:
+        _ip(netns, "route", "add", "default", "via", plan.router(plan.place_of(host.address)))
 
 
 def _mac(lab: Lab, host: Host) -> str:
@@ -88,10 +94,10 @@ def _mac(lab: Lab, host: Host) -> str:
     return "02:" + ":".join(digest[place:place + 2] for place in range(0, 10, 2))
 
 
-def _enslave(lab: Lab, port: str) -> None:
+def _enslave(lab: Lab, plan: Plan, host: Host, port: str) -> None:
     # A port must never speak itself: with ARP or IPv6 on, it would answer for the controller.
     _ip(lab.lan, "link", "set", "dev", port, "arp", "off", "addrgenmode", "none")
-    _ip(lab.lan, "link", "set", "dev", port, "master", BRIDGE, "up")
+    _ip(lab.lan, "link", "set", "dev", port, "master", f"br{plan.place_of(host.address)}", "up")
 
 
 def unplug(lab: Lab, host: Host) -> None:
@@ -162,13 +168,13 @@ def netem(lab: Lab, state: State, host: Host) -> None:
     cgroups.kill(cgroups.group(_relay_group(lab, host)))
     run(["ip", "-n", lab.lan.name, "link", "del", near], check=False)
     if not wanted:
-        return _enslave(lab, port)
+        return _enslave(lab, state.plan, host, port)
     _ip(lab.lan, "link", "add", "name", near, "type", "veth", "peer", "name", far)
     for device in (port, far):
         _ip(lab.lan, "link", "set", "dev", device, "nomaster", "arp", "off", "addrgenmode",
             "none", "up")
     _start_relay(lab, host, port, far, wanted)
-    return _enslave(lab, near)
+    return _enslave(lab, state.plan, host, near)
 
 
 def _start_relay(lab: Lab, host: Host, port: str, far: str, wanted: dict[str, float]) -> None:

@@ -66,6 +66,7 @@ model::Cluster ipv6_debian13() {
   cluster.guard_timers.promotion_wait_ms = 14000;
   cluster.pgpool.hba_rules = {{"host", "all", "app", "fd00:2::/64", "scram-sha-256", ""}};
   cluster.proxy.wanted = true;
+  cluster.pooler.wanted = true;
   cluster.proxy.networks = {"fd00:1::/64", "fd00:2::/64"};
   cluster.backup = {.target = "https://s3.example.com:9000/bucket/folder",
                     .region = "eu-central-1",

@@ -76,6 +76,28 @@ std::vector<Violation> about_nodes() {
   };
 }
 
+std::vector<Violation> about_entrance() {
+  const std::string proxy = "    pgmahout_haproxy: true\n";
+  const std::string no_vip = "    pgmahout_vip: ''\n";
+  const std::string pooler = "    pgmahout_pgbouncer: true\n";
+  return {
+      {"networks-fit", with("    pgmahout_network: 10.0.0.0/24, 10.0.1.0/24\n"), "cannot move"},
+      {"networks-fit", with(proxy + no_vip + "    pgmahout_network: 10.0.0.0/24, fd00::/64\n"),
+       "both IPv4 and IPv6"},
+      {"one-entrance", with(no_vip), "without HAProxy clients have no other entrance"},
+      {"one-entrance", with("    pgmahout_entry_address: db.example.org\n"), "cannot be combined"},
+      {"one-entrance", with(proxy + no_vip + "    pgmahout_entry_hook: move\n"),
+       "needs the address"},
+      {"pooler-can-serve", with(pooler), "PgBouncer needs HAProxy"},
+      {"pooler-can-serve", with(kPatroni + pooler + "    pgmahout_vip_follows_primary: true\n"),
+       "while their address moves"},
+      {"room-for-pooler",
+       with(proxy + pooler +
+            "    pgmahout_pgbouncer_pool_size: 40\n    pgmahout_max_connections: 300\n"),
+       "PgBouncer may open 126 connections, and max_connections leaves it 105"},
+  };
+}
+
 std::vector<Violation> about_network() {
   return {
       {"addresses-are-addresses", with_hosts(kTwo + "    db.example.org:\n"),
@@ -449,9 +471,10 @@ std::vector<Violation> about_proxmox() {
 std::vector<Violation> violations() {
   std::vector<Violation> all;
   for (const auto& part :
-       {about_nodes(), about_network(), about_versions_and_capacity(), about_replication(),
-        about_durability(), about_timers(), about_paths(), about_names(), about_secrets(),
-        about_access(), about_tls(), about_backups(), about_monitoring(), about_proxmox()})
+       {about_nodes(), about_network(), about_entrance(), about_versions_and_capacity(),
+        about_replication(), about_durability(), about_timers(), about_paths(), about_names(),
+        about_secrets(), about_access(), about_tls(), about_backups(), about_monitoring(),
+        about_proxmox()})
     all.insert(all.end(), part.begin(), part.end());
   return all;
 }

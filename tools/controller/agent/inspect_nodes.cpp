@@ -3,6 +3,7 @@
 #include "controller/agent/ask_agents.hpp"
 #include "controller/agent/today.hpp"
 #include "controller/decide/verify/heartbeat.hpp"
+#include "model/entrance.hpp"
 #include "model/json.hpp"
 #include "model/stack.hpp"
 #include "observe/backup_json.hpp"
@@ -26,17 +27,22 @@ struct Inspector {
   const ports::Deadline& deadline;
 };
 
-void add_vip_logins(const model::Cluster& cluster, observe::InspectRequest& request) {
+void add_vip_logins(const model::Cluster& cluster, const Node& node,
+                    observe::InspectRequest& request) {
+  const std::string& host = model::entrance_seen_from(cluster, node);
   const auto port = model::traits_of(cluster).login_port;
   const auto add = [&](const std::string& user, const model::Secret& password) {
-    request.logins.push_back({LoginKind::vip, user, cluster.vip, port, password});
+    request.logins.push_back({LoginKind::vip, user, host, port, password});
   };
   add(cluster.postgresql.superuser, cluster.postgresql.superuser_password);
   add(cluster.pgpool.user, cluster.pgpool.password);
   for (const model::DatabaseUser& user : cluster.postgresql.users)
     if (!user.password.empty()) add(user.name, user.password);
-  request.logins.push_back({LoginKind::wrong_password, cluster.pgpool.user, cluster.vip, port,
+  request.logins.push_back({LoginKind::wrong_password, cluster.pgpool.user, host, port,
                             model::Secret("not the password of anybody")});
+  if (!cluster.entrance.address.empty())
+    request.logins.push_back({LoginKind::vip, cluster.pgpool.user, cluster.entrance.address,
+                              cluster.proxy.write_port, cluster.pgpool.password});
 }
 
 void add_replication_logins(const model::Cluster& cluster, observe::InspectRequest& request) {
@@ -73,9 +79,10 @@ nlohmann::json inspect_question(const model::Cluster& cluster, const Node& node,
       .stack = cluster.stack};
   if (cluster.proxy.wanted)
     request.proxy_ports = {cluster.proxy.write_port, cluster.proxy.read_port};
+  if (cluster.pooler.wanted) request.proxy_ports.push_back(cluster.pooler.port);
   for (const model::ExpectedFile& file : expected.files) request.files.push_back(file.path);
   for (const auto& [name, value] : expected.kernel) request.kernel.push_back(name);
-  add_vip_logins(cluster, request);
+  add_vip_logins(cluster, node, request);
   add_replication_logins(cluster, request);
   return observe::request_to_json(request);
 }
@@ -103,14 +110,19 @@ model::Result<std::string> text_field(const nlohmann::json& answer, const char* 
   return std::unexpected(model::Error{.what = std::string("the agent's answer has no ") + field});
 }
 
-// Any node that answered can do the write, because the test is of the route through the virtual IP.
-// The last node is least likely to be the leader, which would reach the address without the
-// network.
+// HAProxy may not admit the superuser. So without Pgpool-II only the primary's node can write.
+bool can_write(const model::Cluster& cluster, const model::Result<model::NodeInspection>& state) {
+  if (!state) return false;
+  const auto& server = state->report.server;
+  return model::traits_of(cluster).has_pools || (server && !server->state.in_recovery);
+}
+
+// The last node is least likely to hold the virtual IP, which it would reach without the network.
 model::Result<std::string> write_from_one(const Inspector& inspector,
                                           const model::Inspection& inspection) {
   for (auto node = inspector.cluster.nodes.rbegin(); node != inspector.cluster.nodes.rend();
        ++node) {
-    if (!inspection.nodes.at(node->name)) continue;
+    if (!can_write(inspector.cluster, inspection.nodes.at(node->name))) continue;
     const nlohmann::json request{
         {"operation", "probe-write"},
         {"password", inspector.cluster.postgresql.superuser_password.reveal()}};
@@ -119,8 +131,9 @@ model::Result<std::string> write_from_one(const Inspector& inspector,
     if (!answer) return std::unexpected(answer.error());
     return text_field(*answer, "transaction");
   }
-  return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
-                                      .what = "no node answered, so nothing could be written"});
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::no_answer,
+                   .what = "no node that can write answered, so nothing was written"});
 }
 
 model::Result<bool> seen_by(const Inspector& inspector, const Node& node,

@@ -31,6 +31,7 @@ model::Result<std::string> order_switchover(
                          {"from", order.from},
                          {"to", order.to},
                          {"asked_by", asking_user()}};
+  if (order.end_transactions) request["end_transactions"] = true;
   const auto ask = [&] {
     return call(reach, order.leader, request, deadline, [&](const nlohmann::json& message) {
       on_step(model::field<std::string>(message, "step", ""));

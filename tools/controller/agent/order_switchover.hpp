@@ -16,6 +16,7 @@ struct SwitchoverOrder {
   const model::Node& leader;
   std::string from;
   std::string to;
+  bool end_transactions = false;  ///< those that keep PgBouncer from holding its clients back
 };
 
 /// Has the Pgpool-II leader's node run the switchover, and returns the new primary's name. Reports

@@ -94,6 +94,11 @@ void add_slot_loss_option(CLI::App& command, bool& allowed) {
                    "Change the primary even though its logical slots are lost");
 }
 
+void add_end_transactions_option(CLI::App& command, bool& allowed) {
+  command.add_flag("--end-transactions", allowed,
+                   "End the transactions of PgBouncer's clients that do not finish within 2 s");
+}
+
 void ask_what_stays(Access& access, const decide::Evidence& evidence, const PrimaryChange& change,
                     const std::stop_token& stop, model::Proposal& proposal) {
   if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;

@@ -55,6 +55,9 @@ struct PrimaryChange {
 /// Adds --allow-slot-loss to a command that changes the primary.
 void add_slot_loss_option(CLI::App& command, bool& allowed);
 
+/// Adds --end-transactions.
+void add_end_transactions_option(CLI::App& command, bool& allowed);
+
 /// Asks what will not arrive on the new primary, and adds it to the proposal.
 void ask_what_stays(Access& access, const decide::Evidence& evidence, const PrimaryChange& change,
                     const std::stop_token& stop, model::Proposal& proposal);

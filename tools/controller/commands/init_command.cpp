@@ -179,6 +179,30 @@ void add_adoption_options(CLI::App& command, act::AdoptServer& adopt) {
       ->needs("--adopt");
 }
 
+void add_entrance_options(CLI::App& command, inventory::InitInput& input) {
+  auto* vip = command.add_option("--vip", input.vip,
+                                 "Virtual IP: an unused address in the nodes' network, or none");
+  command.add_option("--network", input.network,
+                     "Networks of the nodes (default: their /24, or /64 for IPv6)");
+  auto* address = command.add_option_function<std::string>(
+      "--entry-address",
+      [&input](const std::string& given) {
+        input.entry_address = given;
+        input.vip = inventory::kNoVip;
+      },
+      "In place of --vip: the address of your load balancer, or the one that the hook moves");
+  address->excludes(vip);
+  command
+      .add_option_function<std::string>(
+          "--entry-hook",
+          [&input](const std::string& given) {
+            input.entry_hook = std::filesystem::absolute(given).string();
+          },
+          "Your executable that points that address at a node")
+      ->check(CLI::ExistingFile)
+      ->needs(address);
+}
+
 }  // namespace
 
 void add_init(CLI::App& app, Action& action) {
@@ -195,15 +219,14 @@ void add_init(CLI::App& app, Action& action) {
       ->required();
   command->add_option("--nodes", input.nodes,
                       "Hosts as NAME=ADDRESS,...; the first is the initial primary");
-  command->add_option("--vip", input.vip, "Virtual IP: an unused address in the nodes' network");
-  command->add_option("--network", input.network,
-                      "Network of the nodes (default: the virtual IP's /24, or /64 for IPv6)");
+  add_entrance_options(*command, input);
   command->add_option("--cluster-name", input.cluster_name,
                       "Name of the cluster (default: pgmahout)");
   command->add_option("--pg-version", input.postgresql_version,
                       "Major version of PostgreSQL (default: that of the nodes' system)");
   command->add_option("--profile", input.profile,
-                      "How soon a node counts as failed: fast, balanced (default) or safe");
+                      "How soon a node counts as failed: fast (default; balanced if asynchronous), "
+                      "balanced or safe");
   command->add_option("--synchronous", input.synchronous,
                       "Synchronous replication: quorum (default), priority or off");
   command->add_option("--ssh-user", input.ssh_user,

@@ -22,6 +22,7 @@ struct RestartOptions {
   std::vector<std::string> nodes;
   bool in_place = false;
   bool allow_slot_loss = false;
+  bool end_transactions = false;
 };
 
 model::Error with_rest(model::Error error, const std::string& node, bool begun) {
@@ -87,8 +88,10 @@ class Restart {
   [[nodiscard]] model::Result<model::ChangeResult> restart_in_place(const model::Node& primary,
                                                                     bool begun) {
     print_step(options_.change, "restarting " + primary.name + " in place");
+    nlohmann::json request{{"operation", "restart-primary"}};
+    if (options_.end_transactions) request["end_transactions"] = true;
     const auto answer =
-        agent::call(access_.reach(), primary, {{"operation", "restart-primary"}},
+        agent::call(access_.reach(), primary, request,
                     ports::Deadline(access_.clock(), agent::kSwitchoverTimeout, stop_.token()));
     if (!answer) return std::unexpected(with_rest(answer.error(), primary.name, begun));
     for (const auto& node : access_.cluster().nodes)
@@ -152,7 +155,8 @@ class Restart {
                      .what = "there is no " + manager() + " leader at the moment"},
                     order.primary->name, begun));
     const auto primary = agent::order_switchover(
-        access_.reach(), {*leader, order.primary->name, order.successor->name},
+        access_.reach(),
+        {*leader, order.primary->name, order.successor->name, options_.end_transactions},
         ports::Deadline(access_.clock(), agent::kSwitchoverTimeout, stop_.token()),
         [&](const std::string& step) { print_step(options_.change, step); });
     if (!primary) return std::unexpected(with_rest(primary.error(), order.primary->name, begun));
@@ -185,6 +189,7 @@ void add_restart(CLI::App& app, Action& action) {
                     "Restart the primary as the primary: clients wait longer, but unlogged tables "
                     "and logical slots stay");
   add_slot_loss_option(*command, options->allow_slot_loss);
+  add_end_transactions_option(*command, options->end_transactions);
   command->callback([options, &action] { action = [options] { return restart(*options); }; });
 }
 

@@ -18,6 +18,7 @@ struct SwitchoverOptions {
   std::string at;
   decide::StatusLimits limits;
   bool allow_slot_loss = false;
+  bool end_transactions = false;
 };
 
 class Switchover {
@@ -84,8 +85,8 @@ class Switchover {
     const ports::Deadline deadline(access_.clock(), agent::kSwitchoverTimeout, stop_.token());
     const auto& proposal = change_.proposal;
     const auto primary = agent::order_switchover(
-        access_.reach(), {*leader_, proposal.from, proposal.to}, deadline,
-        [&](const std::string& step) { print_step(options_.change, step); });
+        access_.reach(), {*leader_, proposal.from, proposal.to, options_.end_transactions},
+        deadline, [&](const std::string& step) { print_step(options_.change, step); });
     if (!primary) return std::unexpected(primary.error());
     const auto took = access_.clock().since(begun).count();
     return model::ChangeResult{.what = *primary + " is primary, and all nodes follow it",
@@ -118,6 +119,7 @@ void add_switchover(CLI::App& app, Action& action) {
   const auto options = std::make_shared<SwitchoverOptions>();
   add_change_options(*command, options->change);
   add_slot_loss_option(*command, options->allow_slot_loss);
+  add_end_transactions_option(*command, options->end_transactions);
   command->add_option("--to", options->to, "Node to become primary (default: the best candidate)");
   command->add_option("--at", options->at,
                       "Start at this local time, HH:MM or YYYY-MM-DDTHH:MM; checks and asks now, "

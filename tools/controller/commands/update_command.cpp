@@ -28,6 +28,7 @@ struct UpdateOptions {
   std::filesystem::path package;
   std::filesystem::path playbook;
   bool allow_slot_loss = false;
+  bool end_transactions = false;
 };
 
 // The command-line options to pass on to ansible-playbook.
@@ -37,6 +38,7 @@ std::vector<std::string> words_of(const UpdateOptions& options) {
     words.insert(words.end(),
                  {"-e", "pgmahout_package=" + std::filesystem::absolute(options.package).string()});
   if (options.allow_slot_loss) words.insert(words.end(), {"-e", "allow_slot_loss=true"});
+  if (options.end_transactions) words.insert(words.end(), {"-e", "end_transactions=true"});
   return words;
 }
 
@@ -125,6 +127,7 @@ void add_update(CLI::App& app, Action& action) {
   const auto options = std::make_shared<UpdateOptions>();
   add_change_options(*command, options->change);
   add_slot_loss_option(*command, options->allow_slot_loss);
+  add_end_transactions_option(*command, options->end_transactions);
   command->add_flag("--check", options->change.dry_run, "The same as --dry-run");
   command->add_option("--package", options->package,
                       "pgmahout's package for the nodes; required if the inventory names one");

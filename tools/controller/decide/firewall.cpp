@@ -17,7 +17,8 @@ void add_ports(FirewallPorts& firewall, const std::vector<model::ServicePort>& p
   for (const auto& port : ports) {
     const bool is_tcp = port.protocol == "tcp";
     if (port.callers == Callers::monitoring) add_number(firewall.watched_tcp, port.number);
-    if (port.callers == Callers::clients && port.program == "haproxy")
+    if (port.callers == Callers::clients &&
+        (port.program == "haproxy" || port.program == "pgbouncer"))
       add_number(firewall.proxy_tcp, port.number);
     if (port.callers == Callers::clients || port.callers == Callers::nodes)
       add_number(is_tcp ? firewall.tcp : firewall.udp, port.number);

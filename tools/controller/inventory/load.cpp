@@ -54,8 +54,7 @@ void choose_primary(BoundCluster& bound) {
 // Replaces host names by addresses, so that no failover depends on DNS. A name without exactly one
 // address in the network is kept, and the rules refuse it.
 void look_up_names(const LoadOptions& options, model::Cluster& cluster) {
-  const auto network = settings::parse_network(cluster.network);
-  if (!network || !options.addresses_of) return;
+  if (!options.addresses_of) return;
   for (auto& node : cluster.nodes) {
     // A resolver would read 10.0.0.010 as 10.0.0.8.
     const bool is_name = node.address.find_first_not_of("0123456789.") != std::string::npos;
@@ -63,7 +62,7 @@ void look_up_names(const LoadOptions& options, model::Cluster& cluster) {
     std::set<std::string> inside;
     for (const auto& text : options.addresses_of(node.address))
       if (const auto address = settings::parse_address(text);
-          address && network->contains(*address))
+          address && settings::network_with(cluster.networks(), *address))
         inside.insert(text);
     if (inside.size() == 1) node.address = *inside.begin();
   }

@@ -18,7 +18,10 @@ model::Result<void> check_apart(const model::Cluster& original, const model::Clu
     if (std::ranges::count(original.nodes, node.address, &model::Node::address) > 0)
       return cannot_copy("both inventories have the node " + node.address,
                          "a copy needs machines of its own; pgmahout restore goes back in place");
-  if (copy.vip == original.vip)
+  if (!copy.entrance.address.empty() && copy.entrance.address == original.entrance.address)
+    return cannot_copy("both inventories have the entry address " + copy.entrance.address,
+                       "give the copy another pgmahout_entry_address");
+  if (!copy.vip.empty() && copy.vip == original.vip)
     return cannot_copy("both inventories have the virtual IP " + copy.vip,
                        "give the copy another pgmahout_vip");
   if (copy.name == original.name && copy.backup.target == original.backup.target)

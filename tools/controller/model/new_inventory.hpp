@@ -41,8 +41,10 @@ struct NewProxmox {
 struct NewInventory {
   std::string cluster_name;
   std::vector<NewNode> nodes;
-  std::string vip;
-  std::string network;
+  std::string vip;  ///< empty: none
+  std::string entry_address;
+  std::string entry_hook;
+  std::string network;  ///< several have commas between them
   std::string postgresql_version;
   std::string profile;
   std::string synchronous;

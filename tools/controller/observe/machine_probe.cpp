@@ -7,6 +7,7 @@
 
 #include "controller/observe/embedded_scripts.hpp"
 #include "controller/observe/root_script.hpp"
+#include "model/entrance.hpp"
 #include "model/json.hpp"
 #include "model/lower_case.hpp"
 #include "model/names.hpp"
@@ -203,7 +204,7 @@ std::string inventory_of(const model::Cluster& cluster, const model::Node& node)
 
 ports::Command machine_question(const model::Cluster& cluster, const model::Node& node) {
   std::vector<std::string> arguments{
-      cluster.vip,
+      model::entrance_seen_from(cluster, node),
       std::to_string(cluster.pgpool.port),
       cluster.postgresql.data_directory,
       cluster.postgresql.archive_directory,

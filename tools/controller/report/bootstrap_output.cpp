@@ -104,6 +104,7 @@ Json connection_or_null(const std::optional<model::ConnectionText>& connection) 
           {"node", connection->node},
           {"asyncpg", connection->asyncpg},
           {"reads", connection->reads.empty() ? Json() : Json(connection->reads)},
+          {"pooled", connection->pooled.empty() ? Json() : Json(connection->pooled)},
           {"servers", connection->servers}};
 }
 

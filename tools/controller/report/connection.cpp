@@ -1,8 +1,12 @@
 #include "controller/report/connection.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <algorithm>
 #include <string_view>
+
+#include "model/entrance.hpp"
 
 namespace pgmahout::report {
 
@@ -77,7 +81,8 @@ struct ClientEndpoint {
   std::string user;
   std::string database;
   int port = 0;
-  std::string place;  ///< host, port and database, as in a URL
+  std::string hosts;  ///< with commas between them
+  std::string place;  ///< hosts, port and database, as in a URL
 };
 
 ClientEndpoint endpoint_of(const model::Cluster& cluster) {
@@ -87,8 +92,11 @@ ClientEndpoint endpoint_of(const model::Cluster& cluster) {
       .user = server.users.empty() ? without_users : server.users.front().name,
       .database = server.databases.empty() ? "postgres" : server.databases.front().name,
       .port = cluster.proxy.wanted ? cluster.proxy.write_port : cluster.pgpool.port,
-      .place = cluster.vip.contains(':') ? "[" + cluster.vip + "]" : cluster.vip};
-  endpoint.place += fmt::format(":{}/{}", endpoint.port, uri_part(endpoint.database));
+      .hosts = fmt::format("{}", fmt::join(model::entrance_hosts(cluster), ","))};
+  for (const auto& host : model::entrance_hosts(cluster))
+    endpoint.place += fmt::format("{}{}:{}", endpoint.place.empty() ? "" : ",",
+                                  host.contains(':') ? "[" + host + "]" : host, endpoint.port);
+  endpoint.place += "/" + uri_part(endpoint.database);
   return endpoint;
 }
 
@@ -104,17 +112,39 @@ void add_drivers_without_libpq(const model::Cluster& cluster, const ClientEndpoi
       proxied ? "&targetServerType=primary" : "");
   text.npgsql = fmt::format(
       "Host={};Port={};Database={};Username={};Timeout={};Command Timeout={};Keepalive=5{}",
-      cluster.vip, endpoint.port, npgsql_value(endpoint.database), npgsql_value(endpoint.user),
+      endpoint.hosts, endpoint.port, npgsql_value(endpoint.database), npgsql_value(endpoint.user),
       connect_seconds, kStatementSeconds,
       verified.empty() ? "" : ";SSL Mode=VerifyFull;Root Certificate=ca.crt");
   text.go = fmt::format("{}?connect_timeout={}{}{}", url, connect_seconds, verified,
                         proxied ? "&target_session_attrs=read-write" : "");
-  text.node = fmt::format(
-      R"({{connectionString: "{}{}", connectionTimeoutMillis: {}000, query_timeout: {}000, )"
-      "keepAlive: true}}",
-      url, query_of(verified), connect_seconds, kStatementSeconds);
+  // node-postgres knows no list of hosts.
+  if (!endpoint.hosts.contains(','))
+    text.node = fmt::format(
+        R"({{connectionString: "{}{}", connectionTimeoutMillis: {}000, query_timeout: {}000, )"
+        "keepAlive: true}}",
+        url, query_of(verified), connect_seconds, kStatementSeconds);
   text.asyncpg = fmt::format(R"("{}{}", timeout={}, command_timeout={})", url, query_of(verified),
                              connect_seconds, kStatementSeconds);
+}
+
+std::string login_words(const model::Cluster& cluster, const ClientEndpoint& endpoint,
+                        const model::ClientTimers& timers) {
+  return fmt::format("dbname={} user={} {}", keyword_value(endpoint.database),
+                     keyword_value(endpoint.user),
+                     timer_words(timers, ' ') + encryption_words(cluster, ' '));
+}
+
+// A login waits while PgBouncer holds its clients back.
+std::string through_pooler(const model::Cluster& cluster, const ClientEndpoint& endpoint,
+                           model::ClientTimers timers) {
+  constexpr std::int64_t kHeldLoginSeconds = 10;
+  timers.connect_seconds = std::max<std::int64_t>(timers.connect_seconds, kHeldLoginSeconds);
+  return psql(endpoint.hosts, cluster.pooler.port, login_words(cluster, endpoint, timers));
+}
+
+std::string entrance_name(const model::Cluster& cluster) {
+  if (!cluster.vip.empty()) return "the virtual IP";
+  return cluster.entrance.address.empty() ? "any node" : cluster.entrance.address;
 }
 
 }  // namespace
@@ -125,24 +155,24 @@ model::ConnectionText connection_text(const model::Cluster& cluster,
                                       const model::ClientTimers& timers) {
   const ClientEndpoint endpoint = endpoint_of(cluster);
   const bool proxied = cluster.proxy.wanted;
-  const std::string who = fmt::format("dbname={} user={} {}", keyword_value(endpoint.database),
-                                      keyword_value(endpoint.user),
-                                      timer_words(timers, ' ') + encryption_words(cluster, ' '));
+  const std::string who = login_words(cluster, endpoint, timers);
   const std::string writer = " target_session_attrs=read-write";
   model::ConnectionText text{
-      .psql = psql(cluster.vip, endpoint.port, who + (proxied ? writer : "")),
+      .psql = psql(endpoint.hosts, endpoint.port, who + (proxied ? writer : "")),
       .uri = fmt::format("postgresql://{}:********@{}?{}{}", uri_part(endpoint.user),
                          endpoint.place, timer_words(timers, '&') + encryption_words(cluster, '&'),
                          proxied ? "&target_session_attrs=read-write" : ""),
-      .reads = proxied ? psql(cluster.vip, cluster.proxy.read_port, who) : "",
+      .reads = proxied ? psql(endpoint.hosts, cluster.proxy.read_port, who) : "",
       .servers = psql(addresses(cluster), cluster.postgresql.port, who + writer),
+      .pooled = cluster.pooler.wanted ? through_pooler(cluster, endpoint, timers) : "",
+      .through = entrance_name(cluster),
       .authority = cluster.tls.mode == model::TlsMode::required};
   add_drivers_without_libpq(cluster, endpoint, timers.connect_seconds, text);
   return text;
 }
 
 std::string connection_lines(const model::ConnectionText& connection) {
-  std::string text = "Clients connect through the virtual IP:\n";
+  std::string text = "Clients connect through " + connection.through + ":\n";
   const auto add = [&](std::string_view client, const std::string& words) {
     if (!words.empty()) text += fmt::format("  {:<14} {}\n", client, words);
   };
@@ -154,7 +184,10 @@ std::string connection_lines(const model::ConnectionText& connection) {
   add("node-postgres", connection.node);
   add("asyncpg", connection.asyncpg);
   add("read-only", connection.reads);
-  text += "Without the virtual IP, for drivers that skip an unreachable host:\n";
+  if (!connection.pooled.empty())
+    text += "Through PgBouncer, which hides planned changes and keeps no state of a session:\n";
+  add("pooled", connection.pooled);
+  text += "Straight to the servers, for drivers that skip an unreachable host:\n";
   add("list", connection.servers);
   text +=
       "psycopg, PHP, Ruby and Perl take the words of libpq. Each part has its reason:\n"

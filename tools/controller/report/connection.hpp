@@ -5,9 +5,9 @@
 
 namespace pgmahout::report {
 
-/// Connection strings through the virtual IP, for the inventory's first user and database, or else
+/// Connection strings through the entrance, for the inventory's first user and database, or else
 /// the superuser and the database postgres. Passwords are masked or omitted. The timers let clients
-/// notice that the host with the virtual IP has lost power.
+/// notice that the host at the entrance has lost power.
 [[nodiscard]] model::ConnectionText connection_text(const model::Cluster& cluster,
                                                     const model::ClientTimers& timers);
 

@@ -65,10 +65,10 @@ std::string advice_on_the_vault(const model::MadeInventory& made) {
 
 std::string made_inventory_text(const model::MadeInventory& made) {
   const auto& asked = made.inventory;
-  std::string text = "created " + made.directory + ": cluster " + asked.cluster_name +
-                     ", PostgreSQL " + asked.postgresql_version + " on " +
-                     std::to_string(asked.nodes.size()) + " nodes, virtual IP " + asked.vip +
-                     " in " + asked.network + "\n";
+  std::string text =
+      "created " + made.directory + ": cluster " + asked.cluster_name + ", PostgreSQL " +
+      asked.postgresql_version + " on " + std::to_string(asked.nodes.size()) + " nodes" +
+      (asked.vip.empty() ? "" : ", virtual IP " + asked.vip) + " in " + asked.network + "\n";
   for (const auto& file : made.files) text += "  " + file + "\n";
   text += adopted_text(asked);
   text += "\n" + advice_on_the_vault(made) + "\nNext:\n";

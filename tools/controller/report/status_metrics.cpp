@@ -66,8 +66,9 @@ void add_nodes(MetricsText& metrics, const ClusterStatus& status) {
            [](const auto& node) { return Number(node.guarded ? 1 : 0); });
   of_nodes(metrics, status, "node_paused",
            [](const auto& node) { return Number(node.paused ? 1 : 0); });
-  of_nodes(metrics, status, "node_vip",
-           [](const auto& node) { return Number(node.holds_vip ? 1 : 0); });
+  if (status.vip_moves)
+    of_nodes(metrics, status, "node_vip",
+             [](const auto& node) { return Number(node.holds_vip ? 1 : 0); });
   of_nodes(metrics, status, "node_timeline", [](const auto& node) {
     return node.timeline.number == 0 ? Number() : Number(node.timeline.number);
   });

@@ -40,10 +40,16 @@ std::string readiness_lines(const ClusterStatus& status, const TextStyle& style)
   return indented(text, 0, "", style.width);
 }
 
+std::string entrance_in_words(const ClusterStatus& status) {
+  if (status.vip_moves)
+    return fmt::format("virtual IP {} on {}", status.vip, or_none(status.vip_holder));
+  return status.vip.empty() ? "clients list the nodes" : "load balancer " + status.vip;
+}
+
 std::string head(const ClusterStatus& status) {
   std::string text =
-      fmt::format("cluster {}: primary {}, virtual IP {} on {}, {}\n", status.cluster,
-                  or_none(status.primary), status.vip, or_none(status.vip_holder),
+      fmt::format("cluster {}: primary {}, {}, {}\n", status.cluster, or_none(status.primary),
+                  entrance_in_words(status),
                   status.quorum ? or_none(status.leader) + " leads a quorum" : "no quorum");
   if (status.last_change && !status.last_change->restored_to.empty())
     text += fmt::format("last change: {} a restore to {}, on {}\n", status.last_change->at,

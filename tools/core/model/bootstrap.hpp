@@ -84,11 +84,13 @@ struct ConnectionText {
   std::string uri;
   std::string jdbc;
   std::string npgsql;
-  std::string go;          ///< a URL without libpq's keepalives, which pgx would send to the server
-  std::string node;        ///< the options of node-postgres
-  std::string asyncpg;     ///< the arguments of asyncpg.connect()
-  std::string reads;       ///< psql, for read-only clients; empty: no read port
-  std::string servers;     ///< psql, bypassing the virtual IP: finds the writable server
+  std::string go;       ///< a URL without libpq's keepalives, which pgx would send to the server
+  std::string node;     ///< the options of node-postgres
+  std::string asyncpg;  ///< the arguments of asyncpg.connect()
+  std::string reads;    ///< psql, for read-only clients; empty: no read port
+  std::string servers;  ///< psql, bypassing the virtual IP: finds the writable server
+  std::string pooled;   ///< psql, through PgBouncer; empty: there is none
+  std::string through = "the virtual IP";  ///< the entrance, in words
   bool authority = false;  ///< they name ca.crt, with which clients verify the servers
 };
 

@@ -15,6 +15,12 @@ const Node* Cluster::find(int id) const {
   return found == nodes.end() ? nullptr : &*found;
 }
 
+std::vector<std::string> Cluster::networks() const {
+  std::vector<std::string> all{network};
+  all.insert(all.end(), other_networks.begin(), other_networks.end());
+  return all;
+}
+
 const Node& Cluster::initial_primary() const {
   const auto found = std::ranges::find(nodes, true, &Node::initial_primary);
   if (found == nodes.end()) throw std::logic_error("a validated cluster has an initial primary");

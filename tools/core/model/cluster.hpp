@@ -66,6 +66,7 @@ struct GuardTimers {
   int stop_bound_ms = 0;
   int promotion_wait_ms = 0;
   int disk_timeout_ms = 0;
+  int brake_ms = 0;  ///< further wait for a silent primary after repeated changes; 0: none
 
   bool operator==(const GuardTimers&) const = default;
 };
@@ -204,6 +205,24 @@ struct Proxy {
   std::vector<std::string> networks;  ///< allowed client networks; empty: the cluster's network
 };
 
+/// The role with which PgBouncer looks its clients' passwords up.
+inline constexpr const char* kPoolerRole = "pgmahout_pooler";
+
+/// PgBouncer on every node, in front of that node's HAProxy.
+struct Pooler {
+  bool wanted = false;
+  std::uint16_t port = 6432;
+  int pool_size = 0;  ///< server sessions of one node for one database; 0: derived
+};
+
+/// The one address of clients, beside Cluster::vip. See model/entrance.hpp.
+struct Entrance {
+  std::string address;           ///< of a load balancer, or the one that the hook moves
+  std::string hook;              ///< the user's executable, on the controller
+  bool follows_primary = false;  ///< otherwise it stays on any healthy node
+  bool left_to_pgpool = false;   ///< an older release has configured Pgpool-II to move it
+};
+
 /// The monitoring services that run on the nodes.
 enum class Monitors : std::uint8_t {
   off,
@@ -261,9 +280,10 @@ struct Backup {
 /// The validated inventory, with all defaults filled in.
 struct Cluster {
   std::string name;
-  std::string vip;
-  std::string network;        ///< CIDR; the nodes' addresses and the VIP lie in it
-  int network_prefix = 0;     ///< prefix length of network
+  std::string vip;                          ///< empty: none
+  std::string network;                      ///< CIDR; the VIP lies in it
+  int network_prefix = 0;                   ///< prefix length of network
+  std::vector<std::string> other_networks;  ///< of nodes outside of network
   std::string vip_interface;  ///< on every node; empty: each node's own Node::interface
   FailoverProfile failover_profile = FailoverProfile::balanced;
   Repository repository = Repository::pgdg;
@@ -281,6 +301,8 @@ struct Cluster {
   Pgpool pgpool;
   Patroni patroni;
   Proxy proxy;
+  Pooler pooler;
+  Entrance entrance;
   Monitoring monitoring;
   Backup backup;
   Proxmox proxmox;
@@ -291,6 +313,8 @@ struct Cluster {
   [[nodiscard]] const Node* find(int id) const;
   /// The node of that name, or null.
   [[nodiscard]] const Node* find(const std::string& node_name) const;
+  /// All networks of the nodes.
+  [[nodiscard]] std::vector<std::string> networks() const;
   /// The node that is primary when the cluster is created.
   [[nodiscard]] const Node& initial_primary() const;
 };

@@ -83,7 +83,8 @@ struct ClusterStatus {
   std::string cluster;
   std::string primary;     ///< empty: none or unknown
   std::string leader;      ///< node of the leading Pgpool-II; empty: none or unknown
-  std::string vip;         ///< the address
+  std::string vip;         ///< the clients' address; empty: they list the nodes
+  bool vip_moves = true;   ///< false: no node holds it
   std::string vip_holder;  ///< empty: none or unknown
   bool quorum = false;
   std::vector<NodeStatus> nodes;

@@ -28,6 +28,10 @@ void for_each_deployed(auto& cluster, const auto& visit) {
   if (!cluster.proxy.wanted) return;  // its ports are not deployed then
   visit("pgmahout_write_port", cluster.proxy.write_port);
   visit("pgmahout_read_port", cluster.proxy.read_port);
+  visit("pgmahout_entry_address", cluster.entrance.address);
+  visit("pgmahout_vip_follows_primary", cluster.entrance.follows_primary);
+  visit("pgmahout_pgbouncer", cluster.pooler.wanted);
+  if (cluster.pooler.wanted) visit("pgmahout_pgbouncer_port", cluster.pooler.port);
 }
 
 template <typename Value>

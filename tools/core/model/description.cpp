@@ -58,6 +58,7 @@ void stored_fields(GuardTimers& timers, auto& visit) {
   visit("stop_bound_ms", timers.stop_bound_ms);
   visit("promotion_wait_ms", timers.promotion_wait_ms);
   visit.optional("disk_timeout_ms", timers.disk_timeout_ms, timers.disk_timeout_ms > 0);
+  visit.optional("brake_ms", timers.brake_ms, timers.brake_ms > 0);
 }
 
 void stored_fields(Postgresql& postgresql, auto& visit) {
@@ -102,6 +103,17 @@ void stored_fields(Proxy& proxy, auto& visit) {
   visit("health_port", proxy.health_port);
   visit("most_behind", proxy.most_behind);
   visit("networks", proxy.networks);
+}
+
+void stored_fields(Pooler& pooler, auto& visit) {
+  visit("port", pooler.port);
+  visit("pool_size", pooler.pool_size);
+}
+
+void stored_fields(Entrance& entrance, auto& visit) {
+  visit("address", entrance.address);
+  visit("hook", entrance.hook);
+  visit("follows_primary", entrance.follows_primary);
 }
 
 void stored_fields(Patroni& patroni, auto& visit) {
@@ -176,6 +188,16 @@ void stack_fields(Cluster& cluster, auto& visit) {
     cluster.stack = has_patroni ? Stack::patroni : Stack::pgpool;
 }
 
+// Releases without "entrance" tie the virtual IP to the manager's leader. Their pgpool.conf says
+// so too, and stays until site.yml runs, also if the programs are updated first.
+void entrance_fields(Cluster& cluster, auto& visit) {
+  auto& entrance = cluster.entrance;
+  if (!cluster.proxy.wanted || visit.optional("entrance", entrance, !entrance.left_to_pgpool))
+    return;
+  entrance.left_to_pgpool = cluster.stack == Stack::pgpool;
+  entrance.follows_primary = !entrance.left_to_pgpool;
+}
+
 void stored_fields(Cluster& cluster, auto& visit) {
   visit("name", cluster.name);
   visit("vip", cluster.vip);
@@ -197,6 +219,9 @@ void stored_fields(Cluster& cluster, auto& visit) {
   visit.optional("slowness", cluster.slowness, cluster.slowness > 1);
   visit.optional("adopt", cluster.adopt, !cluster.adopt.empty());
   cluster.proxy.wanted = visit.optional("proxy", cluster.proxy, cluster.proxy.wanted);
+  cluster.pooler.wanted = visit.optional("pooler", cluster.pooler, cluster.pooler.wanted);
+  entrance_fields(cluster, visit);
+  visit.optional("other_networks", cluster.other_networks, !cluster.other_networks.empty());
   visit.optional("backup", cluster.backup, cluster.backup.wanted());
   visit.optional("monitoring", cluster.monitoring, cluster.monitoring.wanted());
 }

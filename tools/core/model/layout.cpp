@@ -22,6 +22,7 @@ Layout debian(const std::string& major, const std::string& instance) {
           .pgpool_conf_group = "postgres",
           .ip_command = "/usr/bin/ip",
           .arping_command = "/usr/bin/arping",
+          .pgbouncer_command = "/usr/sbin/pgbouncer",
           .ss_command = "/usr/bin/ss",
           .systemctl_command = "/usr/bin/systemctl"};
 }
@@ -42,6 +43,7 @@ Layout el(const std::string& major) {
           .pgpool_conf_group = "postgres",
           .ip_command = "/usr/sbin/ip",
           .arping_command = "/usr/sbin/arping",
+          .pgbouncer_command = "/usr/bin/pgbouncer",
           .ss_command = "/usr/sbin/ss",
           .systemctl_command = "/usr/bin/systemctl"};
 }

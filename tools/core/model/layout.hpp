@@ -21,18 +21,20 @@ struct Layout {
   std::string pgpool_bin;          ///< directory of pgpool itself
   std::string pcp_bin;             ///< directory of pcp_attach_node and friends
   std::string pgpool_pid_file;
-  std::string pgpool_log;                            ///< directory of logs and of pgpool_status
-  std::string pgpool_conf_group;                     ///< group that may read pgpool's files
-  std::string libexec = "/usr/libexec/pgmahout";     ///< our executables
-  std::string etc = "/etc/pgmahout";                 ///< our configuration on the node
-  std::string tls = "/etc/pgmahout/tls";             ///< directory of the certificates below
-  std::string state = "/var/lib/pgmahout";           ///< state that must survive a crash
-  std::string guard_service = "pgmahout-guard";      ///< systemd unit without ".service"
-  std::string heal_service = "pgmahout-heal";        ///< unit of automatic repair
-  std::string proxy_service = "pgmahout-proxy";      ///< unit of HAProxy
-  std::string archive_service = "pgmahout-archive";  ///< unit that pushes WAL to the repository
-  std::string backup_service = "pgmahout-backup";    ///< unit and timer of backups
-  std::string metrics_service = "pgmahout-metrics";  ///< unit that writes the node's metrics
+  std::string pgpool_log;                              ///< directory of logs and of pgpool_status
+  std::string pgpool_conf_group;                       ///< group that may read pgpool's files
+  std::string libexec = "/usr/libexec/pgmahout";       ///< our executables
+  std::string etc = "/etc/pgmahout";                   ///< our configuration on the node
+  std::string tls = "/etc/pgmahout/tls";               ///< directory of the certificates below
+  std::string state = "/var/lib/pgmahout";             ///< state that must survive a crash
+  std::string guard_service = "pgmahout-guard";        ///< systemd unit without ".service"
+  std::string heal_service = "pgmahout-heal";          ///< unit of automatic repair
+  std::string proxy_service = "pgmahout-proxy";        ///< unit of HAProxy
+  std::string pooler_service = "pgmahout-pooler";      ///< unit of PgBouncer
+  std::string pooler_socket = "/run/pgmahout-pooler";  ///< directory of its console's socket
+  std::string archive_service = "pgmahout-archive";    ///< unit that pushes WAL to the repository
+  std::string backup_service = "pgmahout-backup";      ///< unit and timer of backups
+  std::string metrics_service = "pgmahout-metrics";    ///< unit that writes the node's metrics
   std::string metrics_directory = "/run/pgmahout-metrics";  ///< their files, in memory
   std::string node_exporter_service = "pgmahout-node-exporter";
   std::string postgres_exporter_service = "pgmahout-postgres-exporter";
@@ -43,7 +45,8 @@ struct Layout {
   std::string internal_ports = "/etc/pgmahout/internal_ports.nft";  ///< firewall rules
   std::string ip_command;                                           ///< absolute path of ip(8)
   std::string arping_command;                                       ///< absolute path of arping(8)
-  std::string ss_command;                                           ///< absolute path of ss(8)
+  std::string pgbouncer_command;  ///< absolute path of pgbouncer(1)
+  std::string ss_command;         ///< absolute path of ss(8)
   std::string systemctl_command;  ///< absolute path of systemctl(1)
   std::string
       arbiter_service;  ///< the unit that takes part in the quorum; empty: none on this node

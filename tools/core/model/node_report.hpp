@@ -127,6 +127,9 @@ inline constexpr const char* kDiskTrouble = "disk";
 inline constexpr const char* kFilesTrouble = "files";
 inline constexpr const char* kLoginsTrouble = "logins";
 inline constexpr const char* kPutBackTrouble = "put-back";
+inline constexpr const char* kDoorTrouble = "door";
+inline constexpr const char* kEntranceTrouble = "entrance";
+inline constexpr const char* kLookupTrouble = "lookup";
 
 /// One node's status report. A part that could not be queried holds the error.
 struct NodeReport {
@@ -136,7 +139,7 @@ struct NodeReport {
   std::optional<Fence> fence;
   std::optional<Pause> pause;    ///< of automatic failover
   std::vector<UnitState> units;  ///< those that a failover needs; for `verify` all
-  bool holds_vip = false;
+  bool holds_vip = false;        ///< or the address that a hook moves
   Result<WatchdogView> watchdog = std::unexpected(not_asked());
   Result<BackendViews> beliefs = std::unexpected(not_asked());  ///< the local Pgpool-II's view
   std::optional<ChangeNote> last_change;

@@ -12,6 +12,8 @@
 #include <memory>
 #include <string_view>
 
+#include "model/entrance.hpp"
+
 namespace pgmahout::model {
 
 namespace {
@@ -217,9 +219,14 @@ std::int64_t seconds_of(const ASN1_TIME* time) {
 ServerNames server_names(const Cluster& cluster, const Node& node) {
   constexpr int kMatchesAddresses = 15;
   ServerNames server{
-      .names = {node.name, node.address, cluster.vip, "localhost", "127.0.0.1", "::1"},
+      .names = {node.name, node.address},
       .addresses_are_names = cluster.postgresql.version.major_number < kMatchesAddresses};
-  for (const auto& name : cluster.tls.names)
+  // HAProxy passes TLS through, so a client that lists the nodes may meet any server at any of
+  // them.
+  auto further = entrance_hosts(cluster);
+  further.insert(further.end(), {"localhost", "127.0.0.1", "::1"});
+  further.insert(further.end(), cluster.tls.names.begin(), cluster.tls.names.end());
+  for (const auto& name : further)
     if (std::ranges::find(server.names, name) == server.names.end()) server.names.push_back(name);
   return server;
 }

@@ -19,6 +19,7 @@ struct ServiceRow {
 };
 
 bool has_proxy(const Cluster& cluster) { return cluster.proxy.wanted; }
+bool has_pooler(const Cluster& cluster) { return cluster.pooler.wanted; }
 bool has_backups(const Cluster& cluster) { return cluster.backup.wanted(); }
 bool has_exporters(const Cluster& cluster) { return cluster.monitoring.wanted(); }
 bool has_prometheus(const Cluster& cluster) { return cluster.monitoring.has_prometheus(); }
@@ -36,6 +37,10 @@ ServicePorts proxy_ports(const Cluster& cluster) {
           {"pgmahout_handover_port", proxy.handover_port, "haproxy"},
           {"pgmahout_stats_port", proxy.statistics_port, "haproxy", Callers::clients},
           {"pgmahout_health_port", proxy.health_port, "guard"}};
+}
+
+ServicePorts pooler_ports(const Cluster& cluster) {
+  return {{"pgmahout_pgbouncer_port", cluster.pooler.port, "pgbouncer", Callers::clients}};
 }
 
 ServicePorts node_exporter_ports(const Cluster& cluster) {
@@ -68,6 +73,7 @@ constexpr std::array kServices{
     ServiceRow{&Layout::guard_service},
     ServiceRow{&Layout::heal_service},
     ServiceRow{&Layout::proxy_service, has_proxy, proxy_ports},
+    ServiceRow{&Layout::pooler_service, has_pooler, pooler_ports},
     ServiceRow{&Layout::archive_service, has_backups},
     ServiceRow{&Layout::metrics_service, has_exporters},
     ServiceRow{&Layout::node_exporter_service, has_exporters, node_exporter_ports},

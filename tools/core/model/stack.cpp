@@ -16,7 +16,6 @@ StackTraits pgpool_traits(const Cluster& cluster) {
           .package = "pgpool2",
           .branch = std::to_string(pgpool.version.major_number) + "." +
                     std::to_string(pgpool.version.minor_number),
-          .vip_service = "pgpool2",
           .failover_log = "pgpool2",
           .ports = {{"pgmahout_pgpool_port", pgpool.port, "pgpool", Callers::clients},
                     {"pgmahout_pcp_port", pgpool.pcp_port, "pgpool", Callers::own_node},
@@ -39,7 +38,6 @@ StackTraits patroni_traits(const Cluster& cluster) {
           .arbiter_program = "etcd",
           .package = "patroni",
           .branch = "4",
-          .vip_service = "pgmahout-guard",
           .failover_log = "pgmahout-patroni",
           .ports = {{"pgmahout_patroni_port", patroni.port, "patroni"},
                     {"pgmahout_etcd_port", patroni.etcd_port, "etcd"},

@@ -56,11 +56,10 @@ struct StackTraits {
   std::string arbiter_program;  ///< the program that votes, as JSON names it
   std::string package;          ///< the manager's package on Debian
   std::string branch;           ///< of that package; an update stays on it
-  std::string vip_service;      ///< the unit that moves the virtual IP
   std::string failover_log;     ///< the unit whose journal explains a failover
   std::vector<ServicePort> ports;
   std::uint16_t client_port = 0;  ///< where applications write, on the virtual IP
-  std::uint16_t login_port = 0;   ///< where nodes reach the primary on the virtual IP, as any role
+  std::uint16_t login_port = 0;   ///< where nodes log in on the virtual IP, as any role
   std::span<const Node> arbiters;
   std::size_t fewest_nodes = 1;  ///< that must stay when a node is retired
   /// It starts PostgreSQL itself, chooses the synchronous standbys and keeps slots on all nodes.

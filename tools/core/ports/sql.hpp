@@ -28,6 +28,7 @@ struct SqlTarget {
   /// or closed.
   std::string spare_user;
   bool replication = false;  ///< log in as a standby does
+  bool is_pooler = false;    ///< send no options, which PgBouncer would reject
 };
 
 /// One statement. Its parameters $1, $2 ... are sent separately, never interpolated.

@@ -36,6 +36,7 @@ json to_json(const model::Layout& layout) {
           {"guard_service", layout.guard_service},
           {"heal_service", layout.heal_service},
           {"proxy_service", layout.proxy_service},
+          {"pooler_service", layout.pooler_service},
           {"archive_service", layout.archive_service},
           {"backup_service", layout.backup_service},
           {"metrics_service", layout.metrics_service},

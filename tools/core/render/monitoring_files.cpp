@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "model/entrance.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
 #include "render/template.hpp"
@@ -222,7 +223,9 @@ RenderedFile metrics_unit(const Subject& subject) {
 }
 
 MonitoringHost monitoring_host_of(const Subject& subject) {
-  MonitoringHost host{.address = subject.node.address, .all = {}, .seen_at = subject.cluster.vip};
+  MonitoringHost host{.address = subject.node.address,
+                      .all = {},
+                      .seen_at = model::entrance_seen_from(subject.cluster, subject.node)};
   for (const auto& node : subject.cluster.nodes) host.all.push_back(node.address);
   return host;
 }

@@ -51,7 +51,7 @@ std::vector<std::string> node_hosts(const model::Cluster& cluster) {
 
 std::vector<std::string> pool_hosts(const model::Cluster& cluster) {
   auto hosts = node_hosts(cluster);
-  hosts.push_back(cluster.vip);
+  if (!cluster.vip.empty()) hosts.push_back(cluster.vip);
   return hosts;
 }
 
@@ -76,6 +76,10 @@ std::vector<Entry> pgpass_entries(const model::Cluster& cluster) {
         {host, client_port, "*", postgresql.superuser, postgresql.superuser_password});
     entries.push_back({host, client_port, "*", pgpool.user, pgpool.password});
   }
+  if (cluster.pooler.wanted)
+    for (const auto& host : node_hosts(cluster))
+      entries.push_back({host, cluster.proxy.write_port, "*", model::kPoolerRole,
+                         settings::derived_pooler_password(cluster)});
   return entries;
 }
 

@@ -200,9 +200,10 @@ Files patroni(const Subject& subject) {
   const auto authority = model::seeded_authority(settings::derived_member_seed(cluster, nullptr));
   if (!authority) return std::unexpected(authority.error());
   // etcd compares a peer's source address with these names, and that may be the virtual IP.
+  model::ServerNames names{.names = {node.address}};
+  if (!cluster.vip.empty()) names.names.push_back(cluster.vip);
   const auto member =
-      model::seeded_member(*authority, settings::derived_member_seed(cluster, &node),
-                           {.names = {node.address, cluster.vip}});
+      model::seeded_member(*authority, settings::derived_member_seed(cluster, &node), names);
   if (!member) return std::unexpected(member.error());
   auto files = patroni_files(subject);
   if (!files) return files;

@@ -121,11 +121,14 @@ HbaBlock nodes(const model::Cluster& cluster, const Roles& role) {
 // After the user's rules, so that those may be stricter than the network as a whole.
 HbaBlock network(const model::Cluster& cluster, const std::string& superuser) {
   HbaBlock block{.title = "Everybody else: from the cluster's network and the node itself",
-                 .lines = {{"host", "all", "all", cluster.network, kScram, ""},
-                           {"host", "all", "all", "127.0.0.1/32", kScram, ""},
-                           {"host", "all", "all", "::1/128", kScram, ""}}};
-  if (!cluster.postgresql.superuser_from_network)
-    block.lines.insert(block.lines.begin(), {"host", "all", superuser, cluster.network, "reject"});
+                 .lines = {}};
+  for (const auto& each : cluster.networks()) {
+    if (!cluster.postgresql.superuser_from_network)
+      block.lines.push_back({"host", "all", superuser, each, "reject", ""});
+    block.lines.push_back({"host", "all", "all", each, kScram, ""});
+  }
+  for (const auto& address : loopback_addresses())
+    block.lines.push_back({"host", "all", "all", address, kScram, ""});
   return block;
 }
 
@@ -145,6 +148,9 @@ HbaBlock kept_from_proxy(const model::Cluster& cluster, const Roles& role) {
   if (!cluster.postgresql.superuser_from_network)
     block.lines.push_back({"host", "all", role.superuser, source, "reject", ""});
   block.lines.push_back({"host", "replication", "all", source, "reject", ""});
+  // Before the inventory's rules, which could lock all of PgBouncer's clients out with it.
+  if (cluster.pooler.wanted)
+    block.lines.push_back({"host", "all", model::kPoolerRole, source, kScram, ""});
   return block;
 }
 
@@ -251,8 +257,12 @@ std::vector<std::string> cluster_addresses(const model::Cluster& cluster) {
   std::vector<std::string> addresses;
   addresses.reserve(cluster.nodes.size() + 1);
   for (const auto& node : cluster.nodes) addresses.push_back(host_network(node.address));
-  addresses.push_back(host_network(cluster.vip));
+  if (!cluster.vip.empty()) addresses.push_back(host_network(cluster.vip));
   return addresses;
+}
+
+std::vector<std::string> client_networks(const model::Cluster& cluster) {
+  return cluster.proxy.networks.empty() ? cluster.networks() : cluster.proxy.networks;
 }
 
 const std::vector<std::string>& loopback_addresses() {

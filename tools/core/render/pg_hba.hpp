@@ -42,6 +42,9 @@ struct HbaBlock {
 /// which a kernel may choose as the source.
 [[nodiscard]] std::vector<std::string> cluster_addresses(const model::Cluster& cluster);
 
+/// The networks whose clients may use HAProxy and PgBouncer.
+[[nodiscard]] std::vector<std::string> client_networks(const model::Cluster& cluster);
+
 /// 127.0.0.1/32 and ::1/128
 [[nodiscard]] const std::vector<std::string>& loopback_addresses();
 

@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include "model/entrance.hpp"
 #include "render/pg_enc.hpp"
 #include "render/saslprep.hpp"
 #include "settings/derived.hpp"
@@ -219,6 +220,9 @@ Section pgpool_failover(const Subject& subject) {
 Section pgpool_watchdog(const Subject& subject) {
   const auto& [cluster, node, layout] = subject;
   const auto timers = settings::timers_of(cluster.failover_profile);
+  const auto for_vip = [&](const char* program) {
+    return model::pgpool_moves_vip(subject.cluster) ? subject.layout.libexec + program : "";
+  };
   return {.title = "Watchdog",
           .note =
               "A majority decides. Half the votes are not a majority: with them, both halves of\n"
@@ -239,8 +243,8 @@ Section pgpool_watchdog(const Subject& subject) {
               {"wd_lifecheck_dbname", "postgres"},
               {"wd_lifecheck_user", cluster.pgpool.user},
               {"wd_lifecheck_password", ""},
-              {"wd_escalation_command", layout.libexec + "/escalation"},
-              {"wd_de_escalation_command", layout.libexec + "/de_escalation"}}};
+              {"wd_escalation_command", for_vip("/escalation")},
+              {"wd_de_escalation_command", for_vip("/de_escalation")}}};
 }
 
 Section pgpool_watchdog_nodes(const Subject& subject) {
@@ -265,6 +269,10 @@ model::Result<Section> pgpool_vip(const Subject& subject) {
   const auto device = vip_interface(subject);
   if (!device) return std::unexpected(device.error());
   const std::string name = cluster.pgpool.version < k44 ? "delegate_IP" : "delegate_ip";
+  if (!model::pgpool_moves_vip(cluster))
+    return Section{.title = "Watchdog: virtual IP address",
+                   .note = "Pgpool-II moves none: every node is an entrance.",
+                   .parameters = {{name, ""}}};
   return Section{.title = "Watchdog: virtual IP address",
                  .note = "These exact commands stand in sudoers.d/pgmahout.",
                  .parameters = {{name, cluster.vip},

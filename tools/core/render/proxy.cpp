@@ -44,11 +44,8 @@ std::chrono::seconds time_of_retries(const settings::Timers& timers) {
 }
 
 std::string sources(const model::Cluster& cluster) {
-  const auto& networks = cluster.proxy.networks;
-  return fmt::format(
-      "127.0.0.0/8 ::1 {} {}",
-      networks.empty() ? cluster.network : fmt::format("{}", fmt::join(networks, " ")),
-      fmt::join(cluster_addresses(cluster), " "));
+  return fmt::format("127.0.0.0/8 ::1 {} {}", fmt::join(client_networks(cluster), " "),
+                     fmt::join(cluster_addresses(cluster), " "));
 }
 
 TemplateData servers(const Subject& subject) {
@@ -80,6 +77,8 @@ model::Result<std::string> configuration(const Subject& subject) {
   data.set("clients", sources(cluster));
   data.set("nodes", fmt::format("{}", fmt::join(cluster_addresses(cluster), " ")));
   data.set("servers", servers(subject));
+  data.set("has_pooler", cluster.pooler.wanted);
+  data.set("pooler_port", number(cluster.pooler.port));
   data.set("own_server",
            server_line(subject, subject.node) + " track primary/" + subject.node.slot_name);
   const auto between = between_checks(*timers);
@@ -144,6 +143,8 @@ Files proxy(const Subject& subject) {
   unit.set("handover_rules", rules);
   unit.set("handover_table", kHandoverTable);
   unit.set("name", subject.layout.proxy_service);
+  unit.set("guard", subject.layout.libexec + "/guard");
+  unit.set("guard_service", subject.layout.guard_service);
   return std::vector{RenderedFile{.stage = Stage::proxy,
                                   .destination = file,
                                   .content = *content,

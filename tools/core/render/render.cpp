@@ -36,6 +36,7 @@ constexpr auto kBuilders = std::to_array<Builder>({
     {patroni, model::Stack::patroni},
     {apt_preferences},
     {proxy},
+    {pooler},
     {backup},
     {monitoring},
 });
@@ -43,14 +44,14 @@ constexpr auto kBuilders = std::to_array<Builder>({
 }  // namespace
 
 std::string_view to_string(Stage stage) {
-  constexpr std::array<std::string_view, 9> names{"system", "node",       "postgresql",
-                                                  "pgpool", "recovery",   "proxy",
-                                                  "backup", "monitoring", "etcd"};
+  constexpr std::array<std::string_view, 10> names{"system",   "node",  "postgresql", "pgpool",
+                                                   "recovery", "proxy", "backup",     "monitoring",
+                                                   "etcd",     "pooler"};
   return names.at(static_cast<std::size_t>(stage));
 }
 
 std::string_view to_string(OnChange on_change) {
-  constexpr std::array<std::string_view, 12> names{"none",
+  constexpr std::array<std::string_view, 14> names{"none",
                                                    "reload_postgresql",
                                                    "reload_pgpool",
                                                    "restart_pgpool",
@@ -61,7 +62,9 @@ std::string_view to_string(OnChange on_change) {
                                                    "prepare_backups",
                                                    "restart_monitoring",
                                                    "reload_monitoring",
-                                                   "restart_etcd"};
+                                                   "restart_etcd",
+                                                   "reload_pooler",
+                                                   "restart_pooler"};
   return names.at(static_cast<std::size_t>(on_change));
 }
 

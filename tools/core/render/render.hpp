@@ -23,7 +23,8 @@ enum class Stage : std::uint8_t {
   proxy,
   backup,
   monitoring,
-  etcd
+  etcd,
+  pooler
 };
 
 /// What must happen on the node after the file has changed.
@@ -40,6 +41,8 @@ enum class OnChange : std::uint8_t {
   restart_monitoring,
   reload_monitoring,  ///< Prometheus and Alertmanager read their configuration again
   restart_etcd,
+  reload_pooler,
+  restart_pooler,
 };
 
 /// "system", "node", "postgresql", ...

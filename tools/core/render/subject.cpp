@@ -17,6 +17,7 @@ std::string host_network(const std::string& address) {
 }
 
 model::Result<std::string> vip_interface(const Subject& subject) {
+  if (subject.cluster.vip.empty()) return "";
   const std::string& given = subject.cluster.vip_interface;
   const std::string& device = given.empty() ? subject.node.interface : given;
   if (device.empty())

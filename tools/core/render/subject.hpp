@@ -35,7 +35,8 @@ using Files = model::Result<std::vector<RenderedFile>>;
 /// The address with /32 or /128.
 [[nodiscard]] std::string host_network(const std::string& address);
 
-/// The device that carries the VIP on the subject's node, or why it is not known.
+/// The device that carries the VIP on the subject's node, or why it is not known. Empty without a
+/// VIP.
 [[nodiscard]] model::Result<std::string> vip_interface(const Subject& subject);
 
 /// postgresql.conf
@@ -77,6 +78,8 @@ using Files = model::Result<std::vector<RenderedFile>>;
 [[nodiscard]] Files pcp_conf(const Subject& subject);
 /// HAProxy's configuration and the unit that runs it
 [[nodiscard]] Files proxy(const Subject& subject);
+/// PgBouncer's configuration and the unit that runs it
+[[nodiscard]] Files pooler(const Subject& subject);
 /// pgBackRest's configuration and the units that run it
 [[nodiscard]] Files backup(const Subject& subject);
 /// The exporters, Prometheus and Alertmanager

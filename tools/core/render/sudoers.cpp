@@ -22,6 +22,18 @@ Result<std::string> command_line(const Words& words) {
   return text;
 }
 
+void add_vip_commands(const Subject& subject, const std::string& device, std::vector<Words>& all) {
+  const auto& [cluster, node, layout] = subject;
+  const std::string address = fmt::format("{}/{}", cluster.vip, cluster.network_prefix);
+  Words add{layout.ip_command, "addr", "add", address, "dev", device};
+  if (is_ipv6(cluster.vip)) add.insert(add.end(), {"preferred_lft", "0"});
+  all.push_back(std::move(add));
+  all.push_back({layout.ip_command, "addr", "del", address, "dev", device});
+  if (!is_ipv6(cluster.vip))
+    for (const char* what : {"-U", "-D"})
+      all.push_back({layout.arping_command, what, cluster.vip, "-w", "1", "-I", device});
+}
+
 }  // namespace
 
 // No wildcards: `ip` with arbitrary arguments would amount to root access.
@@ -33,14 +45,7 @@ std::vector<Words> root_commands(const Subject& subject, const std::string& devi
   for (const auto& service : services)
     for (const char* verb : {"start", "stop", "restart", "reload"})
       all.push_back({layout.systemctl_command, verb, service});
-  const std::string address = fmt::format("{}/{}", cluster.vip, cluster.network_prefix);
-  Words add{layout.ip_command, "addr", "add", address, "dev", device};
-  if (is_ipv6(cluster.vip)) add.insert(add.end(), {"preferred_lft", "0"});
-  all.push_back(std::move(add));
-  all.push_back({layout.ip_command, "addr", "del", address, "dev", device});
-  if (!is_ipv6(cluster.vip))
-    for (const char* what : {"-U", "-D"})
-      all.push_back({layout.arping_command, what, cluster.vip, "-w", "1", "-I", device});
+  if (!cluster.vip.empty()) add_vip_commands(subject, device, all);
   for (const auto& other : cluster.nodes)
     if (other.id != node.id) all.push_back({layout.ss_command, "-K", "dst", other.address});
   return all;

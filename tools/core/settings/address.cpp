@@ -63,4 +63,12 @@ std::optional<Network> parse_network(const std::string& text) {
   return Network{*base, prefix};
 }
 
+std::optional<Network> network_with(const std::vector<std::string>& networks,
+                                    const Address& address) {
+  for (const auto& text : networks)
+    if (const auto network = parse_network(text); network && network->contains(address))
+      return network;
+  return std::nullopt;
+}
+
 }  // namespace pgmahout::settings

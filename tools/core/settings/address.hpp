@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace pgmahout::settings {
 
@@ -36,5 +37,9 @@ struct Network {
 
 /// Reads "10.0.0.0/24" or "2001:db8::/64". The host bits need not be 0; see is_base().
 [[nodiscard]] std::optional<Network> parse_network(const std::string& text);
+
+/// The first of these networks that contains the address.
+[[nodiscard]] std::optional<Network> network_with(const std::vector<std::string>& networks,
+                                                  const Address& address);
 
 }  // namespace pgmahout::settings

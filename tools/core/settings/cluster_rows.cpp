@@ -2,6 +2,7 @@
 
 #include "model/names.hpp"
 #include "settings/address.hpp"
+#include "settings/scalars.hpp"
 #include "settings/table.hpp"
 
 namespace pgmahout::settings {
@@ -13,9 +14,13 @@ constexpr std::array<std::string_view, 5> kFirewalls{"auto", "firewalld", "ufw",
                                                      "none"};
 constexpr std::array<std::string_view, 3> kProfileNames{"fast", "balanced", "safe"};
 
-void set_network(Target& target, std::string text) {
-  if (const auto network = parse_network(text)) target.cluster->network_prefix = network->prefix;
-  target.cluster->network = std::move(text);
+void set_networks(Target& target, std::string given) {
+  const std::string text = std::move(given);
+  const auto networks = words_between_commas(text);
+  auto& cluster = *target.cluster;
+  cluster.network = networks.front();
+  cluster.other_networks.assign(networks.begin() + 1, networks.end());
+  if (const auto first = parse_network(cluster.network)) cluster.network_prefix = first->prefix;
 }
 
 constexpr std::array kRows{
@@ -37,18 +42,19 @@ constexpr std::array kRows{
                    "HAProxy. [Two stacks](stacks.md) helps to choose."},
     Setting{.key = "pgmahout_network",
             .scope = Scope::cluster,
-            .type = TextType{&form::kNetwork, set_network},
-            .doc = "The network of the nodes and the virtual address. The access rules and the "
-                   "virtual address's prefix length are derived from it, so it is never guessed.",
+            .type = TextType{&form::kNodeNetworks, set_networks},
+            .doc = "The network of the nodes and the virtual address; without that address, there "
+                   "may be several. The access rules and the virtual address's prefix length are "
+                   "derived from it, so it is never guessed.",
             .required = true},
-    Setting{
-        .key = "pgmahout_vip",
-        .scope = Scope::cluster,
-        .type = TextType{&form::kAddress,
-                         [](Target& t, std::string v) { t.cluster->vip = std::move(v); }},
-        .doc = "The virtual IP address that clients connect to; it follows the watchdog "
-               "leader, or with Patroni the primary. Choose an unused address in pgmahout_network.",
-        .required = true},
+    Setting{.key = "pgmahout_vip",
+            .scope = Scope::cluster,
+            .type = TextType{&form::kAddressOrNone,
+                             [](Target& t, std::string v) { t.cluster->vip = std::move(v); }},
+            .default_text = "",
+            .doc = "The virtual IP address that clients connect to: an unused address in "
+                   "pgmahout_network. Empty: clients use [another entrance](entrance.md), which "
+                   "needs HAProxy."},
     Setting{
         .key = "pgmahout_vip_interface",
         .scope = Scope::cluster,
@@ -94,9 +100,10 @@ constexpr std::array kRows{
                                      static_cast<model::FailoverProfile>(v);
                                }},
             .default_text = "balanced",
-            .doc = "Selects all timers (see the table below). fast suits machines that never "
-                   "pause; safe tolerates live migrations and snapshots. balanced is the default "
-                   "because a needless failover costs more than a few seconds of waiting."},
+            .doc = "Selects all timers (see the table below). fast replaces a primary that pauses "
+                   "for 3 s; safe tolerates live migrations and snapshots. pgmahout init writes "
+                   "fast, or balanced where a needless failover could lose commits; balanced is "
+                   "the default so that existing clusters keep their timers."},
     Setting{.key = "pgmahout_allow_weak_passwords",
             .scope = Scope::cluster,
             .type = BooleanType{[](Target& t, bool v) { t.policy->allow_weak_passwords = v; }},

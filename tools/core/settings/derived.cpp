@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "model/parse.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::settings {
 
@@ -46,6 +47,27 @@ std::int64_t pooled_by_memory(const model::Cluster& cluster) {
   return smallest >= 3 * kGibibyte ? 128 : 64;
 }
 
+// One for each node and each database of the inventory.
+std::int64_t pooler_pools(const model::Cluster& cluster) {
+  return std::ssize(cluster.nodes) *
+         std::max<std::int64_t>(1, std::ssize(cluster.postgresql.databases));
+}
+
+std::int64_t beside_pooler(const model::Cluster& cluster) {
+  return model::traits_of(cluster).has_pools
+             ? std::ssize(cluster.nodes) * pool_size(cluster) *
+                   number_of(cluster.pgpool, "max_pool", cluster.pgpool.max_pool)
+             : 0;
+}
+
+// The connections of all pools together, if PgBouncer's are as small as is still useful.
+std::int64_t least_with_pooler(const model::Cluster& cluster) {
+  constexpr std::int64_t kSmallestPool = 8;
+  if (!cluster.pooler.wanted) return 0;
+  const std::int64_t size = cluster.pooler.pool_size > 0 ? cluster.pooler.pool_size : kSmallestPool;
+  return beside_pooler(cluster) + pooler_pools(cluster) * (size + kLookupSessions);
+}
+
 // A different secret for each purpose; none of them reveals the key.
 model::Secret derived_secret(const model::Cluster& cluster, std::string_view purpose) {
   constexpr std::size_t kDigits = 32;
@@ -69,7 +91,7 @@ int num_init_children(const model::Cluster& cluster) {
   std::int64_t pooled = pooled_by_memory(cluster);
   const auto nodes = static_cast<std::int64_t>(cluster.nodes.size());
   if (const int given = cluster.postgresql.max_connections; given > 0 && nodes > 0)
-    pooled = std::min(pooled, (given - kSpare) / nodes);
+    pooled = std::min(pooled, (given - kSpare) / nodes / (cluster.pooler.wanted ? 2 : 1));
   return static_cast<int>(std::max(pooled / std::max(cluster.pgpool.max_pool, 1), kLeast));
 }
 
@@ -90,13 +112,28 @@ std::int64_t pool_connections(const model::Cluster& cluster) {
   return pools(cluster, cluster.nodes.size());
 }
 
+std::int64_t pooler_pool_size(const model::Cluster& cluster) {
+  constexpr std::int64_t kLargestPool = 50;
+  if (cluster.pooler.pool_size > 0) return cluster.pooler.pool_size;
+  const std::int64_t room = max_connections(cluster) - kSpare - beside_pooler(cluster);
+  return std::clamp<std::int64_t>(
+      room / std::max<std::int64_t>(1, pooler_pools(cluster)) - kLookupSessions, 1, kLargestPool);
+}
+
+std::int64_t pooler_connections(const model::Cluster& cluster) {
+  if (!cluster.pooler.wanted) return 0;
+  return pooler_pools(cluster) * (pooler_pool_size(cluster) + kLookupSessions);
+}
+
 int derived_max_connections(const model::Cluster& cluster) {
   constexpr std::int64_t kStep = 50;
   constexpr std::int64_t kLeast = 100;
   // The most that PostgreSQL accepts.
   constexpr std::int64_t kMost = 262143;
   const std::int64_t needed =
-      pools(cluster, std::max(cluster.nodes.size(), kRoomForNodes)) + kSpare;
+      std::max(pools(cluster, std::max(cluster.nodes.size(), kRoomForNodes)),
+               least_with_pooler(cluster)) +
+      kSpare;
   const std::int64_t rounded = (needed + kStep - 1) / kStep * kStep;
   return static_cast<int>(std::clamp(rounded, kLeast, kMost));
 }
@@ -113,6 +150,10 @@ model::Secret derived_member_seed(const model::Cluster& cluster, const model::No
   return derived_secret(
       cluster, node == nullptr ? "pgmahout: the members' authority"
                                : "pgmahout: the member " + node->name + " at " + node->address);
+}
+
+model::Secret derived_pooler_password(const model::Cluster& cluster) {
+  return derived_secret(cluster, "pgmahout: the password of PgBouncer");
 }
 
 model::Secret derived_node_password(const model::Cluster& cluster) {

@@ -20,10 +20,21 @@ namespace pgmahout::settings {
 [[nodiscard]] std::int64_t pool_size(const model::Cluster& cluster);
 [[nodiscard]] std::int64_t reserved_sessions(const model::Cluster& cluster);
 
+/// Sessions that PgBouncer may open for a database beyond its pool, to look passwords up.
+inline constexpr std::int64_t kLookupSessions = 2;
+
+/// The size of each of PgBouncer's pools: what the inventory says, or what fits.
+[[nodiscard]] std::int64_t pooler_pool_size(const model::Cluster& cluster);
+
+/// Connections that PostgreSQL must accept when every PgBouncer has filled the pools of the
+/// inventory's databases; 0 without PgBouncer.
+[[nodiscard]] std::int64_t pooler_connections(const model::Cluster& cluster);
+
 /// The default max_connections: pool_connections() for at least five nodes, plus 20 for users and
 /// tools, rounded up to a multiple of 50, at least PostgreSQL's default of 100. Sizing for five
 /// lets nodes join and leave without restarting the others. Lowering the value would restart the
-/// primary first, because a standby does not start with a lower value than its primary.
+/// primary first, because a standby does not start with a lower value than its primary. PgBouncer
+/// gets the room of the absent nodes, and raises the value only if that is too small.
 [[nodiscard]] int derived_max_connections(const model::Cluster& cluster);
 
 /// The default password of the PCP user: 32 hexadecimal digits, derived one-way from
@@ -36,6 +47,9 @@ namespace pgmahout::settings {
 /// The seed of the node's key for etcd and Patroni. With a null node, the seed of their CA's key.
 [[nodiscard]] model::Secret derived_member_seed(const model::Cluster& cluster,
                                                 const model::Node* node);
+
+/// The password of model::kPoolerRole.
+[[nodiscard]] model::Secret derived_pooler_password(const model::Cluster& cluster);
 
 /// The password of model::kNodeRole. It changes whenever the inventory's superuser password does.
 [[nodiscard]] model::Secret derived_node_password(const model::Cluster& cluster);

@@ -128,6 +128,17 @@ constexpr std::array kFailoverRows{
                    "After that the disk counts as hanging, and a primary on it is replaced. Raise "
                    "it if backups of the virtual machine freeze its disks for longer. 0: the "
                    "profile's value."},
+    Setting{.key = "pgmahout_brake_ms",
+            .scope = Scope::cluster,
+            .type =
+                IntegerType{
+                    0, 30000,
+                    [](Target& t,
+                       std::int64_t v) { t.cluster->guard_timers.brake_ms = static_cast<int>(v); }},
+            .default_text = "0",
+            .doc = "Further milliseconds that a silent primary gets to answer, if the primary has "
+                   "changed twice within ten minutes. pgmahout init writes 10000; 0 is the default "
+                   "so that existing clusters keep their timers."},
     Setting{.key = "pgmahout_slowness",
             .scope = Scope::cluster,
             .type = IntegerType{1, 20,

@@ -106,6 +106,11 @@ bool are_networks(const std::string& text) {
   });
 }
 
+bool are_node_networks(const std::string& text) {
+  const auto words = words_between_commas(text);
+  return !words.empty() && std::ranges::all_of(words, is_network);
+}
+
 bool is_backup_target(const std::string& text) {
   return text.empty() || is_path(text) || parse_object_store(text) || parse_backup_host(text);
 }
@@ -149,6 +154,16 @@ const TextForm kCertificates{
     "certificates", "certificates as PEM, from -----BEGIN CERTIFICATE----- on", is_certificates};
 const TextForm kServerNames{"list of names", "host names or IP addresses with commas between them",
                             is_server_names};
+const TextForm kNodeNetworks{"list of networks",
+                             "a network like 10.0.0.0/24 whose host bits are all 0, or several "
+                             "with commas between them",
+                             are_node_networks};
+const TextForm kAddressOrNone{"IP address", "an IPv4 or IPv6 address", [](const std::string& text) {
+                                return text.empty() || is_address(text);
+                              }};
+const TextForm kHostOrNone{"host", "a host name or an IP address", [](const std::string& text) {
+                             return text.empty() || is_host_or_address(text);
+                           }};
 const TextForm kNetworks{"list of networks",
                          "addresses, or networks like 10.0.0.0/24, with commas between them",
                          are_networks};

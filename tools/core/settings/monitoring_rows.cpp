@@ -26,7 +26,7 @@ constexpr std::array kMonitoringRows{
                              [](Target& t, std::string v) {
                                t.cluster->monitoring.network = std::move(v);
                              }},
-            .default_text = "pgmahout_network",
+            .default_text = "the first of pgmahout_network",
             .doc = "The network from which browsers and Prometheus may reach the monitoring ports, "
                    "in addition to the nodes. These ports require no login.",
             .derive = [](Target& t) { t.cluster->monitoring.network = t.cluster->network; }},

@@ -80,18 +80,17 @@ constexpr std::array kProxyRows{
             .default_text = "10MB",
             .doc = "Maximum replication lag of a standby behind pgmahout_read_port. It is in "
                    "bytes, not seconds, because standbys of an idle cluster are not behind."},
-    Setting{
-        .key = "pgmahout_client_networks",
-        .scope = Scope::cluster,
-        .type = TextType{&form::kNetworks,
-                         [](Target& t, std::string v) {
-                           const std::string networks = std::move(v);
-                           t.cluster->proxy.networks = words_between_commas(networks);
-                         }},
-        .default_text = "",
-        .doc =
-            "Networks that may connect to HAProxy's ports. pg_hba.conf cannot decide this, because "
-            "PostgreSQL sees HAProxy's address, not the client's. Empty: pgmahout_network."},
+    Setting{.key = "pgmahout_client_networks",
+            .scope = Scope::cluster,
+            .type = TextType{&form::kNetworks,
+                             [](Target& t, std::string v) {
+                               const std::string networks = std::move(v);
+                               t.cluster->proxy.networks = words_between_commas(networks);
+                             }},
+            .default_text = "",
+            .doc = "Networks that may connect to HAProxy and PgBouncer. pg_hba.conf cannot decide "
+                   "this, because "
+                   "PostgreSQL sees HAProxy's address, not the client's. Empty: pgmahout_network."},
 };
 
 }  // namespace

@@ -20,6 +20,7 @@ inline constexpr std::int64_t kMaximumPort = 65535;
 [[nodiscard]] std::span<const Setting> pgpool_pool_rows();
 [[nodiscard]] std::span<const Setting> patroni_rows();
 [[nodiscard]] std::span<const Setting> proxy_rows();
+[[nodiscard]] std::span<const Setting> entrance_rows();
 [[nodiscard]] std::span<const Setting> monitoring_rows();
 [[nodiscard]] std::span<const Setting> backup_rows();
 [[nodiscard]] std::span<const Setting> ansible_rows();

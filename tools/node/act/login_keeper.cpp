@@ -7,8 +7,10 @@
 #include "model/json.hpp"
 #include "model/stack.hpp"
 #include "model/stored_password.hpp"
+#include "node/act/failover/brake.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/pooler/lookup_keeper.hpp"
 #include "node/act/troubles.hpp"
 #include "node/observe/sql_values.hpp"
 #include "node/observe/stray_files.hpp"
@@ -50,7 +52,7 @@ constexpr const char* kFindRepairs = R"(
     SELECT 2, format('%s ROLE %I LOGIN %s CONNECTION LIMIT -1 VALID UNTIL %L',
                      CASE WHEN oid IS NULL THEN 'CREATE' ELSE 'ALTER' END, name,
                      CASE kind WHEN 'node' THEN 'SUPERUSER' WHEN 'standby' THEN 'REPLICATION' END, 'infinity'),
-           CASE WHEN oid IS NOT NULL OR kind <> 'node' THEN 'the login of the role ' || name END
+           CASE WHEN oid IS NOT NULL OR kind NOT IN ('node', 'pooler') THEN 'the login of the role ' || name END
       FROM wanted
      WHERE kind <> 'exporter'
        AND (oid IS NULL OR NOT rolcanlogin OR rolconnlimit <> -1 OR rolvaliduntil <> 'infinity'
@@ -60,7 +62,7 @@ constexpr const char* kFindRepairs = R"(
            CASE WHEN NOT has_database_privilege(w.oid, home.oid, 'CONNECT')
                 THEN 'the right of ' || name || ' to connect' END
       FROM wanted w, home
-     WHERE kind IN ('pool', 'exporter') AND w.oid IS NOT NULL
+     WHERE kind IN ('pool', 'exporter', 'pooler') AND w.oid IS NOT NULL
        AND NOT EXISTS (SELECT FROM aclexplode(datacl) WHERE grantee = w.oid AND privilege_type = 'CONNECT')
     UNION ALL
     SELECT 3, format('GRANT pg_monitor TO %I', name), NULL
@@ -103,6 +105,7 @@ std::string repairs_query(const model::Cluster& cluster) {
   add(model::kNodeRole, "node");
   add(cluster.postgresql.replication_user, "standby");
   if (model::traits_of(cluster).has_pools) add(cluster.pgpool.user, "pool");
+  if (cluster.pooler.wanted) add(model::kPoolerRole, "pooler");
   if (cluster.monitoring.wanted()) add(cluster.monitoring.user, "exporter");
   return fmt::format(
       kFindRepairs, fmt::arg("roles", ports::sql_literal(model::to_line(roles))),
@@ -208,7 +211,7 @@ std::optional<LoginKeeper::Repair> LoginKeeper::check_password(const std::string
   const bool may_be_changing =
       !is_private_ && !verifier.empty() && wrong_for < kPasswordChangeGrace;
   if (known.fits || may_be_changing) return std::nullopt;
-  const bool is_new = verifier.empty() && role == model::kNodeRole;
+  const bool is_new = verifier.empty() && (role == model::kNodeRole || role == model::kPoolerRole);
   return Repair{
       .statement = password_statement(role, model::scram_verifier(wanted, ports::new_salt())),
       .mends = is_new ? "" : "the password of the role " + role};
@@ -267,8 +270,16 @@ model::Result<void> renew_logins(const Context& context, const ports::SqlTarget&
 void keep_prerequisites(const Context& context) {
   LoginKeeper logins(context);
   StrayFileWatch files{context};
-  context.runner.run({[&] { poll_until_stopped(logins, context.deadline, kLoginsInterval); },
-                      [&] { poll_until_stopped(files, context.deadline, kStrayFilesInterval); }});
+  LookupKeeper lookup(context);
+  ChangeCounter changes{context};
+  std::vector<std::function<void()>> tasks{
+      [&] { poll_until_stopped(logins, context.deadline, kLoginsInterval); },
+      [&] { poll_until_stopped(files, context.deadline, kStrayFilesInterval); }};
+  if (context.cluster.pooler.wanted)
+    tasks.emplace_back([&] { poll_until_stopped(lookup, context.deadline, kLoginsInterval); });
+  if (context.cluster.guard_timers.brake_ms > 0)
+    tasks.emplace_back([&] { poll_until_stopped(changes, context.deadline, kLoginsInterval); });
+  context.runner.run(tasks);
 }
 
 }  // namespace pgmahout::act

@@ -10,6 +10,7 @@
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/pooler/held_clients.hpp"
 #include "node/act/replication/streaming.hpp"
 #include "node/observe/lowered_limits.hpp"
 #include "node/observe/server.hpp"
@@ -162,7 +163,7 @@ model::Result<void> stop_and_start(const Context& context) {
                                       .hint = "see pgmahout status"});
 }
 
-model::Result<void> restart_in_place(const Context& asked) {
+model::Result<void> restart_in_place(const Context& asked, bool end_transactions) {
   if (auto may =
           decide::may_step_down(asked.self.name, poll_servers(asked), asked.cluster.replication);
       !may)
@@ -178,7 +179,9 @@ model::Result<void> restart_in_place(const Context& asked) {
   std::vector<const model::Node*> paused;
   auto done = pause_all(context, paused);
   if (done)
-    done = context.manager.restart(within(context, kRestartStopTimeout + kRestartStartTimeout));
+    done = with_clients_held(context, context.self, end_transactions, [&] {
+      return context.manager.restart(within(context, kRestartStopTimeout + kRestartStartTimeout));
+    });
   for (const auto* node : paused) {
     const auto resumed =
         ask_agent(within(context, kRestartStopTimeout), *node, {{"operation", "resume"}});

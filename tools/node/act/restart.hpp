@@ -20,7 +20,7 @@ namespace pgmahout::act {
 
 /// Restarts the primary as the primary, which keeps its unlogged tables and logical slots.
 /// Automatic failover is paused on all nodes meanwhile. It ends that pause even if the caller goes
-/// away.
-[[nodiscard]] model::Result<void> restart_in_place(const Context& asked);
+/// away. PgBouncer's clients wait; see with_clients_held().
+[[nodiscard]] model::Result<void> restart_in_place(const Context& asked, bool end_transactions);
 
 }  // namespace pgmahout::act

@@ -10,6 +10,7 @@
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/pooler/held_clients.hpp"
 #include "ports/process.hpp"
 
 namespace pgmahout::act {
@@ -33,7 +34,8 @@ class Switchover {
       : context_(context), from_(from), on_step_(on_step) {}
 
   [[nodiscard]] model::Result<void> shorten_stop() const;
-  [[nodiscard]] model::Result<const model::Node*> replace(const model::Node* to) const;
+  [[nodiscard]] model::Result<const model::Node*> replace(const model::Node* to,
+                                                          bool end_transactions) const;
   [[nodiscard]] model::Result<void> wait_until_all_stream(const model::Node& primary) const;
 
  private:
@@ -73,9 +75,13 @@ model::Result<void> Switchover::shorten_stop() const {
   return {};
 }
 
-model::Result<const model::Node*> Switchover::replace(const model::Node* to) const {
-  const auto done = context_.manager.hand_over(within(context_, kHandOverTimeout), from_, to,
-                                               [&](const std::string& step) { report_step(step); });
+model::Result<const model::Node*> Switchover::replace(const model::Node* to,
+                                                      bool end_transactions) const {
+  const auto done = with_clients_held(context_, from_, end_transactions, [&] {
+    if (context_.cluster.pooler.wanted) report_step("PgBouncer holds its clients back");
+    return context_.manager.hand_over(within(context_, kHandOverTimeout), from_, to,
+                                      [&](const std::string& step) { report_step(step); });
+  });
   if (!done) return std::unexpected(done.error());
   const auto seen = poll_servers(context_, kSwitchoverQueryTimeout);
   const auto* found = decide::present_primary(seen, context_.cluster.replication, from_.id);
@@ -138,7 +144,7 @@ model::Result<void> may_begin(const Context& context, const model::Node& from) {
 
 model::Result<const model::Node*> switch_over(const Context& context, const model::Node& from,
                                               const model::Node* to, const OnStep& on_step,
-                                              const std::string& asked_by) {
+                                              const SwitchoverWishes& wishes) {
   // Two users may ask at once, or a prompt may be answered hours later, and a second order would
   // move the primary again. The lock is held until the first switchover has finished.
   const auto alone =
@@ -151,10 +157,10 @@ model::Result<const model::Node*> switch_over(const Context& context, const mode
   if (const auto ready = may_begin(context, from); !ready) return std::unexpected(ready.error());
   Journal journal(context, "switchover");
   journal.note({{"from", from.name}, {"to", to == nullptr ? "" : to->name}});
-  const auto primary = switchover.replace(to);
+  const auto primary = switchover.replace(to, wishes.end_transactions);
   if (!primary) return primary;
   if (const auto state = ask_server(context, **primary, kSwitchoverQueryTimeout))
-    journal.note({{"began", state->timeline.number}, {"asked_by", asked_by}});
+    journal.note({{"began", state->timeline.number}, {"asked_by", wishes.asked_by}});
   if (auto done = switchover.wait_until_all_stream(**primary); !done)
     return std::unexpected(done.error());
   return primary;

@@ -9,6 +9,11 @@ namespace pgmahout::act {
 /// Receives progress messages, one sentence each.
 using OnStep = std::function<void(const std::string&)>;
 
+struct SwitchoverWishes {
+  std::string asked_by;
+  bool end_transactions = false;  ///< see with_clients_held()
+};
+
 /// Makes `to` (null: the best standby) the primary, through this node's manager, which must be the
 /// leader. Returns the new primary once the other nodes stream from it and the manager shows them
 /// as up. Errors:
@@ -21,6 +26,6 @@ using OnStep = std::function<void(const std::string&)>;
                                                             const model::Node& from,
                                                             const model::Node* to,
                                                             const OnStep& on_step,
-                                                            const std::string& asked_by = "");
+                                                            const SwitchoverWishes& wishes = {});
 
 }  // namespace pgmahout::act

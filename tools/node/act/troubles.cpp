@@ -9,8 +9,9 @@ namespace pgmahout::act {
 namespace {
 
 constexpr std::array kTroubleTopics{
-    model::kFailoverTrouble, model::kRejoinTrouble, model::kStartTrouble,  model::kDiskTrouble,
-    model::kFilesTrouble,    model::kLoginsTrouble, model::kPutBackTrouble};
+    model::kFailoverTrouble, model::kRejoinTrouble, model::kStartTrouble,   model::kDiskTrouble,
+    model::kFilesTrouble,    model::kLoginsTrouble, model::kPutBackTrouble, model::kDoorTrouble,
+    model::kEntranceTrouble, model::kLookupTrouble};
 
 std::string trouble_note(const std::string& topic) { return ".pgmahout-trouble-" + topic; }
 

@@ -30,7 +30,10 @@ constexpr std::array<std::string_view, 1> kProbeWriteFields{"password"};
 constexpr std::array<std::string_view, 1> kProbeReadFields{"transaction"};
 constexpr std::array<std::string_view, 3> kRejoinFields{"primary", "dry_run", "by_hand"};
 constexpr std::array<std::string_view, 1> kRestartFields{"primary"};
-constexpr std::array<std::string_view, 3> kSwitchoverFields{"from", "to", "asked_by"};
+constexpr std::array<std::string_view, 4> kSwitchoverFields{"from", "to", "asked_by",
+                                                            "end_transactions"};
+constexpr std::array<std::string_view, 1> kRestartPrimaryFields{"end_transactions"};
+constexpr std::array<std::string_view, 1> kPoolerHoldFields{"replaces"};
 constexpr std::array<std::string_view, 1> kVipFields{"from"};
 constexpr std::chrono::hours kBackupTime{24};
 constexpr std::chrono::seconds kBackupsTime{60};
@@ -57,7 +60,7 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 54> kOperations{{
+constexpr std::array<Operation, 56> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
@@ -81,6 +84,8 @@ constexpr std::array<Operation, 54> kOperations{{
     {"note-mark", Caller::controller, kNoteMarkFields, kProbeTime, note_mark},
     {"observe", Caller::node, {}, kObserveTime, observe_node},
     {"pause", Caller::node, kPauseFields, kProbeTime, pause},
+    {"pooler-hold", Caller::node, kPoolerHoldFields, kLinksTime, pooler_hold},
+    {"pooler-release", Caller::node, {}, kLinksTime, pooler_release},
     {"probe-read", Caller::controller, kProbeReadFields, kProbeTime, probe_read},
     {"probe-write", Caller::controller, kProbeWriteFields, kProbeTime, probe_write},
     {"rehearse", Caller::node, {}, kProbeTime, rehearse},
@@ -88,7 +93,7 @@ constexpr std::array<Operation, 54> kOperations{{
     {"release", Caller::node, kUnfenceFields, kFenceTime, release},
     {"reload", Caller::node, {}, kReloadTime, reload},
     {"restart", Caller::node, kRestartFields, kRestartTime, restart},
-    {"restart-primary", Caller::node, {}, kLeadTime, restart_primary},
+    {"restart-primary", Caller::node, kRestartPrimaryFields, kLeadTime, restart_primary},
     {AsideRequest::kOperation, Caller::controller, kFieldNames<AsideRequest>, kBackupTime,
      restore_aside},
     {DumpRequest::kOperation, Caller::controller, kFieldNames<DumpRequest>, kBackupTime,

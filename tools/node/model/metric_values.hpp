@@ -29,6 +29,15 @@ struct FailoverNow {
   std::int64_t loss_bytes = 0;  ///< WAL that no standby has; 0 if it is proven to be harmless
 };
 
+/// The clients and sessions of a node's PgBouncer.
+struct PoolerLoad {
+  bool answers = false;
+  std::int64_t clients = 0;
+  std::int64_t waiting = 0;       ///< clients, for a session
+  std::int64_t wait_seconds = 0;  ///< of the first of them
+  std::int64_t sessions = 0;      ///< at the server
+};
+
 /// The metrics that a node exports to Prometheus.
 struct NodeMetrics {
   std::string cluster;
@@ -41,6 +50,8 @@ struct NodeMetrics {
   Result<Vitals> vitals = std::unexpected(not_asked());
   std::optional<FailoverNow> failover;  ///< only a primary knows
   std::vector<DiskSpace> disks;
+  bool may_hold_vip = true;          ///< false: the cluster has no address that moves
+  std::optional<PoolerLoad> pooler;  ///< none: the cluster has no PgBouncer
   std::optional<ClusterStatus> all;  ///< the whole cluster; only the leader reports it
   std::vector<Finding> obstacles;    ///< by its own report, which is fresher
 };

@@ -59,7 +59,8 @@ std::vector<model::PortState> inspect_ports(const InspectRequest& request, ports
                                   .port = port,
                                   .user = request.pgpool_user,
                                   .passfile = "/dev/null",
-                                  .password = request.pgpool_password};
+                                  .password = request.pgpool_password,
+                                  .is_pooler = true};
     const auto rows =
         ports::query(sql, target, {.text = kIdentifyServer}, deadline.within(kPortQueryTimeout));
     model::PortState state{.port = port};

@@ -1,8 +1,12 @@
 #include <array>
-#include <atomic>
+#include <stop_token>
 #include <string_view>
 
 #include "health_port.hpp"
+#include "model/entrance.hpp"
+#include "node/act/entrance/entrance_keeper.hpp"
+#include "node/act/entrance/own_door.hpp"
+#include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/login_keeper.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/patroni/promotion.hpp"
@@ -22,18 +26,22 @@ constexpr ports::Duration kHealthPortInterval{1000};
 model::Result<void> watch(const act::Context& context) {
   ports::local::IcmpEcho echo;
   act::LastObservation last_observation;
-  HealthPort health(context, last_observation);
+  if (!context.cluster.proxy.wanted) return context.manager.watch(context, echo, last_observation);
+  act::Doors doors;
+  HealthPort health(context, last_observation, doors);
+  // The manager's watch may end with an error. The service must end then, too.
+  std::stop_source watch_ended;
+  act::Context beside = context;
+  beside.deadline = ports::Deadline(context.deadline.clock(), context.deadline.remaining(),
+                                    watch_ended.get_token());
   model::Result<void> ended;
-  std::atomic<bool> over = !context.cluster.proxy.wanted;
-  context.runner.run({[&] {
-                        ended = context.manager.watch(context, echo, last_observation);
-                        over = true;
-                      },
-                      [&] {
-                        for (; !over && !context.deadline.over();
-                             context.deadline.sleep(kHealthPortInterval))
-                          health.poll();
-                      }});
+  context.runner.run(
+      {[&] {
+         ended = context.manager.watch(context, echo, last_observation);
+         watch_ended.request_stop();
+       },
+       [&] { act::poll_until_stopped(health, beside.deadline, kHealthPortInterval); },
+       [&] { act::keep_entrance(beside, echo, last_observation, doors); }});
   return ended;
 }
 
@@ -42,6 +50,14 @@ model::Result<void> put_back_logins(const act::Context& context) {
   const auto statements = act::LoginKeeper(context).put_back();
   if (statements && *statements > 0) context.log.info("changed: {} statements", *statements);
   return model::without_value(statements);
+}
+
+// A unit passes the id of its main process, and none after a crash. Clients then wait for the
+// restart, which is quicker than a move.
+model::Result<void> leave(const act::Context& context, bool is_planned) {
+  if (is_planned && model::guards_move_entrance(context.cluster) && !act::leave_entrance(context))
+    context.log.warn("no other node has taken the clients' address");
+  return {};
 }
 
 model::Result<void> heal(const act::Context& context) {
@@ -76,12 +92,13 @@ constexpr std::array<Verb, 9> kVerbs{{{"gate",
                                       {"logins", put_back_logins}}};
 
 model::Result<void> run(const act::Context& context, const std::vector<std::string>& arguments) {
+  if (arguments.front() == "leave") return leave(context, arguments.size() > 1);
   for (const auto& verb : kVerbs)
     if (verb.name == arguments.front()) return verb.body(context);
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::usage,
                    .what = "unknown command: " + arguments.front(),
-                   .hint = "the commands are gate, watch, heal and logins; with Patroni "
+                   .hint = "the commands are gate, watch, heal, logins and leave; with Patroni "
                            "also promotion, stopping, started, restart and reload"});
 }
 

@@ -83,9 +83,12 @@ MHD_Result HealthPort::answer(void* self, MHD_Connection* connection, const char
   }
   *upload_size = 0;
   const bool asks = std::ranges::find(kMethods, std::string_view(method)) != kMethods.end();
-  const unsigned status = asks ? static_cast<HealthPort*>(self)->status_of(connection, path)
-                               : MHD_HTTP_METHOD_NOT_ALLOWED;
-  MHD_Response* response = MHD_create_response_from_buffer(0, nullptr, MHD_RESPMEM_PERSISTENT);
+  const auto& port = *static_cast<HealthPort*>(self);
+  std::string body = asks && std::string_view(path) == act::kDoorPath ? port.doors_.own_text() : "";
+  unsigned status = asks ? MHD_HTTP_OK : MHD_HTTP_METHOD_NOT_ALLOWED;
+  if (asks && body.empty()) status = port.status_of(connection, path);
+  MHD_Response* response =
+      MHD_create_response_from_buffer(body.size(), body.data(), MHD_RESPMEM_MUST_COPY);
   const auto queued = MHD_queue_response(connection, status, response);
   MHD_destroy_response(response);
   return queued;

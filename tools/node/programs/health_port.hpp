@@ -5,16 +5,18 @@
 #include <memory>
 
 #include "node/act/context.hpp"
+#include "node/act/entrance/doors.hpp"
 #include "node/act/guard/last_observation.hpp"
 
 namespace pgmahout {
 
 /// Reports the role of the local server over HTTP, as Patroni's REST API does: 200 yes, 404 no, 503
-/// unknown. HAProxy on every node polls it.
+/// unknown. HAProxy on every node polls it. The other guards ask it for this node's door.
 class HealthPort {
  public:
-  HealthPort(const act::Context& context, const act::LastObservation& last_observation)
-      : context_(context), last_observation_(last_observation) {}
+  HealthPort(const act::Context& context, const act::LastObservation& last_observation,
+             const act::Doors& doors)
+      : context_(context), last_observation_(last_observation), doors_(doors) {}
 
   /// Opens the port if it is not open yet. Call it repeatedly: another program may hold the port.
   void poll();
@@ -30,6 +32,7 @@ class HealthPort {
 
   const act::Context& context_;
   const act::LastObservation& last_observation_;
+  const act::Doors& doors_;
   bool was_logged_ = false;
   std::unique_ptr<MHD_Daemon, Close> daemon_;
 };

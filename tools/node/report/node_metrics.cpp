@@ -42,7 +42,7 @@ void add_state(const NodeMetrics& values, NodeMetricsWriter& writer) {
   writer.of_node("node_fenced", report.fence.has_value());
   writer.of_node("node_guarded", values.guarded);
   writer.of_node("node_paused", report.pause.has_value());
-  writer.of_node("node_vip", report.holds_vip);
+  if (values.may_hold_vip) writer.of_node("node_vip", report.holds_vip);
   if (server != nullptr && server->timeline.number != 0)
     writer.of_node("node_timeline", static_cast<std::int64_t>(server->timeline.number));
   writer.of_node("server_answers", server != nullptr);
@@ -113,6 +113,15 @@ void add_vitals(const model::Vitals& vitals, NodeMetricsWriter& writer) {
   if (vitals.slot_limit_bytes) writer.of_node("slot_limit_bytes", *vitals.slot_limit_bytes);
 }
 
+void add_pooler(const model::PoolerLoad& load, NodeMetricsWriter& writer) {
+  writer.of_node("pooler_answers", load.answers);
+  if (!load.answers) return;
+  writer.of_node("pooler_clients", load.clients);
+  writer.of_node("pooler_clients_waiting", load.waiting);
+  writer.of_node("pooler_wait_seconds", load.wait_seconds);
+  writer.of_node("pooler_sessions", load.sessions);
+}
+
 double loss_as_number(const std::string& loss) {
   if (loss == "none") return 0;
   return loss == "certain" ? 2 : 1;
@@ -180,6 +189,7 @@ std::string node_metrics(const NodeMetrics& values) {
                      static_cast<double>(*server.replay_age_ms) / 1000);
   }
   if (values.vitals) add_vitals(*values.vitals, writer);
+  if (values.pooler) add_pooler(*values.pooler, writer);
   if (values.report.last_change) add_last_change(*values.report.last_change, writer);
   add_capacity_and_backups(values, writer);
   add_obstacles(writer.metrics(), values.obstacles, values.node);

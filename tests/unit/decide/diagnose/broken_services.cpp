@@ -11,6 +11,10 @@ model::BackupNote& backup_note(Diagnosed& reported) {
   return reported.node(2).backup.emplace(model::BackupNote{.now = "2026-12-21T01:00:00Z"});
 }
 
+void troubled(Diagnosed& reported, const char* topic) {
+  reported.node(1).troubles.push_back({.topic = topic, .what = "it has failed"});
+}
+
 auto& with_patroni(Diagnosed& reported) {
   reported.cluster.stack = model::Stack::patroni;
   return reported.node(2);
@@ -77,6 +81,12 @@ std::vector<Broken> broken_services() {
        [](Diagnosed& reported) { reported.node(0).beliefs->at(1).up = false; }},
       {"pgpool.wrong_primary", "n1",
        [](Diagnosed& reported) { reported.node(2).beliefs->at(1).primary = true; }},
+      {"entrance.closed", "n1",
+       [](Diagnosed& reported) { troubled(reported, model::kDoorTrouble); }},
+      {"entrance.stuck", "n1",
+       [](Diagnosed& reported) { troubled(reported, model::kEntranceTrouble); }},
+      {"entrance.lookup", "n1",
+       [](Diagnosed& reported) { troubled(reported, model::kLookupTrouble); }},
       {"vip.nowhere", "", [](Diagnosed& reported) { reported.node(0).holds_vip = false; }},
       {"vip.twice", "", [](Diagnosed& reported) { reported.node(1).holds_vip = true; }},
       {"vip.elsewhere", "n1",

@@ -111,6 +111,15 @@ std::vector<Break> watchdog_breaks() {
       {"reads are routed nowhere",
        [](World& w) { w.node(2).ports[1] = {.port = 5001, .failure = "closed"}; },
        {"ports.read fail"}},
+      {"PgBouncer leads nowhere",
+       [](World& w) {
+         w.cluster.pooler.wanted = true;
+         w.node(2).ports.push_back({.port = 6432, .failure = "closed"});
+       },
+       {"node.units fail", "ports.pooler fail"}},
+      {"the load balancer leads nowhere",
+       [](World& w) { w.cluster.entrance.address = "db.example.org"; },
+       {"ports.entry warn"}},
   };
 }
 

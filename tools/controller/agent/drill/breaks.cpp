@@ -124,8 +124,8 @@ constexpr std::array<BreakRow, 7> kBreaks{{
      ports::Duration{3000},
      {}},
     {DrillScenario::leader, "kill the Pgpool-II that leads the watchdogs (SIGKILL)",
-     "another Pgpool-II becomes leader and takes the virtual IP; systemd restarts the killed one",
-     ports::Duration{3000}, model::Stack::pgpool},
+     "another Pgpool-II becomes leader; systemd restarts the killed one", ports::Duration{3000},
+     model::Stack::pgpool},
     {DrillScenario::leader, "kill the Patroni that holds the leader's key (SIGKILL)",
      "PostgreSQL runs on; systemd restarts Patroni, which takes it over", ports::Duration{3000},
      model::Stack::patroni},
@@ -233,7 +233,7 @@ std::vector<std::string> drill_steps(const model::Cluster& cluster, DrillScenari
                                      int rounds, ports::Duration hold) {
   const auto& row = break_row(cluster, scenario);
   std::vector<std::string> steps{
-      "write increasing numbers through the virtual IP, into a schema of their own, pgmahout_drill",
+      "write increasing numbers as a client does, into a schema of their own, pgmahout_drill",
       "watch every node, twenty times a second", std::string(row.what)};
   if (scenario == DrillScenario::partition)
     steps.push_back(fmt::format("keep the partition for {} s", hold.count() / 1000));

@@ -40,7 +40,7 @@ class DrillClock {
   ports::TimePoint begun_;
 };
 
-/// Where a client of the cluster writes: the virtual IP and Pgpool-II's port, as the superuser.
+/// Where a client of the cluster writes: the entrance, as the superuser. It may list several hosts.
 [[nodiscard]] ports::SqlTarget client_target(const model::Cluster& cluster);
 
 /// The current status of every node. A node that takes over five seconds counts as not answering.

@@ -54,6 +54,9 @@ bool LedgerWriter::is_connected(const std::stop_token& stop) {
   const auto begun_ms = clock_.now_ms();
   auto opened = sql_.connect(target_, ports::Deadline(clock_.clock(), kClientTimeout, stop));
   if (opened) session_ = std::move(*opened);
+  // libpq would spend the whole timeout on a silent first host again.
+  if (const auto comma = target_.host.find(','); !opened && comma != std::string::npos)
+    target_.host = target_.host.substr(comma + 1) + "," + target_.host.substr(0, comma);
   if (!opened && !stop.stop_requested()) note(0, begun_ms, WriteOutcome::refused);
   return session_ != nullptr;
 }

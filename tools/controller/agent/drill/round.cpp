@@ -87,11 +87,11 @@ class Round {
     if (ports::wait_until(ready, context_.within(kFirstWriteTimeout), kRoundPoll)) return {};
     if (context_.stop.stop_requested()) return std::unexpected(interrupted());
     if (const auto unseen = observer.unseen()) return std::unexpected(*unseen);
-    return std::unexpected(
-        model::Error{.kind = model::ErrorKind::refused,
-                     .what = "writes through the virtual IP do not flow, so nothing was broken",
-                     .hint = "this machine must reach the virtual IP as a client does, and "
-                             "pgmahout_pool_hba must let it in"});
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::refused,
+        .what = "writes through the entrance do not flow, so nothing was broken",
+        .hint = "this machine must reach it as a client does, and be let in as the superuser: by "
+                "pgmahout_pool_hba at Pgpool-II, by pgmahout_superuser_from_network at HAProxy"});
   }
 
   [[nodiscard]] bool flows(const WriterThread& writing) const {

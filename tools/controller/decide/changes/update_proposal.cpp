@@ -309,13 +309,16 @@ PackageNames update_steps(const UpdateSituation& situation, const model::Update&
     if (update.node == plan.gives_place) {
       const auto* successor = best_candidate(situation.evidence);
       steps.push_back("make " + (successor == nullptr ? "a standby" : successor->name) +
-                      " primary instead of " + update.node + ": clients must reconnect");
+                      " primary instead of " + update.node +
+                      (situation.request.cluster.pooler.wanted
+                           ? ": PgBouncer's clients wait, others must reconnect"
+                           : ": clients must reconnect"));
     }
     steps.push_back(update_step(update, model::traits_of(situation.request.cluster).manager));
     if (update.arbiter) arbiters.push_back(update.node);
   }
   constexpr model::PerStack<const char*> kRestartArbiters{
-      "restart Pgpool-II one node at a time, the leader last (this moves the virtual IP): ",
+      "restart Pgpool-II one node at a time, the leader last: ",
       "restart etcd one member at a time: "};
   if (!arbiters.empty())
     steps.push_back(kRestartArbiters.of(situation.request.cluster.stack) + listed(arbiters));

@@ -188,6 +188,7 @@ bool is_ours(const model::Cluster& cluster, const MachineProbe& probe,
   const auto program = program_at(cluster, socket);
   if (program == "haproxy" || program == "guard")
     return socket.process == "guard" || (socket.process == "haproxy" && runs("proxy"));
+  if (program == "pgbouncer") return socket.process == program && runs("pooler");
   if (program == "prometheus")
     return socket.process.starts_with("prometheus") && runs("node-exporter");
   if (program != "postgres")

@@ -33,14 +33,14 @@ bool has_link(const PreflightSituation& situation, const std::string& link) {
   });
 }
 
-// A node that holds the VIP is the leader, which is fine. A silent node may be the holder, so then
+// A node that holds the VIP is fine. A silent node may be the holder, so then
 // the check only warns. A node that took the VIP during the probe is recognised by its MAC address.
 Outcome judge_vip(const PreflightSituation& situation) {
   const auto& cluster = situation.cluster;
   const auto holds = [&](const auto& entry) {
     return entry.second && has_address(*entry.second, cluster.vip);
   };
-  if (std::ranges::any_of(situation.seen.nodes, holds)) return {};
+  if (cluster.vip.empty() || std::ranges::any_of(situation.seen.nodes, holds)) return {};
   const bool all_answered = std::ranges::all_of(cluster.nodes, [&](const Node& node) {
     const auto found = situation.seen.nodes.find(node.name);
     return found != situation.seen.nodes.end() && found->second.has_value();

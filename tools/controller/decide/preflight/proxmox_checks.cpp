@@ -78,16 +78,17 @@ Outcome judge_cache(const PreflightSituation& situation) {
 
 Outcome judge_vm_firewall(const PreflightSituation& situation) {
   const std::string& vip = situation.cluster.vip;
+  const std::string also = vip.empty() ? "" : ", also to " + vip;
   return each_vm(situation, [&](const model::ProxmoxVm& vm, Outcome& outcome) {
-    if (vm.firewall.drops_vip)
+    if (vm.firewall.drops_vip && !vip.empty())
       outcome.add(
           model::Verdict::warn,
           fmt::format("the IP filter of VM {} does not list the virtual IP {}", vm.id, vip));
     if (vm.firewall.drops_incoming)
       outcome.add(model::Verdict::warn,
-                  fmt::format("the firewall of VM {} drops what no rule allows, also to {}; its "
+                  fmt::format("the firewall of VM {} drops what no rule allows{}; its "
                               "rules are not checked",
-                              vm.id, vip));
+                              vm.id, also));
   });
 }
 

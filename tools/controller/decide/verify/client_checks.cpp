@@ -4,6 +4,7 @@
 
 #include "controller/decide/verify/logins.hpp"
 #include "controller/decide/verify/verify_situation.hpp"
+#include "model/entrance.hpp"
 
 namespace pgmahout::decide {
 
@@ -16,16 +17,25 @@ using model::Verdict;
 constexpr std::string_view kReadProxyJournal =
     "read the journals of pgmahout-proxy and pgmahout-guard on that node; run site.yml";
 
-bool holds(const Answered& answered, const std::string& address) {
-  return std::ranges::find(answered.state.addresses, address) != answered.state.addresses.end();
+bool holds(const Answered& answered, const model::Cluster& cluster) {
+  if (cluster.vip.empty()) return answered.state.report.holds_vip;
+  return std::ranges::count(answered.state.addresses, cluster.vip) > 0;
+}
+
+Outcome only_noted(const std::string& why) {
+  Outcome outcome;
+  outcome.note(why);
+  return outcome;
 }
 
 Outcome judge_vip(const Situation& situation) {
+  const model::Cluster& cluster = situation.cluster;
+  if (!model::entrance_moves(cluster)) return only_noted("no address moves between the nodes");
   Outcome outcome = each_node(situation, [](const Answered&) { return Outcome{}; });
-  const std::string& vip = situation.cluster.vip;
+  const std::string& vip = model::entrance_address(cluster);
   std::vector<std::string> holders;
   for (const Answered& answered : answered_nodes(situation)) {
-    if (!holds(answered, vip)) continue;
+    if (!holds(answered, cluster)) continue;
     holders.push_back(answered.node.address);
     outcome.note(vip + " is on " + answered.node.name);
   }
@@ -33,21 +43,37 @@ Outcome judge_vip(const Situation& situation) {
   if (holders.empty() && outcome.verdict != Verdict::no_answer)
     outcome.fail(vip + " is on no host");
   const std::set<std::string> leaders = leader_hosts(situation);
-  if (holders.size() == 1 && leaders.size() == 1 && !leaders.contains(holders[0]))
+  if (model::entrance_follows_leader(cluster) && holders.size() == 1 && leaders.size() == 1 &&
+      !leaders.contains(holders[0]))
     outcome.fail("the watchdog's leader is " + *leaders.begin());
   return outcome;
 }
 
 Outcome judge_vip_login(const Situation& situation, const Answered& answered) {
   Outcome outcome;
+  const std::string& host = model::entrance_seen_from(situation.cluster, answered.node);
   std::vector<std::string> roles = pool_roles(situation.cluster);
   std::erase_if(roles, [&](const auto& name) { return has_hash_only(situation.cluster, name); });
   for (const std::string& user : roles)
-    judge_login(find_login(answered.state, LoginKind::vip, user, situation.cluster.vip), user,
-                outcome);
+    judge_login(find_login(answered.state, LoginKind::vip, user, host), user, outcome);
   if (outcome.evidence.empty())
-    outcome.note(std::to_string(roles.size()) + " users through " + situation.cluster.vip);
+    outcome.note(std::to_string(roles.size()) + " users through " + host);
   return outcome;
+}
+
+// Only a warning: some load balancers and floating addresses cannot be reached from behind.
+Outcome judge_entry_address(const Situation& situation) {
+  const model::Cluster& cluster = situation.cluster;
+  const std::string& address = cluster.entrance.address;
+  if (address.empty()) return only_noted("pgmahout_entry_address is not set");
+  return each_node(situation, [&](const Answered& answered) {
+    const auto* login = find_login(answered.state, LoginKind::vip, cluster.pgpool.user, address);
+    if (login != nullptr && login->accepted) return only_noted(address + " leads to the cluster");
+    Outcome outcome;
+    outcome.add(Verdict::warn, "no login at " + address + ": " +
+                                   (login == nullptr ? "no answer" : login->failure));
+    return outcome;
+  });
 }
 
 Outcome judge_vip_logins(const Situation& situation) {
@@ -60,7 +86,8 @@ Outcome judge_wrong_password(const Situation& situation) {
     Outcome outcome;
     const model::Cluster& cluster = situation.cluster;
     const LoginState* login =
-        find_login(answered.state, LoginKind::wrong_password, cluster.pgpool.user, cluster.vip);
+        find_login(answered.state, LoginKind::wrong_password, cluster.pgpool.user,
+                   model::entrance_seen_from(cluster, answered.node));
     if (login == nullptr)
       add_untried(cluster.pgpool.user, outcome);
     else if (login->accepted)
@@ -76,9 +103,7 @@ std::string port_route(const model::PortState& state) {
 }
 
 Outcome judge_port(const Situation& situation, std::uint16_t port, bool must_write) {
-  Outcome without;
-  without.note("pgmahout_haproxy is false");
-  if (!situation.cluster.proxy.wanted) return without;
+  if (!situation.cluster.proxy.wanted) return only_noted("pgmahout_haproxy is false");
   return each_node(situation, [&](const Answered& answered) {
     Outcome outcome;
     const auto& ports = answered.state.ports;
@@ -104,9 +129,14 @@ Outcome judge_read_port(const Situation& situation) {
   return judge_port(situation, situation.cluster.proxy.read_port, false);
 }
 
+Outcome judge_pooler_port(const Situation& situation) {
+  if (!situation.cluster.pooler.wanted) return only_noted("pgmahout_pgbouncer is false");
+  return judge_port(situation, situation.cluster.pooler.port, true);
+}
+
 constexpr auto kClientChecks = std::to_array<Rule>({
-    {"vip.holder", "the virtual IP is on one host, and that is the leader",
-     "remove it with ip addr del from the host that is not the leader", judge_vip,
+    {"vip.holder", "the clients' address is on one host; without HAProxy, on the leader",
+     "read the journal of pgmahout-guard; remove a second one with ip addr del", judge_vip,
      InDiagnose::covered},
     {"vip.logins", "every user logs in through the virtual IP by SCRAM", kHba, judge_vip_logins},
     {"vip.wrong_password", "a wrong password is refused through the virtual IP",
@@ -116,6 +146,12 @@ constexpr auto kClientChecks = std::to_array<Rule>({
      judge_write_port},
     {"ports.read", "HAProxy's read port leads to a server, on every node", kReadProxyJournal,
      judge_read_port},
+    {"ports.pooler", "PgBouncer's port leads to the primary, on every node",
+     "read the journal of pgmahout-pooler on that node; run site.yml", judge_pooler_port},
+    {"ports.entry", "the write port of the load balancer or the moved address leads to the cluster",
+     "check the balancer's targets or the hook, and that pgmahout_client_networks admits the "
+     "balancer",
+     judge_entry_address},
 });
 
 }  // namespace

@@ -46,17 +46,20 @@ Outcome judge_patroni_members(const Situation& situation) {
 }
 
 Outcome judge_patroni_leader(const Situation& situation) {
-  return each_patroni(
-      situation, [&](const Answered& answered, const auto& state, Outcome& outcome) {
-        const auto& server = answered.state.report.server;
-        const bool leads = state.leader == answered.node.name;
-        if (state.leader.empty()) return outcome.fail("nobody holds the leader's key");
-        if (server && server->state.in_recovery == leads)
-          outcome.fail(state.leader + " holds the key, and this server is " +
-                       (leads ? "in recovery" : "a primary"));
-        if (leads && std::ranges::count(answered.state.addresses, situation.cluster.vip) == 0)
-          outcome.fail("it holds the key and lacks the virtual IP");
-      });
+  const auto& cluster = situation.cluster;
+  return each_patroni(situation,
+                      [&](const Answered& answered, const auto& state, Outcome& outcome) {
+                        const auto& server = answered.state.report.server;
+                        const bool leads = state.leader == answered.node.name;
+                        if (state.leader.empty())
+                          return outcome.fail("nobody holds the leader's key");
+                        if (server && server->state.in_recovery == leads)
+                          outcome.fail(state.leader + " holds the key, and this server is " +
+                                       (leads ? "in recovery" : "a primary"));
+                        if (leads && !cluster.vip.empty() && cluster.entrance.follows_primary &&
+                            std::ranges::count(answered.state.addresses, cluster.vip) == 0)
+                          outcome.fail("it holds the key and lacks the virtual IP");
+                      });
 }
 
 Outcome judge_patroni_settings(const Situation& situation) {

@@ -74,7 +74,25 @@ std::string connection_text(const model::NewInventory& inventory) {
       yaml_text(inventory.ssh_user));
 }
 
+std::string entrance_text(const model::NewInventory& inventory) {
+  const auto line = [](const char* key, const std::string& value, const char* example) {
+    return value.empty() ? fmt::format("# {}: {}\n", key, example)
+                         : fmt::format("{}: {}\n", key, yaml_text(value));
+  };
+  return fmt::format(
+      "---\n"
+      "# The networks of the nodes; the access rules are derived from them.\n"
+      "pgmahout_network: {}\n"
+      "# Every node is an entrance. Clients list them, or use one address: that of\n"
+      "# your load balancer, or one that your executable moves between the nodes.\n"
+      "{}{}",
+      yaml_text(inventory.network),
+      line("pgmahout_entry_address", inventory.entry_address, "db.example.com"),
+      line("pgmahout_entry_hook", inventory.entry_hook, "move_address"));
+}
+
 std::string network_text(const model::NewInventory& inventory) {
+  if (inventory.vip.empty()) return entrance_text(inventory);
   return fmt::format(
       "---\n"
       "# The network of the nodes and the virtual address; the access rules are\n"
@@ -132,9 +150,11 @@ std::string failover_text(const model::NewInventory& inventory) {
       "---\n"
       "# The cluster's name in messages.\n"
       "pgmahout_cluster_name: {}\n"
-      "# How soon a silent node counts as failed. fast: for machines that never\n"
-      "# pause; balanced; safe: tolerates live migrations and snapshots.\n"
+      "# How soon a silent node counts as failed. fast: after 3 s; balanced: 9 s;\n"
+      "# safe: tolerates live migrations and snapshots.\n"
       "pgmahout_failover_profile: {}\n"
+      "# After two changes of primary within ten minutes, wait this much longer.\n"
+      "pgmahout_brake_ms: 10000\n"
       "# What happens when the primary's PostgreSQL crashes. quickest: restart it,\n"
       "# or fail over if a standby would be writable sooner.\n"
       "pgmahout_restart: quickest\n"
@@ -172,8 +192,11 @@ std::string ports_text(const model::NewInventory& inventory) {
       "---\n"
       "# HAProxy on every node: port 5000 leads to the primary, wherever it is, and\n"
       "# port 5001 to a standby.\n"
-      "pgmahout_haproxy: {}\n",
-      !inventory.adopted);
+      "pgmahout_haproxy: {}\n"
+      "# PgBouncer in front of it: port 6432 pools transactions, and its clients get\n"
+      "# no error from a planned change of primary.\n"
+      "pgmahout_pgbouncer: {}\n",
+      !inventory.adopted || inventory.vip.empty(), !inventory.adopted);
   if (!model::traits_of({.stack = inventory.stack}).has_pools) return proxy;
   // An adopted server's pools follow the sessions that it had.
   const char* pools = inventory.adopted ? "" : kPoolsText;

@@ -1,6 +1,7 @@
 #include "controller/inventory/init/questions.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -11,6 +12,7 @@
 #include "controller/model/platforms.hpp"
 #include "model/names.hpp"
 #include "settings/address.hpp"
+#include "settings/scalars.hpp"
 #include "settings/settings.hpp"
 
 namespace pgmahout::inventory {
@@ -85,7 +87,7 @@ model::Combination combination_for(const InitInput& input) {
        .stack = stack_of(input),
        .repository = input.pgdg ? model::Repository::pgdg : model::Repository::distribution,
        .postgresql = input.postgresql_version,
-       .ipv6 = input.vip.contains(':')});
+       .ipv6 = input.vip.contains(':') || input.nodes.contains(':')});
 }
 
 std::vector<std::string> cautions_for(const InitInput& input, const model::Combination& chosen) {
@@ -111,6 +113,7 @@ std::string objection_to_nodes(const InitInput& input) {
 }
 
 std::string objection_to_vip(const InitInput& input) {
+  if (input.vip == kNoVip) return {};
   if (std::string why = objection_of_table("pgmahout_vip", input.vip); !why.empty()) return why;
   const auto vip = settings::parse_address(input.vip);
   for (const auto& node : nodes_of(input))
@@ -120,21 +123,33 @@ std::string objection_to_vip(const InitInput& input) {
   return {};
 }
 
-// A small cluster usually lives in a /24 (IPv6: /64).
-std::string usual_network(const InitInput& input) {
-  const auto vip = settings::parse_address(input.vip);
-  if (!vip) return {};
-  settings::Address base = *vip;
-  const int prefix = base.v6 ? 64 : 24;
-  std::fill(base.bytes.begin() + prefix / 8, base.bytes.end(), std::uint8_t{0});
-  return fmt::format("{}/{}", to_string(base), prefix);
+// The hosts whose networks the cluster has.
+std::vector<model::NewNode> hosts_of(const InitInput& input) {
+  auto hosts = nodes_of(input);
+  if (input.vip != kNoVip) hosts.push_back({"the virtual address", input.vip});
+  return hosts;
 }
 
-std::string objection_to_host(const model::NewNode& host, const settings::Network& network) {
+// A small cluster usually lives in a /24 (IPv6: /64). A virtual address allows only its own.
+std::string usual_network(const InitInput& input) {
+  std::vector<std::string> networks;
+  for (const auto& host : hosts_of(input)) {
+    auto base = settings::parse_address(input.vip == kNoVip ? host.address : input.vip);
+    if (!base) return {};
+    const int prefix = base->v6 ? 64 : 24;
+    std::fill(base->bytes.begin() + prefix / 8, base->bytes.end(), std::uint8_t{0});
+    auto network = fmt::format("{}/{}", to_string(*base), prefix);
+    if (std::ranges::count(networks, network) == 0) networks.push_back(std::move(network));
+  }
+  return fmt::format("{}", fmt::join(networks, ", "));
+}
+
+std::string objection_to_host(const model::NewNode& host, const std::string& networks) {
   const auto address = settings::parse_address(host.address);
   if (!address) return {};
-  if (!network.contains(*address)) return "is not in the network";
-  if (network.is_base(*address) || network.is_broadcast(*address))
+  const auto network = settings::network_with(settings::words_between_commas(networks), *address);
+  if (!network) return "is not in the network";
+  if (network->is_base(*address) || network->is_broadcast(*address))
     return "is the reserved first or last address of the network";
   return {};
 }
@@ -142,15 +157,17 @@ std::string objection_to_host(const model::NewNode& host, const settings::Networ
 std::string objection_to_network(const InitInput& input) {
   if (std::string why = objection_of_table("pgmahout_network", input.network); !why.empty())
     return why;
-  const auto network = settings::parse_network(input.network);
-  std::vector<model::NewNode> hosts = nodes_of(input);
-  hosts.push_back({"the virtual address", input.vip});
-  for (const auto& host : hosts) {
-    const std::string why = objection_to_host(host, *network);
+  for (const auto& host : hosts_of(input)) {
+    const std::string why = objection_to_host(host, input.network);
     if (!why.empty())
       return fmt::format("{} ({}) {} {}", host.address, host.name, why, input.network);
   }
   return {};
+}
+
+// Without synchronous replication a needless failover may lose commits.
+std::string usual_profile(const InitInput& input) {
+  return input.synchronous == "off" ? "balanced" : "fast";
 }
 
 std::string objection_to_version(const InitInput& input) {
@@ -183,7 +200,7 @@ constexpr std::array kQuestions{
     Question{"--nodes", "pgmahout_address", "Nodes, as NAME=ADDRESS,..., the initial primary first",
              "postgres1=10.0.0.181,postgres2=10.0.0.182,postgres3=10.0.0.183", &InitInput::nodes,
              nullptr, objection_to_nodes},
-    Question{"--vip", "pgmahout_vip", "Virtual address, unused and in the nodes' network",
+    Question{"--vip", "pgmahout_vip", "Virtual address, unused and in the nodes' network, or none",
              "10.0.0.180", &InitInput::vip, nullptr, objection_to_vip},
     Question{"--network", "pgmahout_network", "Network of the nodes and the virtual address",
              "10.0.0.0/24", &InitInput::network, usual_network, objection_to_network},
@@ -192,10 +209,8 @@ constexpr std::array kQuestions{
              [](const InitInput& input) { return combination_for(input).postgresql; },
              objection_to_version},
     Question{"--profile", "pgmahout_failover_profile",
-             "How soon a silent node counts as failed: fast, balanced or safe", "balanced",
-             &InitInput::profile,
-             [](const InitInput&) { return default_of_table("pgmahout_failover_profile"); },
-             objection_to_profile},
+             "How soon a silent node counts as failed: fast, balanced or safe", "fast",
+             &InitInput::profile, usual_profile, objection_to_profile},
     Question{"--synchronous", "pgmahout_synchronous", "", "quorum", &InitInput::synchronous,
              [](const InitInput&) { return default_of_table("pgmahout_synchronous"); },
              objection_to_synchronous},
@@ -266,7 +281,9 @@ model::NewInventory new_inventory(const InitInput& input) {
   const auto chosen = combination_for(input);
   return {.cluster_name = input.cluster_name,
           .nodes = nodes_of(input),
-          .vip = input.vip,
+          .vip = input.vip == kNoVip ? "" : input.vip,
+          .entry_address = input.entry_address,
+          .entry_hook = input.entry_hook,
           .network = input.network,
           .postgresql_version = input.postgresql_version,
           .profile = input.profile,
@@ -286,6 +303,8 @@ model::Error with_option_names(model::Error error) {
     for (const auto& question : questions({.proxmox = true}))
       replace_name(*text, question.key, question.option);
     replace_name(*text, "ansible_host", "--nodes");
+    replace_name(*text, "pgmahout_entry_address", "--entry-address");
+    replace_name(*text, "pgmahout_entry_hook", "--entry-hook");
   }
   return error;
 }

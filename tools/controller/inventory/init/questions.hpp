@@ -10,11 +10,16 @@
 
 namespace pgmahout::inventory {
 
+/// The answer for a cluster without a virtual IP.
+inline constexpr const char* kNoVip = "none";
+
 /// The user's input for a new inventory, from options or prompts; empty: not given.
 struct InitInput {
   std::string cluster_name;
   std::string nodes;  ///< NAME=ADDRESS,...
-  std::string vip;
+  std::string vip;    ///< or kNoVip
+  std::string entry_address;
+  std::string entry_hook;
   std::string network;
   std::string postgresql_version;
   std::string profile;

@@ -1,10 +1,12 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 
 #include "controller/inventory/rules/rule_tables.hpp"
 #include "model/lower_case.hpp"
 #include "model/parse.hpp"
+#include "model/stack.hpp"
 #include "settings/derived.hpp"
 
 namespace pgmahout::inventory::rules {
@@ -14,6 +16,9 @@ namespace {
 constexpr std::array<std::string_view, 6> kConnections{
     "pgmahout_max_connections",     "pgmahout_num_init_children", "pgmahout_max_pool",
     "pgmahout_postgresql_settings", "pgmahout_pgpool_settings",   "pgmahout_node_id"};
+constexpr std::array<std::string_view, 4> kPoolerRoom{
+    "pgmahout_pgbouncer_pool_size", "pgmahout_pgbouncer", "pgmahout_max_connections",
+    "pgmahout_databases"};
 constexpr std::array<std::string_view, 2> kSenders{"pgmahout_max_wal_senders",
                                                    "pgmahout_postgresql_settings"};
 constexpr std::array<std::string_view, 2> kSlots{"pgmahout_max_replication_slots",
@@ -31,18 +36,44 @@ std::int64_t effective(const model::Parameters& given, const std::string& name,
   return model::parse_number<std::int64_t>(found->second).value_or(otherwise);
 }
 
-void enough_connections(const RuleContext& context) {
-  model::Cluster cluster = context.cluster();
-  const auto& own = cluster.postgresql.settings;
+// With the user's own values of Pgpool-II's parameters.
+model::Cluster with_given_pools(model::Cluster cluster) {
   cluster.pgpool.num_init_children = static_cast<int>(effective(
       cluster.pgpool.settings, "num_init_children", settings::num_init_children(cluster)));
   cluster.pgpool.max_pool =
       static_cast<int>(effective(cluster.pgpool.settings, "max_pool", cluster.pgpool.max_pool));
-  const std::int64_t limit =
-      effective(own, "max_connections", settings::max_connections(context.cluster()));
-  const std::int64_t reserved =
-      effective(own, "superuser_reserved_connections", kReservedForSuperuser) +
-      effective(own, "reserved_connections", 0);
+  return cluster;
+}
+
+std::int64_t connection_limit(const model::Cluster& cluster) {
+  return effective(cluster.postgresql.settings, "max_connections",
+                   settings::max_connections(cluster));
+}
+
+std::int64_t reserved_connections(const model::Cluster& cluster) {
+  const auto& own = cluster.postgresql.settings;
+  return effective(own, "superuser_reserved_connections", kReservedForSuperuser) +
+         effective(own, "reserved_connections", 0);
+}
+
+void room_for_pooler(const RuleContext& context) {
+  const auto& cluster = context.cluster();
+  const std::int64_t pooled = settings::pooler_connections(cluster);
+  const std::int64_t others = model::traits_of(cluster).has_pools
+                                  ? settings::pool_connections(with_given_pools(cluster))
+                                  : 0;
+  const std::int64_t room = connection_limit(cluster) - reserved_connections(cluster) - others;
+  if (pooled > std::max<std::int64_t>(room, 0))
+    context.refuse(
+        fmt::format("PgBouncer may open {} connections, and max_connections leaves it {}", pooled,
+                    std::max<std::int64_t>(room, 0)),
+        "remove or raise pgmahout_max_connections, or lower pgmahout_pgbouncer_pool_size");
+}
+
+void enough_connections(const RuleContext& context) {
+  const model::Cluster cluster = with_given_pools(context.cluster());
+  const std::int64_t limit = connection_limit(context.cluster());
+  const std::int64_t reserved = reserved_connections(cluster);
   const std::int64_t needed = settings::pool_connections(cluster);
   if (needed <= limit - reserved) return;
   context.refuse(
@@ -78,11 +109,14 @@ void enough_slots(const RuleContext& context) {
         fmt::format("raise it to {} or more", needed));
 }
 
-constexpr std::array<Rule, 3> kCapacityRules{{
+constexpr std::array<Rule, 4> kCapacityRules{{
     {"enough-connections",
      "nodes x num_init_children x max_pool fits into max_connections minus the reserved "
      "connections. Otherwise full pools lock out the health checks, and a busy primary looks dead.",
      kConnections, enough_connections, model::Stack::pgpool},
+    {"room-for-pooler",
+     "PgBouncer's pools for the inventory's databases fit into max_connections too.", kPoolerRoom,
+     room_for_pooler},
     {"enough-senders",
      "max_wal_senders is at least twice the number of standbys, enough to clone all at once.",
      kSenders, enough_senders},

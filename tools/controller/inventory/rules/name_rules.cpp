@@ -65,7 +65,7 @@ void usable_role_names(const RuleContext& context) {
           .refuse(fmt::format("the role name {} holds a colon, which pool_passwd cannot carry",
                               role.name),
                   "choose a name without a colon");
-    if (role.name == model::kNodeRole)
+    if (role.name == model::kNodeRole || role.name == model::kPoolerRole)
       about(context, role.key)
           .refuse(fmt::format("the nodes' own programs use the role {}", role.name),
                   "choose another name");

@@ -1,10 +1,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <array>
 #include <ctime>
 
 #include "controller/inventory/rules/rule_tables.hpp"
+#include "model/entrance.hpp"
 #include "model/lower_case.hpp"
 #include "model/server_certificate.hpp"
 
@@ -44,7 +46,9 @@ void given_certificates_serve(const RuleContext& context) {
   for (const auto& node : cluster.nodes) {
     if (node.given_certificate.empty() && node.given_key.empty()) continue;
     const auto valid = model::validity_of(node.given_certificate);
-    const auto missing = model::names_missing(node.given_certificate, {node.address, cluster.vip});
+    auto names = model::entrance_hosts(cluster);
+    if (std::ranges::count(names, node.address) == 0) names.insert(names.begin(), node.address);
+    const auto missing = model::names_missing(node.given_certificate, names);
     if (!valid)
       context.refuse(node, valid.error().what, valid.error().hint);
     else if (!model::fits(node.given_certificate, node.given_key))

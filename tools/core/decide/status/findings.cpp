@@ -9,6 +9,7 @@
 #include "decide/backup/due.hpp"
 #include "decide/backup/holes.hpp"
 #include "decide/rule_book.hpp"
+#include "model/entrance.hpp"
 #include "model/layout.hpp"
 #include "model/moment.hpp"
 #include "model/stack.hpp"
@@ -298,10 +299,13 @@ std::vector<std::string> pgpools_with(const Evidence& evidence, const model::Nod
   });
 }
 
-// Critical when the leader is wrong about the primary, because clients use the leader.
+// Critical when the leader is wrong about the primary, or the Pgpool-II that clients use.
 void add_wrong_views(const Evidence& evidence, const model::Node& node, Findings& findings) {
   const auto has_leader = [&](const std::vector<std::string>& names) {
-    return evidence.leader != nullptr && std::ranges::count(names, evidence.leader->name) > 0;
+    return std::ranges::any_of(names, [&](const std::string& name) {
+      const auto* each = evidence.cluster.find(name);
+      return each == evidence.leader || evidence.holds_vip(*each);
+    });
   };
   const bool is_primary = evidence.primary == &node;
   const auto down = pgpools_with(evidence, node, &model::BackendView::up, false);
@@ -362,23 +366,47 @@ void find_in_patroni(const Evidence& evidence, Findings& findings) {
                      causes);
 }
 
+std::string next_for_missing_address(const Evidence& evidence) {
+  if (model::guards_move_entrance(evidence.cluster))
+    return "a guard takes it once it hears most of the others; if not: systemctl restart "
+           "pgmahout-guard on every node";
+  const std::string next = "the leading Pgpool-II takes it once there is a quorum";
+  if (evidence.leader == nullptr) return next;
+  return next + "; if not: systemctl restart pgpool2 on " + evidence.leader->name;
+}
+
 void find_in_vip(const Evidence& evidence, Findings& findings) {
-  if (!evidence.any_node_answers()) return;
-  const auto stack = model::traits_of(evidence.cluster);
+  const auto& cluster = evidence.cluster;
+  if (!evidence.any_node_answers() || !model::entrance_moves(cluster)) return;
   const auto holders = evidence.nodes_where(&Evidence::holds_vip);
-  const std::string& vip = evidence.cluster.vip;
+  const std::string address =
+      (cluster.vip.empty() ? "the address " : "the virtual IP ") + model::entrance_address(cluster);
   if (holders.empty()) {
-    auto& finding =
-        findings.add("vip.nowhere", "", "no node that answers has the virtual IP " + vip);
-    finding.next = "the leading " + stack.manager + " takes it once there is a quorum";
-    if (evidence.leader != nullptr)
-      finding.next +=
-          "; if not: systemctl restart " + stack.vip_service + " on " + evidence.leader->name;
+    findings.add("vip.nowhere", "", "no node that answers has " + address).next =
+        next_for_missing_address(evidence);
   } else if (holders.size() > 1) {
-    findings.add("vip.twice", "", listed(holders) + " have the virtual IP " + vip);
-  } else if (evidence.leader != nullptr && holders.front() != evidence.leader->name) {
+    findings.add("vip.twice", "", listed(holders) + " have " + address);
+  } else if (model::entrance_follows_leader(cluster) && evidence.leader != nullptr &&
+             holders.front() != evidence.leader->name) {
     findings.add("vip.elsewhere", holders.front(),
                  "it has the virtual IP, but " + evidence.leader->name + " leads");
+  }
+}
+
+void find_in_entrance(const Evidence& evidence, Findings& findings) {
+  find_in_vip(evidence, findings);
+  for (const model::Node& node : evidence.cluster.nodes) {
+    const auto* report = evidence.report(node);
+    if (report == nullptr) continue;
+    const auto add = [&](FindingId rule, const char* topic) {
+      const auto* trouble = trouble_of(*report, topic);
+      if (trouble == nullptr) return;
+      auto& finding = findings.add(rule, node.name, trouble->what);
+      if (!trouble->next.empty()) finding.next = trouble->next + " on " + node.name;
+    };
+    add("entrance.closed", model::kDoorTrouble);
+    add("entrance.stuck", model::kEntranceTrouble);
+    add("entrance.lookup", model::kLookupTrouble);
   }
 }
 
@@ -601,7 +629,7 @@ std::vector<model::Finding> status_findings(const Evidence& evidence, const Stat
   find_in_replication(evidence, limits, findings);
   constexpr model::PerStack kFindInManager{find_in_pgpool, find_in_patroni};
   kFindInManager.of(evidence.cluster.stack)(evidence, findings);
-  find_in_vip(evidence, findings);
+  find_in_entrance(evidence, findings);
   find_in_guard(evidence, findings);
   find_in_links(evidence, findings);
   find_in_encryption(evidence, findings);

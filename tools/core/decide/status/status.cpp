@@ -5,6 +5,7 @@
 #include "decide/status/findings.hpp"
 #include "decide/status/node_status.hpp"
 #include "decide/status/readiness.hpp"
+#include "model/entrance.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::decide {
@@ -51,7 +52,8 @@ model::ClusterStatus judge_status(const model::Cluster& cluster, const model::Re
   model::ClusterStatus status{.cluster = cluster.name,
                               .primary = name_or_empty(evidence.primary),
                               .leader = name_or_empty(evidence.leader),
-                              .vip = cluster.vip,
+                              .vip = model::entrance_address(cluster),
+                              .vip_moves = model::entrance_moves(cluster),
                               .vip_holder = vip_holders.empty() ? "" : vip_holders.front(),
                               .quorum = has_quorum_somewhere(evidence),
                               .findings = status_findings(evidence, limits),

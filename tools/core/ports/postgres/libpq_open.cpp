@@ -24,11 +24,11 @@ std::vector<Keyword> keywords_of(const SqlTarget& target, const Deadline& deadli
                                 {"dbname", target.database},
                                 {"application_name", "pgmahout"},
                                 {"client_encoding", "SQL_ASCII"},
-                                {"options", target.options + " " + timeout},
                                 {"keepalives_idle", "5"},
                                 {"keepalives_interval", "2"},
                                 {"keepalives_count", "3"},
                                 {"tcp_user_timeout", "10000"}};
+  if (!target.is_pooler) keywords.emplace_back("options", target.options + " " + timeout);
   if (target.replication) keywords.emplace_back("replication", "true");
   if (!target.passfile.empty()) keywords.emplace_back("passfile", target.passfile);
   if (!target.password.empty()) keywords.emplace_back("password", target.password.reveal());

@@ -3,7 +3,7 @@
 #include <map>
 
 #include "node/act/ask_nodes.hpp"
-#include "node/act/guard/back_off.hpp"
+#include "node/act/failover/brake.hpp"
 #include "node/act/guard/disk_watch.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/guard/replay_watch.hpp"
@@ -11,10 +11,8 @@
 #include "node/act/journal.hpp"
 #include "node/act/network/connections.hpp"
 #include "node/act/network/lost_hosts.hpp"
-#include "node/act/network/vip.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/stopwatch.hpp"
 #include "node/decide/patroni_decision.hpp"
 #include "node/observe/server.hpp"
 
@@ -24,8 +22,6 @@ namespace {
 
 constexpr ports::Duration kLeaderKeyInterval{250};
 constexpr ports::Duration kWatchInterval{100};
-constexpr ports::Duration kVipMoveTimeout{3000};
-constexpr ports::Duration kVipOverlap{1200};
 constexpr ports::Duration kEtcdTimeout{1500};
 // Patroni's leader race queries the lost leader once more, and would wait this long.
 constexpr ports::Duration kLeaderRaceWait{2000};
@@ -77,12 +73,12 @@ class LeaderKeyWatch {
     return now() - asked < settings::quorum_loss_noticed(timers_);
   }
 
+ private:
   [[nodiscard]] bool writes() const {
     const auto poll = last_observation_.get();
     return poll.is_primary && context_.server.postmaster() == poll.postmaster;
   }
 
- private:
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   void stop_beside(const std::string& leader) const {
@@ -122,6 +118,10 @@ class LeaseWatch {
         now() < next_try_)
       return;
     next_try_ = now() + kLostHostTimeout;
+    if (const auto brake = brake_time(context_);
+        brake > ports::Duration::zero() &&
+        now() - heard_.at(leader->id).when < settings::tolerated_pause(timers_) + brake)
+      return;
     if (is_gone(*leader, reading.key)) end_lease(*leader, reading.key);
   }
 
@@ -205,54 +205,6 @@ class LeaseWatch {
   ports::TimePoint next_try_;
 };
 
-// Keeps the virtual IP on the holder of the leader key. Without a holder the address stays where it
-// is, so that reads continue.
-class AddressKeeper {
- public:
-  AddressKeeper(const Context& context, const LeaderKeyWatch& keys)
-      : context_(context), keys_(keys) {}
-
-  void poll() {
-    const auto [key, asked] = keys_.reading();
-    const auto now = context_.deadline.clock().now();
-    const bool here = vip_is_here(context_);
-    bool wanted = here && keys_.writes();
-    if (keys_.is_fresh(asked)) wanted = key.value.empty() ? here : key.value == context_.self.name;
-    // Keep the address briefly: until the successor has announced it, clients' packets would be
-    // lost, costing them a second.
-    const bool lingers = unwanted_.poll(here && !wanted, now) < kVipOverlap && !wanted;
-    if (wanted != here && !lingers && retry_.is_due(now)) move(wanted, now);
-    // Repeat the announcement with growing pauses: a switch may miss one, and the old holder may
-    // wake up.
-    if (!wanted || !keys_.holds_key() || !announcement_.is_due(now) || !vip_is_here(context_))
-      return;
-    announcement_.failed(now);
-    if (const auto outcome = announce_vip(within(context_, kVipMoveTimeout)); !outcome)
-      context_.log.warn("{}", to_string(outcome.error()));
-  }
-
- private:
-  void move(bool wanted, ports::TimePoint now) {
-    const Context bounded = within(context_, kVipMoveTimeout);
-    model::Result<void> done = wanted ? take_vip(bounded) : model::Result<void>{};
-    if (!wanted)
-      if (const auto dropped = drop_vip(bounded); !dropped) done = std::unexpected(dropped.error());
-    if (!done) {
-      retry_.failed(now);
-      return context_.log.error("{}", to_string(done.error()));
-    }
-    context_.log.info("{} {}", context_.cluster.vip, wanted ? "is here" : "is given up");
-    retry_.reset();
-    announcement_.reset();
-  }
-
-  const Context& context_;
-  const LeaderKeyWatch& keys_;
-  Stopwatch unwanted_;
-  BackOff retry_{ports::Duration{500}, ports::Duration{10000}};
-  BackOff announcement_{ports::Duration{1000}, ports::Duration{300000}};
-};
-
 // Patroni would keep the key while it tries to restart the server.
 void give_up_key(const Context& context) {
   const auto key = read_key(context, "leader");
@@ -270,14 +222,12 @@ model::Result<void> watch(const Context& context, ports::Echo& echo,
   ServerWatch server_watch(context, *timers, last_observation,
                            [&](const Context& /*bounded*/) { return keys.holds_key(); });
   LeaseWatch lease(context, *timers, keys, echo);
-  AddressKeeper address(context, keys);
   DiskWatch disk(context, *timers, last_observation, give_up_key);
   ReplayWatch replay(context, last_observation);
   context.log.info("watching {}", context.layout.postgresql_service);
   context.runner.run({[&] { poll_until_stopped(keys, context.deadline, kLeaderKeyInterval); },
                       [&] { server_watch.run(); }, [&] { disk.run(); }, [&] { replay.run(); },
-                      [&] { poll_until_stopped(lease, context.deadline, kWatchInterval); },
-                      [&] { poll_until_stopped(address, context.deadline, kWatchInterval); }});
+                      [&] { poll_until_stopped(lease, context.deadline, kWatchInterval); }});
   return {};
 }
 

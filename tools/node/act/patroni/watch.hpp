@@ -9,8 +9,7 @@ namespace pgmahout::act::patroni {
 /// The service pgmahout-guard with Patroni. It never promotes. Until it is stopped, it
 /// - stops a primary that hangs, is cut off, or writes while another node holds the leader key;
 /// - revokes the lease of a leader whose host is gone, or its own if its disk hangs;
-/// - clears the way for the replay of a standby that does not stream;
-/// - keeps the virtual IP on the node that holds the key.
+/// - clears the way for the replay of a standby that does not stream.
 [[nodiscard]] model::Result<void> watch(const Context& context, ports::Echo& echo,
                                         LastObservation& last_observation);
 

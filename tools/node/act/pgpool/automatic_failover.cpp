@@ -5,6 +5,7 @@
 
 #include "decide/present_primary.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/failover/brake.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/pgpool/pcp.hpp"
@@ -44,6 +45,8 @@ model::Result<void> unless_paused(const Context& context, const decide::PgpoolCa
   const auto may_replace = [&](const model::Node& primary) {
     return check_admits_pgpool(context, primary);
   };
+  if (const auto* lost = context.cluster.find(call.node_id); lost != nullptr && !is_paused(context))
+    if (auto waited = wait_for_brake(context, *lost); !waited) return waited;
   if (!is_paused(context)) return failover(context, call, may_replace);
   return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                       .what = "nobody is promoted: automatic failover is paused",

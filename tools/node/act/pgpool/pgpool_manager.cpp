@@ -1,4 +1,5 @@
 #include "decide/present_primary.hpp"
+#include "model/entrance.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/guard/crash_watch.hpp"
@@ -49,15 +50,17 @@ void watch_others(const Context& context, const settings::Timers& timers, ports:
     EarlyVipTakeover takeover;
     LostHostDetacher hand_over;
     ports::Duration tolerated;
+    bool moves_vip;
     void poll() {
       host_watch.poll();
-      takeover.poll(host_watch.silent_for(ports::Duration{0}));
+      if (moves_vip) takeover.poll(host_watch.silent_for(ports::Duration{0}));
       hand_over.poll(host_watch.silent_for(tolerated));
     }
   } others{.host_watch = HostWatch(context, timers, echo),
            .takeover = EarlyVipTakeover(context),
            .hand_over = LostHostDetacher(context),
-           .tolerated = settings::tolerated_pause(timers)};
+           .tolerated = settings::tolerated_pause(timers),
+           .moves_vip = model::pgpool_moves_vip(context.cluster)};
   poll_until_stopped(others, context.deadline, kPingInterval);
 }
 
@@ -88,7 +91,11 @@ model::Result<void> watch(const Context& context, ports::Echo& echo,
   context.runner.run(
       {[&] { poll_until_stopped(crash_watch, context.deadline, kCrashWatchInterval); },
        [&] { server_watch.run(); }, [&] { freeze.run(); }, [&] { disk.run(); },
-       [&] { replay.run(); }, [&] { poll_until_stopped(vip, context.deadline, kVipWatchInterval); },
+       [&] { replay.run(); },
+       [&] {
+         if (model::pgpool_moves_vip(context.cluster))
+           poll_until_stopped(vip, context.deadline, kVipWatchInterval);
+       },
        [&] {
          if (numbers_nodes(context.cluster)) watch_others(context, *timers, echo);
        }});

@@ -1,5 +1,7 @@
 #include "node/act/rejoin/rewind.hpp"
 
+#include <filesystem>
+
 #include "node/act/rejoin/missing_wal.hpp"
 #include "node/act/replication/checkpoint.hpp"
 #include "node/act/replication/conninfo.hpp"
@@ -9,14 +11,16 @@ namespace pgmahout::act::rejoin {
 
 namespace {
 
-model::Result<ports::ShellResult> run_here(
-    const Context& context, std::vector<std::string> argv,
-    std::function<void(std::string_view)> on_error_line = {}) {
-  const ports::Command command{
+// Conditions on the primary's files, for node/preload/rewind_filter.cpp. WAL that the primary
+// writes later arrives by streaming, as it always does.
+constexpr const char* kWithoutWal = "file !~ '^pg_wal/[0-9A-F]{24}$'";
+constexpr const char* kWalInUse =
+    "right(file, 16) COLLATE \"C\" <= right(pg_walfile_name(pg_current_wal_insert_lsn()), 16)";
+
+ports::Command command_of(const Context& context, std::vector<std::string> argv) {
+  return {
       .argv = std::move(argv),
-      .environment = {{"LC_ALL", "C"}, {"PGOPTIONS", settings::session_options(context.cluster)}},
-      .on_error_line = std::move(on_error_line)};
-  return run_program(context, command);
+      .environment = {{"LC_ALL", "C"}, {"PGOPTIONS", settings::session_options(context.cluster)}}};
 }
 
 // The crash recovery that pg_rewind would run itself, with two differences. It is a direct child,
@@ -39,7 +43,7 @@ std::vector<std::string> recovery_argv(const Context& context) {
 model::Result<void> recover(const Context& context) {
   context.log.info("the server was not shut down cleanly: running crash recovery first");
   if (auto done = context.server.set_standby_signal(false); !done) return done;
-  const auto done = run_here(context, recovery_argv(context));
+  const auto done = run_program(context, command_of(context, recovery_argv(context)));
   if (auto back = context.server.set_standby_signal(true); !back) return back;
   if (done) return {};
   // Recovery comes before the login, so it is complete even if template1 was dropped.
@@ -48,30 +52,37 @@ model::Result<void> recover(const Context& context) {
   return std::unexpected(done.error());
 }
 
-std::vector<std::string> rewind_argv(const Context& context, const model::Node& primary) {
-  return {context.layout.postgresql_bin + "/pg_rewind",
-          "--target-pgdata=" + context.cluster.postgresql.data_directory,
-          "--source-server=" + superuser_conninfo(context, primary), "--no-ensure-shutdown"};
+ports::Command rewind_command(const Context& context, const model::Node& primary,
+                              const std::string& files) {
+  auto command = command_of(
+      context, {context.layout.postgresql_bin + "/pg_rewind",
+                "--target-pgdata=" + context.cluster.postgresql.data_directory,
+                "--source-server=" + superuser_conninfo(context, primary), "--no-ensure-shutdown"});
+  const std::string filter = context.layout.libexec + "/rewind_filter.so";
+  if (std::error_code missing; std::filesystem::exists(filter, missing))
+    command.environment.insert({{"LD_PRELOAD", filter}, {"PGMAHOUT_REWIND_FILES", files}});
+  return command;
 }
 
-// A dry run fetches everything that the real run will. That reveals files that the primary cannot
-// read, but takes just as long. After a restore, commits wait for this node and the backups have
+// A dry run fetches what the real run will, except the WAL. That reveals files that the primary
+// cannot read, but takes time. After a restore, commits wait for this node and the backups have
 // its data. So then, if a clone may follow a failure, the dry run stops as soon as pg_rewind has
 // made its plan.
 model::Result<ports::ShellResult> run_dry(const Context& context, const model::Node& primary,
                                           const RejoinState& observed) {
-  auto argv = rewind_argv(context, primary);
-  argv.emplace_back("--dry-run");
+  auto command = rewind_command(context, primary, kWithoutWal);
+  command.argv.emplace_back("--dry-run");
   if (!observed.facts.gives_way || observed.facts.policy != model::Rejoin::clone)
-    return run_here(context, argv);
-  argv.emplace_back("--progress");
+    return run_program(context, command);
+  command.argv.emplace_back("--progress");
   std::stop_source planned;
   Context until_planned = context;
   until_planned.deadline =
       ports::Deadline(context.deadline.clock(), context.deadline.remaining(), planned.get_token());
-  auto done = run_here(until_planned, argv, [&](std::string_view line) {
+  command.on_error_line = [&](std::string_view line) {
     if (line.contains("need to copy")) planned.request_stop();
-  });
+  };
+  auto done = run_program(until_planned, command);
   if (planned.stop_requested()) return ports::ShellResult{};
   return done;
 }
@@ -104,7 +115,8 @@ void write_one_record(const Context& context, const model::Node& primary) {
 model::Result<void> rewind_for_good(const Context& context, const model::Node& primary,
                                     const Lost& lost) {
   if (auto done = mark_rewind(context, lost); !done) return done;
-  auto done = run_here(context, rewind_argv(context, primary));
+  auto done = run_program(
+      context, rewind_command(context, primary, std::string(kWithoutWal) + " OR " + kWalInUse));
   if (!done) {
     done.error().kind = model::ErrorKind::incomplete;
     done.error().hint = "the data directory is unusable now: the node must be cloned again";

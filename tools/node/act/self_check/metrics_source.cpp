@@ -5,8 +5,10 @@
 
 #include "decide/status/readiness.hpp"
 #include "decide/status/status.hpp"
+#include "model/entrance.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/manager.hpp"
+#include "node/act/pooler/console.hpp"
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/self_check/report_self.hpp"
 #include "node/decide/failover_now.hpp"
@@ -20,6 +22,7 @@ namespace {
 
 constexpr ports::Duration kReportInterval{15000};
 constexpr ports::Duration kOwnReportTimeout{2000};
+constexpr ports::Duration kPoolerLoadTimeout{500};
 constexpr ports::Duration kPeerReportTimeout{5000};
 
 bool is_running(const model::NodeReport& report, const std::string& name) {
@@ -57,7 +60,9 @@ model::NodeMetrics MetricsSource::gather() {
                                        is_running(report_, layout.heal_service),
                             .synchronous_needed = confirms ? cluster.replication.confirmations : 0,
                             .pool_size = settings::pool_size(cluster),
-                            .disks = disks_of(context)};
+                            .disks = disks_of(context),
+                            .may_hold_vip = model::entrance_moves(cluster)};
+  if (cluster.pooler.wanted) values.pooler = pooler_load(within(context, kPoolerLoadTimeout));
   values.obstacles = decide::obstacles_seen_by(cluster, context.self, report_);
   if (report_.server) {
     values.vitals = observe::ask_vitals(context.sql, local_superuser(context), context.deadline);

@@ -11,10 +11,10 @@
 #include "model/server_certificate.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/cluster_restore/prepare.hpp"
+#include "node/act/entrance/movable.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
-#include "node/act/network/vip.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/self_check/reachability.hpp"
@@ -118,7 +118,7 @@ void renew_report(const Context& context, model::NodeReport& report, ports::Dura
   report.postmaster = context.server.postmaster().has_value();
   report.fence = fence_if_known(context);
   report.pause = pause_if_known(context);
-  report.holds_vip = vip_is_here(context);
+  report.holds_vip = holds_entrance(context);
   report.pool_free = sessions_left(context);
   report.links = recorded_links(context);
   context.runner.run({[&] { report.server = report_server(bounded); },

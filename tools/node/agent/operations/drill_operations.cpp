@@ -1,6 +1,7 @@
 #include <memory>
 #include <mutex>
 
+#include "node/act/entrance/movable.hpp"
 #include "node/agent/operations/operations.hpp"
 #include "observe/drill_ledger.hpp"
 
@@ -88,7 +89,7 @@ class DrillObserver {
 
   [[nodiscard]] bool holds_vip() const {
     const auto& context = session_.context;
-    return !context.addresses.device_with(context.cluster.vip).empty();
+    return act::holds_entrance(context);
   }
 
   void send_sample(const nlohmann::json& sample) {

@@ -1,3 +1,5 @@
+#include "model/entrance.hpp"
+#include "node/act/entrance/own_door.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/manager.hpp"
@@ -50,16 +52,18 @@ model::Result<nlohmann::json> switchover(const Request& request, const Session& 
                                         .what = "\"from\" must name another node than \"to\""});
   const auto asked_by = request.text("asked_by");
   if (!asked_by) return std::unexpected(asked_by.error());
+  const auto end_transactions = request.boolean("end_transactions", false);
+  if (!end_transactions) return std::unexpected(end_transactions.error());
   // Check again, because the caller may have waited for confirmation since its own check. Otherwise
   // Pgpool-II would stop serving clients before the problem shows.
   if (const auto ready = act::check_agents_reachable(session.context); !ready)
     return std::unexpected(ready.error());
-  const auto primary = act::switch_over(
-      session.context, **from, *to,
-      [&](const std::string& step) {
-        session.progress({{"step", step}});
-      },
-      *asked_by);
+  const auto primary =
+      act::switch_over(session.context, **from, *to,
+                       [&](const std::string& step) {
+                         session.progress({{"step", step}});
+                       },
+                       {.asked_by = *asked_by, .end_transactions = *end_transactions});
   if (!primary) return std::unexpected(primary.error());
   return nlohmann::json{{"primary", (*primary)->name}};
 }
@@ -116,6 +120,9 @@ model::Result<nlohmann::json> hold(const Request& request, const Session& sessio
   if (!beside) return std::unexpected(beside.error());
   if (auto done = act::hold(session.context, *reason, *beside); !done)
     return std::unexpected(done.error());
+  // The user may switch this host off as soon as the command ends.
+  if (model::guards_move_entrance(session.context.cluster) && !act::leave_entrance(session.context))
+    session.context.log.warn("no other node has taken the clients' address");
   return nlohmann::json::object();
 }
 

@@ -1,3 +1,4 @@
+#include "model/entrance.hpp"
 #include "model/stack.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/self_check/report_self.hpp"
@@ -57,8 +58,11 @@ model::Result<nlohmann::json> probe_write(const Request& request, const Session&
   const auto password = request.text("password");
   if (!password) return std::unexpected(password.error());
   const auto& [cluster, deadline] = std::tie(session.context.cluster, session.context.deadline);
-  const ports::SqlTarget target{.node = session.context.self.name,
-                                .host = cluster.vip,
+  const auto& self = session.context.self;
+  const ports::SqlTarget target{.node = self.name,
+                                .host = model::traits_of(cluster).has_pools
+                                            ? model::entrance_seen_from(cluster, self)
+                                            : self.address,
                                 .port = model::traits_of(cluster).login_port,
                                 .user = cluster.postgresql.superuser,
                                 .passfile = "/dev/null",

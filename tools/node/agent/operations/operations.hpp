@@ -126,6 +126,14 @@ namespace pgmahout::agent {
 /// {} -> {"changed"}
 [[nodiscard]] model::Result<nlohmann::json> resume(const Request& request, const Session& session);
 
+/// {"replaces":START} -> {"open":[PID]}: pauses this node's PgBouncer, as a lease
+[[nodiscard]] model::Result<nlohmann::json> pooler_hold(const Request& request,
+                                                        const Session& session);
+
+/// {} -> {"released"}
+[[nodiscard]] model::Result<nlohmann::json> pooler_release(const Request& request,
+                                                           const Session& session);
+
 /// {"from":NAME,"to":NAME or ""} -> {"primary"}; progress: {"step":SENTENCE}
 [[nodiscard]] model::Result<nlohmann::json> switchover(const Request& request,
                                                        const Session& session);

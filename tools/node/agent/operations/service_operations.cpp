@@ -48,8 +48,10 @@ model::Result<nlohmann::json> attach(const Request& request, const Session& sess
   return nlohmann::json::object();
 }
 
-model::Result<nlohmann::json> restart_primary(const Request& /*request*/, const Session& session) {
-  if (auto done = act::restart_in_place(session.context); !done)
+model::Result<nlohmann::json> restart_primary(const Request& request, const Session& session) {
+  const auto end_transactions = request.boolean("end_transactions", false);
+  if (!end_transactions) return std::unexpected(end_transactions.error());
+  if (auto done = act::restart_in_place(session.context, *end_transactions); !done)
     return std::unexpected(done.error());
   return nlohmann::json::object();
 }

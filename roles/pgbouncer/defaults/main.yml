@@ -1,0 +1,3 @@
+---
+pgbouncer_files_known: {}
+pgbouncer_ready: true

@@ -1,0 +1,74 @@
+"""What the tests of the entrance share."""
+import os
+import re
+import subprocess
+import time
+from contextlib import contextmanager
+
+from failoverlib import health, initial, lab, trial
+from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run
+from failoverlib.operations import once_allowed, pgmahout
+
+REUSES = bool(os.environ.get("PGMAHOUT_LAB_REUSE"))
+
+
+def standing(cluster, before_site=lambda: None):
+    return initial.standing(cluster, keep=bool(os.environ.get("PGMAHOUT_LAB_KEEP")), reuse=REUSES,
+                            before_site=before_site)
+
+
+def is_healthy(cluster):
+    assert not health.wait_healthy(cluster, HANGS)
+
+
+def changed(cluster, *words):
+    ended = once_allowed(cluster, *words, "--yes")
+    assert ended.code == 0, ended.said
+    return ended
+
+
+def played(cluster, scenario, directory, routes=("haproxy",)):
+    """Under the ledger: nothing acknowledged is lost, never two writers, and the cluster heals."""
+    is_healthy(cluster)
+    outcome = trial.play(cluster, f"{scenario.__name__}-{time.time():.0f}", scenario, directory / str(time.time()),
+                         routes=routes)
+    print(f"      {scenario.__name__}: {trial.told(outcome.figures)}", flush=True)
+    if outcome.wrong:
+        lab.keep_logs(cluster, scenario.__name__)
+    assert not outcome.wrong
+    return outcome.figures
+
+
+def printed(cluster):
+    """The rows of `status --connect`."""
+    said = pgmahout(cluster, "status", "--connect").said.replace("********", LEDGER_PASSWORD)
+    return {name.strip(): words.removeprefix('psql "').removesuffix('"') if words.startswith("psql") else words
+            for name, words in re.findall(r"^  (\S.{13}) (.*)", said, re.M)}
+
+
+def keep_authority(cluster, directory):
+    """The printed strings name ca.crt, in the client's directory."""
+    (directory / "ca.crt").write_text(cluster.on(cluster.names[0], "cat", "/etc/pgmahout/tls/ca.crt") + "\n")
+
+
+def psql_words(cluster, words, password=LEDGER_PASSWORD):
+    return cluster.argv("run", "--", "env", "-C", cluster.inventory, f"PGPASSWORD={password}", "psql", "-XAtqw", words)
+
+
+def ask(cluster, words, statement, password=LEDGER_PASSWORD):
+    """As a client on the controller; the answer, or the error."""
+    return run(*psql_words(cluster, words, password), "-c", statement, seconds=90).stdout.strip()
+
+
+@contextmanager
+def session(cluster, words):
+    """Gives a function that runs statements in one session, and returns the last line or the error."""
+    with subprocess.Popen(psql_words(cluster, words), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, text=True) as process:
+        def say(statements):
+            print(statements, file=process.stdin, flush=True)
+            return process.stdout.readline().strip()
+        try:
+            yield say
+        finally:
+            process.kill()

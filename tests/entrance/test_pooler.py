@@ -1,0 +1,206 @@
+"""PgBouncer in the cluster that `pgmahout init` writes: logins, and planned changes as real drivers see them."""
+import re
+import subprocess
+import time
+from contextlib import contextmanager
+
+import pytest
+from driverlib import clients
+from failoverlib import address, site
+from failoverlib.cluster import AS_POSTGRES, HANGS, ROOT, run, wait_for
+from failoverlib.initial import InitialCluster
+from failoverlib.newer_packages import CLIENT, MANAGER, SERVER, Releases
+from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
+from steps import REUSES, ask, changed, is_healthy, keep_authority, printed, session, standing
+
+TABLES = """drop table if exists written;
+create table written (client text, id int);
+grant all on written to ledger;
+create or replace function ballast(client text) returns text language sql as $$ select '' $$"""
+# What docs/connecting.md adds to the printed strings where PgBouncer is older than 1.24.
+UNPREPARED = {"Java": "&prepareThreshold=0", "Go": "&statement_cache_mode=describe",
+              "asyncpg": ", statement_cache_size=0"}
+SWITCHOVERS = 20
+KILL_AGENTS = "for id in $(ps -C node -o pid=); do kill -9 $id || :; done"
+
+
+@pytest.fixture(scope="module")
+def cluster():
+    with standing(InitialCluster("initial", reuse=REUSES)) as made:
+        keep_authority(made, made.inventory)
+        yield made
+
+
+@pytest.fixture
+def pooled(cluster):
+    is_healthy(cluster)
+    return printed(cluster)["pooled"]
+
+
+def console(cluster, host, command):
+    return cluster.on(host, *AS_POSTGRES, "psql", "-XAt", "-h", "/run/pgmahout-pooler", "-p", "6432", "-U", "pgbouncer",
+                      "-c", command, "pgbouncer")
+
+
+def is_paused(cluster, host):
+    return bool(cluster.try_on(host, "cat", "/run/postgresql/.pgmahout-pooler-held"))
+
+
+def logins(cluster):
+    """The address and port of each client of the ledger's database."""
+    rows = console(cluster, address.holder(cluster), "SHOW CLIENTS").splitlines()
+    return {tuple(row.split("|")[4:6]) for row in rows if "|ledger|ledger|" in row}
+
+
+@contextmanager
+def without_an_error(cluster, what):
+    """All drivers write transactions of several statements. None may get an error, or log in again."""
+    cluster.psql(cluster.primary(), "ledger", TABLES)
+    clients.build()
+    rows = printed(cluster)
+    strings = {row: words.replace(":5000/", ":6432/") for row, words in rows.items()} | {"libpq": rows["pooled"]}
+    version = re.search(r"\d+\.\d+", console(cluster, cluster.names[0], "SHOW VERSION"))[0]
+    environment = ["IN_TRANSACTIONS=1"]
+    if float(version) < 1.24:
+        strings |= {row: strings[row] + words for row, words in UNPREPARED.items()}
+        environment.append("UNPREPARED=1")
+    with clients.running(clients.Client(cluster, driver, "pooled", strings, cluster.inventory, environment)
+                         for driver in clients.DRIVERS) as writers, address.staying(cluster):
+        clients.expect_writes(writers, 60)
+        before, begun = logins(cluster), time.monotonic()
+        assert len(before) == len(writers)
+        yield writers
+        clients.expect_writes(writers, 60)
+        assert {str(each): [text for _, well, text in each.told if text.startswith("no ")] for each in writers} \
+            == {str(each): [] for each in writers}
+        assert logins(cluster) == before
+        acknowledged = set().union(*(each.acknowledged() for each in writers))
+        longest = max(each.gap(begun, time.monotonic()) for each in writers)
+    kept = cluster.psql(cluster.primary(), "ledger", "select client, id from written").splitlines()
+    assert acknowledged <= {tuple(row.split("|")) for row in kept}
+    print(f"      PgBouncer {version}, {what}: {len(acknowledged)} transactions, the longest wait {longest:.1f} s")
+
+
+def test_a_second_run_changes_nothing(cluster):
+    site.second_run_changes_nothing(cluster)
+
+
+def test_logins(cluster, pooled):
+    def as_role(name, password):
+        return ask(cluster, f"{pooled} user={name}", "select current_user", password)
+
+    primary = cluster.primary()
+    cluster.sql(primary, """drop role if exists guest, boss, mover; create role guest login password 'first';
+        create role boss login superuser password 'first'; create role mover login replication password 'first'""")
+    assert as_role("guest", "first") == "guest"
+    assert "FATAL" in as_role("guest", "wrong")
+    assert "FATAL" in as_role("boss", "first") and "FATAL" in as_role("mover", "first")
+    assert "FATAL" in ask(cluster, f"{pooled} sslmode=disable", "select 1")
+    assert ask(cluster, pooled, "select ssl from pg_stat_ssl where pid = pg_backend_pid()") == "t"
+    assert ask(cluster, pooled, "select count(*) from pgmahout_lookup('guest')") == "0"
+    own = cluster.on(primary, "cat", "/etc/pgmahout/pgbouncer_login").split('"')[3]
+    assert "FATAL" in as_role("pgmahout_pooler", own)
+    assert "FATAL" in ask(cluster, f"{pooled} dbname=pgbouncer", "show pools")
+    cluster.sql(primary, "alter role guest password 'second'")
+    assert "FATAL" in as_role("guest", "first")
+    assert as_role("guest", "second") == "guest"
+    cluster.sql(primary, "alter role guest valid until 'yesterday'")
+    assert "FATAL" in as_role("guest", "second")
+
+
+def test_a_stranger_stays_out(cluster, pooled):
+    """The server would take it for HAProxy, and let it in."""
+    host, stranger = cluster.names[0], "198.51.100.7"
+    words = f"host={stranger} port=6432 user=ledger dbname=ledger sslmode=require"
+    cluster.on(host, "ip", "address", "add", f"{stranger}/32", "dev", "lo")
+    try:
+        said = run(*cluster.argv("exec", host, "--", "psql", "-Xw", words, "-c", "select 1")).stdout
+    finally:
+        cluster.on(host, "ip", "address", "del", f"{stranger}/32", "dev", "lo")
+    assert "FATAL" in said and "password" not in said, said
+
+
+def test_a_database_that_a_user_makes(cluster, pooled):
+    """From template0 and closed to PUBLIC. Its dump has nothing of ours."""
+    primary, name = cluster.primary(), "odd name"
+    cluster.sql(primary, f'drop database if exists "{name}" with (force)')
+    cluster.sql(primary, f'create database "{name}" template template0 owner ledger')
+    cluster.sql(primary, f'revoke all on database "{name}" from public')
+    assert wait_for(lambda: ask(cluster, f"{pooled} dbname='{name}'", "select current_database()") == name, 30)
+    assert "pgmahout" not in cluster.on(primary, *AS_POSTGRES, "pg_dump", name)
+
+
+def test_metrics(cluster, pooled):
+    host = address.holder(cluster)
+    with session(cluster, pooled) as say:
+        assert say("select 1;") == "1"
+        assert wait_for(lambda: re.search(r"^pgmahout_pooler_clients\{.*\} 1$", cluster.on(
+            host, "sh", "-c", "cat /run/pgmahout-metrics/*.prom"), re.M), 30)
+
+
+def test_twenty_switchovers_and_restarts(cluster, pooled):
+    with without_an_error(cluster, "switchovers and restarts") as writers:
+        waits = []
+        for _ in range(SWITCHOVERS):
+            names, begun = cluster.names, time.monotonic()
+            changed(cluster, "switchover", "--to", names[(names.index(cluster.primary()) + 1) % len(names)])
+            clients.expect_writes(writers, 60)
+            waits.append(max(each.gap(begun, time.monotonic()) for each in writers))
+        print("      waits:", " ".join(f"{wait:.1f}" for wait in sorted(waits)))
+        changed(cluster, "restart")
+        changed(cluster, "restart", "--in-place", cluster.primary())
+
+
+def test_an_open_transaction_is_named(cluster, pooled):
+    primary = cluster.primary()
+    with session(cluster, f"{pooled} application_name=report") as say, session(cluster, pooled) as other:
+        process = say("begin; select pg_backend_pid();")
+        assert other("select 1;") == "1"
+        for words in (("switchover",), ("restart", "--in-place", primary)):
+            refused = pgmahout(cluster, *words, "--yes")
+            assert refused.code == REFUSED, refused.said
+            assert f"process {process} of ledger in ledger (report), idle in transaction" in " ".join(refused.said.split())
+            assert not any(is_paused(cluster, host) for host in cluster.names)
+        assert cluster.primary() == primary
+        assert say("select pg_backend_pid();") == process
+        changed(cluster, "switchover", "--end-transactions")
+        assert cluster.primary() != primary
+        assert other("select 2;") == "2"
+        assert say("select 3;") != "3"
+
+
+@pytest.mark.parametrize("killed", ("command", "agents"))
+def test_a_killed_switchover_leaves_no_pause(cluster, pooled, killed):
+    """An open transaction keeps the switchover in the pause long enough."""
+    host = address.holder(cluster)
+    with session(cluster, pooled) as blocker, session(cluster, pooled) as say:
+        assert say("select 1;") == blocker("begin; select 1;") == "1"
+        words = cluster.argv("run", "--", PGMAHOUT, "switchover", "--yes", "-i", cluster.inventory)
+        with subprocess.Popen(words, stdout=subprocess.DEVNULL) as command:
+            assert wait_for(lambda: is_paused(cluster, host), HANGS, 0.05)
+            if killed == "agents":
+                cluster.everywhere(lambda each: cluster.on(each, "sh", "-c", KILL_AGENTS))
+            command.kill()
+        begun = time.monotonic()
+        assert say("select 2;") == "2"
+        waited = time.monotonic() - begun
+        print(f"      the clients went on after {waited:.1f} s")
+        if killed == "agents":
+            assert "the pause of PgBouncer has run out" in cluster.on(host, "journalctl", "-u", "pgmahout-guard", "-n", "20")
+        assert wait_for(lambda: not any(is_paused(cluster, each) for each in cluster.names), 60)
+
+
+def test_an_update(cluster, pooled, tmp_path):
+    """Of PostgreSQL, the cluster manager and pgmahout."""
+    releases = Releases(cluster, tmp_path)
+    mark = f"newer{time.time():.0f}"
+    releases.open_source()
+    releases.publish((SERVER, CLIENT, *MANAGER), mark)
+    own = releases.make(next((ROOT / "build/release").glob("pgmahout-node_*.deb")), mark)
+    primary = cluster.primary()
+    with without_an_error(cluster, "an update"):
+        ended = pgmahout(cluster, "update", "--yes", "--package", str(own), seconds=1800)
+        assert ended.code == 0, ended.said
+    assert cluster.primary() != primary
+    for package in (SERVER, MANAGER[0], "pgmahout-node"):
+        assert all(mark in cluster.on(host, "dpkg-query", "-W", package) for host in cluster.names)

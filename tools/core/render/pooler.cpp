@@ -1,0 +1,96 @@
+#include <fmt/format.h>
+
+#include "render/pg_hba.hpp"
+#include "render/quote.hpp"
+#include "render/subject.hpp"
+#include "render/tls_files.hpp"
+#include "settings/derived.hpp"
+
+namespace pgmahout::render {
+
+namespace {
+
+// PostgreSQL sees only HAProxy, so PgBouncer itself must keep other networks out.
+model::Result<std::string> pooler_rules(const model::Cluster& cluster) {
+  auto sources = client_networks(cluster);
+  for (const auto& own : {cluster_addresses(cluster), loopback_addresses()})
+    sources.insert(sources.end(), own.begin(), own.end());
+  HbaBlock lookup{.title = "The role that looks passwords up is no client", .lines = {}};
+  for (const char* everybody : {"0.0.0.0/0", "::/0"})
+    lookup.lines.push_back({"host", "all", model::kPoolerRole, everybody, "reject", ""});
+  HbaBlock clients{.title = "The client networks and the nodes", .lines = {}};
+  for (const auto& source : sources)
+    clients.lines.push_back({"host", "all", "all",
+                             source.contains('/') ? source : host_network(source), "scram-sha-256",
+                             ""});
+  const auto all = with_hashed_roles(clients, cluster);
+  if (!all) return std::unexpected(all.error());
+  return fill("pgbouncer_hba.conf", hba_data(encrypted({lookup, *all}, cluster)));
+}
+
+TemplateData pooler_data(const Subject& subject) {
+  const auto& [cluster, node, layout] = subject;
+  const auto size = settings::pooler_pool_size(cluster);
+  TemplateData data;
+  data.set("etc", layout.etc);
+  data.set("port", std::to_string(cluster.pooler.port));
+  data.set("write_port", std::to_string(cluster.proxy.write_port));
+  data.set("socket", layout.pooler_socket);
+  data.set("role", model::kPoolerRole);
+  data.set("pool_size", std::to_string(size));
+  data.set("database_size", std::to_string(size + settings::kLookupSessions));
+  data.set("encrypts", cluster.tls.mode != model::TlsMode::off);
+  data.set("verifies", cluster.tls.mode == model::TlsMode::required);
+  data.set("certificate", layout.tls + model::kPostgresqlCertificateFile);
+  data.set("authorities", layout.tls + model::kAuthoritiesFile);
+  data.set("name", layout.pooler_service);
+  data.set("program", layout.pgbouncer_command);
+  data.set("proxy_service", layout.proxy_service);
+  data.set("guard_service", layout.guard_service);
+  data.set("guard", layout.libexec + "/guard");
+  data.set("server_socket", layout.postgresql_socket);
+  data.set("home", layout.postgres_home);
+  return data;
+}
+
+}  // namespace
+
+Files pooler(const Subject& subject) {
+  const auto& [cluster, node, layout] = subject;
+  if (!cluster.pooler.wanted) return std::vector<RenderedFile>{};
+  if (cluster.tls.mode != model::TlsMode::off && !postgresql_has_our_certificate(cluster))
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::invalid,
+        .what = "PgBouncer has no certificate, because pgmahout_postgresql_settings configures TLS",
+        .hint = "give the certificate as pgmahout_tls_certificate instead"});
+  const auto rules = pooler_rules(cluster);
+  if (!rules) return std::unexpected(rules.error());
+  const auto data_directory = quote_systemd_value("-" + cluster.postgresql.data_directory);
+  if (!data_directory) return std::unexpected(data_directory.error());
+  auto data = pooler_data(subject);
+  data.set("data_directory", *data_directory);
+  const auto password = settings::derived_pooler_password(cluster);
+  return std::vector{
+      // Same stage as .pgpass, from which the server gets this password. PgBouncer notices a
+      // change.
+      RenderedFile{.stage = Stage::node,
+                   .destination = layout.etc + "/pgbouncer_login",
+                   .group = "postgres",
+                   .mode = "0640",
+                   .content = fmt::format("\"{}\" \"{}\"\n", model::kPoolerRole, password.reveal()),
+                   .secret = true},
+      RenderedFile{.stage = Stage::pooler,
+                   .destination = layout.etc + "/pgbouncer.ini",
+                   .content = fill("pgbouncer.ini", data),
+                   .on_change = OnChange::reload_pooler},
+      RenderedFile{.stage = Stage::pooler,
+                   .destination = layout.etc + "/pgbouncer_hba.conf",
+                   .content = *rules,
+                   .on_change = OnChange::reload_pooler},
+      RenderedFile{.stage = Stage::pooler,
+                   .destination = "/etc/systemd/system/" + layout.pooler_service + ".service",
+                   .content = fill("pooler.service", data),
+                   .on_change = OnChange::restart_pooler}};
+}
+
+}  // namespace pgmahout::render

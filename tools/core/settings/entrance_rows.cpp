@@ -1,0 +1,74 @@
+#include <array>
+
+#include "settings/scalars.hpp"
+#include "settings/table.hpp"
+
+namespace pgmahout::settings {
+
+namespace {
+
+constexpr std::array kEntranceRows{
+    Setting{.key = "pgmahout_pgbouncer",
+            .scope = Scope::cluster,
+            .type = BooleanType{[](Target& t, bool v) { t.cluster->pooler.wanted = v; }},
+            .default_text = "false",
+            .doc = "Whether every node runs PgBouncer in front of its HAProxy. It pools "
+                   "transactions, and holds clients back during planned changes. pgmahout init "
+                   "writes true; false is the default so that existing clusters open no new port."},
+    Setting{.key = "pgmahout_pgbouncer_port",
+            .scope = Scope::cluster,
+            .type = IntegerType{1, kMaximumPort,
+                                [](Target& t, std::int64_t v) {
+                                  t.cluster->pooler.port = static_cast<std::uint16_t>(v);
+                                }},
+            .default_text = "6432",
+            .doc = "Port of PgBouncer, which leads to the primary. The default is its usual one."},
+    Setting{.key = "pgmahout_pgbouncer_pool_size",
+            .scope = Scope::cluster,
+            .type = IntegerType{0, 10000,
+                                [](Target& t, std::int64_t v) {
+                                  t.cluster->pooler.pool_size = static_cast<int>(v);
+                                }},
+            .default_text = "0",
+            .doc = "Transactions that one node's PgBouncer runs at once in one database. 0: as "
+                   "many as fit into max_connections, and at most 50, because more rarely run "
+                   "faster."},
+    Setting{.key = "pgmahout_entry_address",
+            .scope = Scope::cluster,
+            .type = TextType{&form::kHostOrNone,
+                             [](Target& t, std::string v) {
+                               t.cluster->entrance.address = std::move(v);
+                             }},
+            .default_text = "",
+            .doc = "Without pgmahout_vip: the address or name of your load balancer, or the one "
+                   "that pgmahout_entry_hook moves. Empty: clients list the nodes."},
+    Setting{
+        .key = "pgmahout_entry_hook",
+        .scope = Scope::cluster,
+        .type = TextType{&form::kAnything,
+                         [](Target& t, std::string v) { t.cluster->entrance.hook = std::move(v); }},
+        .default_text = "",
+        .doc = "Your [executable](entrance.md#a-hook) that points pgmahout_entry_address at a "
+               "node. Its path on the controller is absolute, or relative to the inventory's "
+               "directory; site.yml copies it to the nodes. Empty: nothing is moved."},
+    Setting{.key = "pgmahout_vip_follows_primary",
+            .scope = Scope::cluster,
+            .type = BooleanType{[](Target& t, bool v) { t.cluster->entrance.follows_primary = v; }},
+            .default_text = "`true` without PgBouncer, else `false`",
+            .doc = "Whether the address moves to each new primary, so that its port 5432 leads "
+                   "there too. That would end the sessions that PgBouncer holds during a "
+                   "switchover; without PgBouncer they end anyway.",
+            .derive =
+                [](Target& t) {
+                  auto& cluster = *t.cluster;
+                  cluster.entrance.follows_primary = cluster.stack == model::Stack::patroni &&
+                                                     !cluster.vip.empty() && !cluster.pooler.wanted;
+                },
+            .only = model::Stack::patroni},
+};
+
+}  // namespace
+
+std::span<const Setting> entrance_rows() { return kEntranceRows; }
+
+}  // namespace pgmahout::settings

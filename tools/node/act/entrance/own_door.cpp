@@ -1,0 +1,86 @@
+#include "node/act/entrance/own_door.hpp"
+
+#include "model/parse.hpp"
+#include "model/stack.hpp"
+#include "node/act/entrance/doors.hpp"
+#include "node/act/entrance/movable.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/troubles.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+using decide::Fitness;
+
+constexpr ports::Duration kRouteTimeout{1000};
+constexpr ports::Duration kDeadServiceGrace{5000};
+constexpr ports::Duration kCheckLifetime{5000};
+constexpr ports::Duration kLeaveTimeout{3000};
+constexpr ports::Duration kLeavePoll{50};
+// The uptime until which this node is leaving.
+constexpr const char* kLeavingNote = ".pgmahout-leaving";
+
+bool is_leaving(const Context& context) {
+  const auto until = model::parse_number<std::int64_t>(context.server.note(kLeavingNote));
+  if (until && context.deadline.clock().uptime().count() < *until) return true;
+  const auto free = check_not_held(context);
+  return !free && free.error().kind == model::ErrorKind::refused;
+}
+
+Fitness fitness_with(const Context& context, Route route) {
+  if (is_leaving(context)) return Fitness::leaving;
+  if (route != Route::open) return Fitness::closed;
+  const bool lacks_pgpool = model::traits_of(context.cluster).has_pools && !context.pgpool.runs();
+  return lacks_pgpool ? Fitness::partly : Fitness::whole;
+}
+
+}  // namespace
+
+Route ask_route(const Context& context, const std::string& address) {
+  constexpr long kHttpOk = 200;
+  const auto answer =
+      context.http->send({.url = url_at(address, context.cluster.proxy.statistics_port, "/route")},
+                         context.deadline.within(kRouteTimeout));
+  if (!answer) return Route::no_proxy;
+  if (answer->status == kHttpOk) return Route::open;
+  return answer->body == "no pooler" ? Route::no_pooler : Route::no_primary;
+}
+
+void OwnDoor::poll() {
+  const Route route = ask_route(context_);
+  const Fitness found = fitness_with(context_, route);
+  report(route);
+  const std::scoped_lock lock(mutex_);
+  fitness_ = found;
+  checked_ = context_.deadline.clock().now();
+}
+
+Fitness OwnDoor::fitness() const {
+  const std::scoped_lock lock(mutex_);
+  const bool is_stale = context_.deadline.clock().since(checked_) > kCheckLifetime;
+  return is_stale ? std::min(fitness_, Fitness::closed) : fitness_;
+}
+
+void OwnDoor::report(Route route) {
+  const bool is_proxy = route == Route::no_proxy;
+  const bool is_dead = is_proxy || route == Route::no_pooler;
+  const auto dead_for = dead_.poll(is_dead, context_.deadline.clock().now());
+  if (!is_dead) end_trouble(context_, model::kDoorTrouble);
+  if (dead_for < kDeadServiceGrace) return;
+  const auto& unit = is_proxy ? context_.layout.proxy_service : context_.layout.pooler_service;
+  note_trouble(context_, model::kDoorTrouble,
+               {.what = is_proxy ? "its HAProxy does not answer" : "its PgBouncer does not answer",
+                .hint = "systemctl restart " + unit});
+}
+
+bool leave_entrance(const Context& context) {
+  const auto until = context.deadline.clock().uptime() + 2 * kLeaveTimeout;
+  if (const auto noted = context.server.leave_note(kLeavingNote, std::to_string(until.count()));
+      !noted)
+    context.log.warn("{}", to_string(noted.error()));
+  return ports::wait_until([&] { return !holds_entrance(context); },
+                           context.deadline.within(kLeaveTimeout), kLeavePoll);
+}
+
+}  // namespace pgmahout::act

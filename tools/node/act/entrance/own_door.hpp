@@ -1,0 +1,39 @@
+#pragma once
+
+#include <mutex>
+
+#include "node/act/context.hpp"
+#include "node/act/stopwatch.hpp"
+#include "node/decide/entrance_decision.hpp"
+
+namespace pgmahout::act {
+
+/// HAProxy's answer at /route.
+enum class Route : std::uint8_t { open, no_primary, no_pooler, no_proxy };
+
+[[nodiscard]] Route ask_route(const Context& context, const std::string& address = "127.0.0.1");
+
+/// Watches whether this node leads clients to the primary, and tells `status` of a dead service.
+class OwnDoor {
+ public:
+  explicit OwnDoor(const Context& context) : context_(context) {}
+
+  void poll();
+  /// Safe to call from another thread. A check that hangs counts as failed.
+  [[nodiscard]] decide::Fitness fitness() const;
+
+ private:
+  void report(Route route);
+
+  const Context& context_;
+  Stopwatch dead_;
+  mutable std::mutex mutex_;
+  decide::Fitness fitness_ = decide::Fitness::closed;
+  ports::TimePoint checked_;
+};
+
+/// Has the guards move the clients' address to another node, and waits a few seconds for that.
+/// Returns whether it is elsewhere now.
+[[nodiscard]] bool leave_entrance(const Context& context);
+
+}  // namespace pgmahout::act
