@@ -18,12 +18,14 @@ ansible_ssh_common_args: "-o UserKnownHostsFile={{{{ pgmahout_known_hosts_file }
 pgmahout_known_hosts_file: /var/lib/pgmahout-lab/{name}/known_hosts
 pgmahout_users: [{{name: ledger, password: {password}}}]
 pgmahout_databases: [{{name: ledger, owner: ledger}}]
+# The hosts would see the whole machine's memory, and size their pools by it.
+pgmahout_memory_mb: 2048
 """
 
 
 class InitialCluster(Cluster):
-    """Only the lab's keys and the ledger's user and database are added. The inventory stays in the build directory, so
-    that a kept lab can be used again."""
+    """Only the lab's keys, the hosts' memory and the ledger's user and database are added. The inventory stays in the
+    build directory, so that a kept lab can be used again."""
 
     def __init__(self, name: str, options: Sequence[str] = ("--vip", Cluster.vip), addresses: Sequence[str] = (),
                  reuse: bool = False) -> None:

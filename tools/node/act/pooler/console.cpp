@@ -5,7 +5,7 @@
 
 namespace pgmahout::act {
 
-// PgBouncer asks its own OS user for no password.
+// PgBouncer asks its own OS user for no password. Its console cannot prepare statements.
 model::Result<ports::Rows> ask_pooler(const Context& context, const std::string& command) {
   const ports::SqlTarget console{.node = context.self.name,
                                  .host = context.layout.pooler_socket,
@@ -13,7 +13,7 @@ model::Result<ports::Rows> ask_pooler(const Context& context, const std::string&
                                  .user = "pgbouncer",
                                  .database = "pgbouncer",
                                  .is_pooler = true};
-  return ports::query(context.sql, console, {.text = command}, context.deadline);
+  return ports::query(context.sql, console, {.text = command, .is_once = true}, context.deadline);
 }
 
 model::PoolerLoad pooler_load(const Context& context) {
