@@ -8,7 +8,7 @@ namespace pgmahout::act {
 
 /// Restarts a Pgpool-II whose view of the nodes keeps differing from the leader's. Pgpool-II copies
 /// the leader's view after a failover and when it joins, and this one has missed that. It is not
-/// the leader, so it holds no virtual IP.
+/// the leader, so its restart costs no election.
 class PgpoolViewRepair {
  public:
   explicit PgpoolViewRepair(const Context& context) : context_(context) {}
