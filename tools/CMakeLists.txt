@@ -14,7 +14,7 @@ target_compile_definitions(pgmahout_core PUBLIC PGMAHOUT_VERSION="${PROJECT_VERS
 
 file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS node/*.cpp)
 file(GLOB PROGRAM_SOURCES CONFIGURE_DEPENDS node/programs/*.cpp)
-set(REWIND_FILTER_SOURCE ${CMAKE_CURRENT_SOURCE_DIR}/node/preload/rewind_filter.cpp)
+set(REWIND_FILTER_SOURCE ${CMAKE_CURRENT_SOURCE_DIR}/node/programs/preload/rewind_filter.cpp)
 list(REMOVE_ITEM NODE_SOURCES ${PROGRAM_SOURCES} ${REWIND_FILTER_SOURCE})
 add_library(pgmahout_node STATIC ${NODE_SOURCES})
 # Only here: loading libcurl and what it needs would add milliseconds to every start of the command.

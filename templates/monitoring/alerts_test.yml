@@ -19,56 +19,59 @@ tests:
       &s9 {series: "pgmahout_connections{cluster='db',node='n0'}", values: 10x1000},
       &s10 {series: "pgmahout_connections_limit{cluster='db',node='n0'}", values: 100x1000},
       &s11 {series: "pgmahout_pool_free{cluster='db',node='n0'}", values: 20x1000},
-      &s12 {series: "pgmahout_pool_size{cluster='db',node='n0'}", values: 32x1000},
-      &s13 {series: "pgmahout_xid_age{cluster='db',node='n0'}", values: 1000x1000},
-      &s14 {series: "pgmahout_archive_failing{cluster='db',node='n0'}", values: 0x1000},
-      &s15 {series: "pgmahout_node_primary{cluster='db',node='n0'}", values: 1x1000},
-      &s16 {series: "pgmahout_node_streaming{cluster='db',node='n0'}", values: 0x1000},
-      &s17 {series: "pgmahout_node_vip{cluster='db',node='n0'}", values: 1x1000},
-      &s18 {series: "pgmahout_synchronous_needed{cluster='db',node='n0'}", values: 1x1000},
-      &s19 {series: "pgmahout_synchronous_present{cluster='db',node='n0'}", values: 2x1000},
-      &s20 {series: "pgmahout_slot_limit_bytes{cluster='db',node='n0'}", values: 1000x1000},
-      &s21 {series: "pgmahout_slot_retained_bytes{cluster='db',node='n0',slot='n1'}", values: 10x1000},
-      &s22 {series: "up{cluster='db',node='n1',job='pgmahout'}", values: 1x1000},
-      &s23 {series: "node_uname_info{cluster='db',node='n1',job='pgmahout'}", values: 1x1000},
-      &s24 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n1'}", values: 0+5x1000},
-      &s25 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.5x1000},
-      &s26 {series: "pgmahout_node_fenced{cluster='db',node='n1'}", values: 0x1000},
-      &s27 {series: "pgmahout_node_guarded{cluster='db',node='n1'}", values: 1x1000},
-      &s28 {series: "pgmahout_node_paused{cluster='db',node='n1'}", values: 0x1000},
-      &s29 {series: "pgmahout_quorum{cluster='db',node='n1'}", values: 1x1000},
-      &s30 {series: "pgmahout_server_answers{cluster='db',node='n1'}", values: 1x1000},
-      &s31 {series: "pgmahout_connections{cluster='db',node='n1'}", values: 10x1000},
-      &s32 {series: "pgmahout_connections_limit{cluster='db',node='n1'}", values: 100x1000},
-      &s33 {series: "pgmahout_pool_free{cluster='db',node='n1'}", values: 20x1000},
-      &s34 {series: "pgmahout_pool_size{cluster='db',node='n1'}", values: 32x1000},
-      &s35 {series: "pgmahout_xid_age{cluster='db',node='n1'}", values: 1000x1000},
-      &s36 {series: "pgmahout_archive_failing{cluster='db',node='n1'}", values: 0x1000},
-      &s37 {series: "pgmahout_node_primary{cluster='db',node='n1'}", values: 0x1000},
-      &s38 {series: "pgmahout_node_streaming{cluster='db',node='n1'}", values: 1x1000},
-      &s39 {series: "pgmahout_node_vip{cluster='db',node='n1'}", values: 0x1000},
-      &s40 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n1'}", values: 0x1000},
-      &s41 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 0x1000},
-      &s42 {series: "up{cluster='db',node='n2',job='pgmahout'}", values: 1x1000},
-      &s43 {series: "node_uname_info{cluster='db',node='n2',job='pgmahout'}", values: 1x1000},
-      &s44 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n2'}", values: 0+5x1000},
-      &s45 {series: "pgmahout_disk_free_ratio{cluster='db',node='n2',directory='data'}", values: 0.5x1000},
-      &s46 {series: "pgmahout_node_fenced{cluster='db',node='n2'}", values: 0x1000},
-      &s47 {series: "pgmahout_node_guarded{cluster='db',node='n2'}", values: 1x1000},
-      &s48 {series: "pgmahout_node_paused{cluster='db',node='n2'}", values: 0x1000},
-      &s49 {series: "pgmahout_quorum{cluster='db',node='n2'}", values: 1x1000},
-      &s50 {series: "pgmahout_server_answers{cluster='db',node='n2'}", values: 1x1000},
-      &s51 {series: "pgmahout_connections{cluster='db',node='n2'}", values: 10x1000},
-      &s52 {series: "pgmahout_connections_limit{cluster='db',node='n2'}", values: 100x1000},
-      &s53 {series: "pgmahout_pool_free{cluster='db',node='n2'}", values: 20x1000},
-      &s54 {series: "pgmahout_pool_size{cluster='db',node='n2'}", values: 32x1000},
-      &s55 {series: "pgmahout_xid_age{cluster='db',node='n2'}", values: 1000x1000},
-      &s56 {series: "pgmahout_archive_failing{cluster='db',node='n2'}", values: 0x1000},
-      &s57 {series: "pgmahout_node_primary{cluster='db',node='n2'}", values: 0x1000},
-      &s58 {series: "pgmahout_node_streaming{cluster='db',node='n2'}", values: 1x1000},
-      &s59 {series: "pgmahout_node_vip{cluster='db',node='n2'}", values: 0x1000},
-      &s60 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n2'}", values: 0x1000},
-      &s61 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n2'}", values: 0x1000}]
+      &s12 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n0'}", values: 0x1000},
+      &s13 {series: "pgmahout_pool_size{cluster='db',node='n0'}", values: 32x1000},
+      &s14 {series: "pgmahout_xid_age{cluster='db',node='n0'}", values: 1000x1000},
+      &s15 {series: "pgmahout_archive_failing{cluster='db',node='n0'}", values: 0x1000},
+      &s16 {series: "pgmahout_node_primary{cluster='db',node='n0'}", values: 1x1000},
+      &s17 {series: "pgmahout_node_streaming{cluster='db',node='n0'}", values: 0x1000},
+      &s18 {series: "pgmahout_node_vip{cluster='db',node='n0'}", values: 1x1000},
+      &s19 {series: "pgmahout_synchronous_needed{cluster='db',node='n0'}", values: 1x1000},
+      &s20 {series: "pgmahout_synchronous_present{cluster='db',node='n0'}", values: 2x1000},
+      &s21 {series: "pgmahout_slot_limit_bytes{cluster='db',node='n0'}", values: 1000x1000},
+      &s22 {series: "pgmahout_slot_retained_bytes{cluster='db',node='n0',slot='n1'}", values: 10x1000},
+      &s23 {series: "up{cluster='db',node='n1',job='pgmahout'}", values: 1x1000},
+      &s24 {series: "node_uname_info{cluster='db',node='n1',job='pgmahout'}", values: 1x1000},
+      &s25 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n1'}", values: 0+5x1000},
+      &s26 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.5x1000},
+      &s27 {series: "pgmahout_node_fenced{cluster='db',node='n1'}", values: 0x1000},
+      &s28 {series: "pgmahout_node_guarded{cluster='db',node='n1'}", values: 1x1000},
+      &s29 {series: "pgmahout_node_paused{cluster='db',node='n1'}", values: 0x1000},
+      &s30 {series: "pgmahout_quorum{cluster='db',node='n1'}", values: 1x1000},
+      &s31 {series: "pgmahout_server_answers{cluster='db',node='n1'}", values: 1x1000},
+      &s32 {series: "pgmahout_connections{cluster='db',node='n1'}", values: 10x1000},
+      &s33 {series: "pgmahout_connections_limit{cluster='db',node='n1'}", values: 100x1000},
+      &s34 {series: "pgmahout_pool_free{cluster='db',node='n1'}", values: 20x1000},
+      &s35 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n1'}", values: 0x1000},
+      &s36 {series: "pgmahout_pool_size{cluster='db',node='n1'}", values: 32x1000},
+      &s37 {series: "pgmahout_xid_age{cluster='db',node='n1'}", values: 1000x1000},
+      &s38 {series: "pgmahout_archive_failing{cluster='db',node='n1'}", values: 0x1000},
+      &s39 {series: "pgmahout_node_primary{cluster='db',node='n1'}", values: 0x1000},
+      &s40 {series: "pgmahout_node_streaming{cluster='db',node='n1'}", values: 1x1000},
+      &s41 {series: "pgmahout_node_vip{cluster='db',node='n1'}", values: 0x1000},
+      &s42 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n1'}", values: 0x1000},
+      &s43 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 0x1000},
+      &s44 {series: "up{cluster='db',node='n2',job='pgmahout'}", values: 1x1000},
+      &s45 {series: "node_uname_info{cluster='db',node='n2',job='pgmahout'}", values: 1x1000},
+      &s46 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n2'}", values: 0+5x1000},
+      &s47 {series: "pgmahout_disk_free_ratio{cluster='db',node='n2',directory='data'}", values: 0.5x1000},
+      &s48 {series: "pgmahout_node_fenced{cluster='db',node='n2'}", values: 0x1000},
+      &s49 {series: "pgmahout_node_guarded{cluster='db',node='n2'}", values: 1x1000},
+      &s50 {series: "pgmahout_node_paused{cluster='db',node='n2'}", values: 0x1000},
+      &s51 {series: "pgmahout_quorum{cluster='db',node='n2'}", values: 1x1000},
+      &s52 {series: "pgmahout_server_answers{cluster='db',node='n2'}", values: 1x1000},
+      &s53 {series: "pgmahout_connections{cluster='db',node='n2'}", values: 10x1000},
+      &s54 {series: "pgmahout_connections_limit{cluster='db',node='n2'}", values: 100x1000},
+      &s55 {series: "pgmahout_pool_free{cluster='db',node='n2'}", values: 20x1000},
+      &s56 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n2'}", values: 0x1000},
+      &s57 {series: "pgmahout_pool_size{cluster='db',node='n2'}", values: 32x1000},
+      &s58 {series: "pgmahout_xid_age{cluster='db',node='n2'}", values: 1000x1000},
+      &s59 {series: "pgmahout_archive_failing{cluster='db',node='n2'}", values: 0x1000},
+      &s60 {series: "pgmahout_node_primary{cluster='db',node='n2'}", values: 0x1000},
+      &s61 {series: "pgmahout_node_streaming{cluster='db',node='n2'}", values: 1x1000},
+      &s62 {series: "pgmahout_node_vip{cluster='db',node='n2'}", values: 0x1000},
+      &s63 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n2'}", values: 0x1000},
+      &s64 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n2'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 3900s
@@ -76,10 +79,10 @@ tests:
   - name: the primary is gone
     interval: 5s
     input_series: [
-      *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32, *s33, *s34, *s35, *s36, *s37,
-      *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49, *s50, *s51, *s52, *s53,
-      *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s62 {series: "up{cluster='db',node='n0',job='pgmahout'}", values: 0x1000}]
+      *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32, *s33, *s34, *s35, *s36, *s37, *s38,
+      *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49, *s50, *s51, *s52, *s53, *s54,
+      *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s65 {series: "up{cluster='db',node='n0',job='pgmahout'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -90,9 +93,9 @@ tests:
   - name: the primary is gone for a moment
     interval: 5s
     input_series: [
-      *s62, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32, *s33, *s34, *s35, *s36,
-      *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49, *s50, *s51, *s52,
-      *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61]
+      *s65, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32, *s33, *s34, *s35, *s36, *s37,
+      *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49, *s50, *s51, *s52, *s53,
+      *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 25s
@@ -100,12 +103,12 @@ tests:
   - name: the server of the primary hangs
     interval: 5s
     input_series: [
-      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s9, *s10, *s11, *s12, *s13, *s14, *s16, *s17,
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s9, *s10, *s11, *s12, *s13, *s14, *s15, *s17,
       *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32, *s33,
       *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
-      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s63 {series: "pgmahout_server_answers{cluster='db',node='n0'}", values: 0x1000},
-      &s64 {series: "pgmahout_node_primary{cluster='db',node='n0'}", values: 0x1000}]
+      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s66 {series: "pgmahout_server_answers{cluster='db',node='n0'}", values: 0x1000},
+      &s67 {series: "pgmahout_node_primary{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -117,10 +120,10 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
-      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s65 {series: "pgmahout_node_primary{cluster='db',node='n1'}", values: 1x1000},
-      &s66 {series: "pgmahout_node_streaming{cluster='db',node='n1'}", values: 0x1000}]
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
+      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s68 {series: "pgmahout_node_primary{cluster='db',node='n1'}", values: 1x1000},
+      &s69 {series: "pgmahout_node_streaming{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 20s
@@ -130,9 +133,9 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21,
-      &s67 {series: "up{cluster='db',node='n1',job='pgmahout'}", values: 0x1000},
-      &s68 {series: "up{cluster='db',node='n2',job='pgmahout'}", values: 0x1000}]
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22,
+      &s70 {series: "up{cluster='db',node='n1',job='pgmahout'}", values: 0x1000},
+      &s71 {series: "up{cluster='db',node='n2',job='pgmahout'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -142,7 +145,7 @@ tests:
   - name: all hosts are dark
     interval: 5s
     input_series: [
-      *s62, *s67, *s68]
+      *s65, *s70, *s71]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -153,10 +156,10 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s69 {series: "pgmahout_synchronous_present{cluster='db',node='n0'}", values: 0x1000}]
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s72 {series: "pgmahout_synchronous_present{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 20s
@@ -166,12 +169,12 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15, *s16,
-      *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s30, *s31, *s32, *s33,
-      *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s50,
-      *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s70 {series: "pgmahout_quorum{cluster='db',node='n0'}", values: 0x1000},
-      &s71 {series: "pgmahout_quorum{cluster='db',node='n1'}", values: 0x1000},
-      &s72 {series: "pgmahout_quorum{cluster='db',node='n2'}", values: 0x1000}]
+      *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s31, *s32, *s33,
+      *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
+      *s50, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s73 {series: "pgmahout_quorum{cluster='db',node='n0'}", values: 0x1000},
+      &s74 {series: "pgmahout_quorum{cluster='db',node='n1'}", values: 0x1000},
+      &s75 {series: "pgmahout_quorum{cluster='db',node='n2'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -181,10 +184,10 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s73 {series: "pgmahout_node_vip{cluster='db',node='n0'}", values: 0x1000}]
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s76 {series: "pgmahout_node_vip{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -195,9 +198,9 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s74 {series: "pgmahout_node_vip{cluster='db',node='n1'}", values: 1x1000}]
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s77 {series: "pgmahout_node_vip{cluster='db',node='n1'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -207,10 +210,10 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s75 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.01x1000}]
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s78 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.01x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 20s
@@ -220,10 +223,10 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s76 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.08x1000}]
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s79 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.08x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -235,9 +238,9 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s59, *s60, *s61,
-      &s77 {series: "pgmahout_server_answers{cluster='db',node='n2'}", values: 0x1000},
-      &s78 {series: "pgmahout_node_streaming{cluster='db',node='n2'}", values: 0x1000}]
+      *s48, *s49, *s50, *s51, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s62, *s63, *s64,
+      &s80 {series: "pgmahout_server_answers{cluster='db',node='n2'}", values: 0x1000},
+      &s81 {series: "pgmahout_node_streaming{cluster='db',node='n2'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -248,9 +251,9 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s47, *s48,
-      *s49, *s77, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s78, *s59, *s60, *s61,
-      &s79 {series: "pgmahout_node_fenced{cluster='db',node='n2'}", values: 1x1000}]
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s49, *s50, *s51, *s80, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s81, *s62, *s63, *s64,
+      &s82 {series: "pgmahout_node_fenced{cluster='db',node='n2'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -262,7 +265,8 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s78, *s59, *s60, *s61]
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s81, *s62, *s63,
+      *s64]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -273,10 +277,10 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
-      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s80 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n1'}", values: 500000000.0x1000},
-      &s81 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 90x1000}]
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s44, *s45, *s46, *s47, *s48, *s49,
+      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s83 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n1'}", values: 500000000.0x1000},
+      &s84 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 90x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -287,8 +291,8 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s80, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61]
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s83, *s44, *s45, *s46, *s47, *s48,
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -299,9 +303,9 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s80, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s82 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 2x1000}]
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s83, *s44, *s45, *s46, *s47, *s48,
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s85 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 2x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -310,10 +314,10 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s83 {series: "pgmahout_slot_retained_bytes{cluster='db',node='n0',slot='n1'}", values: 900x1000}]
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s86 {series: "pgmahout_slot_retained_bytes{cluster='db',node='n0',slot='n1'}", values: 900x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -322,11 +326,11 @@ tests:
   - name: PostgreSQL cannot archive
     interval: 5s
     input_series: [
-      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s15, *s16,
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s16,
       *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s84 {series: "pgmahout_archive_failing{cluster='db',node='n0'}", values: 1x1000}]
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s87 {series: "pgmahout_archive_failing{cluster='db',node='n0'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -336,10 +340,10 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s85 {series: "pgmahout_node_guarded{cluster='db',node='n1'}", values: 0x1000}]
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s88 {series: "pgmahout_node_guarded{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -349,10 +353,10 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s86 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n1'}", values: 0x1000}]
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s89 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 130s
@@ -362,8 +366,8 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
-      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61]
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s44, *s45, *s46, *s47, *s48, *s49, *s50,
+      *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -375,8 +379,8 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s10, *s11, *s12, *s13, *s14, *s15, *s16,
       *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s87 {series: "pgmahout_connections{cluster='db',node='n0'}", values: 95x1000}]
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s90 {series: "pgmahout_connections{cluster='db',node='n0'}", values: 95x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -387,22 +391,61 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s88 {series: "pgmahout_pool_free{cluster='db',node='n1'}", values: 0x1000}]
+      *s32, *s33, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s91 {series: "pgmahout_pool_free{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
         exp_samples:
           - {labels: "{alertname='PoolFull'}", value: 0}
+  - name: clients of PgBouncer wait
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s92 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n1'}", values: 20x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 70s
+        exp_samples:
+          - {labels: "{alertname='PoolerWaits'}", value: 0}
+  - name: they wait for a switchover
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s92, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 30s
+        exp_samples: []
+  - name: a hook fails
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64,
+      &s93 {series: "pgmahout_finding{cluster='db',node='n0',id='entrance.stuck',severity='warning'}", values: 1x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 40s
+        exp_samples:
+          - {labels: "{alertname='Entrance'}", value: 0}
   - name: nothing is frozen
     interval: 5s
     input_series: [
-      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s14, *s15, *s16,
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s15, *s16,
       *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s89 {series: "pgmahout_xid_age{cluster='db',node='n0'}", values: 600000000.0x1000}]
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s94 {series: "pgmahout_xid_age{cluster='db',node='n0'}", values: 600000000.0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 610s
@@ -412,12 +455,12 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15, *s16,
-      *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s29, *s30, *s31, *s32, *s33,
-      *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s49, *s50,
-      *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s90 {series: "pgmahout_node_paused{cluster='db',node='n0'}", values: 1x1000},
-      &s91 {series: "pgmahout_node_paused{cluster='db',node='n1'}", values: 1x1000},
-      &s92 {series: "pgmahout_node_paused{cluster='db',node='n2'}", values: 1x1000}]
+      *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s30, *s31, *s32, *s33,
+      *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
+      *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      &s95 {series: "pgmahout_node_paused{cluster='db',node='n0'}", values: 1x1000},
+      &s96 {series: "pgmahout_node_paused{cluster='db',node='n1'}", values: 1x1000},
+      &s97 {series: "pgmahout_node_paused{cluster='db',node='n2'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 3000s
@@ -425,10 +468,11 @@ tests:
   - name: somebody forgot to resume
     interval: 5s
     input_series: [
-      *s0, *s1, *s2, *s3, *s4, *s5, *s90, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s91, *s29, *s30, *s31,
+      *s0, *s1, *s2, *s3, *s4, *s5, *s95, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s96, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s92, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61]
+      *s48, *s49, *s97, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 3700s
@@ -440,9 +484,10 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s93 {series: "pgmahout_last_change_timestamp_seconds{cluster='db',node='n0',from='n1',to='n0'}", values: 0x1000},
-      &s94 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 0x1000}]
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64,
+      &s98 {series: "pgmahout_last_change_timestamp_seconds{cluster='db',node='n0',from='n1',to='n0'}", values: 0x1000},
+      &s99 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 60s
@@ -454,8 +499,9 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s93,
-      &s95 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 2x1000}]
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64, *s98,
+      &s100 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 2x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 60s
@@ -468,8 +514,9 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s93, *s94,
-      &s96 {series: "pgmahout_last_change_restore{cluster='db',node='n0',moment='yesterday'}", values: 1x1000}]
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64, *s98, *s99,
+      &s101 {series: "pgmahout_last_change_restore{cluster='db',node='n0',moment='yesterday'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 60s
@@ -481,8 +528,9 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s97 {series: "pgmahout_obstacle{cluster='db',node='n1',id='disk.hangs',hinders='failover'}", values: 1x1000}]
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64,
+      &s102 {series: "pgmahout_obstacle{cluster='db',node='n1',id='disk.hangs',hinders='failover'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 15s
@@ -494,7 +542,8 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s97]
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64, *s102]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 5s
@@ -505,8 +554,9 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s98 {series: "pgmahout_finding{cluster='db',node='n0',id='backup.missing',severity='warning'}", values: 1x1000}]
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64,
+      &s103 {series: "pgmahout_finding{cluster='db',node='n0',id='backup.missing',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -518,8 +568,9 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61,
-      &s99 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64,
+      &s104 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s

@@ -47,6 +47,7 @@ std::vector<std::vector<std::string>> table(const std::string& head) {
 std::string rendered(const std::string& name) {
   auto cluster = test::sample_cluster();
   cluster.proxy.wanted = true;
+  cluster.pooler.wanted = true;
   cluster.monitoring.kind = model::Monitors::prometheus;
   const auto files = render::render_host(cluster, cluster.nodes.front());
   REQUIRE(files.has_value());
@@ -76,6 +77,8 @@ TEST_CASE("the security page has every port, and where it listens") {
   const auto proxy = rendered("haproxy.cfg");
   for (const auto& port : matches(proxy, "bind 0[.]0[.]0[.]0:([0-9]+)")) ports[port + "/tcp"] = "*";
   for (const auto& port : matches(proxy, " check port ([0-9]+)")) ports[port + "/tcp"] = "*";
+  const auto pooler = rendered("pgbouncer.ini");
+  ports[value_of(pooler, "listen_port") + "/tcp"] = value_of(pooler, "listen_addr");
   for (const char* unit : {"node-exporter", "postgres-exporter", "prometheus", "alertmanager"})
     for (const auto& port : matches(rendered(std::string("pgmahout-") + unit + ".service"),
                                     "--(?:web|cluster).listen-address=[^\" ]*:([0-9]+)"))

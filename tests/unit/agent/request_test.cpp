@@ -111,6 +111,8 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
                                                   {"given-up", Caller::controller},
                                                   {"observe", Caller::node},
                                                   {"pause", Caller::node},
+                                                  {"pooler-hold", Caller::node},
+                                                  {"pooler-release", Caller::node},
                                                   {"probe-read", Caller::controller},
                                                   {"probe-write", Caller::controller},
                                                   {"rehearse", Caller::node},

@@ -1,5 +1,6 @@
 #include <array>
 
+#include "model/stack.hpp"
 #include "settings/scalars.hpp"
 #include "settings/table.hpp"
 
@@ -61,7 +62,7 @@ constexpr std::array kEntranceRows{
             .derive =
                 [](Target& t) {
                   auto& cluster = *t.cluster;
-                  cluster.entrance.follows_primary = cluster.stack == model::Stack::patroni &&
+                  cluster.entrance.follows_primary = model::traits_of(cluster).runs_server &&
                                                      !cluster.vip.empty() && !cluster.pooler.wanted;
                 },
             .only = model::Stack::patroni},

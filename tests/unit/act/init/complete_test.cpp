@@ -22,13 +22,13 @@ TEST_CASE("the user is asked for missing values, and Enter accepts the suggestio
   CHECK(said->cluster_name == "shop");
   CHECK(said->network == "10.0.0.0/24");
   CHECK(said->postgresql_version == "16");
-  CHECK(said->profile == "balanced");
+  CHECK(said->profile == "fast");
   CHECK(said->synchronous == "quorum");
   CHECK(said->ssh_user == "root");
   REQUIRE(terminal.asked.size() == 6);
   CHECK(contains(terminal.asked[0], "[pgmahout]"));
   CHECK(contains(terminal.asked[3], "[10.0.0.0/24]"));
-  CHECK(contains(terminal.asked[5], "fast, balanced or safe [balanced]: "));
+  CHECK(contains(terminal.asked[5], "fast, balanced or safe [fast]: "));
 }
 
 TEST_CASE("a value given as an option is not asked for") {

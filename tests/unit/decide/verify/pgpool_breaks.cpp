@@ -87,8 +87,9 @@ std::vector<Break> watchdog_breaks() {
        [](World& w) { w.node(1).addresses.push_back(w.cluster.vip); },
        {"vip.holder fail"}},
       {"no virtual IP", [](World& w) { w.node(0).addresses.pop_back(); }, {"vip.holder fail"}},
-      {"the virtual IP is not on the leader",
+      {"without HAProxy, the virtual IP is not on the leader",
        [](World& w) {
+         w.cluster.proxy.wanted = false;
          w.node(0).addresses.pop_back();
          w.node(1).addresses.push_back(w.cluster.vip);
        },
@@ -116,7 +117,7 @@ std::vector<Break> watchdog_breaks() {
          w.cluster.pooler.wanted = true;
          w.node(2).ports.push_back({.port = 6432, .failure = "closed"});
        },
-       {"node.units fail", "ports.pooler fail"}},
+       {"node.services fail", "ports.pooler fail"}},
       {"the load balancer leads nowhere",
        [](World& w) { w.cluster.entrance.address = "db.example.org"; },
        {"ports.entry warn"}},

@@ -75,7 +75,7 @@ TEST_CASE("every suggestion and every example is an answer") {
   CHECK(made.cluster_name == "pgmahout");
   CHECK(made.nodes.size() == 3);
   CHECK(made.network == "10.0.0.0/24");
-  CHECK(made.profile == "balanced");
+  CHECK(made.profile == "fast");
   CHECK(made.synchronous == "quorum");
 }
 

@@ -11,8 +11,8 @@ namespace pgmahout::act::rejoin {
 
 namespace {
 
-// Conditions on the primary's files, for node/preload/rewind_filter.cpp. WAL that the primary
-// writes later arrives by streaming, as it always does.
+// Conditions on the primary's files, for node/programs/preload/rewind_filter.cpp. WAL that the
+// primary writes later arrives by streaming, as it always does.
 constexpr const char* kWithoutWal = "file !~ '^pg_wal/[0-9A-F]{24}$'";
 constexpr const char* kWalInUse =
     "right(file, 16) COLLATE \"C\" <= right(pg_walfile_name(pg_current_wal_insert_lsn()), 16)";
