@@ -274,7 +274,7 @@ def test_playbook_passes_on_resolved_variables_and_shows_no_secret(pgmahout, nod
 
 
 @pytest.mark.parametrize("words, code, said", (
-    ("", INVALID, "pgmahout_vip is not set"), ("-i rest.yml", FAILED, "cannot connect"),
+    ("", INVALID, "pgmahout_vip: is not set"), ("-i rest.yml", FAILED, "cannot connect"),
     ("-e pgmahout_vip=192.0.2.100", FAILED, "cannot connect"),
     ("-i rest.yml -e pgmahout_vip=192.0.2.1", INVALID, "is the address of n1")))
 def test_bootstrap_takes_several_inventories_as_ansible_does(pgmahout, where, words, code, said):

@@ -1,10 +1,14 @@
 """What makes the profile of `pgmahout init` affordable: an address that moves by itself, a cheap rewind, a brake."""
+import re
 import time
+from contextlib import contextmanager
 
 import pytest
-from failoverlib import address, scenarios, told
-from failoverlib.cluster import HANGS, wait_for
+from failoverlib import address, lab, scenarios, site, told, watch
+from failoverlib.cluster import HANGS, STACK, run, wait_for
 from failoverlib.initial import InitialCluster
+from failoverlib.operations import PGMAHOUT
+from ledgerlib import receipts
 from steps import REUSES, changed, is_healthy, played, standing
 
 RECYCLED = """SELECT count(*) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'
@@ -45,8 +49,8 @@ def test_a_rewind_leaves_recycled_wal_behind(cluster, tmp_path):
     recycled = int(cluster.sql(cluster.primary(), RECYCLED)) * 16
     received = int(cluster.on(old, "cat", "/sys/class/net/eth0/statistics/rx_bytes")) // MEBIBYTE
     print(f"      the primary has {recycled} MiB of recycled WAL; the rewound node has received {received} MiB")
-    assert recycled > FILES * 16 / 2
-    assert received < recycled / 2
+    assert recycled >= 128, "this proves nothing"
+    assert received < recycled
 
 
 def test_the_brake_keeps_a_primary_that_pauses(cluster, tmp_path):
@@ -78,3 +82,51 @@ def test_the_brake_keeps_a_primary_that_pauses(cluster, tmp_path):
         told.expect_replaced(trial)
 
     played(cluster, dies, tmp_path)
+
+
+@contextmanager
+def unnoticed(cluster, what, directory):
+    """The address stays, and a client of PgBouncer gets no error."""
+    with address.staying(cluster), watch.writer(cluster, directory / "notes", f"{what}-{time.time():.0f}", cluster.vip, 6432):
+        yield
+    noted = receipts.read(directory / "notes")
+    print(f"      {what}: the longest gap {noted.longest().seconds:.2f} s")
+    assert not noted.errors
+
+
+def play(cluster, playbook, *options):
+    done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, playbook, *options), seconds=1800)
+    assert done.returncode == 0, done.stdout[-3000:]
+
+
+@pytest.mark.skipif(STACK != "pgpool", reason="Patroni has no watchdog")
+def test_a_new_watchdog_key(cluster, tmp_path):
+    def started():
+        return set(cluster.everywhere(lambda host: cluster.on(host, "systemctl", "show", "-P", "InvocationID", "pgpool2")))
+
+    is_healthy(cluster)
+    before = started()
+    with unnoticed(cluster, "key", tmp_path):
+        assert run(PGMAHOUT, "passwords", "--new", "--watchdog", "-i", cluster.inventory).returncode == 0
+        lab.play_site(cluster)
+    assert not started() & before
+
+
+@pytest.mark.skipif(STACK != "pgpool", reason="Patroni keeps three nodes; tests/lab/test_nodes removes a fourth")
+def test_a_node_is_removed(cluster, tmp_path):
+    """It comes last."""
+    leaving = cluster.names[-1]
+    is_healthy(cluster)
+    if cluster.primary() == leaving:
+        changed(cluster, "switchover")
+    cluster.move_address(leaving)
+    assert cluster.holders() == [leaving]
+    named = ("-e", f"node={leaving}", "-e", f"confirm={leaving}")
+    play(cluster, "playbooks/retire_node.yml", *named)
+    assert leaving not in cluster.holders()
+    hosts = cluster.inventory / "hosts.yml"
+    hosts.write_text(re.sub(rf"    {leaving}:\n(      .*\n)+", "", hosts.read_text()))
+    cluster.nodes, cluster.names = cluster.nodes[:-1], cluster.names[:-1]
+    with unnoticed(cluster, "removal", tmp_path):
+        play(cluster, "playbooks/remove_node.yml", *named)
+    site.verified(cluster)

@@ -22,7 +22,8 @@ PRINTED_ONLY = ("render", "hosts")
 # The fields of these are chosen by the user.
 FREE = ("settings",)
 # Not every cluster has them: of a server in use, of HAProxy, of backups, of monitoring.
-NOT_ALWAYS = ("adopt", "instance", "proxy", "backup", "trial", "archive_timeout", "monitoring", "prometheus_port",
+NOT_ALWAYS = ("adopt", "instance", "proxy", "pooler", "entrance", "other_networks", "brake_ms",
+              "backup", "trial", "archive_timeout", "monitoring", "prometheus_port",
               "alertmanager_port", "alertmanager_peer_port")
 # pgmahout runs these where no node answers: the schema, the words, the exit code.
 COMMANDS = (

@@ -5,7 +5,8 @@ __firewall_nft_family: "{{ 'ip6' if ':' in firewall_network else 'ip' }}"
 # Each rule is a protocol, a port and a source: "tcp 5432 10.0.0.0/24".
 __firewall_ssh_rules: "{{ ['tcp'] | product([firewall_ssh_port], firewall_nodes) | map('join', ' ') | list }}"
 __firewall_networks: "{{ [firewall_network] + firewall_other_networks }}"
-__firewall_watching: "{{ [firewall_watchers] + (firewall_nodes if [firewall_watchers] != __firewall_networks else []) }}"
+__firewall_watching: >-
+  {{ [firewall_watchers] + (firewall_nodes if [firewall_watchers] != __firewall_networks else []) }}
 __firewall_wanted: >-
   {{ ((['tcp'] | product(firewall_tcp_ports, __firewall_networks) | list
   + ['udp'] | product(firewall_udp_ports, __firewall_networks) | list

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from failoverlib import health, scenarios, told
 from failoverlib.cluster import HANGS, Cluster, Failed, wait_for
 from failoverlib.operations import expect
-from failoverlib.trial import Trial
+from failoverlib.trial import STEADY_SECONDS, Trial
 
 
 def holder(cluster: Cluster, among: list[str] | None = None) -> str:
@@ -41,13 +41,11 @@ def staying(cluster: Cluster) -> Iterator[None]:
 
 
 def to_a_standby(trial: Trial) -> str:
-    """Returns the holder, after it has left the primary's node as it would for a restart of HAProxy."""
-    cluster = trial.cluster
-    if holder(cluster) == trial.primary:
-        cluster.on(trial.primary, "runuser", "-u", "postgres", "--", "/usr/libexec/pgmahout/guard", "leave", "now")
-        time.sleep(6)  # for so long it would not take the address back
+    if holder(trial.cluster) == trial.primary:
+        trial.cluster.move_address(trial.standbys[0])
+        time.sleep(STEADY_SECONDS)
         trial.wait_for_writes()
-    return holder(cluster, trial.standbys)
+    return holder(trial.cluster, trial.standbys)
 
 
 def address_stays(trial: Trial) -> None:

@@ -214,6 +214,15 @@ class Cluster:
         """The hosts that have the virtual IP."""
         return [host for host in among or self.names if f" {self.vip}/" in self.try_on(host, "ip", "-o", "address")]
 
+    def move_address(self, host: str) -> None:
+        """All other nodes announce their maintenance, the holder last. Without HAProxy that moves nothing."""
+        holders = self.holders()
+        if holders == [host]:
+            return
+        for each in sorted(self.others(host), key=holders.__contains__):
+            self.on(each, *AS_POSTGRES, "/usr/libexec/pgmahout/guard", "leave", "now")
+        self.everywhere(lambda each: self.on(each, "rm", "-f", "/run/postgresql/.pgmahout-leaving"))
+
     def pcp(self, host: str, tool: str, *words: str) -> str:
         """Runs a PCP tool against the Pgpool-II on that host."""
         return self.on(host, *AS_POSTGRES, "timeout", "10", "env",

@@ -16,6 +16,7 @@ PROMPT = re.compile(r"^(?:\$|([a-z][a-z0-9]*)#) (.+)$")
 # Read-only commands are retried, because the previous command may take a while to have its effect.
 LOOKS = ("status", "history", "verify", "diagnose")
 PASSING = ((re.compile(r"\d{4}-\d\d-\d\d[T ][\d:.]+(Z| UTC)?"), "TIME"),
+           (re.compile(r"(virtual IP \S+ on) \w+"), r"\1 ANY"),
            (re.compile(r"why: .*@\S+ asked"), "why: USER asked"),
            (re.compile(r"\b[0-9A-F]+/[0-9A-F]+\b"), "LSN"),
            (re.compile(r"(?<![A-Za-z])\d+(\.\d+)?"), "N"),

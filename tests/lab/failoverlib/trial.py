@@ -133,7 +133,7 @@ Scenario = Callable[[Trial], None]
 
 
 def settle(cluster: Cluster, leader: str) -> None:
-    """Moves the leader to where the scenario needs it; raises Failed if the cluster is unhealthy."""
+    """Moves the leader and the virtual IP to where the scenario needs them; raises Failed if the cluster is unhealthy."""
     def healthy(when: str) -> None:
         if wrong := health.wait_healthy(cluster, HANGS):
             raise Failed(f"not well {when}: {'; '.join(wrong)}")
@@ -145,6 +145,7 @@ def settle(cluster: Cluster, leader: str) -> None:
     if on_primary != (leader == "primary"):
         cluster.move_leader(primary if leader == "primary" else cluster.others(primary)[0])
         healthy("after the leader moved")
+    cluster.move_address(primary if cluster.stack == "patroni" else cluster.leader())
 
 
 def play(cluster: Cluster, name: str, scenario: Scenario, directory: Path,

@@ -366,7 +366,7 @@ def _pgpool_breaks() -> list[Break]:
         Break("a wrong password in pool_passwd",
               shell(f"cp -a {passwd} /root/pool_passwd; "
                     f"sed -i 's/^postgres:.*/postgres:TEXTwrong/' {passwd}; {_RELOAD}",
-                    f"cp -a /root/pool_passwd {passwd}; {_RELOAD}", Cluster.leader),
+                    f"cp -a /root/pool_passwd {passwd}; {_RELOAD}", Cluster.holder),
               {"node.files": "fail", "vip.logins": "fail"}, {"postgresql.write"}),
         Break("a wrong pgpool_node_id",
               shell("cp -a /etc/pgpool2/pgpool_node_id /root/id; echo 9 > /etc/pgpool2/pgpool_node_id",

@@ -94,7 +94,7 @@ class Cluster:
             raise TestError(f"primaries: {found}")
         return found[0]
 
-    def leader(self) -> str:
+    def holder(self) -> str:
         """The host that holds the virtual IP."""
         vip = self.description["vip"]
         found = [h for h in self.hosts if f" {vip}/" in self.on(h, "ip", "-o", "addr")]
@@ -103,16 +103,17 @@ class Cluster:
         return found[0]
 
     def standby(self) -> str:
-        """A node that is neither primary nor leader: breaking it moves nothing."""
-        taken = {self.primary(), self.leader()}
-        return next(host for host in reversed(self.hosts) if host not in taken)
+        """A node that is neither primary nor holder, and if possible no leader: breaking it moves nothing."""
+        taken = {self.primary(), self.holder()}
+        leader = json.loads(self.shell(self.hosts[0], "pgmahout status --json || :"))["leader"]
+        return min((host for host in reversed(self.hosts) if host not in taken), key=lambda host: host == leader)
 
     def node(self, host: str) -> dict:
         return next(node for node in self.description["nodes"] if node["name"] == host)
 
     def pcp(self, tool: str, host: str) -> str:
         pgpool = self.description["pgpool"]
-        return self.on(self.leader(), "runuser", "-u", "postgres", "--", "env",
+        return self.on(self.holder(), "runuser", "-u", "postgres", "--", "env",
                 "PCPPASSFILE=/var/lib/postgresql/.pcppass", tool, "-h", "127.0.0.1", "-w",
                 "-U", pgpool["user"], "-p", str(pgpool["pcp_port"]),
                 "-n", str(self.node(host)["id"]))

@@ -116,7 +116,7 @@ void one_entrance(const RuleContext& context) {
   const auto& entrance = cluster.entrance;
   if (cluster.vip.empty() && !cluster.proxy.wanted)
     context.refuse(
-        "is missing, and without HAProxy clients have no other entrance",
+        "is not set, and without HAProxy clients have no other entrance",
         "set it to an unused address in pgmahout_network, or set pgmahout_haproxy to true");
   if (!cluster.vip.empty() && !(entrance.address.empty() && entrance.hook.empty()))
     context.refuse("cannot be combined with pgmahout_entry_address or pgmahout_entry_hook",

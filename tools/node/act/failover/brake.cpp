@@ -64,17 +64,18 @@ model::Result<void> wait_for_brake(const Context& context, const model::Node& lo
   const auto brake = brake_time(context);
   if (brake == ports::Duration::zero()) return {};
   const auto deadline = context.deadline.within(brake);
-  model::Observation seen;
-  const auto is_settled = [&] {
-    seen = poll_servers(context, kBrakeQueryTimeout);
-    const auto& silence = seen.at(lost.id).silence;
-    return seen.has_writer() || !silence || !observe::is_out_of_reach(*silence);
-  };
-  if (is_settled()) return {};
+  auto seen = poll_servers(context, kBrakeQueryTimeout);
+  const auto& silence = seen.at(lost.id).silence;
+  if (seen.has_writer() || !silence || !observe::is_out_of_reach(*silence)) return {};
   context.log.warn("the primary has changed twice lately: {} gets {} ms more", lost.name,
                    brake.count());
   Journal(context, "guard").note({{"braked", lost.name}});
-  (void)ports::wait_until(is_settled, deadline, kBrakePoll);
+  // A host that wakes up first stops its server, and starts it again through the gate.
+  const auto has_writer = [&] {
+    seen = poll_servers(context, kBrakeQueryTimeout);
+    return seen.has_writer();
+  };
+  (void)ports::wait_until(has_writer, deadline, kBrakePoll);
   if (!seen.at(lost.id).accepts_writes()) return {};
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::refused,

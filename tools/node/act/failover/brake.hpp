@@ -17,8 +17,8 @@ struct ChangeCounter {
 /// The further time that a silent primary gets now; mostly none.
 [[nodiscard]] ports::Duration brake_time(const Context& context);
 
-/// Waits that long while the lost primary is silent and no node accepts writes. Error refused: it
-/// is back.
+/// If the lost primary is silent, waits that long for a node that accepts writes. Error refused:
+/// the lost primary is back.
 [[nodiscard]] model::Result<void> wait_for_brake(const Context& context, const model::Node& lost);
 
 }  // namespace pgmahout::act
