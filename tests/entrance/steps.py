@@ -46,13 +46,18 @@ def printed(cluster):
             for name, words in re.findall(r"^  (\S.{13}) (.*)", said, re.M)}
 
 
-def keep_authority(cluster, directory):
+def clients_home(cluster):
     """The printed strings name ca.crt, in the client's directory."""
-    (directory / "ca.crt").write_text(cluster.on(cluster.names[0], "cat", "/etc/pgmahout/tls/ca.crt") + "\n")
+    return cluster.inventory.with_name(f"{cluster.name}-client")
+
+
+def keep_authority(cluster):
+    clients_home(cluster).mkdir(exist_ok=True)
+    (clients_home(cluster) / "ca.crt").write_text(cluster.on(cluster.names[0], "cat", "/etc/pgmahout/tls/ca.crt") + "\n")
 
 
 def psql_words(cluster, words, password=LEDGER_PASSWORD):
-    return cluster.argv("run", "--", "env", "-C", cluster.inventory, f"PGPASSWORD={password}", "psql", "-XAtqw", words)
+    return cluster.argv("run", "--", "env", "-C", clients_home(cluster), f"PGPASSWORD={password}", "psql", "-XAtqw", words)
 
 
 def ask(cluster, words, statement, password=LEDGER_PASSWORD):

@@ -11,7 +11,7 @@ from failoverlib.cluster import AS_POSTGRES, HANGS, ROOT, run, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.newer_packages import CLIENT, MANAGER, SERVER, Releases
 from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
-from steps import REUSES, ask, changed, is_healthy, keep_authority, printed, session, standing
+from steps import REUSES, ask, changed, clients_home, is_healthy, keep_authority, printed, session, standing
 
 TABLES = """drop table if exists written;
 create table written (client text, id int);
@@ -27,7 +27,7 @@ KILL_AGENTS = "for id in $(ps -C node -o pid=); do kill -9 $id || :; done"
 @pytest.fixture(scope="module")
 def cluster():
     with standing(InitialCluster("initial", reuse=REUSES)) as made:
-        keep_authority(made, made.inventory)
+        keep_authority(made)
         yield made
 
 
@@ -64,7 +64,7 @@ def without_an_error(cluster, what):
     if float(version) < 1.24:
         strings |= {row: strings[row] + words for row, words in UNPREPARED.items()}
         environment.append("UNPREPARED=1")
-    with clients.running(clients.Client(cluster, driver, "pooled", strings, cluster.inventory, environment)
+    with clients.running(clients.Client(cluster, driver, "pooled", strings, clients_home(cluster), environment)
                          for driver in clients.DRIVERS) as writers, address.staying(cluster):
         clients.expect_writes(writers, 60)
         before, begun = logins(cluster), time.monotonic()

@@ -82,7 +82,7 @@ def cluster(cloud):
                 assert preflight.code == 0, preflight.said
 
         with standing(made, before_site):
-            keep_authority(made, made.inventory)
+            keep_authority(made)
             yield made
             running.close()
 
