@@ -5,6 +5,7 @@
 
 #include "render/quote.hpp"
 #include "render/subject.hpp"
+#include "settings/address.hpp"
 
 namespace pgmahout::render {
 
@@ -262,7 +263,12 @@ std::vector<std::string> cluster_addresses(const model::Cluster& cluster) {
 }
 
 std::vector<std::string> client_networks(const model::Cluster& cluster) {
-  return cluster.proxy.networks.empty() ? cluster.networks() : cluster.proxy.networks;
+  auto networks = cluster.proxy.networks.empty() ? cluster.networks() : cluster.proxy.networks;
+  // A node that has the floating address connects to it from that address.
+  const auto& entrance = cluster.entrance;
+  if (!entrance.hook.empty() && settings::parse_address(entrance.address))
+    networks.push_back(host_network(entrance.address));
+  return networks;
 }
 
 const std::vector<std::string>& loopback_addresses() {

@@ -370,7 +370,7 @@ std::string next_for_missing_address(const Evidence& evidence) {
   if (model::guards_move_entrance(evidence.cluster))
     return "a guard takes it once it hears most of the others; if not: systemctl restart "
            "pgmahout-guard on every node";
-  const std::string next = "the leading Pgpool-II takes it once there is a quorum";
+  std::string next = "the leading Pgpool-II takes it once there is a quorum";
   if (evidence.leader == nullptr) return next;
   return next + "; if not: systemctl restart pgpool2 on " + evidence.leader->name;
 }
