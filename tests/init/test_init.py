@@ -112,7 +112,27 @@ def test_suggestions(place):
     host = place.hosts("mine", "mine/.vault-password")[0]["postgres2"]
     expect((host["pgmahout_postgresql_version"], host["pgmahout_failover_profile"],
             host["pgmahout_synchronous"], host["pgmahout_cluster_name"], host["ansible_user"])
-           == (17, "balanced", "quorum", "pgmahout", "root"), f"{host}")
+           == (17, "fast", "quorum", "pgmahout", "root"), f"{host}")
+
+
+def test_asynchronous_clusters_are_patient(place):
+    place.init("mine", *NEEDED, "--synchronous", "off")
+    assert place.hosts("mine", "mine/.vault-password")[0]["postgres2"]["pgmahout_failover_profile"] == "balanced"
+
+
+def test_other_entrances(place):
+    """The networks are those of the nodes."""
+    nodes = ("--nodes", "a=10.0.0.1,b=10.0.1.2,c=10.0.1.3")
+    (place.path / "move").write_text("#!/bin/sh\n", encoding="utf-8")
+    for name, words, address in (("list", ("--vip", "none"), ""),
+                                 ("hook", ("--entry-address", "db.example.com", "--entry-hook", "move"), "db.example.com")):
+        place.init(name, *nodes, *words)
+        cluster = json.loads(place.run(place.pgmahout, "inventory", "-i", name).stdout)
+        assert (cluster["vip"], cluster["network"], cluster["other_networks"]) == ("", "10.0.0.0/24", ["10.0.1.0/24"])
+        assert cluster["entrance"]["address"] == address and "pooler" in cluster
+    assert cluster["entrance"]["hook"] == str(place.path / "move")
+    refused = place.run(place.pgmahout, "init", "both", *NEEDED, "--entry-address", "db.example.com", code=3)
+    assert "cannot be combined" in refused.stderr
 
 
 def test_silent_hosts(place):
@@ -377,7 +397,7 @@ def test_questions(place):
         person.answer("[10.0.0.0/24]: ", "")
         person.answer("[17]: ", "9")
         expect("must be one of 13" in person.answer("[17]: ", "15"), "no reason")
-        person.answer("fast, balanced or safe [balanced]: ", "")
+        person.answer("fast, balanced or safe [fast]: ", "")
         code, output = person.code()
     expect(code == OK, f"it ended with {code}")
     made = json.loads(output)

@@ -180,18 +180,17 @@ void add_adoption_options(CLI::App& command, act::AdoptServer& adopt) {
 }
 
 void add_entrance_options(CLI::App& command, inventory::InitInput& input) {
-  auto* vip = command.add_option("--vip", input.vip,
-                                 "Virtual IP: an unused address in the nodes' network, or none");
+  command.add_option("--vip", input.vip,
+                     "Virtual IP: an unused address in the nodes' network, or none");
   command.add_option("--network", input.network,
                      "Networks of the nodes (default: their /24, or /64 for IPv6)");
   auto* address = command.add_option_function<std::string>(
       "--entry-address",
       [&input](const std::string& given) {
         input.entry_address = given;
-        input.vip = inventory::kNoVip;
+        if (input.vip.empty()) input.vip = inventory::kNoVip;
       },
       "In place of --vip: the address of your load balancer, or the one that the hook moves");
-  address->excludes(vip);
   command
       .add_option_function<std::string>(
           "--entry-hook",

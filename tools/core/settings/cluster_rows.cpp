@@ -44,7 +44,8 @@ constexpr std::array kRows{
             .scope = Scope::cluster,
             .type = TextType{&form::kNodeNetworks, set_networks},
             .doc = "The network of the nodes and the virtual address; without that address, there "
-                   "may be several. The access rules and the virtual address's prefix length are "
+                   "may be several, with commas between them. The access rules and the virtual "
+                   "address's prefix length are "
                    "derived from it, so it is never guessed.",
             .required = true},
     Setting{.key = "pgmahout_vip",

@@ -154,7 +154,7 @@ const TextForm kCertificates{
     "certificates", "certificates as PEM, from -----BEGIN CERTIFICATE----- on", is_certificates};
 const TextForm kServerNames{"list of names", "host names or IP addresses with commas between them",
                             is_server_names};
-const TextForm kNodeNetworks{"list of networks",
+const TextForm kNodeNetworks{"network",
                              "a network like 10.0.0.0/24 whose host bits are all 0, or several "
                              "with commas between them",
                              are_node_networks};

@@ -26,9 +26,10 @@ constexpr std::array kMonitoringRows{
                              [](Target& t, std::string v) {
                                t.cluster->monitoring.network = std::move(v);
                              }},
-            .default_text = "the first of pgmahout_network",
+            .default_text = "pgmahout_network",
             .doc = "The network from which browsers and Prometheus may reach the monitoring ports, "
-                   "in addition to the nodes. These ports require no login.",
+                   "in addition to the nodes. These ports require no login. Of several networks "
+                   "the first is the default.",
             .derive = [](Target& t) { t.cluster->monitoring.network = t.cluster->network; }},
     Setting{.key = "pgmahout_monitoring_user",
             .scope = Scope::cluster,

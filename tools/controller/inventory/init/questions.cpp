@@ -114,6 +114,7 @@ std::string objection_to_nodes(const InitInput& input) {
 
 std::string objection_to_vip(const InitInput& input) {
   if (input.vip == kNoVip) return {};
+  if (!input.entry_address.empty()) return "cannot be combined with --entry-address";
   if (std::string why = objection_of_table("pgmahout_vip", input.vip); !why.empty()) return why;
   const auto vip = settings::parse_address(input.vip);
   for (const auto& node : nodes_of(input))
