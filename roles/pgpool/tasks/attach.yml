@@ -14,7 +14,7 @@
   loop: "{{ __pgpool_down }}"
   run_once: true
 
-- name: Ask Pgpool-II through the VIP again
+- name: Ask Pgpool-II for its backends again
   ansible.builtin.command:
     argv: "{{ __pgpool_show_nodes }}"
     chdir: /

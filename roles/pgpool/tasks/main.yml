@@ -45,6 +45,6 @@
   ansible.builtin.include_tasks: start.yml
   when: pgpool_is_stranger | default(false)
 
-- name: Wait until the VIP answers and every backend is up
+- name: Wait until Pgpool-II answers and every backend is up
   ansible.builtin.include_tasks: settle.yml
   when: not ansible_check_mode

@@ -7,5 +7,5 @@
   ansible.builtin.include_tasks: restart.yml
   when: pgpool_renewed | bool
 
-- name: Wait until the VIP answers and every backend is up
+- name: Wait until Pgpool-II answers and every backend is up
   ansible.builtin.include_tasks: settle.yml

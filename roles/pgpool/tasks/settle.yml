@@ -12,7 +12,7 @@
   retries: "{{ pgpool_wait_seconds // 2 }}"
   delay: 2
 
-- name: Ask Pgpool-II through the VIP
+- name: Ask Pgpool-II for its backends
   ansible.builtin.command:
     argv: "{{ __pgpool_show_nodes }}"
     chdir: /

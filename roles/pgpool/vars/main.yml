@@ -20,11 +20,12 @@ __pgpool_pcp_options:
 __pgpool_watchdog_info: "{{ [pgpool_layout.pcp_bin ~ '/pcp_watchdog_info'] + __pgpool_pcp_options }}"
 # The line of this node: name, address, ports, state. The first lines are about the cluster and name the leader too.
 __pgpool_own_line: "(?m)^.* {{ pgpool_address | regex_escape }} {{ pgpool_cluster.pgpool.port }} [0-9]+ [0-9]+ "
+# With HAProxy the guards bring the VIP up, and on an adopted server they start after Pgpool-II.
 __pgpool_show_nodes:
   - "{{ pgpool_layout.postgresql_bin }}/psql"
   - -XAtqw
   - --field-separator=,
-  - "--host={{ pgpool_cluster.vip or pgpool_address }}"
+  - "--host={{ pgpool_address if pgpool_cluster.proxy is defined else pgpool_cluster.vip }}"
   - "--port={{ pgpool_cluster.pgpool.port }}"
   - "--username={{ pgpool_cluster.pgpool.user }}"
   - --dbname=postgres
