@@ -17,7 +17,7 @@ TABLES = """drop table if exists written;
 create table written (client text, id int);
 grant all on written to ledger;
 create or replace function ballast(client text) returns text language sql as $$ select '' $$"""
-# What docs/connecting.md adds to the printed strings where PgBouncer is older than 1.24.
+# With PgBouncer before 1.24 these drivers need the options that docs/connecting.md names.
 UNPREPARED = {"Java": "&prepareThreshold=0", "Go": "&statement_cache_mode=describe",
               "asyncpg": ", statement_cache_size=0"}
 SWITCHOVERS = 20
