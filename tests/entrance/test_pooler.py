@@ -6,7 +6,7 @@ from contextlib import contextmanager
 
 import pytest
 from driverlib import clients
-from failoverlib import address, site
+from failoverlib import address, lab, site
 from failoverlib.cluster import AS_POSTGRES, HANGS, ROOT, run, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.newer_packages import CLIENT, MANAGER, SERVER, Releases
@@ -90,11 +90,12 @@ def test_logins(cluster, pooled):
         return ask(cluster, f"{pooled} user={name}", "select current_user", password)
 
     primary = cluster.primary()
-    cluster.sql(primary, """drop role if exists guest, boss, mover; create role guest login password 'first';
-        create role boss login superuser password 'first'; create role mover login replication password 'first'""")
+    cluster.sql(primary, """drop role if exists guest, boss, mover, deputy; create role guest login password 'first';
+        create role boss login superuser password 'first'; create role mover login replication password 'first';
+        create role deputy login password 'first' in role boss""")
     assert as_role("guest", "first") == "guest"
     assert "FATAL" in as_role("guest", "wrong")
-    assert "FATAL" in as_role("boss", "first") and "FATAL" in as_role("mover", "first")
+    assert all("FATAL" in as_role(mighty, "first") for mighty in ("boss", "mover", "deputy"))
     assert "FATAL" in ask(cluster, f"{pooled} sslmode=disable", "select 1")
     assert ask(cluster, pooled, "select ssl from pg_stat_ssl where pid = pg_backend_pid()") == "t"
     assert ask(cluster, pooled, "select count(*) from pgmahout_lookup('guest')") == "0"
@@ -186,7 +187,8 @@ def test_a_killed_switchover_leaves_no_pause(cluster, pooled, killed):
         waited = time.monotonic() - begun
         print(f"      the clients went on after {waited:.1f} s")
         if killed == "agents":
-            assert "the pause of PgBouncer has run out" in cluster.on(host, "journalctl", "-u", "pgmahout-guard", "-n", "20")
+            assert wait_for(lambda: "the pause of PgBouncer has run out" in cluster.on(
+                host, "journalctl", "-u", "pgmahout-guard", "-n", "20"), 10)
         assert wait_for(lambda: not any(is_paused(cluster, each) for each in cluster.names), 60)
 
 
@@ -204,3 +206,17 @@ def test_an_update(cluster, pooled, tmp_path):
     assert cluster.primary() != primary
     for package in (SERVER, MANAGER[0], "pgmahout-node"):
         assert all(mark in cluster.on(host, "dpkg-query", "-W", package) for host in cluster.names)
+
+
+def test_turned_off_and_on_again(cluster, pooled):
+    def has_password():
+        return cluster.sql(cluster.primary(), "select rolpassword is not null from pg_authid where rolname = 'pgmahout_pooler'")
+
+    cluster.configure("pgmahout_pgbouncer: false\n")
+    lab.play_site(cluster)
+    assert has_password() == "f"
+    assert "refused" in ask(cluster, pooled, "select 1")
+    cluster.configure()
+    lab.play_site(cluster)
+    assert ask(cluster, pooled, "select 1") == "1"
+    site.verified(cluster)

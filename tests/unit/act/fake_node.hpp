@@ -258,6 +258,7 @@ class FakeNode {
     std::string uptime_ms = "1000";              ///< since the postmaster started
     std::vector<std::string> ordered;            ///< each ALTER SYSTEM and CHECKPOINT
     int states_asked = 0;                        ///< how often the whole state was read
+    std::optional<pgmahout::model::Error> pooler_fails;  ///< how a login at PgBouncer fails
     int logins = 0;
     bool crowded = false;    ///< clients hold nearly all connections
     std::string disk_fails;  ///< why these fail
@@ -306,6 +307,7 @@ class FakeNode {
         const pgmahout::ports::Deadline& /*deadline*/) override {
       if (target.port == kPgpoolPort && !sessions_end.empty())
         return std::unexpected(pgmahout::model::Error{.what = sessions_end});
+      if (target.is_pooler && pooler_fails) return std::unexpected(*pooler_fails);
       if (silent)
         return std::unexpected(pgmahout::model::Error{.kind = pgmahout::model::ErrorKind::no_answer,
                                                       .what = "PostgreSQL did not answer in time"});

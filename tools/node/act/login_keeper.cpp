@@ -32,7 +32,7 @@ constexpr ports::Duration kStrayFilesInterval{15000};
 
 // A row is a statement with what it mends, or a role with its verifier. The statements of one round
 // may be needed before those of the next can be found. Explicit grants outlive a REVOKE from
-// PUBLIC.
+// PUBLIC. A PgBouncer that was turned off leaves its role, whose password nobody would change.
 constexpr const char* kFindRepairs = R"(
   WITH wanted AS (
     SELECT w.*, r.oid, r.rolcanlogin, r.rolsuper, r.rolreplication, r.rolconnlimit, r.rolvaliduntil,
@@ -57,6 +57,10 @@ constexpr const char* kFindRepairs = R"(
      WHERE kind <> 'exporter'
        AND (oid IS NULL OR NOT rolcanlogin OR rolconnlimit <> -1 OR rolvaliduntil <> 'infinity'
             OR (kind = 'node' AND NOT rolsuper) OR (kind = 'standby' AND NOT rolreplication))
+    UNION ALL
+    SELECT 2, format('ALTER ROLE %I PASSWORD NULL', rolname), NULL
+      FROM pg_authid
+     WHERE rolname = '{pooler}' AND rolpassword IS NOT NULL AND rolname NOT IN (SELECT name FROM wanted)
     UNION ALL
     SELECT 3, format('GRANT CONNECT ON DATABASE postgres TO %I', name),
            CASE WHEN NOT has_database_privilege(w.oid, home.oid, 'CONNECT')
@@ -109,6 +113,7 @@ std::string repairs_query(const model::Cluster& cluster) {
   if (cluster.monitoring.wanted()) add(cluster.monitoring.user, "exporter");
   return fmt::format(
       kFindRepairs, fmt::arg("roles", ports::sql_literal(model::to_line(roles))),
+      fmt::arg("pooler", model::kPoolerRole),
       fmt::arg("settings", ports::sql_literal(model::to_line(settings::role_settings(cluster)))));
 }
 

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <span>
+
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/journal.hpp"
@@ -15,6 +17,7 @@ namespace {
 
 constexpr ports::Duration kPoolerOrderTimeout{8000};
 constexpr ports::Duration kPrimaryQuestionTimeout{3000};
+constexpr std::size_t kTransactionsShown = 5;
 
 // Without the statement, which may hold secrets.
 constexpr const char* kNameTransactions = R"(
@@ -22,12 +25,20 @@ constexpr const char* kNameTransactions = R"(
                 ' (' || nullif(application_name, '') || ')', state,
                 round(extract(epoch FROM now() - xact_start)))
     FROM pg_stat_activity WHERE pid = ANY ($1::int[]) AND xact_start IS NOT NULL
-   ORDER BY xact_start LIMIT 5)";
+   ORDER BY xact_start)";
 constexpr const char* kEndTransactions =
     "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid = ANY ($1::int[])";
 
 model::Error not_held(const std::string& what, const std::string& next) {
   return {.kind = model::ErrorKind::refused, .what = what, .hint = "nothing was changed; " + next};
+}
+
+std::string first_few(const std::vector<std::string>& transactions) {
+  const auto shown =
+      std::span(transactions).first(std::min(transactions.size(), kTransactionsShown));
+  const auto more = transactions.size() - shown.size();
+  return fmt::format("{}{}", fmt::join(shown, "; "),
+                     more > 0 ? fmt::format("; and {} more", more) : "");
 }
 
 model::Result<std::vector<std::string>> ask_primary(const Context& context,
@@ -80,7 +91,7 @@ model::Result<void> hold_clients(const Context& context, const model::Node& prim
   const std::string processes = fmt::format("{{{}}}", fmt::join(*open, ","));
   const auto named = ask_primary(context, primary, {kNameTransactions, {processes}});
   if (!named) return std::unexpected(named.error());
-  const std::string all = fmt::format("{}", fmt::join(*named, "; "));
+  const std::string all = first_few(*named);
   if (!named->empty() && !end_transactions)
     return std::unexpected(not_held("a transaction through PgBouncer did not end in time: " + all,
                                     "try again later, or end it with --end-transactions"));

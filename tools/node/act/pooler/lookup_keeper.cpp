@@ -21,11 +21,13 @@ constexpr const char* kListDatabases = R"(
     FROM pg_database d, pg_roles r
    WHERE rolname = '{}' AND datallowconn AND datconnlimit <> -2 AND NOT pg_is_in_recovery())";
 
-// Roles that could take the cluster over get no answer, and so no login through PgBouncer.
+// Superusers, replication roles and whoever can become one get no answer, and so no login.
 constexpr const char* kLookupBody =
-    "SELECT rolname::text, rolpassword FROM pg_catalog.pg_authid"
+    "SELECT rolname::text, rolpassword FROM pg_catalog.pg_authid asked"
     " WHERE session_user = '{}' AND rolname = $1::name AND rolcanlogin"
-    " AND NOT rolsuper AND NOT rolreplication AND coalesce(rolvaliduntil > now(), true)";
+    " AND coalesce(rolvaliduntil > now(), true)"
+    " AND NOT EXISTS (SELECT FROM pg_catalog.pg_authid WHERE (rolsuper OR rolreplication)"
+    " AND pg_has_role(asked.oid, oid, 'MEMBER'))";
 
 // In pg_catalog no owner of a database can replace it, and pg_dump leaves it out. pg_dump would
 // keep a GRANT on it, so the body checks the caller instead.

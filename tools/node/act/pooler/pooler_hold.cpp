@@ -55,12 +55,14 @@ bool is_replaced(const Context& context, const std::string& server_start) {
   return rows && rows->rows.at(0).at(0) == "f" && rows->rows.at(0).at(1) != server_start;
 }
 
-// Any answer ends the lease: PgBouncer may have been restarted or resumed since.
-void resume_pooler(const Context& context) {
+// Only silence keeps the lease: PgBouncer may have been stopped, restarted or resumed since.
+bool resume_pooler(const Context& context) {
   const auto done = ask_pooler(within(context, kConsoleTimeout), "RESUME");
-  if (!done && done.error().kind != model::ErrorKind::failed) return;
-  if (const auto ended = context.server.leave_note(kHoldNote, ""); !ended)
-    context.log.error("{}", to_string(ended.error()));
+  if (!done && done.error().kind != model::ErrorKind::failed && !is_not_running(done.error()))
+    return false;
+  const auto ended = context.server.leave_note(kHoldNote, "");
+  if (!ended) context.log.error("{}", to_string(ended.error()));
+  return ended.has_value();
 }
 
 }  // namespace
@@ -100,8 +102,9 @@ void PoolerLease::poll() const {
   const auto hold = model::parse_json(note);
   if (!hold.is_object() ||
       context.deadline.clock().uptime().count() >= model::field<std::int64_t>(hold, "until", 0)) {
-    context.log.warn("the pause of PgBouncer has run out: its clients go on");
-    return resume_pooler(context);
+    if (resume_pooler(context))
+      context.log.warn("the pause of PgBouncer has run out: its clients go on");
+    return;
   }
   // A new pause may have begun during the login.
   if (is_replaced(context, model::field<std::string>(hold, "replaces", "")) &&
