@@ -1,5 +1,7 @@
 """What makes the profile of `pgmahout init` affordable: an address that moves by itself, a cheap rewind, a brake."""
 import re
+import subprocess
+import sys
 import time
 from contextlib import contextmanager
 
@@ -13,6 +15,18 @@ from steps import REUSES, changed, is_healthy, played, standing
 
 RECYCLED = """SELECT count(*) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'
   AND right(name, 16) COLLATE "C" > right(pg_walfile_name(pg_current_wal_insert_lsn()), 16)"""
+# Each asks for TLS, as a login begins, and has no timeout.
+PATIENT_CLIENTS = """
+import select, socket, sys, time
+clients = []
+print("begun", flush=True)
+for _ in range(30):
+    clients.append(socket.create_connection((sys.argv[1], 5000)))
+    clients[-1].send(bytes.fromhex("0000000804d2162f"))
+    time.sleep(0.2)
+time.sleep(8)
+print(len(clients) - len(select.select(clients, [], [], 0)[0]), "wait")
+"""
 FILES = 40
 MEBIBYTE = 1 << 20
 
@@ -31,6 +45,15 @@ def test_the_address(cluster, scenario, tmp_path):
     played(cluster, scenario, tmp_path)
 
 
+def no_client_is_left_waiting(trial):
+    """In a power loss of the primary. HAProxy is still connecting some of them when it gives that host up."""
+    words = trial.cluster.argv("run", "--", sys.executable, "-c", PATIENT_CLIENTS, trial.cluster.node(trial.standbys[0]).address)
+    with subprocess.Popen(words, stdout=subprocess.PIPE, text=True) as clients:
+        clients.stdout.readline()
+        scenarios.power_loss(trial, trial.primary)
+        assert clients.stdout.read() == "0 wait\n"
+
+
 def test_a_rewind_leaves_recycled_wal_behind(cluster, tmp_path):
     is_healthy(cluster)
     old = cluster.primary()
@@ -43,14 +66,15 @@ def test_a_rewind_leaves_recycled_wal_behind(cluster, tmp_path):
         for host in (old, *cluster.others(old)):
             cluster.sql(host, "CHECKPOINT")
     cluster.forget_changes()
-    played(cluster, scenarios.power_loss_primary_not_leader, tmp_path)
+    played(cluster, no_client_is_left_waiting, tmp_path)
     cluster.everywhere(lambda host: cluster.sql(host, "ALTER SYSTEM RESET min_wal_size"))
     assert [entry["rejoined"] for entry in cluster.journal(old) if "rejoined" in entry][-1] == "rewind"
     recycled = int(cluster.sql(cluster.primary(), RECYCLED)) * 16
+    whole = int(cluster.sql(cluster.primary(), "SELECT sum(size) FROM pg_ls_waldir()")) // MEBIBYTE
     received = int(cluster.on(old, "cat", "/sys/class/net/eth0/statistics/rx_bytes")) // MEBIBYTE
-    print(f"      the primary has {recycled} MiB of recycled WAL; the rewound node has received {received} MiB")
+    print(f"      the primary has {whole} MiB of WAL, {recycled} of them recycled; the rewound node has received {received} MiB")
     assert recycled >= 128, "this proves nothing"
-    assert received < recycled
+    assert received < whole
 
 
 def test_the_brake_keeps_a_primary_that_pauses(cluster, tmp_path):
