@@ -39,8 +39,9 @@ def cluster():
 
 
 @pytest.mark.parametrize("scenario", (address.address_stays, address.address_leaves_before_maintenance,
-                                      address.address_holder_loses_power, address.address_holder_is_cut_off,
-                                      address.address_holder_has_no_guard), ids=lambda scenario: scenario.__name__)
+                                      address.address_holder_loses_power, address.address_holder_shuts_down,
+                                      address.address_holder_is_cut_off, address.address_holder_has_no_guard),
+                         ids=lambda scenario: scenario.__name__)
 def test_the_address(cluster, scenario, tmp_path):
     played(cluster, scenario, tmp_path)
 

@@ -87,6 +87,20 @@ def address_holder_loses_power(trial: Trial) -> None:
     scenarios.power_loss(trial, to_a_standby(trial))
 
 
+def address_holder_shuts_down(trial: Trial) -> None:
+    """It hands the address over: no other node has to find it silent."""
+    cluster = trial.cluster
+    host, since = to_a_standby(trial), time.time()
+    trial.fault(f"{host} shuts down", lambda: cluster.on(host, "systemctl", "--no-block", "poweroff"))
+    holder(cluster, cluster.others(host))
+    trial.wait_for_writes()
+    expect(trial, wait_for(lambda: not cluster.try_on(host, "hostname"), HANGS), f"{host} still runs")
+    cluster.lab("kill", host)
+    trial.boot(host)
+    expect(trial, any(host in line and "is given up" in line for line in moves(cluster, since)),
+           f"{host} has not given it up: {moves(cluster, since)}")
+
+
 def address_holder_is_cut_off(trial: Trial) -> None:
     """Clients reach both holders. The newer one keeps the address."""
     cluster = trial.cluster
