@@ -91,6 +91,7 @@ SCENARIOS = (
     Case(address.address_stays, row="F16"),
     Case(address.address_leaves_before_maintenance, row="F16"),
     Case(address.address_holder_loses_power, row="F1"),
+    Case(address.address_holder_shuts_down, row="F16"),
     Case(address.address_holder_is_cut_off, row="F16"),
     Case(address.address_holder_has_no_guard, row="F16"),
     Case(scenarios.online_recovery, "standby"),
@@ -162,9 +163,8 @@ ON_REQUEST = (Case(remedies.remedies_pgpool_claim, "standby", called="five_hosts
 
 # The scenarios that run for each commit, in this order, so that the lab is not needed after the tests of the tests have
 # damaged it. Each adds about a minute to every run of ./test.
-EACH_COMMIT = ("postmaster_killed", "switchover", "power_loss_primary_not_leader",
-               "power_loss_primary_and_leader", "partition_primary", "f06_standby_promoted_by_hand",
-               "in_use_serializable_for_all", "in_use_primary_put_back",
+EACH_COMMIT = ("postmaster_killed", "switchover", "power_loss_primary_and_leader", "partition_primary",
+               "f06_standby_promoted_by_hand", "in_use_serializable_for_all", "in_use_primary_put_back",
                "lost_rows_are_seen", "two_writers_are_seen")
 
 # Scenarios with these prefixes apply only to the stack pgpool.
