@@ -47,9 +47,9 @@ def is_paused(cluster, host):
 
 
 def logins(cluster):
-    """The address and port of each client of the ledger's database."""
-    rows = console(cluster, address.holder(cluster), "SHOW CLIENTS").splitlines()
-    return {tuple(row.split("|")[4:6]) for row in rows if "|ledger|ledger|" in row}
+    """The address and port of each client of the ledger's database. The releases differ in the columns before them."""
+    rows = console(cluster, address.holder(cluster), "SHOW CLIENTS")
+    return set(re.findall(r"\|ledger\|ledger\|.*?\|([\d.]+)\|(\d+)\|", rows))
 
 
 @contextmanager
