@@ -7,7 +7,7 @@ from contextlib import contextmanager
 
 import pytest
 from failoverlib import address, lab, scenarios, site, told, watch
-from failoverlib.cluster import HANGS, STACK, run, wait_for
+from failoverlib.cluster import AS_POSTGRES, HANGS, STACK, run, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.operations import PGMAHOUT
 from ledgerlib import receipts
@@ -26,6 +26,9 @@ for _ in range(30):
     time.sleep(0.2)
 time.sleep(8)
 print(len(clients) - len(select.select(clients, [], [], 0)[0]), "wait")
+"""
+DIVERGE = """kill -STOP $(psql -XAtc "SELECT pid FROM pg_stat_replication")
+psql -c "SET synchronous_commit = local; SELECT pg_logical_emit_message(true, '', '')"
 """
 FILES = 40
 MEBIBYTE = 1 << 20
@@ -47,10 +50,11 @@ def test_the_address(cluster, scenario, tmp_path):
 
 
 def no_client_is_left_waiting(trial):
-    """In a power loss of the primary. HAProxy is still connecting some of them when it gives that host up."""
+    """The primary loses power with WAL of its own. HAProxy is still connecting some clients when it gives that host up."""
     words = trial.cluster.argv("run", "--", sys.executable, "-c", PATIENT_CLIENTS, trial.cluster.node(trial.standbys[0]).address)
     with subprocess.Popen(words, stdout=subprocess.PIPE, text=True) as clients:
         clients.stdout.readline()
+        trial.cluster.on(trial.primary, *AS_POSTGRES, "sh", "-ec", DIVERGE)
         scenarios.power_loss(trial, trial.primary)
         assert clients.stdout.read() == "0 wait\n"
 
@@ -69,6 +73,7 @@ def test_a_rewind_leaves_recycled_wal_behind(cluster, tmp_path):
     cluster.forget_changes()
     played(cluster, no_client_is_left_waiting, tmp_path)
     cluster.everywhere(lambda host: cluster.sql(host, "ALTER SYSTEM RESET min_wal_size"))
+    cluster.everywhere(lambda host: cluster.sql(host, "SELECT pg_reload_conf()"))
     assert [entry["rejoined"] for entry in cluster.journal(old) if "rejoined" in entry][-1] == "rewind"
     recycled = int(cluster.sql(cluster.primary(), RECYCLED)) * 16
     whole = int(cluster.sql(cluster.primary(), "SELECT sum(size) FROM pg_ls_waldir()")) // MEBIBYTE
