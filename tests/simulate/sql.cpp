@@ -109,6 +109,7 @@ constexpr std::array kStatements{
                 return Rows{.columns = {}, .rows = {session.state()}};
               }},
     Statement{"pg_try_advisory_lock", try_lock},
+    Statement{"pg_wal_replay_resume", resume_replay},
     // No reader holds up a replay, every role waits for standbys, and no login is put back.
     Statement{"pg_terminate_backend", no_rows},
     Statement{"pg_db_role_setting", no_rows},
@@ -141,7 +142,6 @@ constexpr std::array kStatements{
                 session.server().reload();
                 return one("t");
               }},
-    Statement{"pg_wal_replay_resume", resume_replay},
     Statement{"FROM pg_stat_wal_receiver) = 0",
               [](Session& session, const ports::Query&) -> model::Result<Rows> {
                 const auto& self = session.server();

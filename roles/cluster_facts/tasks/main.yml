@@ -163,6 +163,7 @@
     cluster_facts_further_packages: >-
       {{ pgmahout_packages | default([]) + (['haproxy'] if cluster_facts_result.msg.cluster.proxy is defined else [])
       + (['pgbouncer'] if cluster_facts_result.msg.cluster.pooler is defined else [])
+      + cluster_facts_result.msg.hosts[inventory_hostname].layout.extension_packages | default([])
       + (['pgbackrest'] if cluster_facts_result.msg.cluster.backup is defined else [])
       + (['prometheus-node-exporter', 'prometheus-postgres-exporter'] if __cluster_facts_monitoring.kind is defined
       else []) + (['prometheus', 'prometheus-alertmanager']

@@ -9,13 +9,15 @@ from dataclasses import dataclass, field
 from failoverlib.cluster import Cluster, Failed
 from lablib.systems import SYSTEM
 
-SERVER = """SELECT json_build_object(
+# Subscribers are senders too.
+STANDBYS = "pg_stat_replication WHERE pid NOT IN (SELECT pid FROM pg_stat_activity WHERE datid IS NOT NULL)"
+SERVER = f"""SELECT json_build_object(
   'standby', pg_is_in_recovery(),
   'receiver', (SELECT json_build_object('timeline', received_tli, 'from', sender_host)
                FROM pg_stat_wal_receiver WHERE status = 'streaming'),
-  'senders', (SELECT coalesce(json_agg(application_name), '[]') FROM pg_stat_replication
-              WHERE state = 'streaming'),
-  'slots', (SELECT coalesce(json_object_agg(slot_name, active), '{}') FROM pg_replication_slots),
+  'senders', (SELECT coalesce(json_agg(application_name), '[]') FROM {STANDBYS} AND state = 'streaming'),
+  'slots', (SELECT coalesce(json_object_agg(slot_name, active), '{{}}') FROM pg_replication_slots
+            WHERE slot_type = 'physical'),
   'timeline', CASE WHEN pg_is_in_recovery() THEN '0'
               ELSE substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END)"""
 UNIT = SYSTEM.unit
@@ -34,7 +36,7 @@ systemctl is-active {UNIT}
 PATRONI_SCRIPT = f"""
 timeout 10 psql -XAtq -d postgres -c "{' '.join(SERVER.split())}" || echo
 echo
-timeout 10 psql -XAtq -d postgres -c "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'async'
+timeout 10 psql -XAtq -d postgres -c "SELECT count(*) FROM {STANDBYS} AND sync_state = 'async'
   AND current_setting('synchronous_standby_names') <> ''" || echo
 ip -o -4 addr | grep -c ' {Cluster.vip}/'
 systemctl is-active pgmahout-patroni pgmahout-guard pgmahout-proxy | sort -u | xargs

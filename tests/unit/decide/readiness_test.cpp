@@ -108,3 +108,37 @@ TEST_CASE("a change of primary names what stays behind, and a logical slot must 
   reported.server(1).slots.push_back(slot);
   CHECK_FALSE(change_to_n1(reported, true, false).allowed());
 }
+
+TEST_CASE("a logical slot arrives if the successor has a usable copy") {
+  Reported reported;
+  auto& cluster = reported.cluster;
+  cluster.postgresql.version = {17, 0, 0};
+  const model::SlotUse slot{.name = "cdc", .active = true, .logical = true};
+  auto& own = reported.server(0).slots.emplace_back(slot);
+  const auto obstacle = [&] {
+    return decide::judge_status(cluster, reported.reports).logical_slots.at(0).obstacle;
+  };
+  CHECK(obstacle() == "pgmahout_logical_slots is off");
+  cluster.postgresql.logical_slots = true;
+  CHECK(obstacle() == "it was made without failover");
+  own.failover = true;
+  auto& copy = reported.server(1).slots.emplace_back(own);
+  CHECK(obstacle() == "n1 and n2 have no usable copy yet");
+  CHECK_FALSE(change_to_n1(reported, true, false).allowed());
+  copy.synced = true;
+  CHECK(obstacle() == "n2 has no usable copy yet");
+  CHECK(change_to_n1(reported, true, false).allowed());
+  reported.server(2).slots.push_back(copy);
+  CHECK(obstacle().empty());
+  copy.wal_status = "lost";
+  CHECK_FALSE(change_to_n1(reported, true, false).allowed());
+
+  cluster.postgresql.version = {16, 0, 0};
+  cluster.repository = model::Repository::distribution;
+  CHECK(obstacle().contains("only pg_failover_slots"));
+  cluster.repository = model::Repository::pgdg;
+  copy = slot;
+  CHECK_FALSE(change_to_n1(reported, true, false).allowed());
+  copy.active = false;
+  CHECK(change_to_n1(reported, true, false).allowed());
+}

@@ -172,6 +172,10 @@ std::vector<Violation> about_durability() {
        key + "synchronous_commit: 0" + early},
       {"confirmed-is-on-disk", settings("fsync: off"), key + "fsync: off" + nowhere},
       {"confirmed-is-on-disk", settings("fsync: 'F'"), key + "fsync: F" + nowhere},
+      {"slots-can-be-copied",
+       with("    pgmahout_postgresql_settings: {Hot_Standby_Feedback: off}\n"
+            "    pgmahout_logical_slots: true\n"),
+       key + "pgmahout_logical_slots needs to set hot_standby_feedback itself"},
   };
 }
 

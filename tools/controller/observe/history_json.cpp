@@ -83,6 +83,9 @@ void take_line(const json& line, const std::string& node, model::NodeHistory& hi
     history.promotions.push_back({place(line, node), text(line, "node")});
   else if (line.contains("began"))
     history.planned.push_back({place(line, node), timeline(line, "began"), text(line, "asked_by")});
+  else if (line.contains("lost_slots"))
+    history.lost_slots.push_back({place(line, node), timeline(line, "timeline"),
+                                  line.at("lost_slots").get<std::vector<std::string>>()});
   else if (line.contains("refused"))
     history.refusals.push_back({place(line, node), text(line, "refused")});
   else

@@ -118,6 +118,8 @@ std::string details(const TimelineChange& change, const HistoryTable& table) {
   if (change.origin == TimelineOrigin::failover && !change.loss)
     text += table.below("the failover ended before it recorded whether data was lost");
   for (const auto& wal : change.undone) text += table.below(given_up(wal));
+  for (const auto& slot : change.lost_slots)
+    text += table.below("the logical slot " + slot + " was lost");
   return text;
 }
 
@@ -179,6 +181,7 @@ ordered_json change_to_json(const model::TimelineChange& change) {
   json["gap_ms"] = or_null(change.gap_ms);
   json["operation"] = or_null(change.operation_id);
   json["undone"] = std::move(undone);
+  json["lost_slots"] = change.lost_slots;
   json["refused_before"] = change.refused_before;
   json["last_refusal"] = or_null(change.last_refusal);
   return json;

@@ -46,6 +46,17 @@ ordered_json status_of_node(const model::NodeStatus& node) {
           {"certificate_days", or_null(node.certificate_days)}};
 }
 
+ordered_json logical_slots_of(const model::ClusterStatus& status) {
+  ordered_json slots = ordered_json::array();
+  for (const auto& [slot, obstacle] : status.logical_slots)
+    slots.push_back({{"name", slot.name},
+                     {"active", slot.active},
+                     {"retained_bytes", or_null(slot.retained_bytes)},
+                     {"survives", obstacle.empty()},
+                     {"obstacle", or_null(obstacle)}});
+  return slots;
+}
+
 ordered_json change_of(const std::optional<model::ChangeNote>& change) {
   if (!change) return {};
   return {{"at", change->at},
@@ -85,6 +96,7 @@ std::string status_json(const model::ClusterStatus& status, int exit_code) {
         {"rejoin", !status.primary.empty() && status.readiness.no_rejoin.empty()},
         {"no_rejoin", or_null(status.readiness.no_rejoin)}}},
       {"nodes", nodes},
+      {"logical_slots", logical_slots_of(status)},
       {"findings", findings}};
   // Findings quote the servers, whose encoding may not be UTF-8.
   return document.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";

@@ -99,6 +99,19 @@ Table table_of(const ClusterStatus& status) {
   return table;
 }
 
+std::string slots_text(const ClusterStatus& status, const TextStyle& style) {
+  std::string text;
+  for (const auto& [slot, obstacle] : status.logical_slots)
+    text += indented(
+        fmt::format("logical slot {}: {}, keeps {} of WAL, {}", slot.name,
+                    slot.active ? "in use" : "not in use",
+                    human_bytes(static_cast<std::uint64_t>(slot.retained_bytes.value_or(0))),
+                    obstacle.empty() ? "would survive a change of primary"
+                                     : "would NOT survive a change of primary: " + obstacle),
+        0, "", style.width);
+  return text.empty() ? "" : text + "\n";
+}
+
 std::string finding_text(const model::Finding& finding, const TextStyle& style) {
   const std::string where = finding.node.empty() ? "" : finding.node + ": ";
   return entry_text(
@@ -110,7 +123,8 @@ std::string finding_text(const model::Finding& finding, const TextStyle& style) 
 
 std::string status_text(const ClusterStatus& status, const TextStyle& style) {
   std::string text = head(status) + readiness_lines(status, style) + pause_line(status, style) +
-                     "\n" + table_text(table_of(status), style.width) + "\n";
+                     "\n" + table_text(table_of(status), style.width) + "\n" +
+                     slots_text(status, style);
   for (const auto& finding : status.findings) text += finding_text(finding, style);
   return text + (status.findings.empty() ? "all is well\n" : "");
 }

@@ -163,6 +163,16 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "clients cannot write", "pgmahout failover --dry-run shows which node could be promoted"},
 
     // Replication.
+    {"logical.confirms", "logical.confirms", model::Severity::critical,
+     "a subscriber of {node} counts as a synchronous standby",
+     "its application_name is a node's name; a subscription uses its own name for that",
+     "a failover may lose commits that only the subscriber has confirmed",
+     "rename the subscription, or give its connection another application_name"},
+    {"logical.lost", "logical.lost", model::Severity::warning,
+     "logical slots have not survived the promotion of {node}",
+     "the former primary had them, and {node} had no usable copy; shown for an hour",
+     "their subscribers miss changes, also if they make the slot anew",
+     "make each slot anew, and let its subscriber copy all data again"},
     {"slot.missing", "slot.missing", model::Severity::warning, "the slot of {node} is gone",
      "the primary has no such slot", "the primary keeps no WAL for it, and it cannot stream",
      "pgmahout-heal creates it within seconds; if not: pgmahout rejoin {node}"},

@@ -157,6 +157,7 @@ struct Postgresql {
   int max_wal_senders = 10;
   int max_replication_slots = 10;
   std::string max_slot_wal_keep_size = "10GB";
+  bool logical_slots = false;      ///< they shall survive a change of primary
   Parameters settings;             ///< user-defined; they override ours
   std::vector<HbaRule> hba_rules;  ///< user-defined, after ours
   std::vector<DatabaseUser> users;

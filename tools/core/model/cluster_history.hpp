@@ -58,6 +58,14 @@ struct PlannedChange {
   bool operator==(const PlannedChange&) const = default;
 };
 
+/// Logical slots of the former primary that a new one did not have.
+struct LostSlots {
+  JournalPlace place;
+  Timeline timeline;  ///< of the new primary
+  std::vector<std::string> names;
+  bool operator==(const LostSlots&) const = default;
+};
+
 /// A failover that promoted no node.
 struct RefusedFailover {
   JournalPlace place;
@@ -110,6 +118,7 @@ struct NodeHistory {
   bool complete = false;            ///< the journal starts at `since`: no older entry was discarded
   std::int64_t not_understood = 0;  ///< lines and files that are torn or of another version
   std::vector<PlannedChange> planned;
+  std::vector<LostSlots> lost_slots;
 
   bool operator==(const NodeHistory&) const = default;
 };
@@ -143,10 +152,11 @@ struct TimelineChange {
   std::optional<std::int64_t> heard_ms_ago;
   std::optional<std::int64_t> gap_ms;
   std::string operation_id;
-  std::vector<UndoneWal> undone;  ///< WAL past the fork that nodes discarded
-  int refused_before = 0;         ///< failovers refused since the previous change
-  std::string last_refusal;       ///< the reason of the last one
-  std::string asked_by;           ///< of a switchover; empty: unknown
+  std::vector<UndoneWal> undone;        ///< WAL past the fork that nodes discarded
+  int refused_before = 0;               ///< failovers refused since the previous change
+  std::string last_refusal;             ///< the reason of the last one
+  std::string asked_by;                 ///< of a switchover; empty: unknown
+  std::vector<std::string> lost_slots;  ///< logical ones
 
   bool operator==(const TimelineChange&) const = default;
 };

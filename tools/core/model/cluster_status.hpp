@@ -78,6 +78,12 @@ struct Readiness {
   std::string no_rejoin;
 };
 
+/// A logical slot of the primary.
+struct SlotFate {
+  SlotUse slot;
+  std::string obstacle;  ///< why a change of primary would lose it now; empty: it would survive
+};
+
 /// A snapshot of the cluster's state.
 struct ClusterStatus {
   std::string cluster;
@@ -95,6 +101,7 @@ struct ClusterStatus {
   std::string manager = "Pgpool-II";  ///< see StackTraits
   std::string arbiter = "watchdog";
   Readiness readiness;
+  std::vector<SlotFate> logical_slots;
 };
 
 /// The worst of the findings; note when there is none.

@@ -80,6 +80,7 @@ void stored_fields(Postgresql& postgresql, auto& visit) {
   visit.optional("archive_size", postgresql.archive_size);
   visit.optional("archive_timeout", postgresql.archive_timeout, postgresql.archive_timeout > 0);
   visit.optional("instance", postgresql.instance, postgresql.instance != "main");
+  visit.optional("logical_slots", postgresql.logical_slots, postgresql.logical_slots);
 }
 
 void stored_fields(Pgpool& pgpool, auto& visit) {

@@ -46,6 +46,9 @@ struct SlotUse {
   std::string wal_status;                      ///< reserved, extended, unreserved, lost
   std::optional<std::int64_t> retained_bytes;  ///< WAL that is kept for it
   bool logical = false;                        ///< older agents do not say
+  bool failover = false;                       ///< PostgreSQL may copy it to standbys
+  bool synced = false;                         ///< it is such a copy, or began as one
+  bool confirms = false;                       ///< its client counts as a synchronous standby
 };
 
 /// What a running server reports about itself and its standbys.
@@ -130,6 +133,7 @@ inline constexpr const char* kPutBackTrouble = "put-back";
 inline constexpr const char* kDoorTrouble = "door";
 inline constexpr const char* kEntranceTrouble = "entrance";
 inline constexpr const char* kLookupTrouble = "lookup";
+inline constexpr const char* kSlotsTrouble = "slots";
 
 /// One node's status report. A part that could not be queried holds the error.
 struct NodeReport {

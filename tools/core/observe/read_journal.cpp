@@ -80,7 +80,8 @@ bool is_time(std::string_view text) {
 bool is_primary_change(const nlohmann::json& line) {
   const auto operation = model::field<std::string>(line, "operation", "");
   if (operation == "failover")
-    return line.contains("certificate") || line.contains("refused") || is_promotion(line);
+    return line.contains("certificate") || line.contains("refused") || is_promotion(line) ||
+           line.contains("lost_slots");
   if (operation == "switchover") return line.contains("began");
   return operation == "rejoin" && line.contains("lost");
 }

@@ -11,9 +11,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServerState, in_recovery, system_identifier, 
                                    sender_port, follows_host, follows, followed_host, followed)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StandbyRow, name, state, sync_state, lag_bytes, lag_ms,
                                    sent_lag_bytes, write_lag_bytes, flush_lag_bytes)
-// Older agents omit `logical`.
+// Older agents omit `logical` and what follows.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(SlotUse, name, active, wal_status, retained_bytes,
-                                                logical)
+                                                logical, failover, synced, confirms)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServerReport, state, version, replay_paused, replay_age_ms,
                                    synchronous_names, standbys, slots)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangeNote, at, from, to, loss)

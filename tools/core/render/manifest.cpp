@@ -2,6 +2,7 @@
 
 #include "model/description.hpp"
 #include "model/layout.hpp"
+#include "model/logical_slots.hpp"
 #include "model/names.hpp"
 #include "model/private_value.hpp"
 #include "model/stack.hpp"
@@ -14,6 +15,16 @@ namespace pgmahout::render {
 namespace {
 
 using nlohmann::json;
+
+json extension_packages(const model::Cluster& cluster, const model::Node& node) {
+  if (model::slot_copier(cluster) != model::SlotCopier::extension ||
+      cluster.repository != model::Repository::pgdg)
+    return json::array();
+  const auto major = std::to_string(cluster.postgresql.version.major_number);
+  return json::array({node.os_family == model::OsFamily::debian
+                          ? "postgresql-" + major + "-pg-failover-slots"
+                          : "pg_failover_slots_" + major});
+}
 
 json to_json(const model::Layout& layout) {
   return {{"postgresql_bin", layout.postgresql_bin},
@@ -135,6 +146,7 @@ json to_json(const model::Cluster& cluster, const std::vector<RenderedHost>& hos
     auto layout = to_json(model::layout_of(cluster, *host.node));
     layout["session_options"] = settings::session_options(cluster);
     layout["node_role"] = model::kNodeRole;
+    layout["extension_packages"] = extension_packages(cluster, *host.node);
     by_name[host.node->name] = {
         {"layout", std::move(layout)}, {"node", std::move(node)}, {"files", std::move(files)}};
   }

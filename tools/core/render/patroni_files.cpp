@@ -31,7 +31,7 @@ json shared_parameters(const model::Cluster& cluster) {
                   {"max_locks_per_transaction", 64},
                   {"track_commit_timestamp", "off"},
                   {"wal_keep_size", "128MB"},
-                  {"wal_level", "replica"}};
+                  {"wal_level", postgresql.logical_slots ? "logical" : "replica"}};
   for (const auto& [name, value] : postgresql.settings)
     if (parameters.contains(model::lower_case(name))) parameters[model::lower_case(name)] = value;
   return parameters;

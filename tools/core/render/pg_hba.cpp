@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "model/logical_slots.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
 #include "settings/address.hpp"
@@ -113,6 +114,8 @@ HbaBlock nodes(const model::Cluster& cluster, const Roles& role) {
     block.lines.push_back({"host", "all", role.superuser, address, kScram, ""});
     block.lines.push_back({"host", "all", role.pgpool, address, kScram, ""});
     block.lines.push_back({"host", "replication", role.replication, address, kScram, ""});
+    if (model::slot_copier(cluster) != model::SlotCopier::none)
+      block.lines.push_back({"host", "all", role.replication, address, kScram, ""});
     block.lines.push_back({"host", "all", model::kNodeRole, address, kScram, ""});
   }
   block.lines.push_back({"host", "all", model::kNodeRole, "all", "reject", ""});

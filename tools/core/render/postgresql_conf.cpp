@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "model/logical_slots.hpp"
+#include "model/lower_case.hpp"
 #include "model/private_value.hpp"
 #include "model/scrub.hpp"
 #include "render/memory.hpp"
@@ -10,6 +12,7 @@
 #include "render/postgresql_parameters.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
+#include "render/template.hpp"
 #include "render/tls_files.hpp"
 #include "settings/derived.hpp"
 #include "settings/timers.hpp"
@@ -126,7 +129,7 @@ Section replication(const Subject& subject) {
           "synchronous_standby_names: set before standbys stream, it would stop every commit.\n"
           "After a backend's crash the server ends, and whether it may start again as primary\n"
           "is asked first; left on, restart_after_crash would ask nobody.",
-      .parameters = {{"wal_level", "replica"},
+      .parameters = {{"wal_level", postgresql.logical_slots ? "logical" : "replica"},
                      {"hot_standby", "on"},
                      {"wal_log_hints", "on"},
                      {"restart_after_crash", "off"},
@@ -135,6 +138,29 @@ Section replication(const Subject& subject) {
                      {"max_replication_slots", std::to_string(postgresql.max_replication_slots)},
                      {"max_slot_wal_keep_size", postgresql.max_slot_wal_keep_size},
                      {"recovery_target_timeline", "latest"}}};
+}
+
+Section logical_slots(const Subject& subject) {
+  Section section{
+      .title = "Logical slots",
+      .note = "The feedback keeps the catalog rows that the standbys' copies of the slots need.",
+      .parameters = {}};
+  const auto copier = model::slot_copier(subject.cluster);
+  if (copier != model::SlotCopier::none) section.parameters = {{"hot_standby_feedback", "on"}};
+  if (copier == model::SlotCopier::postgresql)
+    section.parameters.push_back({"sync_replication_slots", "on"});
+  return section;
+}
+
+// Beside the user's own libraries. By default the extension looks for slots once a minute.
+model::Parameters with_slot_extension(const model::Cluster& cluster, model::Parameters settings) {
+  if (model::slot_copier(cluster) != model::SlotCopier::extension) return settings;
+  settings = model::with_lower_case_names(settings);
+  auto& libraries = settings["shared_preload_libraries"];
+  if (!libraries.contains(model::kSlotExtension))
+    libraries += (libraries.empty() ? "" : ", ") + std::string(model::kSlotExtension);
+  settings.try_emplace("pg_failover_slots.worker_nap_time", "2s");
+  return settings;
 }
 
 // pgBackRest backs up a server only if archive_command contains its name.
@@ -193,18 +219,21 @@ bool holds_secret(const model::Parameters& settings) {
 
 Files postgresql_conf(const Subject& subject) {
   const auto& postgresql = subject.cluster.postgresql;
-  auto sections =
-      with_settings({files(subject), postgresql_tls(subject), dead_peers(subject), memory(subject),
-                     replication(subject), archive(subject), logging()},
-                    with_safe_restore_command(postgresql.settings),
-                    {.table = postgresql_parameters(),
-                     .version = postgresql.version,
-                     .owned = kPostgresqlOwned,
-                     .settings_key = "pgmahout_postgresql_settings",
-                     .dotted_names = true});
+  auto sections = with_settings(
+      {files(subject), postgresql_tls(subject), dead_peers(subject), memory(subject),
+       replication(subject), logical_slots(subject), archive(subject), logging()},
+      with_slot_extension(subject.cluster, with_safe_restore_command(postgresql.settings)),
+      {.table = postgresql_parameters(),
+       .version = postgresql.version,
+       .owned = kPostgresqlOwned,
+       .settings_key = "pgmahout_postgresql_settings",
+       .dotted_names = true});
   if (!sections) return std::unexpected(sections.error());
   auto content = fill_sections("postgresql.conf", *sections, quote_postgresql);
   if (!content) return std::unexpected(content.error());
+  if (model::slot_copier(subject.cluster) != model::SlotCopier::none)
+    *content += fill("awaited_standbys.conf",
+                     {"file", subject.layout.state + "/" + model::kAwaitedStandbysRecord});
   return std::vector{
       RenderedFile{.stage = Stage::postgresql,
                    .destination = subject.layout.postgresql_conf + "/postgresql.conf",

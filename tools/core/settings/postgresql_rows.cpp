@@ -180,6 +180,13 @@ constexpr std::array kLimitRows{
         .doc =
             "How much WAL the slot of a dead standby may retain. Without a limit (-1) it fills the "
             "primary's disk. With a limit, a standby that stays away too long is cloned again."},
+    Setting{.key = "pgmahout_logical_slots",
+            .scope = Scope::cluster,
+            .type = BooleanType{[](Target& t, bool v) { t.cluster->postgresql.logical_slots = v; }},
+            .default_text = "false",
+            .doc = "Whether logical slots survive a change of primary. It sets wal_level to "
+                   "logical, which needs a restart. Before PostgreSQL 17 it needs pgdg's package "
+                   "of pg_failover_slots."},
 };
 
 constexpr std::array kContentRows{

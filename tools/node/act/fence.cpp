@@ -3,6 +3,7 @@
 #include "model/json.hpp"
 #include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/logical/slot_keeper.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {
@@ -53,6 +54,7 @@ model::Result<std::optional<std::string>> fence_of(const Context& context,
 // shutdown itself.
 model::Result<void> stop(const Context& context, ports::StopMode mode) {
   if (mode == ports::StopMode::orderly) {
+    end_logical_senders(context);
     context.server.ask_to_stop();
     const auto done =
         context.server.stop(mode, context.deadline.within(context.deadline.remaining() / 2));

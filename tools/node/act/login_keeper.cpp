@@ -5,11 +5,13 @@
 #include <sstream>
 
 #include "model/json.hpp"
+#include "model/logical_slots.hpp"
 #include "model/stack.hpp"
 #include "model/stored_password.hpp"
 #include "node/act/failover/brake.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/logical/slot_keeper.hpp"
 #include "node/act/pooler/lookup_keeper.hpp"
 #include "node/act/troubles.hpp"
 #include "node/observe/sql_values.hpp"
@@ -29,6 +31,7 @@ constexpr ports::Duration kLoginsTimeout{20000};
 constexpr ports::Duration kPasswordChangeGrace{3000};
 constexpr ports::Duration kPutBackShown{3600000};
 constexpr ports::Duration kStrayFilesInterval{15000};
+constexpr ports::Duration kSlotsInterval{1000};
 
 // A row is a statement with what it mends, or a role with its verifier. The statements of one round
 // may be needed before those of the next can be found. Explicit grants outlive a REVOKE from
@@ -66,7 +69,7 @@ constexpr const char* kFindRepairs = R"(
            CASE WHEN NOT has_database_privilege(w.oid, home.oid, 'CONNECT')
                 THEN 'the right of ' || name || ' to connect' END
       FROM wanted w, home
-     WHERE kind IN ('pool', 'exporter', 'pooler') AND w.oid IS NOT NULL
+     WHERE (kind IN ('pool', 'exporter', 'pooler') OR (kind = 'standby' AND {copies_slots})) AND w.oid IS NOT NULL
        AND NOT EXISTS (SELECT FROM aclexplode(datacl) WHERE grantee = w.oid AND privilege_type = 'CONNECT')
     UNION ALL
     SELECT 3, format('GRANT pg_monitor TO %I', name), NULL
@@ -114,6 +117,7 @@ std::string repairs_query(const model::Cluster& cluster) {
   return fmt::format(
       kFindRepairs, fmt::arg("roles", ports::sql_literal(model::to_line(roles))),
       fmt::arg("pooler", model::kPoolerRole),
+      fmt::arg("copies_slots", model::slot_copier(cluster) != model::SlotCopier::none),
       fmt::arg("settings", ports::sql_literal(model::to_line(settings::role_settings(cluster)))));
 }
 
@@ -277,6 +281,7 @@ void keep_prerequisites(const Context& context) {
   StrayFileWatch files{context};
   LookupKeeper lookup(context);
   ChangeCounter changes{context};
+  SlotKeeper slots(context);
   std::vector<std::function<void()>> tasks{
       [&] { poll_until_stopped(logins, context.deadline, kLoginsInterval); },
       [&] { poll_until_stopped(files, context.deadline, kStrayFilesInterval); }};
@@ -284,6 +289,8 @@ void keep_prerequisites(const Context& context) {
     tasks.emplace_back([&] { poll_until_stopped(lookup, context.deadline, kLoginsInterval); });
   if (context.cluster.guard_timers.brake_ms > 0)
     tasks.emplace_back([&] { poll_until_stopped(changes, context.deadline, kLoginsInterval); });
+  if (model::decodes_wal(context.cluster))
+    tasks.emplace_back([&] { poll_until_stopped(slots, context.deadline, kSlotsInterval); });
   context.runner.run(tasks);
 }
 

@@ -8,6 +8,7 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/logical/slot_keeper.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/pooler/held_clients.hpp"
@@ -148,6 +149,7 @@ model::Result<void> restart_standby(const Context& context, const model::Node& p
 }
 
 model::Result<void> stop_and_start(const Context& context) {
+  end_logical_senders(context);
   auto done =
       context.server.stop(ports::StopMode::orderly, context.deadline.within(kRestartStopTimeout));
   if (done) done = context.server.start(context.deadline);

@@ -11,7 +11,7 @@ namespace {
 constexpr std::array kTroubleTopics{
     model::kFailoverTrouble, model::kRejoinTrouble, model::kStartTrouble,   model::kDiskTrouble,
     model::kFilesTrouble,    model::kLoginsTrouble, model::kPutBackTrouble, model::kDoorTrouble,
-    model::kEntranceTrouble, model::kLookupTrouble};
+    model::kEntranceTrouble, model::kLookupTrouble, model::kSlotsTrouble};
 
 std::string trouble_note(const std::string& topic) { return ".pgmahout-trouble-" + topic; }
 
@@ -42,6 +42,10 @@ void note_trouble(const Context& context, const std::string& topic, const model:
 
 void end_trouble(const Context& context, const std::string& topic) {
   write_trouble(context, topic, "");
+}
+
+std::string trouble_since(const Context& context, const std::string& topic) {
+  return read_trouble(context, topic).since;
 }
 
 std::vector<model::Trouble> noted_troubles(const Context& context) {

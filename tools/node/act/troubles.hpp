@@ -16,6 +16,9 @@ void note_trouble(const Context& context, const std::string& topic, const model:
 
 void end_trouble(const Context& context, const std::string& topic);
 
+/// Empty: there is none.
+[[nodiscard]] std::string trouble_since(const Context& context, const std::string& topic);
+
 [[nodiscard]] std::vector<model::Trouble> noted_troubles(const Context& context);
 
 /// The note's path on every node. The file is empty or missing while there is no trouble.

@@ -36,12 +36,14 @@ constexpr const char* kStandbys = R"(
    WHERE application_name NOT IN ('pg_basebackup', 'pgmahout')
    ORDER BY application_name)";
 
+// Servers before 17 lack two of the columns.
 constexpr const char* kSlotsInUse = R"(
   SELECT slot_name, active, wal_status,
          CASE WHEN pg_is_in_recovery() THEN NULL
               ELSE greatest(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn), 0)::bigint END,
-         slot_type = 'logical'
-    FROM pg_replication_slots WHERE NOT temporary ORDER BY slot_name)";
+         slot_type = 'logical', (to_jsonb(s) -> 'failover')::bool, (to_jsonb(s) -> 'synced')::bool,
+         (SELECT sync_state <> 'async' FROM pg_stat_replication WHERE pid = active_pid)
+    FROM pg_replication_slots s WHERE NOT temporary ORDER BY slot_name)";
 
 // Unencrypted connections. Those through Pgpool-II show a node's address, not the real client's.
 constexpr const char* kInClear = R"(
@@ -93,6 +95,9 @@ std::vector<model::SlotUse> read_slots_in_use(const ports::Rows& rows) {
     slot.wal_status = row.text();
     slot.retained_bytes = row.optional_number();
     slot.logical = row.flag();
+    slot.failover = row.flag();
+    slot.synced = row.flag();
+    slot.confirms = row.flag();
   }
   return slots;
 }

@@ -87,6 +87,11 @@ std::vector<Broken> broken_services() {
        [](Diagnosed& reported) { troubled(reported, model::kEntranceTrouble); }},
       {"entrance.lookup", "n1",
        [](Diagnosed& reported) { troubled(reported, model::kLookupTrouble); }},
+      {"logical.lost", "n1", [](Diagnosed& reported) { troubled(reported, model::kSlotsTrouble); }},
+      {"logical.confirms", "n0",
+       [](Diagnosed& reported) {
+         reported.server(0).slots.push_back({.name = "n1", .logical = true, .confirms = true});
+       }},
       {"vip.nowhere", "", [](Diagnosed& reported) { reported.node(0).holds_vip = false; }},
       {"vip.twice", "", [](Diagnosed& reported) { reported.node(1).holds_vip = true; }},
       {"vip.elsewhere", "n1",

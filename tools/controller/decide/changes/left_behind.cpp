@@ -1,6 +1,7 @@
 #include "controller/decide/changes/left_behind.hpp"
 
 #include "controller/decide/changes/preconditions.hpp"
+#include "decide/status/slot_fates.hpp"
 
 namespace pgmahout::decide {
 
@@ -12,14 +13,6 @@ const model::ServerReport* any_server(const Evidence& evidence) {
   for (const model::Node& node : evidence.cluster.nodes)
     if (const auto* server = evidence.server(node)) return server;
   return nullptr;
-}
-
-// A slot of the same name on the successor may be left from its own time as primary.
-std::vector<std::string> logical_slots(const model::ServerReport& primary) {
-  std::vector<std::string> names;
-  for (const auto& slot : primary.slots)
-    if (slot.logical) names.push_back(slot.name);
-  return names;
 }
 
 }  // namespace
@@ -41,13 +34,16 @@ void name_what_stays(const LeftBehindQuestion& question, model::Proposal& propos
     lines.emplace_back("the old primary's logical slots, if it has any");
     return;
   }
-  const auto slots = logical_slots(*server);
-  if (slots.empty()) return;
-  const std::string named =
-      (slots.size() == 1 ? "the logical slot " : "the logical slots ") + listed(slots);
-  lines.push_back(named);
+  const auto fates = slot_fates(evidence, evidence.cluster.find(proposal.to));
+  if (fates.empty()) return;
+  std::string lost;
+  for (const auto& [slot, obstacle] : fates) {
+    if (obstacle.empty()) continue;
+    lines.push_back("the logical slot " + slot.name);
+    lost += (lost.empty() ? "" : "; ") + lines.back() + " would be lost: " + obstacle;
+  }
   proposal.preconditions.push_back(
-      holds_unless("slots.arrive", question.allow_slot_loss ? "" : named + " would be lost"));
+      holds_unless("slots.arrive", question.allow_slot_loss ? "" : lost));
 }
 
 }  // namespace pgmahout::decide

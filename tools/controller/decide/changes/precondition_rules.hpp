@@ -64,8 +64,9 @@ inline constexpr auto kPreconditionRules = std::to_array<PreconditionRule>({
      "clients wait until it has replayed everything",
      "wait until it has replayed; see pgmahout status --watch"},
     {"slots.arrive", "no logical slot is lost, or its loss is allowed",
-     "a standby does not have them, so their subscribers would miss changes",
-     "drop them, or give them up with --allow-slot-loss; pgmahout restart --in-place keeps them"},
+     "their subscribers would miss changes",
+     "wait until pgmahout status says that they would survive, drop them, or give them up with "
+     "--allow-slot-loss; pgmahout restart --in-place keeps them"},
     {"candidate.confirmed", "{node} replaces {other} as primary, as confirmed earlier",
      "the cluster may change while the command waits",
      "see pgmahout status, and repeat the switchover if you still need it"},

@@ -57,6 +57,7 @@ class Merge {
     judge_origins();
     name_primaries();
     take_planned_changes();
+    take_lost_slots();
     mark_present();
     take_undone_wal();
     count_refusals();
@@ -248,6 +249,12 @@ class Merge {
         each.asked_by = planned.asked_by;
         each.why = (planned.asked_by.empty() ? "a user" : planned.asked_by) + " asked for it";
       }
+  }
+
+  void take_lost_slots() {
+    for (const auto& lost : lines_of(histories_, &model::NodeHistory::lost_slots))
+      for (auto& each : timelines())
+        if (each.timeline == lost.timeline && !each.abandoned) each.lost_slots = lost.names;
   }
 
   // The proof holds only if no node has lost what it had confirmed.

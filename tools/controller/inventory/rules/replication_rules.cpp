@@ -3,6 +3,7 @@
 #include <array>
 
 #include "controller/inventory/rules/rule_tables.hpp"
+#include "model/logical_slots.hpp"
 #include "model/lower_case.hpp"
 
 namespace pgmahout::inventory::rules {
@@ -19,6 +20,9 @@ constexpr std::array<std::string_view, 2> kProof{"pgmahout_synchronous", "pgmaho
 constexpr std::array<std::string_view, 2> kAlone{"pgmahout_standbys_lost", "pgmahout_durability"};
 constexpr std::array<std::string_view, 3> kPromise{"pgmahout_postgresql_settings",
                                                    "pgmahout_synchronous", "pgmahout_durability"};
+
+constexpr std::array<std::string_view, 2> kLogical{"pgmahout_postgresql_settings",
+                                                   "pgmahout_logical_slots"};
 
 // As in PostgreSQL: an enum needs the whole word, while parse_bool() accepts a prefix.
 bool is_off(std::string_view value) {
@@ -86,7 +90,20 @@ void promise_is_kept(const RuleContext& context) {
   }
 }
 
-constexpr std::array<Rule, 4> kReplicationRules{{
+void slots_can_be_copied(const RuleContext& context) {
+  if (model::slot_copier(context.cluster()) == model::SlotCopier::none) return;
+  for (const auto& [name, value] :
+       model::with_lower_case_names(context.cluster().postgresql.settings)) {
+    const auto now = model::lower_case(value);
+    if ((name == "wal_level" && now != "logical") ||
+        ((name == "hot_standby_feedback" || name == "sync_replication_slots") && begins_off(now)) ||
+        name == "synchronized_standby_slots" || name.starts_with("pg_failover_slots.standby_slot"))
+      context.refuse(fmt::format("pgmahout_logical_slots needs to set {} itself", name),
+                     "remove it");
+  }
+}
+
+constexpr std::array<Rule, 5> kReplicationRules{{
     {"enough-confirmers",
      "A commit needs no more confirmations than there are standbys. Otherwise every commit waits "
      "forever.",
@@ -103,6 +120,10 @@ constexpr std::array<Rule, 4> kReplicationRules{{
      "With pgmahout_durability: required, no PostgreSQL parameter acknowledges a commit before it "
      "is on disk on the confirming nodes.",
      kPromise, promise_is_kept},
+    {"slots-can-be-copied",
+     "With pgmahout_logical_slots, no PostgreSQL parameter keeps the standbys from copying the "
+     "slots, or names the standbys that subscribers wait for.",
+     kLogical, slots_can_be_copied},
 }};
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "decide/rule_book.hpp"
 #include "model/entrance.hpp"
 #include "model/layout.hpp"
+#include "model/logical_slots.hpp"
 #include "model/moment.hpp"
 #include "model/stack.hpp"
 
@@ -250,6 +251,27 @@ void add_confirmations(const Evidence& evidence, const model::ServerReport& prim
     findings.add("synchronous.blocked", evidence.primary->name,
                  "commits wait: " + std::to_string(confirming) + " of " +
                      std::to_string(wanted.confirmations) + " required standbys confirm them");
+}
+
+// Without a copier the loss is expected.
+void find_in_logical_slots(const Evidence& evidence, Findings& findings) {
+  for (const model::Node& node : evidence.cluster.nodes) {
+    const auto* report = evidence.report(node);
+    if (report == nullptr) continue;
+    if (const auto* lost = trouble_of(*report, model::kSlotsTrouble)) {
+      auto& finding = findings.add(
+          "logical.lost", node.name,
+          "at " + lost->since + " it became primary without these logical slots: " + lost->what);
+      if (model::slot_copier(evidence.cluster) == model::SlotCopier::none)
+        finding.severity = Severity::note;
+    }
+    if (&node != evidence.primary || !report->server) continue;
+    for (const auto& slot : report->server->slots)
+      if (slot.logical && slot.confirms)
+        findings.add("logical.confirms", node.name,
+                     "the client of the logical slot " + slot.name +
+                         " has a node's name, and confirms commits in its place");
+  }
 }
 
 void find_in_replication(const Evidence& evidence, const StatusLimits& limits, Findings& findings) {
@@ -627,6 +649,7 @@ std::vector<model::Finding> status_findings(const Evidence& evidence, const Stat
   Findings findings;
   find_in_servers(evidence, findings);
   find_in_replication(evidence, limits, findings);
+  find_in_logical_slots(evidence, findings);
   constexpr model::PerStack kFindInManager{find_in_pgpool, find_in_patroni};
   kFindInManager.of(evidence.cluster.stack)(evidence, findings);
   find_in_entrance(evidence, findings);

@@ -14,6 +14,11 @@ constexpr const char* kAsk =
     "       coalesce(pg_last_wal_receive_lsn() >= pg_last_wal_replay_lsn(), false),"
     "       pg_last_wal_replay_lsn()";
 
+// A promotion waits for the worker that copies logical slots, which may wait for the lost primary.
+constexpr const char* kResumeAlone =
+    "SELECT pg_wal_replay_resume(), (SELECT count(pg_terminate_backend(pid))"
+    " FROM pg_stat_activity WHERE backend_type = 'slotsync worker')";
+
 struct ReplayProgress {
   bool cut_off = false;
   bool knows_its_end = false;
@@ -48,7 +53,7 @@ std::vector<ports::Query> queries_of(const std::string& followed) {
                {"ALTER SYSTEM SET pgmahout.followed = " + ports::sql_literal(followed), {}}};
   queries.push_back({"ALTER SYSTEM SET primary_conninfo = ''", {}});
   queries.push_back({"SELECT pg_reload_conf()", {}});
-  queries.push_back({"SELECT pg_wal_replay_resume()", {}});
+  queries.push_back({kResumeAlone, {}});
   return queries;
 }
 

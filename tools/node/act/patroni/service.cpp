@@ -4,6 +4,7 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/time_travel.hpp"
+#include "node/act/logical/slot_keeper.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/notes.hpp"
 #include "node/decide/went_back.hpp"
@@ -156,6 +157,7 @@ model::Result<void> restart_server(const Context& context) {
 }
 
 model::Result<void> stop_for_switchover(const Context& context) {
+  end_logical_senders(context);
   if (!is_noted(context, kSwitchoverNote)) return {};
   context.server.ask_to_stop();
   (void)context.server.ends_within(context.deadline.within(kPatroniStopPoll));

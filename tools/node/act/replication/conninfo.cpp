@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "model/logical_slots.hpp"
+
 namespace pgmahout::act {
 
 namespace {
@@ -39,12 +41,13 @@ std::string primary_conninfo(const Context& context, const model::Node& primary)
 std::string primary_conninfo_of(const Context& context, const model::Node& standby,
                                 const model::Node& primary) {
   const std::string home = model::layout_of(context.cluster, standby).postgres_home;
+  const bool copies_slots = model::slot_copier(context.cluster) == model::SlotCopier::postgresql;
   return fmt::format("host={} port={} user={} passfile={} application_name={} {}",
                      conninfo_value(primary.address), context.cluster.postgresql.port,
                      conninfo_value(context.cluster.postgresql.replication_user),
                      conninfo_value(home + "/.pgpass"), conninfo_value(standby.name),
                      patience_of(context)) +
-         verified(context);
+         verified(context) + (copies_slots ? " dbname=postgres" : "");
 }
 
 std::string superuser_conninfo(const Context& context, const model::Node& primary) {

@@ -1,0 +1,25 @@
+#include "model/logical_slots.hpp"
+
+#include "model/lower_case.hpp"
+
+namespace pgmahout::model {
+
+// Of the package sources only pgdg has the extension. Whoever has built it preloads it by hand.
+SlotCopier slot_copier(const Cluster& cluster) {
+  constexpr int kFirstThatCopies = 17;
+  const auto& postgresql = cluster.postgresql;
+  if (!postgresql.logical_slots) return SlotCopier::none;
+  if (postgresql.version.major_number >= kFirstThatCopies) return SlotCopier::postgresql;
+  const bool is_there =
+      cluster.repository == Repository::pgdg ||
+      with_lower_case_names(postgresql.settings)["shared_preload_libraries"].contains(
+          kSlotExtension);
+  return is_there ? SlotCopier::extension : SlotCopier::none;
+}
+
+bool decodes_wal(const Cluster& cluster) {
+  return cluster.postgresql.logical_slots ||
+         lower_case(with_lower_case_names(cluster.postgresql.settings)["wal_level"]) == "logical";
+}
+
+}  // namespace pgmahout::model

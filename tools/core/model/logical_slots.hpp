@@ -1,0 +1,27 @@
+#pragma once
+
+#include <cstdint>
+
+#include "model/cluster.hpp"
+
+namespace pgmahout::model {
+
+/// What copies the primary's logical slots to the standbys.
+enum class SlotCopier : std::uint8_t {
+  none,
+  postgresql,  ///< from 17 on, for slots that were made with failover
+  extension,   ///< pg_failover_slots, for all slots
+};
+
+inline constexpr const char* kSlotExtension = "pg_failover_slots";
+
+/// A file of each node, which postgresql.conf includes. It names the standbys that must have a
+/// change before a subscriber gets it.
+inline constexpr const char* kAwaitedStandbysRecord = "awaited_standbys.conf";
+
+[[nodiscard]] SlotCopier slot_copier(const Cluster& cluster);
+
+/// Whether the servers can have logical slots at all.
+[[nodiscard]] bool decodes_wal(const Cluster& cluster);
+
+}  // namespace pgmahout::model

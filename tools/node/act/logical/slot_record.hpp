@@ -1,0 +1,37 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "model/logical_slots.hpp"
+#include "model/node_report.hpp"
+#include "node/act/context.hpp"
+
+namespace pgmahout::act {
+
+/// A server's lasting logical slots that can still be read.
+struct LogicalSlots {
+  std::uint32_t timeline = 0;  ///< 0: it is a standby
+  std::vector<model::SlotUse> slots;
+};
+
+[[nodiscard]] model::Result<LogicalSlots> ask_logical_slots(const Context& context,
+                                                            const ports::SqlTarget& server);
+
+/// Whether a slot that is being read has no usable copy on the standby.
+[[nodiscard]] bool awaits_a_copy(const LogicalSlots& primary, const LogicalSlots& standby,
+                                 model::SlotCopier copier);
+
+/// Stores the primary's slots on this node.
+[[nodiscard]] model::Result<void> remember_slots(const Context& context,
+                                                 const LogicalSlots& primary);
+
+/// On a new primary: tells the journal and status which slots of the former one have not arrived.
+[[nodiscard]] model::Result<void> report_lost_slots(const Context& context,
+                                                    const LogicalSlots& own);
+
+/// Status shows a loss for an hour; the history keeps it.
+void forget_old_slot_losses(const Context& context);
+
+}  // namespace pgmahout::act
