@@ -151,13 +151,13 @@ struct Postgresql {
   std::string superuser = "postgres";
   Secret superuser_password;
   bool superuser_from_network = true;  ///< false: it may log in from the nodes only
+  bool logical_slots = false;          ///< they shall survive a change of primary
   std::string replication_user = "repl";
   Secret replication_password;
   int max_connections = 0;
   int max_wal_senders = 10;
   int max_replication_slots = 10;
   std::string max_slot_wal_keep_size = "10GB";
-  bool logical_slots = false;      ///< they shall survive a change of primary
   Parameters settings;             ///< user-defined; they override ours
   std::vector<HbaRule> hba_rules;  ///< user-defined, after ours
   std::vector<DatabaseUser> users;
