@@ -14,7 +14,7 @@ CHECKSUM = "e0ab5b794f35d8aea863ed8399a5978aff0641a0ab60779f28553e80b0e0e968"
 
 def install(cluster):
     with tempfile.TemporaryDirectory() as scratch:
-        with urllib.request.urlopen(f"{images.sources(CHOSEN)[0][0]}/{SOURCE}", timeout=60) as answer:
+        with urllib.request.urlopen(f"{images.sources(CHOSEN)[0][0].rstrip('/')}/{SOURCE}", timeout=60) as answer:
             packed = answer.read()
         assert hashlib.sha256(packed).hexdigest() == CHECKSUM
         Path(scratch, "source.tar.gz").write_bytes(packed)
