@@ -19,9 +19,10 @@ def install(cluster):
         assert hashlib.sha256(packed).hexdigest() == CHECKSUM
         Path(scratch, "source.tar.gz").write_bytes(packed)
         must("sh", "-ec", f"""cd {scratch}; tar xf source.tar.gz --strip-components=1
-            apt-get -q download postgresql-server-dev-{SYSTEM.postgresql}; dpkg -x *.deb headers
+            apt-get -q download postgresql-server-dev-{SYSTEM.postgresql} krb5-multidev
+            for package in *.deb; do dpkg -x $package headers; done
             cc -shared -fPIC -D_GNU_SOURCE -Iheaders/usr/include/postgresql/{SYSTEM.postgresql}/server \\
-              -I/usr/include/postgresql pg_failover_slots.c -lpq -o library""")
+              -Iheaders/usr/include/mit-krb5 -I/usr/include/postgresql pg_failover_slots.c -lpq -o library""")
         library = Path(scratch, "library").read_bytes()
     cluster.everywhere(lambda host: cluster.put(
         host, f"/usr/lib/postgresql/{SYSTEM.postgresql}/lib/pg_failover_slots.so", library))
