@@ -95,7 +95,7 @@
           cluster_facts_result.msg.cluster.postgresql.archive_directory,
           cluster_facts_result.msg.hosts[inventory_hostname].layout.state,
           '/etc/systemd/logind.conf.d/pgmahout.conf', '/var/cache/pgmahout/package.sha256', '/usr/bin/pgmahout',
-          '/etc/pgmahout/converting',
+          '/etc/pgmahout/converting', '/var/lib/pgmahout/upgrade.json',
           '/etc/pgmahout/internal_ports.nft', '/etc/systemd/system/pgmahout-internal-ports.service'] }}
         cluster_state_units:
           - systemd-logind.service
@@ -104,3 +104,13 @@
           - ntpsec.service
           - ntp.service
           - systemd-timesyncd.service
+
+    # The nodes keep files of both versions, which would go stale.
+    - name: Check that no upgrade to another major version is open
+      ansible.builtin.assert:
+        that: "'/var/lib/pgmahout/upgrade.json' not in cluster_state_probe.files"
+        fail_msg: >-
+          Nothing was changed. An upgrade to another major version is open on {{ inventory_hostname }}. End it first, with
+          pgmahout upgrade finish or pgmahout upgrade cancel.
+        quiet: true
+      when: not upgrade_may_be_open | default(false)

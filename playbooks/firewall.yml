@@ -15,7 +15,7 @@
         firewall_active: "{{ cluster_state_probe.firewall }}"
         firewall_network: "{{ cluster_facts_result.msg.cluster.network }}"
         firewall_other_networks: "{{ cluster_facts_result.msg.cluster.other_networks | default([]) }}"
-        firewall_tcp_ports: "{{ cluster_state_seen.ports.tcp }}"
+        firewall_tcp_ports: "{{ cluster_state_seen.ports.tcp + upgrade_ports | default([]) | map('int') | list }}"
         firewall_udp_ports: "{{ cluster_state_seen.ports.udp }}"
         firewall_client_tcp_ports: "{{ cluster_state_seen.ports.proxy_tcp }}"
         firewall_client_networks: "{{ cluster_facts_result.msg.cluster.proxy.networks | default([]) }}"
@@ -23,7 +23,8 @@
         firewall_ssh_port: >-
           {{ cluster_facts_result.msg.cluster.nodes | selectattr('name', 'equalto', inventory_hostname)
           | map(attribute='ssh_port') | first }}
-        firewall_internal_tcp_ports: "{{ cluster_state_seen.ports.internal_tcp }}"
+        firewall_internal_tcp_ports: >-
+          {{ cluster_state_seen.ports.internal_tcp + upgrade_ports | default([]) | map('int') | list }}
         firewall_internal_udp_ports: "{{ cluster_state_seen.ports.internal_udp }}"
         firewall_watched_tcp_ports: "{{ cluster_state_seen.ports.watched_tcp }}"
         firewall_watchers: "{{ cluster_facts_result.msg.cluster.monitoring.network | default('') }}"

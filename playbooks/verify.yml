@@ -3,6 +3,8 @@
 #   ansible-playbook -i INVENTORY playbooks/verify.yml [--check]
 - name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
+  vars:
+    upgrade_may_be_open: true
 
 - name: Verify
   ansible.builtin.import_playbook: proof.yml

@@ -18,9 +18,8 @@ __packages_pgpool:
   - "{{ __packages_libraries[__packages_branch] | default('libpgpoolpcp3') }}"
   - "{{ __packages_extensions }}"
 __packages_extensions: "postgresql-{{ packages_postgresql_version }}-pgpool2"
-# For PostgreSQL 13, Debian has only the extensions of Pgpool-II 4.1.
-__packages_of_any_branch: >-
-  {{ [__packages_extensions] if packages_repository != 'pgdg' and packages_postgresql_version | int == 13 else [] }}
+# For each PostgreSQL, Debian has only the extensions of that release's Pgpool-II.
+__packages_of_any_branch: "{{ [__packages_extensions] if packages_repository != 'pgdg' else [] }}"
 __packages_tools:
   - iproute2
   - iputils-arping

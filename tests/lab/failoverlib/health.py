@@ -30,7 +30,7 @@ echo
 timeout 10 pcp_watchdog_info -h 127.0.0.1 -w -U pgpool | tr '\\n' ';'
 echo
 ip -o -4 addr | grep -c ' {Cluster.vip}/'
-systemctl is-active {UNIT}
+systemctl is-active "postgresql@$(psql -XAtq -d postgres -c "SELECT current_setting('server_version_num')::int / 10000")-main"
 """
 # The third line counts standbys that are no voters yet, the last one is "active" when all three services are.
 PATRONI_SCRIPT = f"""

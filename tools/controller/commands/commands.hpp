@@ -48,6 +48,7 @@ void add_status(CLI::App& app, Action& action);
 void add_switchover(CLI::App& app, Action& action);
 void add_unfence(CLI::App& app, Action& action);
 void add_update(CLI::App& app, Action& action);
+void add_upgrade(CLI::App& app, Action& action);
 void add_verify(CLI::App& app, Action& action);
 
 }  // namespace pgmahout::cli

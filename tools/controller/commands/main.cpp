@@ -47,6 +47,7 @@ int run(int argc, char** argv) {
   cli::add_switchover(app, action);
   cli::add_unfence(app, action);
   cli::add_update(app, action);
+  cli::add_upgrade(app, action);
   cli::add_verify(app, action);
   try {
     app.parse(argc, argv);

@@ -57,6 +57,17 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "PostgreSQL then ends all sessions, and the guard restarts it",
      "read the preceding lines in the log on {node}; update PostgreSQL and its extensions"},
 
+    // Upgrades to another major version.
+    {"upgrade.switching", "upgrade.switching", model::Severity::warning,
+     "a switch between two major versions is at work, or was cut off",
+     "the nodes' record of the upgrade",
+     "automatic failover is paused, and the servers may be held down",
+     "if no command is at work, run pgmahout upgrade switch or pgmahout upgrade back again"},
+    {"upgrade.open", "upgrade.open", model::Severity::note,
+     "an upgrade to another major version is open", "the nodes' record of the upgrade",
+     "both versions take room, site.yml refuses to run, and online so does DDL",
+     "end it with pgmahout upgrade finish or pgmahout upgrade cancel"},
+
     // Why a server does not run.
     {"server.config_broken", "", model::Severity::critical,
      "PostgreSQL on {node} has errors in its configuration",

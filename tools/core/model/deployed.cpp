@@ -20,6 +20,7 @@ void for_each_deployed(auto& cluster, const auto& visit) {
   visit("pgmahout_synchronous_confirmations", cluster.replication.confirmations);
   visit("pgmahout_durability", cluster.replication.durability);
   visit("pgmahout_standbys_lost", cluster.replication.standbys_lost);
+  visit("pgmahout_postgresql_version", cluster.postgresql.version.major_number);
   visit("pgmahout_postgresql_port", cluster.postgresql.port);
   visit("pgmahout_postgresql_data_directory", cluster.postgresql.data_directory);
   visit("pgmahout_pgpool_port", cluster.pgpool.port);

@@ -4,7 +4,7 @@
 
 namespace pgmahout::model {
 
-// Of the package sources only pgdg has the extension. Whoever has built it preloads it by hand.
+// Only pgdg has a package of the extension. With another source, the user preloads it.
 SlotCopier slot_copier(const Cluster& cluster) {
   constexpr int kFirstThatCopies = 17;
   const auto& postgresql = cluster.postgresql;

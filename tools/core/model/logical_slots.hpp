@@ -6,7 +6,7 @@
 
 namespace pgmahout::model {
 
-/// What copies the primary's logical slots to the standbys.
+/// The means by which the primary's logical slots reach the standbys.
 enum class SlotCopier : std::uint8_t {
   none,
   postgresql,  ///< from 17 on, for slots that were made with failover
@@ -16,8 +16,10 @@ enum class SlotCopier : std::uint8_t {
 inline constexpr const char* kSlotExtension = "pg_failover_slots";
 
 /// A file of each node, which postgresql.conf includes. It names the standbys that must have a
-/// change before a subscriber gets it.
-inline constexpr const char* kAwaitedStandbysRecord = "awaited_standbys.conf";
+/// change before a subscriber gets it. During an upgrade a node has both files.
+[[nodiscard]] inline const char* awaited_standbys_record(SlotCopier copier) {
+  return copier == SlotCopier::extension ? "awaited_by_extension.conf" : "awaited_standbys.conf";
+}
 
 [[nodiscard]] SlotCopier slot_copier(const Cluster& cluster);
 

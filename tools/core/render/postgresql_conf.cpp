@@ -152,7 +152,8 @@ Section logical_slots(const Subject& subject) {
   return section;
 }
 
-// Beside the user's own libraries. By default the extension looks for slots once a minute.
+// Beside the user's own libraries. By default the extension looks for slots once a minute, and
+// drops those that a user has made on a standby.
 model::Parameters with_slot_extension(const model::Cluster& cluster, model::Parameters settings) {
   if (model::slot_copier(cluster) != model::SlotCopier::extension) return settings;
   settings = model::with_lower_case_names(settings);
@@ -160,6 +161,7 @@ model::Parameters with_slot_extension(const model::Cluster& cluster, model::Para
   if (!libraries.contains(model::kSlotExtension))
     libraries += (libraries.empty() ? "" : ", ") + std::string(model::kSlotExtension);
   settings.try_emplace("pg_failover_slots.worker_nap_time", "2s");
+  settings.try_emplace("pg_failover_slots.drop_extra_slots", "off");
   return settings;
 }
 
@@ -231,9 +233,9 @@ Files postgresql_conf(const Subject& subject) {
   if (!sections) return std::unexpected(sections.error());
   auto content = fill_sections("postgresql.conf", *sections, quote_postgresql);
   if (!content) return std::unexpected(content.error());
-  if (model::slot_copier(subject.cluster) != model::SlotCopier::none)
+  if (const auto copier = model::slot_copier(subject.cluster); copier != model::SlotCopier::none)
     *content += fill("awaited_standbys.conf",
-                     {"file", subject.layout.state + "/" + model::kAwaitedStandbysRecord});
+                     {"file", subject.layout.state + "/" + model::awaited_standbys_record(copier)});
   return std::vector{
       RenderedFile{.stage = Stage::postgresql,
                    .destination = subject.layout.postgresql_conf + "/postgresql.conf",

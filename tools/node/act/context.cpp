@@ -8,17 +8,17 @@ namespace pgmahout::act {
 namespace {
 
 // A reference cannot be pointed elsewhere, so such a copy names every member.
-Context copy_with(const Context& context, const model::Cluster& cluster, ports::Sql& sql) {
-  return {.cluster = cluster,
+Context copy_with(const Context& context, const ServerParts& parts, ports::Sql& sql) {
+  return {.cluster = parts.cluster,
           .self = context.self,
-          .layout = context.layout,
+          .layout = parts.layout,
           .shell = context.shell,
           .sql = sql,
-          .server = context.server,
+          .server = parts.server,
           .pgpool = context.pgpool,
           .watchdog = context.watchdog,
           .addresses = context.addresses,
-          .store = context.store,
+          .store = parts.store,
           .runner = context.runner,
           .manager = context.manager,
           .deadline = context.deadline,
@@ -36,11 +36,15 @@ Context within(const Context& context, ports::Duration cap) {
 }
 
 Context with_sql_port(const Context& context, ports::Sql& sql) {
-  return copy_with(context, context.cluster, sql);
+  return copy_with(context, {context.cluster, context.layout, context.server, context.store}, sql);
 }
 
 Context with_cluster(const Context& context, const model::Cluster& cluster) {
-  return copy_with(context, cluster, context.sql);
+  return with_parts(context, {cluster, context.layout, context.server, context.store});
+}
+
+Context with_parts(const Context& context, const ServerParts& parts) {
+  return copy_with(context, parts, context.sql);
 }
 
 ports::SqlTarget superuser_at(const Context& context, const model::Node& node) {

@@ -53,6 +53,17 @@ struct Context {
 /// A copy of the context with other settings of the same nodes. `cluster` must outlive it.
 [[nodiscard]] Context with_cluster(const Context& context, const model::Cluster& cluster);
 
+/// What differs between the servers of two major versions on one node.
+struct ServerParts {
+  const model::Cluster& cluster;
+  const model::Layout& layout;
+  ports::LocalServer& server;
+  ports::Store& store;
+};
+
+/// A copy of the context for another server. The parts must outlive it.
+[[nodiscard]] Context with_parts(const Context& context, const ServerParts& parts);
+
 /// The node's PostgreSQL over the network, as the nodes' role with the password from ~/.pgpass. The
 /// inventory's superuser stands in while that role is missing or broken.
 [[nodiscard]] ports::SqlTarget superuser_at(const Context& context, const model::Node& node);

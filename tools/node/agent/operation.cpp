@@ -5,6 +5,7 @@
 
 #include "node/agent/operations/operations.hpp"
 #include "ports/agent/restore_messages.hpp"
+#include "ports/agent/upgrade_request.hpp"
 
 namespace pgmahout::agent {
 
@@ -60,7 +61,7 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 56> kOperations{{
+constexpr std::array<Operation, 57> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
@@ -118,6 +119,7 @@ constexpr std::array<Operation, 56> kOperations{{
     {"timeline", Caller::node, {}, kObserveTime, timeline},
     {"unfence", Caller::node, kUnfenceFields, kFenceTime, unfence},
     {"unlogged", Caller::node, {}, kInspectTime, unlogged},
+    {UpgradeRequest::kOperation, Caller::node, kFieldNames<UpgradeRequest>, kCloneTime, upgrade},
     {"vip-drop", Caller::node, {}, kVipTime, vip_drop},
     {"vip-take", Caller::node, kVipFields, kVipTime, vip_take},
     {"wal-end", Caller::controller, {}, kInspectTime, wal_end},

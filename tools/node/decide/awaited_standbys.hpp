@@ -14,8 +14,8 @@ struct StreamingStandby {
 
 /// The slots of the standbys that must have a change before a subscriber gets it; nothing: keep
 /// the present ones. PostgreSQL waits for all that are named, so a lost standby must leave the
-/// list. But the list never gets shorter than the `confirmations` that a commit needs now. What a
-/// subscriber has seen is then as safe as an acknowledged commit, and every failover keeps it.
+/// list. But the list never gets shorter than the `confirmations` that a commit needs now. So a
+/// subscriber gets only changes that every failover keeps.
 [[nodiscard]] inline std::optional<std::vector<std::string>> awaited_standbys(
     const std::vector<StreamingStandby>& streaming, int confirmations) {
   std::vector<std::string> slots;

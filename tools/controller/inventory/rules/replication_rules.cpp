@@ -91,10 +91,12 @@ void promise_is_kept(const RuleContext& context) {
 }
 
 void slots_can_be_copied(const RuleContext& context) {
-  if (model::slot_copier(context.cluster()) == model::SlotCopier::none) return;
+  if (!context.cluster().postgresql.logical_slots) return;
+  const bool copies = model::slot_copier(context.cluster()) != model::SlotCopier::none;
   for (const auto& [name, value] :
        model::with_lower_case_names(context.cluster().postgresql.settings)) {
     const auto now = model::lower_case(value);
+    if (!copies && name != "wal_level") continue;
     if ((name == "wal_level" && now != "logical") ||
         ((name == "hot_standby_feedback" || name == "sync_replication_slots") && begins_off(now)) ||
         name == "synchronized_standby_slots" || name.starts_with("pg_failover_slots.standby_slot"))

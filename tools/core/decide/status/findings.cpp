@@ -14,6 +14,7 @@
 #include "model/logical_slots.hpp"
 #include "model/moment.hpp"
 #include "model/stack.hpp"
+#include "model/upgrade.hpp"
 
 namespace pgmahout::decide {
 
@@ -254,6 +255,20 @@ void add_confirmations(const Evidence& evidence, const model::ServerReport& prim
 }
 
 // Without a copier the loss is expected.
+// Every node has the record, so it is named once.
+void find_in_upgrade(const Evidence& evidence, Findings& findings) {
+  const auto add = [&](FindingId id, const char* topic) {
+    for (const model::Node& node : evidence.cluster.nodes)
+      if (const auto* report = evidence.report(node))
+        if (const auto* open = trouble_of(*report, topic)) {
+          findings.add(id, "", open->what).next = open->next;
+          return true;
+        }
+    return false;
+  };
+  if (!add("upgrade.switching", model::kSwitchTrouble)) add("upgrade.open", model::kUpgradeTrouble);
+}
+
 void find_in_logical_slots(const Evidence& evidence, Findings& findings) {
   for (const model::Node& node : evidence.cluster.nodes) {
     const auto* report = evidence.report(node);
@@ -650,6 +665,7 @@ std::vector<model::Finding> status_findings(const Evidence& evidence, const Stat
   find_in_servers(evidence, findings);
   find_in_replication(evidence, limits, findings);
   find_in_logical_slots(evidence, findings);
+  find_in_upgrade(evidence, findings);
   constexpr model::PerStack kFindInManager{find_in_pgpool, find_in_patroni};
   kFindInManager.of(evidence.cluster.stack)(evidence, findings);
   find_in_entrance(evidence, findings);

@@ -9,6 +9,7 @@
 #include "model/stack.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/failover/lock.hpp"
+#include "node/act/journal.hpp"
 #include "node/act/logical/slot_record.hpp"
 #include "node/act/replication/repoint.hpp"
 #include "node/decide/awaited_standbys.hpp"
@@ -37,14 +38,25 @@ constexpr const char* kStreamingSlots = R"(
       ON slot_type = 'physical' AND state = 'streaming'
    ORDER BY slot_name)";
 
-// Only a primary can make a slot with failover. One that is left here blocks the copy of its name.
-constexpr const char* kDropOwnSlots =
-    "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"
-    " WHERE failover AND NOT synced AND NOT active"
-    " AND EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming')";
-
 model::Result<ports::Rows> ask_own_server(const Context& context, const char* statement) {
   return ports::query(context.sql, local_superuser(context), {.text = statement}, context.deadline);
+}
+
+const char* awaited_record(const Context& context) {
+  return model::awaited_standbys_record(model::slot_copier(context.cluster));
+}
+
+model::Result<void> drop_from_standby(const Context& context,
+                                      const std::vector<std::string>& slots) {
+  for (const auto& slot : slots) {
+    const auto done =
+        ports::query(context.sql, local_superuser(context),
+                     {"SELECT pg_drop_replication_slot($1) WHERE pg_is_in_recovery()", {slot}},
+                     context.deadline);
+    if (!done) return std::unexpected(done.error());
+    Journal(context, "guard").note({{"dropped_slot", slot}});
+  }
+  return {};
 }
 
 // Slot names need no quotes. A file is the node's own: no rewind or clone brings the primary's.
@@ -54,14 +66,13 @@ model::Result<void> await_standbys(const Context& context, const std::vector<std
                                            ? "synchronized_standby_slots"
                                            : "pg_failover_slots.standby_slot_names",
                                        fmt::join(slots, ","));
-  if (const auto there = context.store.read(model::kAwaitedStandbysRecord); there && *there == line)
+  if (const auto there = context.store.read(awaited_record(context)); there && *there == line)
     return {};
-  if (auto done = context.store.write(model::kAwaitedStandbysRecord, line); !done) return done;
+  if (auto done = context.store.write(awaited_record(context), line); !done) return done;
   const auto reloaded = ask_own_server(context, "SELECT pg_reload_conf()");
   if (reloaded) return {};
   // The next round then writes it again.
-  if (auto done = context.store.write(model::kAwaitedStandbysRecord, line + "\n"); !done)
-    return done;
+  if (auto done = context.store.write(awaited_record(context), line + "\n"); !done) return done;
   return std::unexpected(reloaded.error());
 }
 
@@ -87,7 +98,7 @@ model::Result<void> await_streaming_standbys(const Context& context) {
   const auto awaited = decide::awaited_standbys(
       streaming, is_synchronous || replication.is_strict() ? replication.confirmations : 0);
   if (awaited) return await_standbys(context, *awaited);
-  const auto there = context.store.read(model::kAwaitedStandbysRecord);
+  const auto there = context.store.read(awaited_record(context));
   return there && *there ? model::Result<void>{} : await_standbys(context, all);
 }
 
@@ -134,7 +145,7 @@ model::Result<void> SlotKeeper::as_primary(const Context& context) {
   const auto own = ask_logical_slots(context, local_superuser(context));
   if (!own) return std::unexpected(own.error());
   if (auto done = report_lost_slots(context, *own); !done) return done;
-  return remember_slots(context, *own);
+  return remember_slots(context, *own, *own);
 }
 
 // A standby names all others, so that it holds subscribers back from the moment of its promotion.
@@ -145,13 +156,12 @@ model::Result<void> SlotKeeper::as_standby(const Context& context, const model::
   if (primary == nullptr) return {};
   const auto theirs = ask_logical_slots(context, superuser_at(context, *primary));
   if (!theirs) return std::unexpected(theirs.error());
-  if (auto done = remember_slots(context, *theirs); !done || copier == SlotCopier::none)
-    return done;
-  if (copier == SlotCopier::postgresql)
-    if (const auto done = ask_own_server(context, kDropOwnSlots); !done)
-      return std::unexpected(done.error());
   const auto own = ask_logical_slots(context, local_superuser(context));
   if (!own) return std::unexpected(own.error());
+  if (auto done = drop_from_standby(context, obsolete_slots(context, *theirs, *own)); !done)
+    return done;
+  if (auto done = remember_slots(context, *theirs, *own); !done || copier == SlotCopier::none)
+    return done;
   const auto now = context.deadline.clock().now();
   if (!awaits_a_copy(*theirs, *own, copier)) nudges_.reset();
   if (!awaits_a_copy(*theirs, *own, copier) || !nudges_.is_due(now)) return {};
@@ -166,7 +176,7 @@ model::Result<void> SlotKeeper::as_standby(const Context& context, const model::
 }
 
 void end_logical_senders(const Context& context) {
-  if (!context.cluster.postgresql.logical_slots) return;
+  if (model::slot_copier(context.cluster) == SlotCopier::none) return;
   const auto done = ask_own_server(within(context, kEndSendersTimeout),
                                    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
                                    " WHERE backend_type = 'walsender' AND datid IS NOT NULL");

@@ -35,6 +35,16 @@ const model::SlotUse* copy_among(const LogicalSlots& server, const std::string& 
   return found->synced || copier == model::SlotCopier::extension ? &*found : nullptr;
 }
 
+nlohmann::json stored_slots(const Context& context) {
+  const auto record = model::parse_json(
+      context.store.read(kLogicalSlotsRecord).value_or(std::nullopt).value_or(""));
+  return record.is_object() ? record : nlohmann::json::object();
+}
+
+bool lists_slot(const nlohmann::json& record, const char* list, const std::string& name) {
+  return record.contains(list) && std::ranges::count(record.at(list), nlohmann::json(name)) > 0;
+}
+
 }  // namespace
 
 model::Result<LogicalSlots> ask_logical_slots(const Context& context,
@@ -62,29 +72,63 @@ bool awaits_a_copy(const LogicalSlots& primary, const LogicalSlots& standby,
   });
 }
 
-model::Result<void> remember_slots(const Context& context, const LogicalSlots& primary) {
-  if (primary.timeline == 0) return {};
+std::vector<std::string> obsolete_slots(const Context& context, const LogicalSlots& primary,
+                                        const LogicalSlots& own) {
+  const auto copier = model::slot_copier(context.cluster);
+  const auto before = stored_slots(context);
   std::vector<std::string> names;
-  names.reserve(primary.slots.size());
-  for (const auto& slot : primary.slots) names.push_back(slot.name);
-  const std::string line = model::to_line({{"timeline", primary.timeline}, {"slots", names}});
+  for (const auto& slot : own.slots) {
+    const bool is_on_primary =
+        std::ranges::count(primary.slots, slot.name, &model::SlotUse::name) > 0;
+    const bool blocks_copy =
+        copier == model::SlotCopier::postgresql && is_on_primary && slot.failover && !slot.synced;
+    const bool was_dropped = copier == model::SlotCopier::extension && !is_on_primary &&
+                             lists_slot(before, "slots", slot.name) &&
+                             model::field(before, "timeline", 0U) == primary.timeline;
+    if (primary.timeline != 0 && ((blocks_copy && !slot.active) || was_dropped))
+      names.push_back(slot.name);
+  }
+  return names;
+}
+
+// The extension holds a new copy until that is usable, and later for a moment in each round.
+model::Result<void> remember_slots(const Context& context, const LogicalSlots& primary,
+                                   const LogicalSlots& own) {
+  if (primary.timeline == 0) return {};
+  const auto before = stored_slots(context);
+  std::vector<std::string> names;
+  std::vector<std::string> copied;
+  for (const auto& slot : primary.slots) {
+    names.push_back(slot.name);
+    const auto* copy = copy_among(own, slot.name, model::slot_copier(context.cluster));
+    if (copy != nullptr && (!copy->active || lists_slot(before, "copied", slot.name)))
+      copied.push_back(slot.name);
+  }
+  const std::string line =
+      model::to_line({{"timeline", primary.timeline}, {"slots", names}, {"copied", copied}});
   if (const auto there = context.store.read(kLogicalSlotsRecord); there && *there == line)
     return {};
   return context.store.write(kLogicalSlotsRecord, line);
 }
 
-// A client may have made its slot anew already. That slot is no copy, and so hides no loss.
+model::Result<void> forget_slots(const Context& context) {
+  return context.store.remove(kLogicalSlotsRecord);
+}
+
+// A client may have made its slot anew already. PostgreSQL marks its copies, and the record knows
+// those of the extension, so that hides no loss.
 model::Result<void> report_lost_slots(const Context& context, const LogicalSlots& own) {
-  const auto record = context.store.read(kLogicalSlotsRecord);
-  if (!record) return std::unexpected(record.error());
-  const auto before = model::parse_json(record->value_or(""));
-  if (!before.is_object() || own.timeline == 0 ||
-      model::field(before, "timeline", own.timeline) == own.timeline)
+  const auto before = stored_slots(context);
+  if (own.timeline == 0 || model::field(before, "timeline", own.timeline) == own.timeline)
     return {};
+  const auto copier = model::slot_copier(context.cluster);
+  const auto has_arrived = [&](const std::string& name) {
+    return copy_among(own, name, copier) != nullptr &&
+           (copier == model::SlotCopier::postgresql || lists_slot(before, "copied", name));
+  };
   std::vector<std::string> lost;
   for (const auto& name : before.value("slots", nlohmann::json::array()))
-    if (name.is_string() &&
-        copy_among(own, name.get<std::string>(), model::slot_copier(context.cluster)) == nullptr)
+    if (name.is_string() && !has_arrived(name.get<std::string>()))
       lost.push_back(name.get<std::string>());
   if (lost.empty()) return {};
   const auto names = fmt::format("{}", fmt::join(lost, ", "));

@@ -23,9 +23,19 @@ struct LogicalSlots {
 [[nodiscard]] bool awaits_a_copy(const LogicalSlots& primary, const LogicalSlots& standby,
                                  model::SlotCopier copier);
 
-/// Stores the primary's slots on this node.
+/// The slots that this standby must drop: its own from its time as primary, where they block the
+/// copy of their name, and the extension's copies of slots that the primary has dropped.
+[[nodiscard]] std::vector<std::string> obsolete_slots(const Context& context,
+                                                      const LogicalSlots& primary,
+                                                      const LogicalSlots& own);
+
+/// Stores the primary's slots on this node, and which of them it has a usable copy of.
 [[nodiscard]] model::Result<void> remember_slots(const Context& context,
-                                                 const LogicalSlots& primary);
+                                                 const LogicalSlots& primary,
+                                                 const LogicalSlots& own);
+
+/// For a node that gets the data of another cluster.
+[[nodiscard]] model::Result<void> forget_slots(const Context& context);
 
 /// On a new primary: tells the journal and status which slots of the former one have not arrived.
 [[nodiscard]] model::Result<void> report_lost_slots(const Context& context,

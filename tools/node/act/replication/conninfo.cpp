@@ -40,7 +40,9 @@ std::string primary_conninfo(const Context& context, const model::Node& primary)
 
 std::string primary_conninfo_of(const Context& context, const model::Node& standby,
                                 const model::Node& primary) {
-  const std::string home = model::layout_of(context.cluster, standby).postgres_home;
+  const std::string home = standby.id == context.self.id
+                               ? context.layout.postgres_home
+                               : model::layout_of(context.cluster, standby).postgres_home;
   const bool copies_slots = model::slot_copier(context.cluster) == model::SlotCopier::postgresql;
   return fmt::format("host={} port={} user={} passfile={} application_name={} {}",
                      conninfo_value(primary.address), context.cluster.postgresql.port,

@@ -19,6 +19,7 @@
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/self_check/reachability.hpp"
 #include "node/act/troubles.hpp"
+#include "node/act/upgrade/upgrade_record.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/server_report.hpp"
 #include "node/observe/sshd_config.hpp"
@@ -67,6 +68,7 @@ std::optional<int> sessions_left(const Context& context) {
 // If the gate has let the server pass, only its log says why it does not run.
 std::vector<model::Trouble> troubles_of(const Context& context, const model::NodeReport& report) {
   auto troubles = noted_troubles(context);
+  if (auto open = upgrade::as_trouble(context)) troubles.push_back(std::move(*open));
   if (report.postmaster || report.fence ||
       std::ranges::count(troubles, model::kStartTrouble, &model::Trouble::topic) > 0)
     return troubles;

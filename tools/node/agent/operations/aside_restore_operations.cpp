@@ -1,6 +1,7 @@
 #include <sstream>
 
 #include "node/act/backup/aside.hpp"
+#include "node/act/backup/other_version.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/backup/test_restore.hpp"
 #include "node/agent/operations/named_nodes.hpp"
@@ -50,11 +51,14 @@ model::Result<nlohmann::json> restore_aside(const Request& request, const Sessio
   if (!order) return std::unexpected(order.error());
   order->directory = asked->directory;
   auto place = act::backups_of(session.context);
-  const auto aside = act::restore_aside(session.context, place, *order);
+  const auto version = act::VersionOfBackups::find(session.context, place, order->lost);
+  if (!version) return std::unexpected(version.error());
+  const auto context = version->context(session.context);
+  const auto aside = act::restore_aside(context, place, *order);
   if (!aside) return std::unexpected(aside.error());
   return to_wire(AsideAnswer{.directory = aside->directory,
                              .last_commit = aside->last_commit,
-                             .pg_ctl = session.context.layout.postgresql_bin + "/pg_ctl"});
+                             .pg_ctl = context.layout.postgresql_bin + "/pg_ctl"});
 }
 
 model::Result<nlohmann::json> restore_try(const Request& request, const Session& session) {
@@ -75,14 +79,16 @@ model::Result<nlohmann::json> restore_try(const Request& request, const Session&
 }
 
 model::Result<nlohmann::json> restore_dump(const Request& request, const Session& session) {
-  const auto& context = session.context;
   const auto asked = request.as<DumpRequest>();
   if (!asked) return std::unexpected(asked.error());
   auto order = aside_order_in(*asked, session);
   if (!order) return std::unexpected(order.error());
   const auto alone = act::take_scratch(session.context);
   if (!alone) return std::unexpected(alone.error());
-  auto place = act::backups_of(context);
+  auto place = act::backups_of(session.context);
+  const auto version = act::VersionOfBackups::find(session.context, place, order->lost);
+  if (!version) return std::unexpected(version.error());
+  const auto context = version->context(session.context);
   std::string last_commit;
   const auto done = act::with_restored_data(context, place, *order, [&](const act::Aside& aside) {
     last_commit = aside.last_commit;

@@ -77,6 +77,9 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> restore_dump(const Request& request,
                                                          const Session& session);
 
+/// ports/agent/upgrade_request.hpp -> the node's facts, or {"summary"}; progress: {"step"}
+[[nodiscard]] model::Result<nlohmann::json> upgrade(const Request& request, const Session& session);
+
 /// {"name":TEXT} -> {"name","lsn","at"}: creates a named restore point
 [[nodiscard]] model::Result<nlohmann::json> mark(const Request& request, const Session& session);
 

@@ -1,0 +1,1 @@
+../../rendered_files/library/pgmahout_place.py

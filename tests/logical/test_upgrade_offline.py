@@ -1,0 +1,96 @@
+"""From PostgreSQL 15 to 17 by pg_upgrade, back, and there again. The tests are one story."""
+import re
+
+import application
+import pytest
+import upgrades
+from failoverlib import stacks
+from failoverlib.cluster import AS_POSTGRES
+from failoverlib.operations import REFUSED
+from steps import is_healthy, played
+from upgrades import NEW, OLD, until, upgrade
+
+FAILED = 5
+PLACE = "/data1/pgsql/space"
+# What the online way refuses.
+AWKWARD = f"""CREATE TABLESPACE space LOCATION '{PLACE}';
+CREATE UNLOGGED TABLE scratch TABLESPACE space AS SELECT generate_series(1, 1000) AS n;
+CREATE TABLE pictures TABLESPACE space AS SELECT lo_from_bytea(0, 'a picture') AS picture;
+ALTER SYSTEM SET work_mem = '7MB'"""
+
+
+@pytest.fixture(scope="module")
+def cluster():
+    with upgrades.old_cluster() as made:
+        yield made
+
+
+def test_the_plan_says_how_long_clients_wait(cluster):
+    cluster.everywhere(lambda host: cluster.on(host, "install", "-d", "-o", "postgres", "-m", "700", PLACE))
+    application.feed(cluster, cluster.primary(), "bench", AWKWARD)
+    assert re.search(r"clients wait about \d+ s", " ".join(upgrade(cluster, "check", "--to", NEW).said.split()))
+    upgrade(cluster, "--to", "14", "--yes", "--json", code=REFUSED)
+    assert "upgrade.open" not in upgrades.findings(cluster)
+
+
+def test_pg_upgrade_judges_before_anything_stops(cluster):
+    primary = cluster.primary()
+    cluster.psql(primary, "bench", "CREATE TABLE rights (item aclitem)")
+    cluster.sql(cluster.others(primary)[0], "ALTER SYSTEM SET vacuum_defer_cleanup_age = 1")
+    said = upgrade(cluster, "--to", NEW, "--yes", code=FAILED).said
+    assert "public.rights.item" in said and "vacuum_defer_cleanup_age" in said
+    assert "upgrade is open" in stacks.playbook(cluster, "site.yml", code=2).replace("to another major version ", "")
+    cluster.psql(primary, "bench", "DROP TABLE rights")
+    cluster.sql(cluster.others(primary)[0], "ALTER SYSTEM RESET vacuum_defer_cleanup_age")
+
+
+def test_a_killed_conversion_leaves_the_old_version_serving(cluster, tmp_path):
+    def killed(trial):
+        trial.fault("the command is killed", lambda: until(cluster, "converting the data", "switch"))
+        upgrades.await_agents(cluster)
+
+    played(cluster, killed, tmp_path)
+    assert upgrades.serving(cluster) == {OLD}
+    assert "failover.paused" not in upgrades.findings(cluster)
+
+
+def test_power_loss_in_the_conversion_then_the_switch(cluster, tmp_path):
+    def cut_off(trial):
+        until(cluster, "gathering statistics", "switch", then=lambda: trial.power_off(trial.primary))
+        assert {"failover.paused", "upgrade.switching"} <= set(upgrades.findings(cluster))
+        trial.boot(trial.primary)
+        upgrade(cluster, "--yes")
+
+    before = application.contents(cluster)
+    played(cluster, cut_off, tmp_path)
+    assert upgrades.serving(cluster) == {NEW}
+    assert cluster.everywhere(lambda host: cluster.sql(host, "SHOW data_checksums")) == ["on"] * 3
+    # A crash empties unlogged tables, and lets sequences leap.
+    assert [line for line in application.contents(cluster) if "scratch" not in line and "_seq|" not in line] == [
+        line for line in before if "scratch" not in line and "_seq|" not in line]
+
+
+def test_the_way_back_says_what_it_loses(cluster):
+    before = application.contents(cluster)
+    application.work(cluster)
+    said = " ".join(upgrade(cluster, "back", "--yes").said.split())
+    assert int(re.search(r"LOSE everything that was written since \S+ (\d+) transactions", said)[1]) >= 50
+    is_healthy(cluster)
+    assert upgrades.serving(cluster) == {OLD}
+    assert application.contents(cluster) == before
+
+
+def test_the_upgrade_ends_in_an_ordinary_cluster(cluster, tmp_path):
+    application.work(cluster)
+    cluster.psql(cluster.primary(), "bench", "INSERT INTO scratch VALUES (0)")
+    before, old = application.contents(cluster), upgrades.identifier(cluster)
+    played(cluster, lambda trial: trial.fault("upgrade", lambda: upgrade(cluster, "--yes", "--json")), tmp_path)
+    primary = cluster.primary()
+    assert application.contents(cluster) == before
+    assert cluster.psql(primary, "bench", "SELECT encode(lo_get(picture), 'escape') FROM pictures") == "a picture"
+    assert cluster.psql(primary, "zabbix", "SELECT count(*) > 0 FROM pg_stats WHERE tablename = 'items'") == "t"
+    assert cluster.on(primary, *AS_POSTGRES, "psql", "-XAtc", "SHOW work_mem") == "7MB"
+    cluster.psql(primary, "bench", "DROP TABLE scratch")
+    assert f"pgmahout_postgresql_version: {NEW}" in upgrade(cluster, "finish", "--yes").said
+    assert not any(cluster.everywhere(lambda host: cluster.on(host, "find", PLACE, "-name", f"PG_{OLD}_*")))
+    upgrades.is_ordinary(cluster, old, tmp_path)

@@ -1,0 +1,179 @@
+"""From PostgreSQL 15 to 17 by logical replication, back, and there again, while clients write. The tests are one story."""
+import subprocess
+
+import application
+import pytest
+import upgrades
+from application import ODD
+from failoverlib import scenarios
+from failoverlib.cluster import AS_POSTGRES, HANGS, Failed, wait_for
+from failoverlib.operations import REFUSED
+from steps import played
+from upgrades import NEW, OLD, ROUTES, until, upgrade
+
+FAILED = 5
+BESIDE = ("-h", "/var/lib/pgmahout/upgrade", "-p", "5431")
+OBSTACLES = """CREATE UNLOGGED TABLE scratch (n int PRIMARY KEY); SELECT lo_from_bytea(4711, 'a picture');
+CREATE TABLE notes (note json); ALTER TABLE notes REPLICA IDENTITY FULL; CREATE EXTENSION ip4r;
+SELECT pg_create_logical_replication_slot('of_a_user', 'pgoutput')"""
+WAYS_OUT = """DROP TABLE scratch, notes; SELECT lo_unlink(4711); SELECT pg_drop_replication_slot('of_a_user');
+ALTER TABLE pgbench_history REPLICA IDENTITY FULL"""
+ROLES = """CREATE ROLE "late {0}" LOGIN CREATEDB PASSWORD 'Of-the-lab-{0}' IN ROLE pg_monitor;
+GRANT CONNECT ON DATABASE zabbix TO "late {0}"; ALTER ROLE "late {0}" IN DATABASE bench SET search_path = "A b", public;
+ALTER DATABASE bench SET work_mem = '{0}MB'; ALTER SYSTEM SET deadlock_timeout = '{0}s'; DROP ROLE IF EXISTS "late {1}" """
+SHARED = """SELECT rolname, rolpassword, rolcreatedb, pg_has_role(oid, 'pg_monitor', 'member'),
+  has_database_privilege(oid, 'zabbix', 'connect') FROM pg_authid WHERE rolname !~ '^pg' ORDER BY 1;
+SELECT unnest(setconfig) FROM pg_db_role_setting WHERE setrole::regrole::text !~ '^pg' ORDER BY 1;
+SELECT setting FROM pg_file_settings WHERE name = 'deadlock_timeout'"""
+
+
+@pytest.fixture(scope="module")
+def cluster():
+    with upgrades.old_cluster() as made:
+        yield made
+
+
+def state(cluster):
+    return application.contents(cluster), application.feed(cluster, cluster.primary(), "postgres", SHARED)
+
+
+def switched(cluster, directory, phase, number):
+    """With changes that logical replication does not carry, and under the ledger."""
+    primary = cluster.primary()
+    if number > 1:
+        cluster.sql(primary, f'REVOKE ALL ON DATABASE zabbix FROM "late {number - 1}"')
+    application.feed(cluster, primary, "postgres", ROLES.format(number, number - 1))
+    application.work(cluster)
+    before = state(cluster)
+    played(cluster, lambda trial: trial.fault(phase, lambda: upgrade(cluster, phase, "--yes")), directory, ROUTES)
+    assert upgrades.serving(cluster) == {OLD if phase == "back" else NEW}
+    assert state(cluster) == before
+
+
+def test_the_check_names_every_obstacle_at_once(cluster):
+    primary = cluster.primary()
+    standby = cluster.others(primary)[0]
+    application.feed(cluster, primary, "bench", OBSTACLES)
+    cluster.on(standby, "sh", "-c", "printf 'Package: postgresql-17-ip4r\nPin: version *\nPin-Priority: -1\n' "
+               ">/etc/apt/preferences.d/none; mkdir /data1/pgsql/17; mount -t tmpfs -o size=50m small /data1/pgsql/17")
+    document = upgrade(cluster, "check", "--to", NEW, "--online", "--json", code=REFUSED).document()
+    failed = {each["id"]: str(each) for each in document["preconditions"] if not each["holds"]}
+    expected = {"identity": ("pgbench_history", "notes"), "unlogged": ("scratch",), "large_objects": ("bench",),
+                "slots": ("of_a_user",), "packages": (standby, "postgresql-17-ip4r"), "room": (standby,)}
+    assert set(failed) == {f"upgrade.{name}" for name in expected}
+    assert all(word in failed[f"upgrade.{name}"] for name, words in expected.items() for word in words)
+    cluster.on(standby, "sh", "-c", "rm /etc/apt/preferences.d/none; umount /data1/pgsql/17; rmdir /data1/pgsql/17")
+    application.feed(cluster, primary, "bench", WAYS_OUT)
+    upgrade(cluster, "check", "--to", NEW, "--online")
+
+
+def test_a_killed_preparation_is_cancelled_and_repeated(cluster):
+    until(cluster, "Firewall", "prepare", "--to", NEW, "--online")
+    upgrade(cluster, "cancel", "--yes")
+    upgrades.leaves_nothing_of(cluster, NEW)
+    upgrade(cluster, "prepare", "--to", NEW, "--online", "--yes")
+    assert "refuses DDL" in str(upgrades.findings(cluster)["upgrade.open"])
+
+
+@pytest.mark.parametrize("statement", ["CREATE TABLE more (n int)", "ALTER TABLE secrets ADD more int", "DROP TABLE secrets",
+                                       "CREATE INDEX CONCURRENTLY ON secrets (t)", "REFRESH MATERIALIZED VIEW days",
+                                       "SET session_replication_role = replica; GRANT ALL ON secrets TO zabbix"])
+def test_ddl_is_refused(cluster, statement):
+    with pytest.raises(Failed, match=f"refused during the upgrade from PostgreSQL {OLD} to {NEW}"):
+        cluster.psql(cluster.primary(), ODD, statement)
+    assert cluster.psql(cluster.primary(), ODD, """CREATE TEMP TABLE mine (n serial PRIMARY KEY); CREATE INDEX ON mine (n);
+        DROP TABLE mine; SELECT count(*) FROM pg_index WHERE indrelid = 'secrets'::regclass""") == "1"
+
+
+def test_the_build_is_killed_and_so_is_its_primary(cluster, tmp_path):
+    def killed(trial):
+        until(cluster, "converting the copy", "build")
+        upgrades.await_agents(cluster)
+        assert cluster.sql(trial.primary, "SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'logical'") == "0"
+        until(cluster, "making the standbys", "build", then=lambda: scenarios.power_loss(trial, trial.primary))
+        assert cluster.primary() != trial.primary
+
+    played(cluster, killed, tmp_path)
+    played(cluster, lambda trial: trial.fault("build", lambda: upgrade(cluster, "build", "--yes")), tmp_path)
+
+
+def test_the_rehearsal_finds_a_changed_row(cluster, tmp_path):
+    def change(by):
+        application.feed(cluster, cluster.primary(), "bench", "SET default_transaction_read_only = off;"
+                         f" UPDATE pgbench_accounts SET bid = bid + {by} WHERE aid = 4711", *BESIDE)
+
+    def rehearsed(trial):
+        until(cluster, "comparing the tables", "rehearse")
+        change(1)
+        assert "differ between the versions: bench: public.pgbench_accounts\n" in upgrade(
+            cluster, "rehearse", "--yes", code=FAILED).said
+        change(-1)
+        trial.fault("rehearse", lambda: upgrade(cluster, "rehearse", "--yes"))
+
+    played(cluster, rehearsed, tmp_path)
+
+
+def test_a_switch_that_is_late_leaves_the_old_version_serving(cluster, tmp_path):
+    """A trigger on the copy lets it stall at the switch's very beginning: when the old primary is fenced."""
+    stall = """SET default_transaction_read_only = off; SET event_triggers = off;
+        CREATE FUNCTION stall() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$ BEGIN
+          IF (pg_stat_file('/var/lib/pgmahout/fence.json', true)).size > 0 THEN PERFORM pg_sleep(4); END IF; RETURN NEW;
+        END $$;
+        CREATE TRIGGER stall BEFORE INSERT OR UPDATE ON {0} FOR EACH ROW EXECUTE FUNCTION stall();
+        ALTER TABLE {0} ENABLE REPLICA TRIGGER stall"""
+
+    def late(trial):
+        application.feed(cluster, trial.primary, "ledger", stall.format("writer_probe"), *BESIDE)
+        writes = cluster.argv("exec", trial.primary, "--", *AS_POSTGRES, "psql", "-Xq", "-d", "ledger")
+        with subprocess.Popen(writes, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, text=True) as busy:
+            print(f"UPDATE writer_probe SET node = node WHERE node = '{trial.standbys[0]}' \\watch 0.005",
+                  file=busy.stdin, flush=True)
+            trial.fault("switch", lambda: ended.append(upgrade(cluster, "switch", "--limit", "1", "--yes", code=FAILED)))
+        application.feed(cluster, trial.primary, "ledger", "SET default_transaction_read_only = off;"
+                         " SET event_triggers = off; DROP FUNCTION stall CASCADE", *BESIDE)
+
+    ended = []
+    played(cluster, late, tmp_path)
+    assert f"did not catch up in time: ledger; PostgreSQL {OLD} serves as before" in ended[0].said
+    assert upgrades.serving(cluster) == {OLD}
+
+
+def test_the_switch(cluster, tmp_path):
+    switched(cluster, tmp_path, "switch", 1)
+
+
+def test_the_way_back_loses_nothing(cluster, tmp_path):
+    switched(cluster, tmp_path, "back", 2)
+
+
+def test_killed_switches_go_on_by_themselves(cluster, tmp_path):
+    def killed(trial):
+        for phase, line, version in (("switch", "bringing the last writes", NEW), ("back", "stopping both", OLD)):
+            trial.fault(f"{phase}, killed", lambda: until(cluster, line, phase))
+            upgrades.await_agents(cluster)
+            assert upgrades.serving(cluster) == {version}
+            assert wait_for(lambda: not {"failover.paused", "upgrade.switching"} & set(upgrades.findings(cluster)), HANGS)
+
+    played(cluster, killed, tmp_path)
+
+
+def test_power_loss_in_the_switch(cluster, tmp_path):
+    def cut_off(trial):
+        until(cluster, f"starting PostgreSQL {NEW}", "switch", then=lambda: trial.power_off(trial.primary))
+        assert {"failover.paused", "upgrade.switching"} <= set(upgrades.findings(cluster))
+        trial.boot(trial.primary)
+        upgrade(cluster, "switch", "--yes")
+        upgrade(cluster, "rehearse", "--yes")
+
+    played(cluster, cut_off, tmp_path)
+    assert upgrades.serving(cluster) == {NEW}
+
+
+def test_the_upgrade_ends_in_an_ordinary_cluster(cluster, tmp_path):
+    old = cluster.on(cluster.primary(), *AS_POSTGRES, "psql", "-XAt", *BESIDE, "-c",
+                     "SELECT system_identifier FROM pg_control_system()")
+    until(cluster, "ending the upgrade on " + cluster.others(cluster.primary())[0], "finish")
+    upgrade(cluster, "back", "--yes", code=REFUSED)
+    assert f"pgmahout_postgresql_version: {NEW}" in upgrade(cluster, "finish", "--yes").said
+    cluster.psql(cluster.primary(), ODD, "ALTER TABLE secrets ADD more int")
+    upgrades.is_ordinary(cluster, old, tmp_path)

@@ -1,0 +1,108 @@
+"""What the tests of both ways to a new major version share."""
+import os
+import signal
+import subprocess
+from contextlib import contextmanager
+
+import application
+from backuplib.places import Place
+from failoverlib import scenarios, site
+from failoverlib.cluster import HANGS, ROOT, wait_for
+from failoverlib.initial import InitialCluster
+from failoverlib.operations import PGMAHOUT, invalid, pgmahout
+from steps import REUSES, is_healthy, played, standing
+
+OLD, NEW = "15", "17"
+SETTINGS = """pgmahout_repository: none
+pgmahout_postgresql_version: {0}
+pgmahout_packages: [postgresql-{0}-ip4r]
+pgmahout_logical_slots: true
+pgmahout_monitoring: "off"
+pgmahout_backup_target: /srv/shared/backups
+"""
+ROUTES = ("haproxy", "pooler")
+
+
+@contextmanager
+def old_cluster():
+    """As init writes it, with backups and the application."""
+    cluster = InitialCluster("initial", reuse=REUSES)
+    cluster.configure(SETTINGS.format(OLD))
+    with standing(cluster, before_site=lambda: Place(cluster).make()):
+        if not REUSES:
+            application.install(cluster)
+            # The timer may be making the first one.
+            assert wait_for(lambda: pgmahout(cluster, "backup", "--full").code == 0, HANGS, 3)
+        yield cluster
+
+
+def upgrade(cluster, *words, code=0):
+    ended = pgmahout(cluster, "upgrade", *words, seconds=1200)
+    print(f"$ pgmahout upgrade {' '.join(words)}\n{ended.said}      {ended.seconds:.0f} s", flush=True)
+    assert ended.code == code
+    assert "--json" not in words or not invalid(ended, "change.json")
+    return ended
+
+
+def until(cluster, line, *words, then=lambda: None):
+    """Runs the command until it prints that, then kills it and its children."""
+    argv = cluster.argv("run", "--", PGMAHOUT, "upgrade", *words, "--yes", "-i", cluster.inventory)
+    with subprocess.Popen(argv, cwd=ROOT, text=True, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
+                          stderr=subprocess.PIPE, start_new_session=True) as running:
+        for said in running.stderr:
+            print(said, end="", flush=True)
+            if line in said:
+                then()
+                return os.killpg(running.pid, signal.SIGKILL)
+    raise AssertionError(f"it ended with {running.returncode} before {line}")
+
+
+def await_agents(cluster):
+    """The nodes finish or undo what a killed command has begun."""
+    def is_free(host):
+        return cluster.try_on(host, "runuser", "-u", "postgres", "--", "flock", "-n", "/var/lib/pgmahout/upgrade.lock",
+                              "echo", "free")
+    assert wait_for(lambda: all(cluster.everywhere(is_free)), HANGS, 1)
+
+
+def serving(cluster):
+    return set(cluster.everywhere(lambda host: cluster.sql(host, "SHOW server_version_num")[:2]))
+
+
+def findings(cluster):
+    return {finding["id"]: finding for finding in pgmahout(cluster, "status", "--json").document()["findings"]}
+
+
+def identifier(cluster):
+    return cluster.sql(cluster.primary(), "SELECT system_identifier FROM pg_control_system()")
+
+
+def leaves_nothing_of(cluster, version):
+    left = cluster.everywhere(lambda host: cluster.on(host, "sh", "-c", f"""ls -d /data1/pgsql/{version}/* /etc/postgresql/{version}
+        /etc/pgmahout/upgrade /var/lib/pgmahout/upgrade /etc/sudoers.d/*upgrade* /etc/systemd/system/*upgrade*
+        /etc/systemd/system/*/*upgrade* /etc/systemd/system/postgresql@{version}* /etc/systemd/system/*/postgresql@{version}*
+        2>/dev/null; :""".replace("\n", " ")))
+    assert not any(left), left
+    for database in ("postgres", *application.DATABASES):
+        assert cluster.psql(cluster.primary(), database, """SELECT count(*) FROM (SELECT FROM pg_event_trigger UNION ALL
+            SELECT FROM pg_publication UNION ALL SELECT FROM pg_subscription UNION ALL SELECT FROM pg_namespace WHERE nspname ~
+            'upgrade' UNION ALL SELECT FROM pg_replication_slots WHERE slot_name ~ 'upgrade') AS remains""") == "0"
+
+
+def is_ordinary(cluster, old_identifier, directory):
+    """After finish, with the lines of the inventory that it has named."""
+    leaves_nothing_of(cluster, OLD)
+    cluster.configure(SETTINGS.format(NEW))
+    site.second_run_changes_nothing(cluster)
+    assert cluster.psql(cluster.primary(), application.ODD, "SELECT count(*) FROM pg_available_extensions"
+                        " WHERE installed_version <> default_version") == "0"
+    for lost in ((), ("--of", old_identifier)):
+        dump = pgmahout(cluster, "restore", "--latest", *lost, "--database", "bench", "--table", "pgbench_tellers",
+                        "--out", "-", seconds=600)
+        assert dump.code == 0 and f"database version {OLD if lost else NEW}." in dump.said, dump.said[-2000:]
+    before = application.contents(cluster)
+    played(cluster, lambda trial: scenarios.power_loss(trial, trial.primary), directory)
+    is_healthy(cluster)
+    assert serving(cluster) == {NEW}
+    assert [line for line in application.contents(cluster) if "_seq|" not in line] == [
+        line for line in before if "_seq|" not in line]

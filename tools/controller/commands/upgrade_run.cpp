@@ -1,0 +1,320 @@
+#include "upgrade_run.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "commands.hpp"
+#include "controller/act/bootstrap/playbook.hpp"
+#include "controller/report/change_output.hpp"
+#include "inventory_options.hpp"
+#include "model/json.hpp"
+#include "playbook_display.hpp"
+#include "ports/agent/upgrade_request.hpp"
+#include "ports/signal_stop.hpp"
+#include "status_line.hpp"
+
+namespace pgmahout::cli {
+
+namespace {
+
+using decide::UpgradePhase;
+using model::UpgradeStage;
+
+constexpr std::chrono::hours kUpgradePhaseTimeout{24};
+constexpr ports::Duration kUpgradeLookTimeout{15000};
+constexpr ports::Duration kUpgradeCheckTimeout{1800000};
+constexpr ports::Duration kFirstBackupPatience{120000};
+constexpr ports::Duration kFirstBackupRetryDelay{3000};
+
+/// One call of the command.
+class UpgradeRun {
+ public:
+  UpgradeRun(const UpgradeOptions& options, Access& access) : options_(options), access_(access) {}
+
+  [[nodiscard]] model::ExitCode run() {
+    plan_ = make_plan(options_.wish);
+    if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
+    const auto phase = options_.wish.phase;
+    const bool loses =
+        phase == UpgradePhase::finish || (phase == UpgradePhase::back && !record_.online);
+    auto change_options = options_.change;
+    change_options.dry_run = change_options.dry_run || phase == UpgradePhase::check;
+    return confirm_and_apply(change_options, {.proposal = plan_.proposal,
+                                              .question = "Go on?",
+                                              .make = [&] { return make(); },
+                                              .stop = stop_.token(),
+                                              .word = loses ? access_.cluster().name : ""});
+  }
+
+ private:
+  using Done = model::Result<void>;
+
+  [[nodiscard]] ports::Deadline within(ports::Duration time) const {
+    return {access_.clock(), time, stop_.token()};
+  }
+
+  [[nodiscard]] nlohmann::json request_for(const std::string& step) const {
+    return to_wire(agent::UpgradeRequest{.step = step,
+                                         .record = to_json(record_),
+                                         .seconds = options_.limit_seconds,
+                                         .end_transactions = options_.end_transactions});
+  }
+
+  [[nodiscard]] decide::UpgradeAnswers ask_all(const std::string& step, ports::Duration time) {
+    return ports::at_once(
+        access_.runner(), access_.cluster().nodes,
+        [&](const model::Node& node) -> model::Result<model::UpgradeFacts> {
+          const auto answer = agent::call(access_.reach(), node, request_for(step), within(time));
+          if (!answer) return std::unexpected(answer.error());
+          if (auto facts = model::parse_upgrade_facts(*answer)) return *facts;
+          return std::unexpected(model::Error{.what = "its answer is not understood"});
+        });
+  }
+
+  [[nodiscard]] decide::UpgradePlan make_plan(const decide::UpgradeWish& wish) {
+    const StatusLine status_line("checking every node");
+    answers_ = ask_all("look", kUpgradeLookTimeout);
+    const auto wanted = decide::wanted_upgrade(wish, answers_);
+    record_ = wanted.value_or(record_);
+    const bool all_answer =
+        std::ranges::all_of(answers_, [](const auto& answer) { return answer.has_value(); });
+    if (wanted && all_answer && decide::needs_check(wish.phase, record_))
+      answers_ = ask_all("check", kUpgradeCheckTimeout);
+    const auto reports = access_.poll(stop_.token());
+    const auto* primary = decide::gather(access_.cluster(), reports).primary;
+    primary_ = primary == nullptr ? "" : primary->name;
+    return decide::plan_upgrade({access_.cluster(), reports, wish, answers_});
+  }
+
+  // The node may have changed the record, so it is read again.
+  [[nodiscard]] Done order(const std::string& name, const std::string& step) {
+    const auto* node = access_.cluster().find(name);
+    if (node == nullptr)
+      return std::unexpected(model::Error{.what = "the inventory has no node " + name});
+    const auto answer =
+        agent::call(access_.reach(), *node, request_for(step), within(kUpgradePhaseTimeout),
+                    [&](const nlohmann::json& progress) {
+                      print_step(options_.change, model::field<std::string>(progress, "step", ""));
+                    });
+    if (!answer) return std::unexpected(answer.error());
+    summary_ = model::field<std::string>(*answer, "summary", "");
+    const auto now =
+        agent::call(access_.reach(), *node, request_for("look"), within(kUpgradeLookTimeout));
+    if (!now) return std::unexpected(now.error());
+    record_ =
+        model::parse_upgrade_facts(*now).value_or(model::UpgradeFacts{}).record.value_or(record_);
+    return {};
+  }
+
+  [[nodiscard]] Done note_everywhere(UpgradeStage stage) {
+    record_.stage = stage;
+    ++record_.serial;
+    Done done;
+    for (const auto& node : access_.cluster().nodes)
+      if (done) done = order(node.name, "note");
+    return done;
+  }
+
+  // The inventory may name either version meanwhile.
+  [[nodiscard]] nlohmann::json serving_settings() const {
+    const auto& facts =
+        **std::ranges::find_if(answers_, [](const auto& answer) { return answer.has_value(); });
+    return {{"pgmahout_postgresql_version", facts.serving},
+            {"pgmahout_postgresql_data_directory", facts.data_directory},
+            {"pgmahout_postgresql_archive_directory", facts.archive_directory}};
+  }
+
+  [[nodiscard]] Done play(const std::string& playbook, const nlohmann::json& variables,
+                          const std::vector<std::string>& more = {}) {
+    const auto& load = options_.change.access.load;
+    auto words = ansible_arguments(load);
+    words.insert(words.end(), {"-e", model::to_line(variables)});
+    words.insert(words.end(), more.begin(), more.end());
+    const act::PlaybookTask task{.playbook = options_.playbook,
+                                 .instead = playbook,
+                                 .inventory = load.inventory,
+                                 .state = act::state_folder(load.inventory),
+                                 .vault_password_file = inventory::vault_password_file(load),
+                                 .known_hosts_file = access_.cluster().known_hosts_file,
+                                 .words = words};
+    PlaybookDisplay display(options_.change.json);
+    const auto run = act::run_playbook(
+        shell_, task, within(kUpgradePhaseTimeout),
+        [&](const auto& progress, auto took, auto left) { display.show(progress, took, left); });
+    display.finish();
+    if (!run || (run->exit_status == 0 && !run->interrupted)) return model::without_value(run);
+    return std::unexpected(
+        exit_reason(playbook.empty() ? "site.yml" : "the preparation", *run, false));
+  }
+
+  // pg_upgrade can judge only once it is installed.
+  [[nodiscard]] Done prepare() {
+    auto variables = serving_settings();
+    variables.update({{"upgrade_record", to_json(record_)}, {"upgrade_packages", plan_.packages}});
+    auto done = note_everywhere(UpgradeStage::preparing);
+    if (done) done = play("playbooks/parts/upgrade.yml", variables);
+    if (done && record_.online) done = order(primary_, "publish");
+    if (done) done = note_everywhere(UpgradeStage::prepared);
+    if (!done) return done;
+    print_step(options_.change, "checking again, with pg_upgrade");
+    const auto again = make_plan({.phase = UpgradePhase::check, .allow_slot_loss = true}).proposal;
+    summary_ = fmt::format("the upgrade is prepared; next: pgmahout upgrade {}",
+                           record_.online ? "build" : "switch");
+    if (again.allowed()) return {};
+    std::string obstacles;
+    for (const auto& condition : again.preconditions)
+      if (!condition.holds) obstacles += (obstacles.empty() ? "" : "; ") + condition.evidence;
+    return std::unexpected(
+        model::Error{.what = "the upgrade is prepared, but cannot go on: " + obstacles,
+                     .hint = "pgmahout upgrade check says what to do"});
+  }
+
+  // The archiver must first make the repository's place for the new version, and the timer may be
+  // quicker than we are.
+  [[nodiscard]] Done make_first_backup() {
+    print_step(options_.change, "making a full backup");
+    model::Result<nlohmann::json> made;
+    const auto patience = within(kFirstBackupPatience);
+    const auto is_made = [&] {
+      made = agent::call(access_.reach(), *access_.cluster().find(record_.primary),
+                         {{"operation", "backup"}, {"kind", "full"}, {"primary", record_.primary}},
+                         within(kUpgradePhaseTimeout));
+      return made.has_value();
+    };
+    if (ports::wait_until(is_made, patience, kFirstBackupRetryDelay)) return {};
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::incomplete,
+                     .what = "the new version serves, but has no backup yet: " + made.error().what,
+                     .hint = "pgmahout backup --full"});
+  }
+
+  [[nodiscard]] Done switch_to(int target) {
+    const bool was_cut_off = record_.stage == UpgradeStage::switching;
+    if (!was_cut_off && record_.serving == target) {
+      auto done = order(record_.primary, "mirror");
+      summary_ = "the other version runs again; pgmahout upgrade check says whether it follows";
+      return done;
+    }
+    auto done = was_cut_off ? order(record_.primary, "recover") : Done{};
+    if (done && was_cut_off && record_.serving != target) done = check_after_recovery();
+    const bool converts = !record_.online && target == record_.to;
+    if (done && record_.serving != target)
+      done = order(converts ? primary_ : record_.primary, "switch");
+    if (!done) return done;
+    primary_ = record_.primary;
+    if (record_.is_switched() && access_.cluster().backup.wanted()) done = make_first_backup();
+    summary_ = record_.is_switched()
+                   ? fmt::format(
+                         "PostgreSQL {} serves; pgmahout upgrade back returns to {}{}, and "
+                         "pgmahout upgrade finish "
+                         "ends the upgrade",
+                         record_.to, record_.from,
+                         record_.online ? "" : " without what is written from now on")
+                   : fmt::format(
+                         "PostgreSQL {} serves again; next: pgmahout upgrade switch, or pgmahout "
+                         "upgrade cancel",
+                         record_.from);
+    return done;
+  }
+
+  [[nodiscard]] Done check_after_recovery() {
+    auto wish = options_.wish;
+    if (wish.phase == UpgradePhase::all) wish.phase = UpgradePhase::switch_over;
+    const auto again = make_plan(wish).proposal;
+    if (again.allowed()) return {};
+    return std::unexpected(
+        model::Error{.what = fmt::format("PostgreSQL {} serves again, but cannot switch now: {}",
+                                         record_.serving, report::failed_checks(again)),
+                     .hint = "run the command again"});
+  }
+
+  // The lines that the inventory lacks, as it would be with the new version.
+  [[nodiscard]] std::string lines_to_change() const {
+    auto load = options_.change.access.load;
+    const auto now = inventory::load_cluster(load);
+    load.extra_vars.push_back(fmt::format("pgmahout_postgresql_version={}", record_.to));
+    const auto then = inventory::load_cluster(load);
+    std::vector<std::string> lines;
+    if (!now || now->postgresql.version.major_number != record_.to)
+      lines.push_back(fmt::format("pgmahout_postgresql_version: {}", record_.to));
+    if (!then || then->postgresql.data_directory != record_.data_directory)
+      lines.push_back("pgmahout_postgresql_data_directory: " + record_.data_directory);
+    if (!then || then->postgresql.archive_directory != record_.archive_directory)
+      lines.push_back("pgmahout_postgresql_archive_directory: " + record_.archive_directory);
+    if (lines.empty()) return "";
+    return fmt::format(
+        "; set {} in the inventory, and put the new version into the names of pgmahout_packages",
+        fmt::join(lines, " and "));
+  }
+
+  // The primary comes first: until its turn the other nodes could still serve the other version.
+  [[nodiscard]] Done end() {
+    auto done = record_.is_switched() ? order(primary_, "extensions") : Done{};
+    const auto end_on = [&](const std::string& node) {
+      print_step(options_.change, "ending the upgrade on " + node);
+      return order(node, "end");
+    };
+    if (done) done = end_on(primary_);
+    std::vector<std::string> silent;
+    for (const auto& node : access_.cluster().nodes)
+      if (!answers_.at(static_cast<std::size_t>(node.id)))
+        silent.push_back(node.name);
+      else if (done && node.name != primary_)
+        done = end_on(node.name);
+    if (!done) return done;
+    const std::string ended =
+        fmt::format("PostgreSQL {} serves, and the upgrade is over{}", record_.serving,
+                    record_.is_switched() ? lines_to_change() : "");
+    if (!silent.empty())
+      return std::unexpected(model::Error{
+          .kind = model::ErrorKind::incomplete,
+          .what = ended + "; " + decide::listed(silent, "has", "have") + " not answered",
+          .hint = "run it again when the node is back, or replace the node"});
+    done = record_.is_switched() ? play("", serving_settings())
+                                 : play("", serving_settings(), {"--tags=firewall"});
+    summary_ = ended;
+    if (!done) done.error().hint = ended + "; then run site.yml";
+    return done;
+  }
+
+  [[nodiscard]] Done run_phase(UpgradePhase phase) {
+    if (phase == UpgradePhase::prepare) return prepare();
+    if (phase == UpgradePhase::rehearse) return order(primary_, "rehearse");
+    if (phase == UpgradePhase::switch_over) return switch_to(record_.to);
+    if (phase == UpgradePhase::back) return switch_to(record_.from);
+    if (phase != UpgradePhase::build) return end();
+    auto done = order(primary_, "build");
+    summary_ = fmt::format("PostgreSQL {} follows {}; next: pgmahout upgrade rehearse", record_.to,
+                           record_.from);
+    return done;
+  }
+
+  [[nodiscard]] model::Result<model::ChangeResult> make() {
+    const auto begun = access_.clock().now();
+    for (const auto phase : plan_.phases) {
+      if (!summary_.empty())
+        print_step(options_.change, summary_.substr(0, summary_.find("; next")));
+      if (auto done = run_phase(phase); !done) return std::unexpected(done.error());
+    }
+    return model::ChangeResult{
+        .what = summary_, .primary = primary_, .took_ms = access_.clock().since(begun).count()};
+  }
+
+  const UpgradeOptions& options_;
+  Access& access_;
+  ports::MachineShell shell_;
+  ports::SignalStop stop_;
+  decide::UpgradeAnswers answers_;
+  decide::UpgradePlan plan_;
+  model::UpgradeRecord record_;
+  std::string primary_;  // of the serving version; empty: none
+  std::string summary_;  // of the last phase
+};
+
+}  // namespace
+
+model::ExitCode run_upgrade(const UpgradeOptions& options, Access& access) {
+  return UpgradeRun(options, access).run();
+}
+
+}  // namespace pgmahout::cli

@@ -1,0 +1,340 @@
+#include "controller/decide/changes/upgrade_proposal.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+
+#include "controller/decide/changes/preconditions.hpp"
+
+namespace pgmahout::decide {
+
+namespace {
+
+using model::UpgradeRecord;
+using model::UpgradeStage;
+
+// Next to PostgreSQL's own, and below those that Debian gives to further clusters.
+constexpr std::uint16_t kPortBeside = 5431;
+
+constexpr auto kObstaclesOfBothWays = std::to_array<PreconditionId>(
+    {"upgrade.supported", "upgrade.places", "upgrade.packages", "upgrade.room", "upgrade.settings",
+     "upgrade.subscriptions", "upgrade.transactions"});
+constexpr auto kObstaclesOnline = std::to_array<PreconditionId>(
+    {"upgrade.wal_level", "upgrade.capacity", "upgrade.identity", "upgrade.unlogged",
+     "upgrade.large_objects", "upgrade.copyable"});
+
+bool is_a_switch(UpgradePhase phase) {
+  return phase == UpgradePhase::all || phase == UpgradePhase::switch_over ||
+         phase == UpgradePhase::back;
+}
+
+/// The plan for one call of the command.
+class UpgradePlanner {
+ public:
+  UpgradePlanner(const UpgradeSituation& situation, UpgradeRecord record)
+      : wish_(situation.wish),
+        answers_(situation.answers),
+        evidence_(gather(situation.cluster, situation.reports)),
+        record_(std::move(record)),
+        is_open_(open_upgrade(situation.answers).has_value()) {}
+
+  void plan(UpgradePlan& plan) const {
+    auto& proposal = plan.proposal;
+    proposal.from =
+        fmt::format("PostgreSQL {}", wish_.phase == UpgradePhase::back ? record_.to : record_.from);
+    proposal.to = std::to_string(wish_.phase == UpgradePhase::back ? record_.from : record_.to);
+    const auto [objection, next] = objection_to_order();
+    proposal.preconditions.push_back(holds_unless("upgrade.order", objection, {}, next));
+    if (!objection.empty()) return;
+    if (record_.stage == UpgradeStage::switching) {
+      plan.phases = {wish_.phase == UpgradePhase::back ? wish_.phase : UpgradePhase::switch_over};
+      proposal.steps = {
+          "stop all servers, and start the version that the cut-off switch has recorded",
+          "switch again if that is the former one"};
+      return;
+    }
+    plan.phases = phases();
+    if (plan.phases.empty() && wish_.phase != UpgradePhase::check) {
+      proposal.nothing_to_do =
+          fmt::format("this phase is done: PostgreSQL {} serves", record_.serving);
+      return;
+    }
+    add_conditions(plan.phases, proposal.preconditions);
+    for (const auto phase : wish_.phase == UpgradePhase::check ? remaining() : plan.phases)
+      add_steps(phase, proposal.steps);
+    for (const auto& answer : answers_)
+      if (answer)
+        plan.packages.insert(plan.packages.end(), answer->packages.begin(), answer->packages.end());
+    std::ranges::sort(plan.packages);
+    plan.packages.erase(std::ranges::unique(plan.packages).begin(), plan.packages.end());
+  }
+
+ private:
+  [[nodiscard]] std::string found(PreconditionId rule) const {
+    std::vector<std::string> all;
+    for (const auto& answer : answers_)
+      if (answer)
+        if (const auto texts = answer->obstacles.find(std::string(rule->id));
+            texts != answer->obstacles.end())
+          all.insert(all.end(), texts->second.begin(), texts->second.end());
+    return fmt::format("{}", fmt::join(all, "; "));
+  }
+
+  [[nodiscard]] bool follows() const {
+    return record_.stage == UpgradeStage::built && found("upgrade.follows").empty();
+  }
+
+  // What is wrong, and what to run instead.
+  [[nodiscard]] std::pair<std::string, std::string> objection_to_order() const {
+    const auto phase = wish_.phase;
+    if (is_open_ &&
+        ((wish_.to != 0 && wish_.to != record_.to) || (wish_.online && !record_.online) ||
+         (wish_.port != 0 && wish_.port != record_.port) ||
+         (!wish_.data_directory.empty() && wish_.data_directory != record_.data_directory)))
+      return {fmt::format("an {} upgrade to {} is open, with other options",
+                          record_.online ? "online" : "offline", record_.to),
+              "leave the options out, or end it with pgmahout upgrade finish or cancel"};
+    if (record_.stage == UpgradeStage::switching && !is_a_switch(phase))
+      return {"a switch is at work, or was cut off",
+              "pgmahout upgrade switch, or pgmahout upgrade back"};
+    if (record_.stage == UpgradeStage::switching) return {};
+    const bool mirrors = phase == UpgradePhase::build || phase == UpgradePhase::rehearse;
+    if (mirrors && !record_.online)
+      return {"only an online upgrade has this phase", "pgmahout upgrade switch"};
+    if (record_.is_switched() && (phase == UpgradePhase::cancel || phase == UpgradePhase::build))
+      return {"the new version serves", "pgmahout upgrade back, or pgmahout upgrade finish"};
+    if (!record_.is_switched() && phase == UpgradePhase::finish)
+      return {"the old version serves", "pgmahout upgrade switch, or pgmahout upgrade cancel"};
+    const bool needs_files = mirrors || phase == UpgradePhase::switch_over;
+    if (needs_files && record_.stage == UpgradeStage::preparing)
+      return {"the upgrade is not prepared", "pgmahout upgrade prepare"};
+    if (needs_files && phase != UpgradePhase::build && record_.online &&
+        record_.stage != UpgradeStage::built)
+      return {"the new version is not built", "pgmahout upgrade build"};
+    return {};
+  }
+
+  [[nodiscard]] std::vector<UpgradePhase> remaining() const {
+    if (record_.is_switched()) return {};
+    std::vector<UpgradePhase> left;
+    if (record_.stage == UpgradeStage::preparing) left.push_back(UpgradePhase::prepare);
+    if (record_.online && !follows()) left.push_back(UpgradePhase::build);
+    if (record_.online) left.push_back(UpgradePhase::rehearse);
+    left.push_back(UpgradePhase::switch_over);
+    return left;
+  }
+
+  [[nodiscard]] bool is_at_target() const {
+    return is_a_switch(wish_.phase) && record_.is_switched() == (wish_.phase != UpgradePhase::back);
+  }
+
+  [[nodiscard]] std::vector<UpgradePhase> phases() const {
+    using Phases = std::vector<UpgradePhase>;
+    if (is_at_target()) {
+      const bool needs_repair =
+          record_.online && record_.stage == UpgradeStage::built && !follows();
+      if (!needs_repair) return {};
+      return {wish_.phase == UpgradePhase::back ? wish_.phase : UpgradePhase::switch_over};
+    }
+    if (wish_.phase == UpgradePhase::all) return remaining();
+    const bool is_done =
+        wish_.phase == UpgradePhase::check ||
+        (wish_.phase == UpgradePhase::prepare && record_.stage != UpgradeStage::preparing);
+    return is_done ? Phases{} : Phases{wish_.phase};
+  }
+
+  // The offline way back must work when the new version does not.
+  void add_conditions(const std::vector<UpgradePhase>& phases,
+                      std::vector<model::Precondition>& all) const {
+    const auto phase = wish_.phase;
+    if (phase == UpgradePhase::finish || phase == UpgradePhase::cancel)
+      return all.push_back(one_primary(evidence_));
+    if (!needs_check(phase, record_) || is_at_target()) return;
+    all.insert(all.end(),
+               {one_primary(evidence_), others_stream(evidence_), no_node_is_fenced(evidence_),
+                all_are_guarded(evidence_), no_failover_at_work(evidence_)});
+    const auto add = [&](PreconditionId rule, const std::string& next = "") {
+      all.push_back(holds_unless(rule, found(rule), {}, next));
+    };
+    for (const auto rule : kObstaclesOfBothWays) add(rule);
+    if (record_.stage == UpgradeStage::prepared) add("upgrade.pg_upgrade");
+    if (!wish_.allow_slot_loss && (is_a_switch(phase) || phase == UpgradePhase::check))
+      add("upgrade.slots");
+    if (!record_.online) return;
+    for (const auto rule : kObstaclesOnline) add(rule);
+    if (record_.stage != UpgradeStage::built || std::ranges::count(phases, UpgradePhase::build) > 0)
+      return;
+    add("upgrade.follows",
+        record_.is_switched()
+            ? "pgmahout upgrade switch starts it again; if a slot is gone, so is the way back"
+            : "");
+    if (evidence_.primary != nullptr)
+      all.push_back(holds_unless(
+          "upgrade.primary",
+          evidence_.primary->name == record_.primary ? "" : evidence_.primary->name + " is",
+          {.node = record_.primary}));
+  }
+
+  [[nodiscard]] model::UpgradeFacts facts_of_primary() const {
+    if (evidence_.primary == nullptr) return {};
+    return answers_.at(static_cast<std::size_t>(evidence_.primary->id))
+        .value_or(model::UpgradeFacts{});
+  }
+
+  [[nodiscard]] std::string loss_of_going_back() const {
+    const auto count = facts_of_primary().transaction - record_.transaction;
+    return fmt::format(
+        "LOSE everything that was written since {}{}; it stays in {} until the next switch or "
+        "cancel",
+        record_.since,
+        count < 0 || record_.transaction == 0 ? "" : fmt::format(": {} transactions so far", count),
+        record_.data_directory);
+  }
+
+  void add_switch_steps(bool is_back, std::vector<std::string>& steps) const {
+    if (is_at_target())
+      return steps.push_back(fmt::format("let PostgreSQL {} follow again", record_.other()));
+    if (record_.online)
+      steps.push_back(
+          fmt::format("end the clients' sessions, bring the last writes, sequences and roles over, "
+                      "and restart as PostgreSQL {}; "
+                      "clients wait for a few seconds, and nothing is lost; {} then follows",
+                      record_.other(), record_.serving));
+    else if (is_back)
+      steps.insert(steps.end(), {fmt::format("restart as PostgreSQL {}, with {} as primary",
+                                             record_.from, record_.primary),
+                                 loss_of_going_back()});
+    else
+      steps.push_back(fmt::format(
+          "stop the primary, convert its data into {} with pg_upgrade, update extensions, gather "
+          "statistics and make the "
+          "standbys anew; clients wait about {} s; every node keeps its old data",
+          record_.data_directory, offline_seconds(facts_of_primary(), answers_.size())));
+    if (!is_back && evidence_.cluster.backup.wanted()) steps.emplace_back("make a full backup");
+  }
+
+  void add_steps(UpgradePhase phase, std::vector<std::string>& steps) const {
+    if (is_a_switch(phase)) return add_switch_steps(phase == UpgradePhase::back, steps);
+    if (phase == UpgradePhase::prepare)
+      steps.push_back(fmt::format(
+          "install PostgreSQL {}, and open the port {} between the nodes; site.yml{} is refused "
+          "until the upgrade ends",
+          record_.to, record_.port, record_.online ? ", like all DDL," : ""));
+    if (phase == UpgradePhase::build)
+      steps.push_back(fmt::format(
+          "convert a copy of the primary into {}, let it follow by logical replication, and make "
+          "its standbys",
+          record_.data_directory));
+    if (phase == UpgradePhase::rehearse)
+      steps.emplace_back(
+          "compare the rows of every table; writers of a busy table wait for a moment");
+    if (phase == UpgradePhase::finish)
+      steps.insert(
+          steps.end(),
+          {fmt::format(
+               "REMOVE the data of PostgreSQL {} from every node, and with them the way back",
+               record_.from),
+           "update the extensions, and run site.yml"});
+    if (phase == UpgradePhase::cancel)
+      steps.push_back(
+          fmt::format("remove {} and all else that the upgrade has made, except packages",
+                      record_.data_directory));
+  }
+
+  const UpgradeWish& wish_;
+  const UpgradeAnswers& answers_;
+  Evidence evidence_;
+  UpgradeRecord record_;
+  bool is_open_;
+};
+
+model::Precondition agents_answer(const UpgradeSituation& situation) {
+  std::vector<std::string> failures;
+  for (const auto& node : situation.cluster.nodes)
+    if (const auto& answer = situation.answers.at(static_cast<std::size_t>(node.id)); !answer)
+      failures.push_back(node.name + ": " + answer.error().what);
+  return holds_unless("upgrade.agents", fmt::format("{}", fmt::join(failures, "; ")));
+}
+
+}  // namespace
+
+std::optional<UpgradeRecord> open_upgrade(const UpgradeAnswers& answers) {
+  std::optional<UpgradeRecord> newest;
+  for (const auto& answer : answers)
+    if (answer && answer->record && (!newest || answer->record->serial > newest->serial))
+      newest = answer->record;
+  return newest;
+}
+
+std::string path_for_version(const std::string& path, int from, int to) {
+  const std::string part = fmt::format("/{}/", from);
+  const auto at = (path + "/").rfind(part);
+  if (at == std::string::npos) return fmt::format("{}-{}", path, to);
+  return fmt::format("{}/{}{}", path.substr(0, at), to, path.substr(at + part.size() - 1));
+}
+
+std::optional<UpgradeRecord> wanted_upgrade(const UpgradeWish& wish,
+                                            const UpgradeAnswers& answers) {
+  if (auto open = open_upgrade(answers)) return open;
+  const auto answer =
+      std::ranges::find_if(answers, [](const auto& each) { return each.has_value(); });
+  if (answer == answers.end() || wish.to <= (*answer)->serving) return std::nullopt;
+  const auto& now = **answer;
+  return UpgradeRecord{
+      .from = now.serving,
+      .to = wish.to,
+      .serving = now.serving,
+      .leaving = now.serving,
+      .port = wish.port == 0 ? kPortBeside : wish.port,
+      .online = wish.online,
+      .data_directory = wish.data_directory.empty()
+                            ? path_for_version(now.data_directory, now.serving, wish.to)
+                            : wish.data_directory,
+      .archive_directory = path_for_version(now.archive_directory, now.serving, wish.to)};
+}
+
+bool needs_check(UpgradePhase phase, const UpgradeRecord& record) {
+  if (phase == UpgradePhase::finish || phase == UpgradePhase::cancel ||
+      record.stage == UpgradeStage::switching)
+    return false;
+  return record.online || (phase != UpgradePhase::back && !record.is_switched());
+}
+
+// An upgrade can end while a node is lost: site.yml must be able to replace it.
+UpgradePlan plan_upgrade(const UpgradeSituation& situation) {
+  const auto& wish = situation.wish;
+  UpgradePlan plan{.proposal = {.command = "upgrade", .cluster = situation.cluster.name}};
+  auto& proposal = plan.proposal;
+  const bool is_open = open_upgrade(situation.answers).has_value();
+  const bool ends = wish.phase == UpgradePhase::finish || wish.phase == UpgradePhase::cancel;
+  if (!ends || !is_open) proposal.preconditions.push_back(agents_answer(situation));
+  if (!proposal.allowed()) return plan;
+  const auto record = wanted_upgrade(wish, situation.answers);
+  if (!is_open && (ends || wish.phase == UpgradePhase::back)) {
+    proposal.nothing_to_do = "no upgrade is open";
+  } else if (record) {
+    UpgradePlanner(situation, *record).plan(plan);
+  } else {
+    const int serving = situation.answers.front()->serving;
+    if (wish.to == serving)
+      proposal.nothing_to_do = fmt::format("the cluster runs PostgreSQL {} already", serving);
+    else
+      proposal.preconditions.push_back(
+          holds_unless("upgrade.supported", fmt::format("they run PostgreSQL {}", serving)));
+  }
+  return plan;
+}
+
+// From the lab's two cores; see docs/upgrading.md. The data are written once for each node.
+std::int64_t offline_seconds(const model::UpgradeFacts& facts, std::size_t nodes) {
+  constexpr std::int64_t kRestarts = 15;
+  constexpr std::int64_t kPerDatabase = 2;
+  constexpr std::int64_t kRelationsPerSecond = 200;
+  constexpr std::int64_t kBytesPerSecond = std::int64_t{100} << 20U;
+  return kRestarts + kPerDatabase * facts.databases + facts.relations / kRelationsPerSecond +
+         facts.bytes * static_cast<std::int64_t>(nodes) / kBytesPerSecond;
+}
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,72 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "controller/model/change.hpp"
+#include "model/cluster.hpp"
+#include "model/node_report.hpp"
+#include "model/upgrade.hpp"
+
+namespace pgmahout::decide {
+
+enum class UpgradePhase : std::uint8_t {
+  all,  ///< whichever are left up to the switch
+  check,
+  prepare,
+  build,
+  rehearse,
+  switch_over,
+  back,
+  finish,
+  cancel,
+};
+
+/// The command line. An open upgrade supplies what is left out.
+struct UpgradeWish {
+  UpgradePhase phase = UpgradePhase::all;
+  int to = 0;
+  bool online = false;
+  std::uint16_t port = 0;
+  std::string data_directory;
+  bool allow_slot_loss = false;
+};
+
+/// By the node's id.
+using UpgradeAnswers = std::vector<model::Result<model::UpgradeFacts>>;
+
+/// The newest record of any node.
+[[nodiscard]] std::optional<model::UpgradeRecord> open_upgrade(const UpgradeAnswers& answers);
+
+/// That record, or the one with which the wish would begin. Nothing if the wish names no newer
+/// version, or no node answers.
+[[nodiscard]] std::optional<model::UpgradeRecord> wanted_upgrade(const UpgradeWish& wish,
+                                                                 const UpgradeAnswers& answers);
+
+/// The path with the new version in place of the old one, or else with the new one at its end.
+[[nodiscard]] std::string path_for_version(const std::string& path, int from, int to);
+
+/// Whether the proposal needs the nodes' checks, which take seconds.
+[[nodiscard]] bool needs_check(UpgradePhase phase, const model::UpgradeRecord& record);
+
+struct UpgradePlan {
+  model::Proposal proposal;
+  std::vector<UpgradePhase> phases;  ///< to run, in this order; a switch may only need its repair
+  std::vector<std::string> packages;
+};
+
+struct UpgradeSituation {
+  const model::Cluster& cluster;
+  const model::Reports& reports;
+  const UpgradeWish& wish;
+  const UpgradeAnswers& answers;
+};
+
+[[nodiscard]] UpgradePlan plan_upgrade(const UpgradeSituation& situation);
+
+/// About how many seconds clients cannot write during an offline upgrade.
+[[nodiscard]] std::int64_t offline_seconds(const model::UpgradeFacts& facts, std::size_t nodes);
+
+}  // namespace pgmahout::decide

@@ -1,0 +1,148 @@
+#include "node/act/upgrade/carry_over.hpp"
+
+#include <algorithm>
+#include <ranges>
+#include <set>
+
+#include "model/json.hpp"
+#include "node/observe/sql_values.hpp"
+
+namespace pgmahout::act::upgrade {
+
+namespace {
+
+// pg_sequence_last_value() hides the value of a sequence that was set and not used since.
+constexpr const char* kSequences = R"(
+  SELECT coalesce(json_object_agg(oid::regclass::text, substring(query_to_xml(
+           format('SELECT last_value || '' '' || is_called AS state FROM %s', oid::regclass), false, true, '')::text
+           FROM '<state>(.*)</state>')), '{}')
+    FROM pg_class WHERE relkind = 'S' AND relpersistence <> 't')";
+
+constexpr const char* kSetSequences =
+    "SELECT count(setval(key::regclass, split_part(value, ' ', 1)::bigint,"
+    " split_part(value, ' ', 2)::bool)) FROM json_each_text($1::json)";
+
+// A row is a fact: its name, the statement that makes it true, and the one that takes it back.
+// The cluster's own roles get their settings from pgmahout-heal, by version. A list in SET would
+// be quoted as one name.
+constexpr const char* kRoleFacts = R"(
+  WITH roles AS (SELECT * FROM pg_authid WHERE rolname !~ '^pg_'),
+  members AS (
+    SELECT g.rolname AS granted, m.rolname AS member, bool_or(admin_option) AS admin
+      FROM pg_auth_members JOIN pg_authid g ON g.oid = roleid JOIN roles m ON m.oid = member GROUP BY 1, 2),
+  settings AS (
+    SELECT format('ALTER ROLE %s%s', coalesce(quote_ident(rolname), 'ALL'), ' IN DATABASE ' || quote_ident(datname))
+             AS prefix, split_part(entry, '=', 1) AS name, substr(entry, strpos(entry, '=') + 1) AS value
+      FROM pg_db_role_setting CROSS JOIN unnest(setconfig) AS entry
+      LEFT JOIN pg_authid r ON r.oid = setrole LEFT JOIN pg_database d ON d.oid = setdatabase
+     WHERE NOT coalesce(rolname IN (SELECT json_array_elements_text($1::json)), false)),
+  databases AS (SELECT * FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND NOT datistemplate),
+  rights AS (
+    SELECT format('%s ON DATABASE %I', privilege_type, datname) AS what, bool_or(is_grantable) AS may_grant,
+           CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END AS whom
+      FROM databases, aclexplode(coalesce(datacl, acldefault('d', datdba))) GROUP BY 1, 3),
+  facts (step, name, make, take_back) AS (
+    SELECT 1, format('the role %I', rolname), format('CREATE ROLE %I', rolname), format('DROP ROLE %I', rolname) FROM roles
+    UNION ALL
+    SELECT 2, format('the attributes of %I', rolname),
+           format('ALTER ROLE %I %sSUPERUSER %sINHERIT %sCREATEROLE %sCREATEDB %sLOGIN %sREPLICATION %sBYPASSRLS'
+                  ' CONNECTION LIMIT %s PASSWORD %L VALID UNTIL %L',
+                  VARIADIC ARRAY[rolname::text] || ARRAY(
+                    SELECT CASE WHEN has THEN '' ELSE 'NO' END
+                      FROM unnest(ARRAY[rolsuper, rolinherit, rolcreaterole, rolcreatedb, rolcanlogin, rolreplication,
+                                        rolbypassrls]) AS has)
+                  || ARRAY[rolconnlimit::text, rolpassword, coalesce(rolvaliduntil, 'infinity')::text]), NULL
+      FROM roles
+    UNION ALL
+    SELECT 3, format('%I in %I', member, granted), format('GRANT %I TO %I', granted, member),
+           format('REVOKE %I FROM %I', granted, member) FROM members
+    UNION ALL
+    SELECT 4, format('%I administers %I', member, granted), format('GRANT %I TO %I WITH ADMIN OPTION', granted, member),
+           format('REVOKE ADMIN OPTION FOR %I FROM %I', granted, member) FROM members WHERE admin
+    UNION ALL
+    SELECT 5, format('%s SET %s', prefix, name),
+           CASE WHEN name ~ '^(search_path|temp_tablespaces|(session|local)_preload_libraries)$'
+                THEN format('SELECT set_config(%L, %L, true); %s SET %I FROM CURRENT', name, value, prefix, name)
+                ELSE format('%s SET %I = %L', prefix, name, value) END,
+           format('%s RESET %I', prefix, name) FROM settings
+    UNION ALL
+    SELECT 6, format('the owner and limit of %I', datname),
+           format('ALTER DATABASE %1$I OWNER TO %s; ALTER DATABASE %1$I CONNECTION LIMIT %3$s', datname,
+                  datdba::regrole, datconnlimit), NULL FROM databases
+    UNION ALL
+    SELECT 7, format('%s for %s', what, whom), format('GRANT %s TO %s', what, whom),
+           format('REVOKE %s FROM %s CASCADE', what, whom) FROM rights
+    UNION ALL
+    SELECT 8, format('the grant of %s by %s', what, whom), format('GRANT %s TO %s WITH GRANT OPTION', what, whom),
+           format('REVOKE GRANT OPTION FOR %s FROM %s CASCADE', what, whom) FROM rights WHERE may_grant)
+  SELECT name, make, take_back FROM facts ORDER BY step, name)";
+
+struct RoleFact {
+  std::string name;
+  std::string make;
+  std::string take_back;
+};
+
+model::Result<std::vector<RoleFact>> role_facts(const Context& context,
+                                                ports::SqlSession& session) {
+  const auto& cluster = context.cluster;
+  auto ours = nlohmann::json::array({model::kNodeRole, model::kPoolerRole, cluster.pgpool.user});
+  if (cluster.monitoring.wanted()) ours.push_back(cluster.monitoring.user);
+  const auto rows = session.run({kRoleFacts, {model::to_line(ours)}}, context.deadline);
+  if (!rows) return std::unexpected(rows.error());
+  std::vector<RoleFact> facts;
+  for (const auto& cells : rows->rows) {
+    observe::RowReader row(cells);
+    facts.push_back({.name = row.text(), .make = row.text(), .take_back = row.text()});
+  }
+  return facts;
+}
+
+// Each has its statement in `make`.
+std::vector<RoleFact> role_changes(const std::vector<RoleFact>& wanted,
+                                   const std::vector<RoleFact>& present) {
+  std::set<std::string> wanted_names;
+  std::set<std::string> present_statements;
+  for (const auto& fact : wanted) wanted_names.insert(fact.name);
+  for (const auto& fact : present) present_statements.insert(fact.make);
+  std::vector<RoleFact> changes;
+  for (const auto& fact : wanted)
+    if (!present_statements.contains(fact.make)) changes.push_back(fact);
+  for (const auto& fact : std::views::reverse(present))
+    if (!wanted_names.contains(fact.name) && !fact.take_back.empty())
+      changes.push_back({.name = fact.name, .make = fact.take_back});
+  return changes;
+}
+
+std::unexpected<model::Error> not_carried(const RoleFact& fact, const std::string& why) {
+  return std::unexpected(
+      model::Error{.what = "cannot carry over " + fact.name + ": " + why,
+                   .hint = "undo that change; before a switch, pgmahout upgrade build also helps"});
+}
+
+}  // namespace
+
+Done carry_sequences(const Context& context, ports::SqlSession& source, ports::SqlSession& target) {
+  const auto states = ask_column(context, source, {.text = kSequences});
+  if (!states) return std::unexpected(states.error());
+  return model::without_value(ask_column(context, target, {kSetSequences, {states->at(0)}}));
+}
+
+// One change may bring another about, as a new owner does.
+Done carry_roles(const Context& context, ports::SqlSession& source, ports::SqlSession& target) {
+  constexpr int kRounds = 2;
+  const auto wanted = role_facts(context, source);
+  if (!wanted) return std::unexpected(wanted.error());
+  for (int round = 0;; ++round) {
+    const auto present = role_facts(context, target);
+    if (!present) return std::unexpected(present.error());
+    const auto changes = role_changes(*wanted, *present);
+    if (changes.empty()) return {};
+    if (round == kRounds) return not_carried(changes.front(), "it still differs");
+    for (const auto& change : changes)
+      if (const auto done = ask_column(context, target, {.text = change.make}); !done)
+        return not_carried(change, done.error().what);
+  }
+}
+
+}  // namespace pgmahout::act::upgrade

@@ -1,0 +1,61 @@
+#include "node/act/upgrade/each_database.hpp"
+
+#include "node/observe/sql_values.hpp"
+
+namespace pgmahout::act::upgrade {
+
+model::Result<Session> open_session(const Context& context, const std::string& database) {
+  auto target = local_superuser(context);
+  target.database = database;
+  target.spare_user.clear();
+  target.options +=
+      " -c synchronous_commit=local -c log_statement=none -c log_min_duration_statement=-1"
+      " -c log_min_error_statement=panic -c track_activities=off -c pg_stat_statements.track=none";
+  return context.sql.connect(target, context.deadline);
+}
+
+model::Result<std::vector<std::string>> ask_column(const Context& context,
+                                                   ports::SqlSession& session,
+                                                   const ports::Query& query) {
+  auto rows = session.run(query, context.deadline);
+  if (rows) return observe::first_column(*rows);
+  rows.error().command.clear();
+  return std::unexpected(rows.error());
+}
+
+model::Result<std::vector<std::string>> ask_column(const Context& context,
+                                                   const ports::Query& query) {
+  const auto session = open_session(context);
+  if (!session) return std::unexpected(session.error());
+  return ask_column(context, **session, query);
+}
+
+Done run_found(const Context& context, ports::SqlSession& session, const ports::Query& query) {
+  const auto statements = ask_column(context, session, query);
+  if (!statements) return std::unexpected(statements.error());
+  for (const auto& statement : *statements)
+    if (const auto done = ask_column(context, session, {.text = statement}); !done)
+      return std::unexpected(done.error());
+  return {};
+}
+
+model::Result<std::vector<std::string>> databases_of(const Context& context, bool with_templates) {
+  return ask_column(context, {"SELECT datname FROM pg_database WHERE datallowconn"
+                              " AND datconnlimit <> -2 AND ($1 OR NOT datistemplate) ORDER BY 1",
+                              {with_templates ? "t" : "f"}});
+}
+
+Done in_each_database(const Context& context, const InDatabase& work, bool with_templates) {
+  const auto databases = databases_of(context, with_templates);
+  if (!databases) return std::unexpected(databases.error());
+  for (const auto& database : *databases) {
+    const auto session = open_session(context, database);
+    auto done = session ? work(database, **session) : model::without_value(session);
+    if (done) continue;
+    done.error().what = "in the database " + database + ": " + done.error().what;
+    return done;
+  }
+  return {};
+}
+
+}  // namespace pgmahout::act::upgrade

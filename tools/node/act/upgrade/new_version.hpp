@@ -1,0 +1,24 @@
+#pragma once
+
+#include "node/act/upgrade/node_steps.hpp"
+#include "node/act/upgrade/pg_upgrade.hpp"
+
+// Makes the new version's servers, beside the old ones. These run on the primary's node.
+namespace pgmahout::act::upgrade {
+
+/// Makes the databases refuse DDL, and publishes them.
+[[nodiscard]] Done prepare_mirror(const Context& context, const Record& record);
+
+/// Converts a copy of the running primary, which then follows it by logical replication. It
+/// replaces an earlier build.
+[[nodiscard]] Done build_online(const Context& context, const Record& record,
+                                const OnStep& on_step);
+
+/// Converts the stopped primary, whose data stay as they are. `context` has the deadline.
+[[nodiscard]] Done build_offline(const Context& context, Crew& crew, const Beginnings& beginnings,
+                                 const OnStep& on_step);
+
+/// Brings every extension to the version that its package has.
+[[nodiscard]] Done update_extensions(const Context& context);
+
+}  // namespace pgmahout::act::upgrade

@@ -1,0 +1,270 @@
+#include "node/act/upgrade/node_steps.hpp"
+
+#include <array>
+#include <filesystem>
+
+#include "model/stack.hpp"
+#include "model/synchronous.hpp"
+#include "node/act/ask_nodes.hpp"
+#include "node/act/backup/last_wal.hpp"
+#include "node/act/backup/other_version.hpp"
+#include "node/act/backup/repository.hpp"
+#include "node/act/clone/clone.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/guard/arm_primary.hpp"
+#include "node/act/logical/slot_record.hpp"
+#include "node/act/manager.hpp"
+#include "node/act/pause.hpp"
+#include "node/act/replication/streaming.hpp"
+#include "node/act/upgrade/mirror.hpp"
+#include "node/act/upgrade/server_beside.hpp"
+#include "ports/files.hpp"
+#include "render/quote.hpp"
+
+namespace pgmahout::act::upgrade {
+
+namespace {
+
+constexpr ports::Duration kOrderlyStopTimeout{60000};
+
+struct Step {
+  const Context& base;
+  const Record& record;
+  const BothVersions& both;
+
+  [[nodiscard]] Context serving() const { return both.serving(record.serving); }
+  [[nodiscard]] Context other() const { return both.beside(record.other()); }
+  [[nodiscard]] const model::Node& primary() const { return *base.cluster.find(record.primary); }
+  [[nodiscard]] bool leads() const { return record.primary == base.self.name; }
+};
+
+Done stop_manager(const Context& serving) {
+  if (!model::traits_of(serving.cluster).runs_server) return {};
+  return model::without_value(
+      run_program(serving, {.argv = {"sudo", "-n", serving.layout.systemctl_command, "stop",
+                                     serving.layout.manager_service}}));
+}
+
+// A record from elsewhere must never cost the data that this node serves.
+Done check_other_is_idle(const Context& base, const Record& record) {
+  if (major_of(base) == record.serving && record.stage != model::UpgradeStage::switching) return {};
+  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                      .what = "its switch between the versions is not complete",
+                                      .node = base.self.name,
+                                      .hint = "see pgmahout status"});
+}
+
+// A former primary may have kept slots of an earlier build.
+Done clear(const Step& step) {
+  if (major_of(step.base) != step.record.from || step.record.is_switched())
+    return std::unexpected(
+        model::Error{.what = "the new version serves", .node = step.base.self.name});
+  auto done = stop_beside(step.other());
+  if (done) done = remove_version(step.other());
+  if (done && step.record.online) done = drop_slots(step.serving());
+  return done ? write_passfile(step.serving(), step.other()) : done;
+}
+
+Done follow(const Step& step) {
+  auto done = write_passfile(step.serving(), step.other());
+  if (done) done = start_beside(step.other(), step.primary());
+  if (!done || step.leads()) return done;
+  return wait_until_streaming(step.other(), step.base.self, step.primary());
+}
+
+Done copy(const Step& step) {
+  const auto cloned = clone::run(
+      step.other(), {.primary = step.primary(), .on_progress = [](const clone::Progress&) {}});
+  return cloned ? follow(step) : model::without_value(cloned);
+}
+
+// Otherwise the shutdowns do the checkpoints' work while clients wait.
+Done ready(const Step& step) {
+  const Context serving = step.serving();
+  auto done = check_settings(step.other(), own_settings(serving));
+  if (done && (step.record.online || step.record.is_switched()) &&
+      !step.other().server.control_data(serving.deadline))
+    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                        .what = "the other version's data are gone",
+                                        .node = serving.self.name,
+                                        .hint = "end the upgrade with finish or cancel"});
+  for (const Context& server : {serving, step.other()})
+    if (done && server.server.postmaster())
+      if (const auto made = ask_column(server, {.text = "CHECKPOINT"}); !made)
+        server.log.warn("{}", to_string(made.error()));
+  if (done) done = serving.manager.set_paused(serving, true);
+  return done ? model::without_value(pause(serving, kSwitchReason)) : done;
+}
+
+Done still(const Step& step) { return stop_manager(step.serving()); }
+
+// After a cut the node may have the files of either version, and either may run.
+Done halt(const Step& step) {
+  if (auto done = fence_for_switch(step.base); !done) return done;
+  const Context present = step.both.serving(major_of(step.base));
+  const Context absent = step.both.beside(step.record.from + step.record.to - major_of(step.base));
+  std::array<Done, 2> stopped;
+  step.base.runner.run({[&] { stopped[0] = stop_serving(present); },
+                        [&] {
+                          stopped[1] = stop_beside(absent);
+                          if (stopped[1])
+                            stopped[1] =
+                                absent.server.stop(ports::StopMode::immediate, absent.deadline);
+                        }});
+  return stopped[0] ? stopped[1] : stopped[0];
+}
+
+// The first commits must wait for standbys too, before any service has said so.
+Done carry_settings(const Step& step) {
+  const Context serving = step.serving();
+  std::string settings = own_settings(step.both.serving(step.record.leaving));
+  if (step.leads() && serving.cluster.replication.is_strict()) {
+    const auto names =
+        render::quote_postgresql(model::synchronous_names(serving.cluster, serving.self));
+    if (!names) return std::unexpected(names.error());
+    settings += "synchronous_standby_names = " + *names + "\n";
+  }
+  return ports::write_file(serving.cluster.postgresql.data_directory + "/postgresql.auto.conf",
+                           settings);
+}
+
+// A paused Patroni starts standbys only.
+Done serve(const Step& step) {
+  const Context serving = step.serving();
+  Done done;
+  // The unit may not have noticed yet that its server has ended.
+  if (major_of(step.base) == step.record.serving)
+    done = serving.server.stop(ports::StopMode::orderly, serving.deadline);
+  if (done) done = run_files_script(serving, {"serve", std::to_string(step.record.serving)});
+  if (done) done = carry_settings(step);
+  if (done) done = set_role(serving, step.primary());
+  if (done && step.record.serving != step.record.leaving) done = forget_primary(serving);
+  if (done) done = forget_slots(serving);
+  if (done) done = unfence(serving);
+  if (done) done = serving.server.start(serving.deadline);
+  if (done && !serving.server.postmaster()) done = serving.manager.restart(serving);
+  return done;
+}
+
+// The fence is still ours if the switch was given up for a primary that the user has promoted.
+Done settle(const Step& step) {
+  const Context serving = step.serving();
+  auto done = run_files_script(serving, {"settle"});
+  const auto fence = read_fence(serving).value_or(std::nullopt);
+  if (done && fence && fence->reason == kSwitchReason) done = model::without_value(let_go(serving));
+  if (done && !fence && model::traits_of(serving.cluster).runs_server)
+    done = serving.server.start(serving.deadline);
+  return done;
+}
+
+Done end_pause(const Step& step) {
+  const Context serving = step.serving();
+  const auto paused = read_pause(serving).value_or(std::nullopt);
+  if (!paused || paused->reason != kSwitchReason) return {};
+  const auto done = serving.manager.set_paused(serving, false);
+  return done ? model::without_value(resume(serving)) : done;
+}
+
+// The old version's backups must reach its last commit, and a restore of them needs its settings.
+Done remove_other(const Step& step) {
+  const Context other = step.other();
+  auto done = stop_beside(other);
+  auto backups = backups_of(other);
+  const bool has_data = other.server.control_data(other.deadline).has_value();
+  if (done && has_data && other.cluster.backup.wanted() && step.record.is_switched())
+    done = push_last_wal(other, backups, {});
+  if (done && step.record.is_switched())
+    done = keep_configuration(
+        other, kept_file(step.record.from, other.layout.postgresql_conf + "/postgresql.conf"));
+  return done ? remove_version(other) : done;
+}
+
+// The preparation may have been cut off before the node had any files.
+Done end_upgrade(const Context& base, const Record& record) {
+  auto done = check_other_is_idle(base, record);
+  if (done && has_both_versions(base, record)) {
+    const auto both = BothVersions::open(base, record);
+    done = both ? remove_other({base, record, *both}) : model::without_value(both);
+  }
+  if (done && record.online) {
+    const auto standby = ask_column(base, {.text = "SELECT pg_is_in_recovery()"});
+    if (!standby) return std::unexpected(standby.error());
+    done = standby->at(0) == "f" ? remove_mirror(base) : drop_slots(base);
+  }
+  std::error_code failure;
+  if (done && std::filesystem::exists(std::string(kKeptFiles) + "/files", failure))
+    done = run_files_script(base, {"end"});
+  if (done) done = ports::remove_tree(home_of(base));
+  return done ? base.store.remove(model::kUpgradeRecord) : done;
+}
+
+struct NamedStep {
+  std::string_view name;
+  Done (*take)(const Step&);
+};
+
+constexpr auto kNodeSteps = std::to_array<NamedStep>({{"clear", clear},
+                                                      {"copy", copy},
+                                                      {"ready", ready},
+                                                      {"still", still},
+                                                      {"halt", halt},
+                                                      {"serve", serve},
+                                                      {"settle", settle},
+                                                      {"resume", end_pause},
+                                                      {"follow", follow}});
+
+}  // namespace
+
+Done fence_for_switch(const Context& context) {
+  return note_fence(context, {.reason = kSwitchReason, .operation = "upgrade", .held = true});
+}
+
+// The signal is quicker than the unit.
+Done stop_serving(const Context& serving) {
+  serving.server.ask_to_stop();
+  Done done;
+  if (!serving.server.ends_within(serving.deadline.within(kOrderlyStopTimeout)))
+    done = serving.server.stop(ports::StopMode::immediate, serving.deadline);
+  return done ? stop_manager(serving) : done;
+}
+
+Done take_step(const Context& context, std::string_view step, const Record& record) {
+  if (step == "end") return end_upgrade(context, record);
+  if (step == "note") return write_record(context, record);
+  const auto* found = std::ranges::find(kNodeSteps, step, &NamedStep::name);
+  if (found == kNodeSteps.end() || context.cluster.find(record.primary) == nullptr)
+    return std::unexpected(model::Error{.kind = model::ErrorKind::invalid,
+                                        .what = "the request names no such step, or no such node"});
+  const auto both = BothVersions::open(context, record);
+  if (!both) return std::unexpected(both.error());
+  if (auto done = write_record(context, record); !done) return done;
+  return found->take({context, record, *both});
+}
+
+Done Crew::on_self(std::string_view step) {
+  ++record_.serial;
+  return take_step(context_, step, record_);
+}
+
+Done Crew::on_peers(std::string_view step, const ports::Deadline& deadline) {
+  Context bounded = context_;
+  bounded.deadline = deadline;
+  const nlohmann::json request{
+      {"operation", "upgrade"}, {"step", step}, {"record", to_json(record_)}};
+  for (const auto& answer :
+       ports::at_once(context_.runner, peers(context_),
+                      [&](const model::Node* node) { return ask_agent(bounded, *node, request); }))
+    if (!answer) return std::unexpected(answer.error());
+  return {};
+}
+
+// This node's record is never older than another's.
+Done Crew::on_all(std::string_view step) {
+  if (auto done = on_self("note"); !done) return done;
+  std::array<Done, 2> done;
+  context_.runner.run({[&] { done[0] = take_step(context_, step, record_); },
+                       [&] { done[1] = on_peers(step, context_.deadline); }});
+  return done[0] ? done[1] : done[0];
+}
+
+}  // namespace pgmahout::act::upgrade

@@ -1,0 +1,150 @@
+#include "node/act/upgrade/pg_upgrade.hpp"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <sstream>
+#include <thread>
+
+#include "node/act/clone/tablespaces.hpp"
+#include "node/act/upgrade/each_database.hpp"
+#include "node/act/upgrade/server_beside.hpp"
+#include "ports/files.hpp"
+
+namespace pgmahout::act::upgrade {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr int kFirstWithChecksumsByDefault = 18;
+constexpr std::size_t kLongestReason = 1500;
+
+constexpr const char* kBeginnings = R"(
+  SELECT unnest(ARRAY[
+           (SELECT rolname::text FROM pg_authid WHERE oid = 10),
+           '--encoding=' || pg_encoding_to_char(encoding), '--lc-collate=' || datcollate, '--lc-ctype=' || datctype,
+           '--wal-segsize=' || pg_size_bytes(current_setting('wal_segment_size')) / 1048576,
+           CASE WHEN current_setting('data_checksums')::bool THEN '--data-checksums'
+                WHEN $1::bool THEN '--no-data-checksums' END])
+    FROM pg_database WHERE datname = 'template0')";
+
+// Databases and roles may have settings that would stop pg_dump or pg_restore.
+constexpr const char* kPlainSessions =
+    "-c role=none -c statement_timeout=0 -c lock_timeout=0 -c default_transaction_read_only=off"
+    " -c default_transaction_isolation=read\\ committed -c idle_in_transaction_session_timeout=0";
+
+std::string work_directory(const Conversion& conversion) {
+  return home_of(conversion.new_version) + "/pg_upgrade";
+}
+
+void add_line(std::string& reason, const std::string& line) {
+  const auto begin = line.find_first_not_of(' ');
+  if (begin != std::string::npos && reason.size() < kLongestReason)
+    reason += (reason.empty() ? "" : " ") + line.substr(begin);
+}
+
+// Before 15 the files lie in the working directory.
+std::string reason_of(const Conversion& conversion, const ports::ShellResult& result) {
+  std::string reason;
+  std::istringstream lines(result.output + result.errors);
+  for (std::string line; std::getline(lines, line);)
+    if (line.ends_with(" ok"))
+      reason.clear();
+    else if (!line.starts_with("---") && !line.contains("pg_upgrade_output.d"))
+      add_line(reason, line);
+  std::error_code failure;
+  for (const auto& directory :
+       {work_directory(conversion), conversion.new_data + "/pg_upgrade_output.d"})
+    for (const auto& entry : fs::recursive_directory_iterator(directory, failure)) {
+      const auto kind = entry.path().extension();
+      if (kind != ".txt" && kind != ".log") continue;
+      std::istringstream file(ports::read_file(entry.path()).value_or(""));
+      for (std::string line; std::getline(file, line);)
+        if (kind == ".txt" || line.contains("ERROR: ") || line.contains("FATAL: "))
+          add_line(reason, line);
+    }
+  return reason;
+}
+
+Done make_empty_cluster(const Conversion& conversion) {
+  const Context& next = conversion.new_version;
+  auto done = remove_data(next, conversion.new_data, major_of(next));
+  if (done) done = ports::remove_tree(work_directory(conversion));
+  if (done) done = ports::make_directories(work_directory(conversion));
+  if (!done) return done;
+  ports::Command initdb{.argv = {next.layout.postgresql_bin + "/initdb",
+                                 "--pgdata=" + conversion.new_data, "--no-sync", "--locale=C",
+                                 "--auth=reject", "--username=" + conversion.beginnings.superuser}};
+  const auto& more = conversion.beginnings.initdb_options;
+  initdb.argv.insert(initdb.argv.end(), more.begin(), more.end());
+  return model::without_value(run_program(next, initdb));
+}
+
+model::Result<std::string> options_for(const Context& version, const std::string& data,
+                                       const std::vector<std::string>& more) {
+  auto options = closed_options(version);
+  if (!options) return std::unexpected(options.error());
+  options->insert(options->end(), {"-c", "data_directory=" + data});
+  options->insert(options->end(), more.begin(), more.end());
+  return ports::quote(*options);
+}
+
+model::Result<ports::Command> pg_upgrade_command(const Conversion& conversion) {
+  const auto& [old, next, beginnings, old_data, new_data, transfer] = conversion;
+  // Old data that may serve again keep their WAL for the archive.
+  const auto old_options = options_for(
+      old, old_data, {"-c", transfer == Transfer::copy ? "archive_mode=on" : "archive_mode=off"});
+  // Up to 17.5 pg_upgrade fails with any other limit.
+  const auto new_options = options_for(next, new_data, {"-c", "max_slot_wal_keep_size=-1"});
+  if (!old_options) return std::unexpected(old_options.error());
+  if (!new_options) return std::unexpected(new_options.error());
+  // The port beside may be in use, and its socket with it.
+  const std::string work = work_directory(conversion);
+  ports::Command command{
+      .argv = {"env", "-C", work, next.layout.postgresql_bin + "/pg_upgrade",
+               "--old-bindir=" + old.layout.postgresql_bin, "--old-datadir=" + old_data,
+               "--new-bindir=" + next.layout.postgresql_bin, "--new-datadir=" + new_data,
+               "--old-options=" + *old_options, "--new-options=" + *new_options,
+               fmt::format("--old-port={}", old.cluster.postgresql.port),
+               fmt::format("--new-port={}", next.cluster.postgresql.port), "--socketdir=" + work,
+               "--username=" + beginnings.superuser,
+               fmt::format("--jobs={}", std::max(1U, std::thread::hardware_concurrency()))},
+      .environment = {{"LC_ALL", "C"}, {"PGOPTIONS", kPlainSessions}}};
+  if (transfer == Transfer::check) command.argv.emplace_back("--check");
+  if (transfer == Transfer::link) command.argv.emplace_back("--link");
+  return command;
+}
+
+}  // namespace
+
+model::Result<Beginnings> ask_beginnings(const Context& serving, int new_major) {
+  auto words =
+      ask_column(serving, {kBeginnings, {new_major >= kFirstWithChecksumsByDefault ? "t" : "f"}});
+  if (!words) return std::unexpected(words.error());
+  std::erase(*words, "");
+  if (words->empty()) return std::unexpected(model::Error{.what = "there is no template0"});
+  return Beginnings{words->front(), {words->begin() + 1, words->end()}};
+}
+
+Done run_pg_upgrade(const Conversion& conversion) {
+  const Context& next = conversion.new_version;
+  auto done = make_empty_cluster(conversion);
+  // An interrupted run may have filled the tablespaces before it linked them.
+  if (conversion.transfer == Transfer::copy)
+    for (const auto& location : clone::used_locations(conversion.old_data))
+      if (done) done = clone::clear_location(location, major_of(next));
+  if (!done) return done;
+  const auto command = pg_upgrade_command(conversion);
+  if (!command) return std::unexpected(command.error());
+  const auto result = next.shell.run({.node = next.self.name}, *command, next.deadline);
+  if (result && result->exit_status == 0) return {};
+  if (!result)
+    return std::unexpected(model::Error{.kind = result.error().kind,
+                                        .what = "pg_upgrade did not end: " + result.error().what,
+                                        .node = next.self.name});
+  return std::unexpected(model::Error{.what = "pg_upgrade says: " + reason_of(conversion, *result),
+                                      .node = next.self.name});
+}
+
+}  // namespace pgmahout::act::upgrade

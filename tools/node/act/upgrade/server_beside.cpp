@@ -1,0 +1,195 @@
+#include "node/act/upgrade/server_beside.hpp"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <sstream>
+
+#include "node/act/backup/queue.hpp"
+#include "node/act/clone/standby_files.hpp"
+#include "node/act/clone/tablespaces.hpp"
+#include "node/act/replication/conninfo.hpp"
+#include "ports/files.hpp"
+#include "render/pg_hba.hpp"
+#include "render/subject.hpp"
+
+namespace pgmahout::act::upgrade {
+
+namespace {
+
+// The unit runs this script if it exists.
+constexpr const char* kStartScript = "/start";
+constexpr const char* kAutoConf = "postgresql.auto.conf";
+
+// Only postgres and root can reach the socket.
+std::string rules_for_nodes(const model::Cluster& cluster) {
+  const char* type = cluster.tls.mode == model::TlsMode::required ? "hostssl" : "host";
+  std::string rules = "local all all trust\n";
+  for (const auto& address : render::cluster_addresses(cluster))
+    rules += fmt::format("{} all,replication {},\"{}\" {} scram-sha-256\n", type, model::kNodeRole,
+                         cluster.postgresql.replication_user, address);
+  return rules;
+}
+
+bool is_of_wal(const std::string& name) {
+  constexpr std::size_t kWalNameLength = 24;
+  constexpr std::size_t kTimelineLength = 8;
+  const auto digits = std::min(name.find_first_not_of("0123456789ABCDEF"), name.size());
+  return digits == kWalNameLength || (digits == kTimelineLength && name.ends_with(".history"));
+}
+
+void add_options(std::vector<std::string>& options, const model::Parameters& parameters) {
+  for (const auto& [name, value] : parameters)
+    options.insert(options.end(), {"-c", fmt::format("{}={}", name, value)});
+}
+
+// The WAL is archived as ever, so that the backups have no gap if this version serves again.
+model::Parameters parameters_beside(const Context& beside) {
+  return {{"port", std::to_string(beside.cluster.postgresql.port)},
+          {"archive_mode", "on"},
+          {"archive_command",
+           kept_file(major_of(beside), render::archive_script(beside.layout)) + " %p %f"},
+          {"default_transaction_read_only", "on"},
+          {"max_logical_replication_workers", "64"},
+          {"wal_receiver_timeout", "60s"},
+          {"wal_sender_timeout", "60s"},
+          // A switch waits until a subscription's last commit is flushed.
+          {"wal_writer_delay", "10ms"}};
+}
+
+}  // namespace
+
+// The command line wins over postgresql.auto.conf.
+model::Result<std::vector<std::string>> closed_options(const Context& beside) {
+  const std::string home = home_of(beside);
+  const std::string rules = rules_for_nodes(beside.cluster);
+  auto done = ports::make_directories(home);
+  if (done) done = ports::replace_files({{home + "/hba.conf", rules}, {home + "/ident.conf", ""}});
+  if (!done) return std::unexpected(done.error());
+  std::vector<std::string> options;
+  add_options(options, {{"config_file", kept_file(major_of(beside), beside.layout.postgresql_conf +
+                                                                        "/postgresql.conf")},
+                        {"hba_file", home + "/hba.conf"},
+                        {"ident_file", home + "/ident.conf"},
+                        {"external_pid_file", home + "/pid"},
+                        {"unix_socket_directories", home},
+                        {"archive_mode", "off"},
+                        {"restore_command", ""},
+                        {"synchronous_standby_names", ""},
+                        {"shared_buffers", "128MB"}});
+  return options;
+}
+
+Done write_passfile(const Context& serving, const Context& beside) {
+  const auto text = ports::read_file(passfile(serving));
+  if (!text) return std::unexpected(text.error());
+  const std::string port = fmt::format(":{}:", serving.cluster.postgresql.port);
+  std::string moved;
+  std::istringstream lines(*text);
+  for (std::string line; std::getline(lines, line);)
+    if (const auto at = line.find(port + "*:"); at != std::string::npos)
+      moved +=
+          line.replace(at, port.size(), fmt::format(":{}:", beside.cluster.postgresql.port)) + "\n";
+  if (auto done = ports::make_directories(home_of(beside)); !done) return done;
+  return ports::write_file(passfile(beside), moved);
+}
+
+std::string own_settings(const Context& context) {
+  return clone::without_parameters(
+      context.server.data_file(kAutoConf), [](const std::string& name) {
+        return name.starts_with("primary_") || name.starts_with("recovery_target");
+      });
+}
+
+Done set_role(const Context& context, const model::Node& primary) {
+  const bool is_standby = primary.name != context.self.name;
+  std::string settings = own_settings(context);
+  if (is_standby)
+    settings +=
+        clone::standby_auto_conf("", {.primary_conninfo = primary_conninfo(context, primary),
+                                      .primary_slot_name = context.self.slot_name});
+  const auto done =
+      ports::write_file(context.cluster.postgresql.data_directory + "/" + kAutoConf, settings);
+  return done ? context.server.set_standby_signal(is_standby) : done;
+}
+
+Done start_beside(const Context& beside, const model::Node& primary) {
+  if (beside.server.postmaster()) return {};
+  auto argv = closed_options(beside);
+  if (!argv) return std::unexpected(argv.error());
+  add_options(*argv, parameters_beside(beside));
+  argv->insert(argv->begin(), {beside.layout.postgresql_bin + "/postgres", "-D",
+                               beside.cluster.postgresql.data_directory});
+  auto done = set_role(beside, primary);
+  if (done)
+    done = ports::write_file(home_of(beside) + kStartScript, "exec " + ports::quote(*argv) + "\n");
+  return done ? beside.server.start(beside.deadline) : done;
+}
+
+Done stop_beside(const Context& beside) {
+  const std::string script = home_of(beside) + kStartScript;
+  std::error_code failure;
+  if (!std::filesystem::exists(script, failure) && !beside.server.postmaster()) return {};
+  auto done = ports::remove_tree(script);
+  if (done) done = ports::sync_directory(home_of(beside));
+  if (!done) return done;
+  // Not by stop(): that would also end a server on these data that serves.
+  return model::without_value(
+      run_program(beside, {.argv = {"sudo", "-n", beside.layout.systemctl_command, "stop",
+                                    beside.layout.postgresql_service}}));
+}
+
+Done check_settings(const Context& beside, const std::string& settings) {
+  const std::string file = home_of(beside) + "/settings.conf";
+  auto done = ports::make_directories(home_of(beside));
+  if (done) done = ports::write_file(file, settings);
+  if (!done) return done;
+  const auto tried =
+      beside.shell.run({.node = beside.self.name},
+                       {.argv = {beside.layout.postgresql_bin + "/postgres", "-D", home_of(beside),
+                                 "--config-file=" + file, "-C", "port"},
+                        .environment = {{"LC_ALL", "C"}}},
+                       beside.deadline);
+  if (!tried || tried->exit_status == 0) return model::without_value(tried);
+  const std::string first = tried->errors.substr(0, tried->errors.find('\n'));
+  const auto mark = first.find(":  ");
+  const std::string why = mark == std::string::npos ? first : first.substr(mark + 3);
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::refused,
+                   .what = fmt::format("PostgreSQL {} rejects what ALTER SYSTEM has set: {}",
+                                       major_of(beside), why.substr(0, why.find(" in file "))),
+                   .node = beside.self.name,
+                   .hint = "remove it with ALTER SYSTEM RESET"});
+}
+
+Done remove_data(const Context& context, const std::string& directory, int major) {
+  constexpr ports::Duration kEndTimeout{20000};
+  ports::local::SystemdServer server(context.shell,
+                                     {.node = context.self.name, .data_directory = directory});
+  auto done = server.stop(ports::StopMode::immediate,
+                          ports::Deadline(context.deadline.clock(), kEndTimeout));
+  // What an interruption leaves must not look like a cluster.
+  if (done) done = ports::remove_tree(directory + "/global/pg_control");
+  for (const auto& location : clone::used_locations(directory))
+    if (done) done = clone::clear_location(location, major);
+  return done ? ports::remove_tree(directory) : done;
+}
+
+// The archive may hold files of the user's.
+Done remove_version(const Context& beside) {
+  const auto& postgresql = beside.cluster.postgresql;
+  auto done = remove_data(beside, postgresql.data_directory, major_of(beside));
+  for (const char* suffix : {"-new", "-old", "-restored"})
+    if (done)
+      done =
+          remove_data(beside, postgresql.data_directory + ".pgmahout" + suffix, major_of(beside));
+  for (const char* suffix : {"-journal", "-lock", "-restored.lock"})
+    if (done) done = ports::remove_tree(postgresql.data_directory + ".pgmahout" + suffix);
+  if (done) done = ports::remove_tree(waiting_directory(beside));
+  for (const auto& name : archived_in(postgresql.archive_directory))
+    if (done && is_of_wal(name))
+      done = ports::remove_tree(postgresql.archive_directory + "/" + name);
+  return done;
+}
+
+}  // namespace pgmahout::act::upgrade

@@ -1,0 +1,288 @@
+#include "node/act/upgrade/version_switch.hpp"
+
+#include <fmt/format.h>
+
+#include "model/parse.hpp"
+#include "node/act/ask_nodes.hpp"
+#include "node/act/backup/last_wal.hpp"
+#include "node/act/backup/repository.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/manager.hpp"
+#include "node/act/pooler/held_clients.hpp"
+#include "node/act/replication/streaming.hpp"
+#include "node/act/upgrade/last_writes.hpp"
+#include "node/act/upgrade/new_version.hpp"
+
+namespace pgmahout::act::upgrade {
+
+namespace {
+
+using model::UpgradeStage;
+
+constexpr std::chrono::hours kWholeSwitch{24};
+constexpr ports::Duration kServeTimeout{600000};
+constexpr ports::Duration kServePoll{100};
+constexpr ports::Duration kPeerTimeout{10000};
+constexpr ports::Duration kOldWalTimeout{30000};
+
+// Stopping halfway would leave the cluster down, so the caller's end does not stop a switch.
+Context steady(const Context& asked) {
+  Context context = asked;
+  context.deadline = ports::Deadline(asked.deadline.clock(), kWholeSwitch);
+  return context;
+}
+
+/// One switch, or the recovery of one.
+class VersionSwitch {
+ public:
+  VersionSwitch(const Context& context, const BothVersions& both, const Record& record,
+                const OnStep& on_step)
+      : context_(context),
+        both_(both),
+        crew_(context, record),
+        record_(crew_.record()),
+        on_step_(on_step) {}
+
+  [[nodiscard]] Done run(const Context& asked, const SwitchOrder& order) {
+    record_.leaving = record_.serving;
+    const bool converts = !record_.online && order.target == record_.to;
+    if (converts) record_.primary = context_.self.name;
+    record_.stage = UpgradeStage::switching;
+    on_step_("pausing automatic failover");
+    auto done = crew_.on_all("ready");
+    if (done && record_.online) done = switch_online(order);
+    if (done && converts) done = convert_offline(asked, order);
+    if (done && !record_.online && !converts) done = go_back_offline();
+    if (is_down_) return incomplete(done.error());
+    if (auto settled = settle(); !settled) return incomplete(settled.error());
+    if (done || record_.serving != record_.leaving) return done;
+    if (done.error().kind != model::ErrorKind::refused &&
+        done.error().kind != model::ErrorKind::interrupted)
+      done.error().kind = model::ErrorKind::failed;
+    done.error().what += fmt::format("; PostgreSQL {} serves as before", record_.serving);
+    return done;
+  }
+
+  [[nodiscard]] Done recover() {
+    const auto replaced = is_replaced();
+    if (!replaced) return std::unexpected(replaced.error());
+    Done done;
+    if (*replaced) {
+      on_step_("another node was promoted meanwhile, and stays primary");
+      done = crew_.on_self("halt");
+    } else {
+      done = crew_.on_all("halt");
+      if (done) done = serve();
+    }
+    if (done) done = settle();
+    return done ? done : incomplete(done.error());
+  }
+
+ private:
+  [[nodiscard]] Context serving() const { return both_.serving(record_.serving); }
+
+  [[nodiscard]] std::unexpected<model::Error> incomplete(model::Error error) const {
+    error.kind = model::ErrorKind::incomplete;
+    error.hint += (error.hint.empty() ? "" : "; then ") + std::string("run the command again");
+    return std::unexpected(error);
+  }
+
+  // A standby that the user has promoted, while this node was away, has commits that it lacks.
+  [[nodiscard]] model::Result<bool> is_replaced() const {
+    const Context here = serving();
+    const auto control = here.server.control_data(here.deadline);
+    if (!control) return std::unexpected(control.error());
+    for (const auto* node : peers(here)) {
+      const auto peer = ask_through_agent(here, *node, kPeerTimeout);
+      if (!peer.server && !peer.stopped)
+        return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                            .what = "it does not say whether it was promoted",
+                                            .node = node->name,
+                                            .hint = "run the command again"});
+      const auto cluster =
+          peer.server ? peer.server->system_identifier : peer.stopped->system_identifier;
+      const auto timeline = peer.server ? peer.server->timeline : peer.stopped->timeline;
+      if (cluster == control->system_identifier && timeline > control->timeline()) return true;
+    }
+    return control->was_standby && !here.server.is_fresh_copy();
+  }
+
+  [[nodiscard]] Done switch_online(const SwitchOrder& order) {
+    const Context old = serving();
+    const Context other = both_.beside(order.target);
+    LastWrites writes(old, other);
+    auto done = crew_.on_all("still");
+    if (done) done = writes.approach(order.limit);
+    if (!done) return done;
+    on_step_("bringing the last writes over");
+    return with_clients_held(old, old.self, order.end_transactions, [&] {
+      auto handed = fence_for_switch(old);
+      if (handed) handed = writes.hand_over(order.limit);
+      if (handed) handed = halt_all();
+      return conclude(handed ? writes.check_nothing_followed() : handed);
+    });
+  }
+
+  // Only the conversion gives way to Ctrl-C. The old standbys run until it is complete.
+  [[nodiscard]] Done convert_offline(const Context& asked, const SwitchOrder& order) {
+    const Context old = serving();
+    const auto beginnings = ask_beginnings(old, record_.to);
+    auto done = beginnings ? crew_.on_all("clear") : model::without_value(beginnings);
+    if (!done) return done;
+    on_step_("stopping the primary");
+    return with_clients_held(old, old.self, order.end_transactions, [&] {
+      auto built = crew_.on_self("halt");
+      if (built) built = build_offline(asked, crew_, *beginnings, on_step_);
+      if (built) built = await_new_standbys();
+      return conclude(built ? halt_all() : built);
+    });
+  }
+
+  // This node may be a standby of the new version, so it could not bring that back.
+  [[nodiscard]] Done go_back_offline() {
+    is_down_ = true;
+    auto done = change_record();
+    if (done) done = halt_all();
+    if (done) done = serve();
+    is_down_ = !done;
+    return done;
+  }
+
+  // It may fail after the record has reached the disk, so only a recovery can tell what holds.
+  [[nodiscard]] Done change_record() {
+    record_.serving = record_.other();
+    record_.since = ports::timestamp(context_.deadline.clock());
+    return crew_.on_self("note");
+  }
+
+  [[nodiscard]] Done await_new_standbys() const {
+    const Context next = within(both_.beside(record_.to), kServeTimeout);
+    const auto session = open_session(next);
+    return session ? await_standbys(next, **session) : model::without_value(session);
+  }
+
+  [[nodiscard]] Done halt_all() {
+    on_step_("stopping both versions");
+    auto done = crew_.on_all("halt");
+    is_halted_ = done.has_value();
+    return done;
+  }
+
+  // Starts the other version if all went well, and otherwise the former one.
+  [[nodiscard]] Done conclude(Done outcome) {
+    is_down_ = true;
+    if (outcome) {
+      if (auto noted = change_record(); !noted) return noted;
+    } else if (!is_halted_) {
+      // A node that does not answer is a standby of the former version, or is fenced.
+      if (auto halted = crew_.on_self("halt"); !halted) return halted;
+      if (const auto halted = crew_.on_peers("halt", context_.deadline.within(kServeTimeout));
+          !halted)
+        context_.log.warn("{}", to_string(halted.error()));
+    }
+    if (auto served = serve(); !served) return served;
+    is_down_ = false;
+    return outcome;
+  }
+
+  [[nodiscard]] Done serve() {
+    on_step_(fmt::format("starting PostgreSQL {}", record_.serving));
+    const Context here = within(serving(), kServeTimeout);
+    auto done = here.manager.forget_leaders(here);
+    if (done) done = crew_.on_all("serve");
+    if (!done) return done;
+    const auto writes = [&] { return poll_server(here, here.self, kPeerTimeout).accepts_writes(); };
+    if (!ports::wait_until(writes, here.deadline, kServePoll))
+      return std::unexpected(
+          model::Error{.what = "it does not accept writes", .node = here.self.name});
+    for (const auto* node : peers(here))
+      if (done) done = wait_until_streaming(here, *node, here.self);
+    if (done && record_.online) done = unsubscribe(here);
+    return done ? note_transaction(here) : done;
+  }
+
+  [[nodiscard]] Done note_transaction(const Context& here) {
+    if (record_.serving == record_.leaving) return {};
+    const auto next =
+        ask_column(here, {.text = "SELECT txid_snapshot_xmax(txid_current_snapshot())"});
+    if (!next) return std::unexpected(next.error());
+    record_.transaction = model::parse_number<std::int64_t>(next->at(0)).value_or(0);
+    Journal(here, "upgrade").note({{"serves", record_.serving}, {"left", record_.leaving}});
+    return {};
+  }
+
+  // Automatic failover is on again before the slower steps.
+  [[nodiscard]] Done settle() {
+    on_step_("resuming automatic failover");
+    auto done = crew_.on_all("settle");
+    if (done) done = await_manager();
+    if (done) done = crew_.on_all("resume");
+    if (!done) return done;
+    record_.stage =
+        record_.online || record_.is_switched() ? UpgradeStage::built : UpgradeStage::prepared;
+    if (done = crew_.on_all("note"); !done) return done;
+    save_last_wal();
+    return record_.online ? resume_mirror(context_, record_) : done;
+  }
+
+  // A Patroni that knows no leader would elect one as soon as its pause ends.
+  [[nodiscard]] Done await_manager() const {
+    const Context here = within(serving(), kServeTimeout);
+    const auto knows_primary = [&] {
+      const auto views = here.manager.members(within(here, kPeerTimeout));
+      return views &&
+             std::ranges::any_of(*views, [](const auto& view) { return view.up && view.primary; });
+    };
+    if (ports::wait_until(knows_primary, here.deadline, 2 * kServePoll)) return {};
+    return std::unexpected(model::Error{.what = "the cluster manager has not found the primary",
+                                        .hint = "see pgmahout status"});
+  }
+
+  // The end of the upgrade tries again.
+  void save_last_wal() const {
+    const Context left = within(both_.beside(record_.leaving), kOldWalTimeout);
+    if (record_.serving == record_.leaving || !left.cluster.backup.wanted()) return;
+    auto backups = backups_of(left);
+    if (const auto done = push_last_wal(left, backups, {}); !done)
+      on_step_("the backups lack the last WAL of the former version: " + done.error().what);
+  }
+
+  const Context& context_;
+  const BothVersions& both_;
+  Crew crew_;
+  Record& record_;
+  const OnStep& on_step_;
+  bool is_halted_ = false;
+  bool is_down_ = false;  // no version is known to serve
+};
+
+}  // namespace
+
+Done switch_version(const Context& context, const Record& record, const SwitchOrder& order,
+                    const OnStep& on_step) {
+  const Context lasting = steady(context);
+  const auto both = BothVersions::open(lasting, record);
+  if (!both) return std::unexpected(both.error());
+  return VersionSwitch(lasting, *both, record, on_step).run(context, order);
+}
+
+Done recover_switch(const Context& context, const Record& record, const OnStep& on_step) {
+  const Context lasting = steady(context);
+  const auto both = BothVersions::open(lasting, record);
+  if (!both) return std::unexpected(both.error());
+  return VersionSwitch(lasting, *both, record, on_step).recover();
+}
+
+// The slots beside are those of the former direction, or of a switch that was given up.
+Done resume_mirror(const Context& context, const Record& record) {
+  const auto both = BothVersions::open(context, record);
+  if (!both) return std::unexpected(both.error());
+  const Context other = both->beside(record.other());
+  Crew crew(context, record);
+  auto done = crew.on_self("follow");
+  if (done) done = drop_slots(other);
+  if (done) done = subscribe(other, both->serving(record.serving));
+  return done ? crew.on_peers("follow", context.deadline) : done;
+}
+
+}  // namespace pgmahout::act::upgrade
