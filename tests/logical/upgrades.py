@@ -78,10 +78,10 @@ def identifier(cluster):
 
 
 def leaves_nothing_of(cluster, version):
-    left = cluster.everywhere(lambda host: cluster.on(host, "sh", "-c", f"""ls -d /data1/pgsql/{version}/* /etc/postgresql/{version}
-        /etc/pgmahout/upgrade /var/lib/pgmahout/upgrade /etc/sudoers.d/*upgrade* /etc/systemd/system/*upgrade*
-        /etc/systemd/system/*/*upgrade* /etc/systemd/system/postgresql@{version}* /etc/systemd/system/*/postgresql@{version}*
-        2>/dev/null; :""".replace("\n", " ")))
+    find = (f"find /etc /var/lib/pgmahout /data1/pgsql -name 'pgmahout-upgrade*' -o -path '*/pgmahout/upgrade'"
+            f" -o -name upgrade.json -o -name 'postgresql@{version}*' -o -path /etc/postgresql/{version}"
+            f" -o -path '/data1/pgsql/{version}/*' ! -name archive")
+    left = cluster.everywhere(lambda host: cluster.on(host, "sh", "-c", find))
     assert not any(left), left
     for database in ("postgres", *application.DATABASES):
         assert cluster.psql(cluster.primary(), database, """SELECT count(*) FROM (SELECT FROM pg_event_trigger UNION ALL

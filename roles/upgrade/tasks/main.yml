@@ -23,7 +23,7 @@
   ansible.builtin.include_role:
     name: rendered_files
   vars:
-    rendered_files_stage: upgrade
+    rendered_files_stage: node
     rendered_files_manifest: "{{ __upgrade_own_files + __upgrade_new_files }}"
 
 # The way back returns to what ran, also if the inventory has been edited since.

@@ -25,12 +25,12 @@ __upgrade_old_paths: >-
 __upgrade_new_files: >-
   {%- set files = [] -%}
   {%- for file in upgrade_new_host.files if file not in upgrade_host.files and file.stage != 'recovery' -%}
-  {%- set kept = file | combine({'stage': 'upgrade', 'on_change': 'none'}) -%}
+  {%- set kept = file | combine({'stage': 'node', 'on_change': 'none'}) -%}
   {%- set _ = files.append(kept | combine({'destination': __upgrade_home ~ '/' ~ upgrade_record.to ~ file.destination})) -%}
   {%- if '/postgresql@' in file.destination -%}{%- set _ = files.append(kept) -%}{%- endif -%}
   {%- endfor -%}
   {{- files -}}
-__upgrade_of_root: {stage: upgrade, on_change: none, owner: root, group: root, secret: false}
+__upgrade_of_root: {stage: node, on_change: none, owner: root, group: root, secret: false}
 __upgrade_own_files: >-
   {{ [{'destination': '/etc/sudoers.d/pgmahout-upgrade', 'mode': '0440', 'validate': 'visudo -cf %s',
   'content': __upgrade_sudoers},
