@@ -96,6 +96,7 @@ TEST_CASE("of a repository's clusters only a sole one with data is chosen") {
   CHECK(decide::choose_cluster(there, "2", "4", 15) == "2");
   CHECK(!decide::choose_cluster(there, "5", "4", 15).has_value());
   CHECK(decide::choose_cluster(there, "1", "4", 17).error().what.contains("PostgreSQL 15"));
+  CHECK(decide::choose_cluster(there, "1", "4", 0) == "1");
   there.pop_back();
   CHECK(!decide::choose_cluster(there, "last", "1", 15).has_value());
 }

@@ -176,6 +176,10 @@ std::vector<Violation> about_durability() {
        with("    pgmahout_postgresql_settings: {Hot_Standby_Feedback: off}\n"
             "    pgmahout_logical_slots: true\n"),
        key + "pgmahout_logical_slots needs to set hot_standby_feedback itself"},
+      {"slots-can-be-copied",
+       with("    pgmahout_postgresql_settings: {wal_level: replica}\n"
+            "    pgmahout_logical_slots: true\n    pgmahout_repository: none\n"),
+       key + "pgmahout_logical_slots needs to set wal_level itself"},
   };
 }
 

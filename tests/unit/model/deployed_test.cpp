@@ -23,6 +23,14 @@ TEST_CASE("commands take the settings that the nodes run with") {
     CHECK(model::take_deployed_settings(written, reports).size() == 3);
     CHECK(written.vip == "10.0.0.180");
   }
+  SUBCASE("another version is named once, and not as a change that site.yml would make") {
+    reports.nodes[0]->settings = {{"pgmahout_postgresql_version", "17"},
+                                  {"pgmahout_postgresql_data_directory", "/17"}};
+    const auto sentences = model::take_deployed_settings(written, reports);
+    REQUIRE(sentences.size() == 1);
+    CHECK(sentences.front().starts_with("the nodes run PostgreSQL 17"));
+    CHECK(written.postgresql.data_directory == "/17");
+  }
   SUBCASE("an unknown value changes nothing") {
     reports.nodes[0]->settings = {{"pgmahout_failover_profile", "later"}};
     CHECK(model::take_deployed_settings(written, reports).empty());

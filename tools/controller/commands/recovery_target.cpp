@@ -74,8 +74,11 @@ model::Result<std::string> cluster_of(const RestoreOptions& options, Access& acc
       agent::ask_clusters(access.reach(), access.cluster(), to_wire(options.source),
                           ports::Deadline(access.clock(), kClusterListTimeout, stop));
   if (!clusters) return std::unexpected(clusters.error());
-  auto chosen = decide::choose_cluster(*clusters, options.lost, present,
-                                       access.cluster().postgresql.version.major_number);
+  // A private server can be of any version that the node has installed.
+  const bool is_private = !options.directory.empty() || !options.database.empty();
+  auto chosen =
+      decide::choose_cluster(*clusters, options.lost, present,
+                             is_private ? 0 : access.cluster().postgresql.version.major_number);
   if (!chosen) std::cerr << report::clusters_text(*clusters, present);
   return chosen;
 }

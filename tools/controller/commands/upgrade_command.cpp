@@ -44,6 +44,9 @@ model::ExitCode upgrade(UpgradeOptions options) {
   const auto site = act::find_playbook(options.playbook, load.inventory);
   if (!site) return refuse({site.error()});
   options.playbook = *site;
+  auto& directory = options.wish.data_directory;
+  directory = std::filesystem::path(directory).lexically_normal().string();
+  if (directory.size() > 1 && directory.ends_with('/')) directory.pop_back();
   const auto access = Access::open(options.change.access);
   if (!access) return refuse(access.error());
   if (const auto fits = check_upgrade_wish(options); !fits) return refuse(fits.error());

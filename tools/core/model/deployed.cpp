@@ -79,12 +79,19 @@ std::map<std::string, std::string> deployed_settings(const Cluster& cluster) {
 
 std::vector<std::string> take_deployed_settings(Cluster& cluster, const Reports& reports) {
   std::vector<std::string> replaced;
+  const std::string named = setting_text(cluster.postgresql.version.major_number);
+  const std::string running = agreed_value(reports, "pgmahout_postgresql_version").value_or(named);
+  if (running != named)
+    replaced.push_back("the nodes run PostgreSQL " + running + ", and the inventory names " +
+                       named + "; site.yml refuses to run until they agree");
   for_each_deployed(cluster, [&](const std::string& key, auto& value) {
     const std::string written = setting_text(value);
     const auto deployed = agreed_value(reports, key);
     if (!deployed || *deployed == written) return;
     read_setting(*deployed, value);
-    if (setting_text(value) != written)
+    const bool goes_with_version =
+        running != named && (key.ends_with("_version") || key.ends_with("_directory"));
+    if (setting_text(value) != written && !goes_with_version)
       replaced.push_back(key + " is \"" + *deployed + "\" on the nodes; the inventory's \"" +
                          written + "\" takes effect with the next run of site.yml");
   });

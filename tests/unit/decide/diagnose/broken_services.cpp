@@ -1,4 +1,5 @@
 #include "breaks.hpp"
+#include "model/upgrade.hpp"
 
 using namespace pgmahout;
 
@@ -88,6 +89,9 @@ std::vector<Broken> broken_services() {
       {"entrance.lookup", "n1",
        [](Diagnosed& reported) { troubled(reported, model::kLookupTrouble); }},
       {"logical.lost", "n1", [](Diagnosed& reported) { troubled(reported, model::kSlotsTrouble); }},
+      {"upgrade.open", "", [](Diagnosed& reported) { troubled(reported, model::kUpgradeTrouble); }},
+      {"upgrade.switching", "",
+       [](Diagnosed& reported) { troubled(reported, model::kSwitchTrouble); }},
       {"logical.confirms", "n0",
        [](Diagnosed& reported) {
          reported.server(0).slots.push_back({.name = "n1", .logical = true, .confirms = true});

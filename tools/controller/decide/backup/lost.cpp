@@ -28,11 +28,12 @@ model::Result<std::string> choose_cluster(const std::vector<model::StoredCluster
                     candidates.size()),
         "name it with --of IDENTIFIER, as in: pgmahout restore --latest --of IDENTIFIER");
   const auto& chosen = candidates.front();
-  if (chosen.major_version == 0 || chosen.major_version == major_version)
+  if (major_version == 0 || chosen.major_version == 0 || chosen.major_version == major_version)
     return to_string(chosen.identifier);
   return refuse(fmt::format("the cluster {} had PostgreSQL {}, and these nodes have {}",
                             to_string(chosen.identifier), chosen.major_version, major_version),
-                "restore it on nodes with the same pgmahout_postgresql_version");
+                "restore it with --aside or --database, or on nodes with the same "
+                "pgmahout_postgresql_version");
 }
 
 std::vector<NodeWal> worth_saving(std::vector<NodeWal> nodes) {

@@ -11,7 +11,7 @@ namespace pgmahout::decide {
 inline constexpr const char* kLastCluster = "last";
 
 /// The cluster that `wanted` means, a system identifier or kLastCluster. Kind refused: there is
-/// none, there are several, or its data need another version of PostgreSQL.
+/// none, there are several, or its data need another version of PostgreSQL. Version 0: any.
 [[nodiscard]] model::Result<std::string> choose_cluster(
     const std::vector<model::StoredCluster>& clusters, const std::string& wanted,
     const std::string& present, int major_version);

@@ -162,8 +162,8 @@ inline constexpr auto kPreconditionRules = std::to_array<PreconditionRule>({
      "the upgrade uses Debian's packages and units",
      "name a newer major version with --to; on other systems, dump the data and load them into a "
      "new cluster"},
-    {"upgrade.agents", "every node answers, and knows this command", "each takes part",
-     "bring it back; if its pgmahout is older, run site.yml"},
+    {"upgrade.agents", "every node answers, and can take part", "each has both versions",
+     "see pgmahout status; a node with an older pgmahout needs site.yml first"},
     {"upgrade.order", "this phase is due", "each phase builds on the one before",
      "see pgmahout status"},
     {"upgrade.places", "the new version's directories and the port beside are free",

@@ -51,7 +51,10 @@ model::Result<BothVersions> BothVersions::open(const Context& base, const Record
   for (const int major : {record.from, record.to}) {
     auto cluster = observe::load_description(kept_description(base, major));
     if (!cluster) {
-      cluster.error().hint = "run pgmahout upgrade cancel, then begin again";
+      cluster.error().what =
+          "it lacks the files of both versions, so the upgrade can only be ended: " +
+          cluster.error().what;
+      cluster.error().hint = "pgmahout upgrade finish, or pgmahout upgrade cancel";
       return std::unexpected(cluster.error());
     }
     auto layout = model::layout_of(*cluster, base.self);

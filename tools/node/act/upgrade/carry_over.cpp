@@ -28,8 +28,10 @@ constexpr const char* kSetSequences =
 constexpr const char* kRoleFacts = R"(
   WITH roles AS (SELECT * FROM pg_authid WHERE rolname !~ '^pg_'),
   members AS (
-    SELECT g.rolname AS granted, m.rolname AS member, bool_or(admin_option) AS admin
-      FROM pg_auth_members JOIN pg_authid g ON g.oid = roleid JOIN roles m ON m.oid = member GROUP BY 1, 2),
+    SELECT g.rolname AS granted, m.rolname AS member, m.rolinherit, bool_or(admin_option) AS admin,
+           coalesce(bool_or((to_jsonb(a) -> 'inherit_option')::bool), m.rolinherit) AS inherits,
+           coalesce(bool_or((to_jsonb(a) -> 'set_option')::bool), true) AS may_set
+      FROM pg_auth_members a JOIN pg_authid g ON g.oid = roleid JOIN roles m ON m.oid = member GROUP BY 1, 2, 3),
   settings AS (
     SELECT format('ALTER ROLE %s%s', coalesce(quote_ident(rolname), 'ALL'), ' IN DATABASE ' || quote_ident(datname))
              AS prefix, split_part(entry, '=', 1) AS name, substr(entry, strpos(entry, '=') + 1) AS value
@@ -59,6 +61,11 @@ constexpr const char* kRoleFacts = R"(
     UNION ALL
     SELECT 4, format('%I administers %I', member, granted), format('GRANT %I TO %I WITH ADMIN OPTION', granted, member),
            format('REVOKE ADMIN OPTION FOR %I FROM %I', granted, member) FROM members WHERE admin
+    UNION ALL
+    SELECT 4, format('the options of %I in %I', member, granted),
+           format('GRANT %I TO %I WITH INHERIT %s, SET %s', granted, member, inherits::text, may_set::text),
+           format('GRANT %I TO %I WITH INHERIT %s, SET true', granted, member, rolinherit::text)
+      FROM members WHERE inherits <> rolinherit OR NOT may_set
     UNION ALL
     SELECT 5, format('%s SET %s', prefix, name),
            CASE WHEN name ~ '^(search_path|temp_tablespaces|(session|local)_preload_libraries)$'

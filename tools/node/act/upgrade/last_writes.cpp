@@ -17,6 +17,15 @@ constexpr const char* kEndClients =
     " AND datid IS NOT NULL AND backend_type IN ('client backend', 'autovacuum worker', "
     "'walsender')";
 
+// No trigger can refuse one, so it may have come since the check.
+Done check_no_large_object(const Context& context, ports::SqlSession& session) {
+  const auto found = ask_column(
+      context, session, {.text = "SELECT current_database() FROM pg_largeobject_metadata LIMIT 1"});
+  if (!found || found->empty()) return model::without_value(found);
+  return std::unexpected(model::Error{.what = "a large object was made in " + found->front(),
+                                      .hint = "see pgmahout upgrade check"});
+}
+
 }  // namespace
 
 Done LastWrites::approach(ports::Duration limit) {
@@ -72,6 +81,7 @@ Done LastWrites::hand_over(ports::Duration limit) {
   auto done = end_writes(bounded);
   if (done) done = carry_roles(bounded, *home_.source, *home_.target);
   for (const auto& pair : databases_) {
+    if (done) done = check_no_large_object(bounded, *pair.source);
     if (done) done = carry_sequences(bounded, *pair.source, *pair.target);
     if (done)
       done = model::without_value(

@@ -25,7 +25,9 @@ namespace pgmahout::act::upgrade {
 
 namespace {
 
-constexpr ports::Duration kOrderlyStopTimeout{60000};
+constexpr ports::Duration kOrderlyStopTimeout{600000};
+constexpr ports::Duration kLastStopTimeout{20000};
+constexpr ports::Duration kShutdownPoll{50};
 
 struct Step {
   const Context& base;
@@ -61,6 +63,7 @@ Done clear(const Step& step) {
         model::Error{.what = "the new version serves", .node = step.base.self.name});
   auto done = stop_beside(step.other());
   if (done) done = remove_version(step.other());
+  if (done) done = ports::make_directories(step.record.archive_directory);
   if (done && step.record.online) done = drop_slots(step.serving());
   return done ? write_passfile(step.serving(), step.other()) : done;
 }
@@ -97,6 +100,21 @@ Done ready(const Step& step) {
 }
 
 Done still(const Step& step) { return stop_manager(step.serving()); }
+
+// Only the primary needs its shutdown checkpoint. After that it may wait for a minute for a
+// connection that says nothing. The signal is quicker than the unit.
+Done stop_serving(const Context& serving) {
+  const auto may_end = [&] {
+    if (!serving.server.postmaster()) return true;
+    const auto control = serving.server.control_data(serving.deadline);
+    return control && (control->shut_down || control->was_standby);
+  };
+  serving.server.ask_to_stop();
+  (void)ports::wait_until(may_end, serving.deadline.within(kOrderlyStopTimeout), kShutdownPoll);
+  const auto done =
+      serving.server.stop(ports::StopMode::immediate, serving.deadline.within(kLastStopTimeout));
+  return done ? stop_manager(serving) : done;
+}
 
 // After a cut the node may have the files of either version, and either may run.
 Done halt(const Step& step) {
@@ -172,7 +190,7 @@ Done remove_other(const Step& step) {
   auto backups = backups_of(other);
   const bool has_data = other.server.control_data(other.deadline).has_value();
   if (done && has_data && other.cluster.backup.wanted() && step.record.is_switched())
-    done = push_last_wal(other, backups, {});
+    done = push_last_wal(other, backups, {.is_unclean = step.leads()});
   if (done && step.record.is_switched())
     done = keep_configuration(
         other, kept_file(step.record.from, other.layout.postgresql_conf + "/postgresql.conf"));
@@ -217,15 +235,6 @@ constexpr auto kNodeSteps = std::to_array<NamedStep>({{"clear", clear},
 
 Done fence_for_switch(const Context& context) {
   return note_fence(context, {.reason = kSwitchReason, .operation = "upgrade", .held = true});
-}
-
-// The signal is quicker than the unit.
-Done stop_serving(const Context& serving) {
-  serving.server.ask_to_stop();
-  Done done;
-  if (!serving.server.ends_within(serving.deadline.within(kOrderlyStopTimeout)))
-    done = serving.server.stop(ports::StopMode::immediate, serving.deadline);
-  return done ? stop_manager(serving) : done;
 }
 
 Done take_step(const Context& context, std::string_view step, const Record& record) {

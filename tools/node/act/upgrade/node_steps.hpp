@@ -29,9 +29,6 @@ inline constexpr const char* kSwitchReason = "PostgreSQL changes its major versi
 /// Fences this node for a switch. A running server is not touched.
 [[nodiscard]] Done fence_for_switch(const Context& context);
 
-/// Stops the serving server in order, with its manager.
-[[nodiscard]] Done stop_serving(const Context& serving);
-
 /// Gives the orders of an upgrade, on the node with the primary.
 class Crew {
  public:

@@ -159,6 +159,9 @@ class Survey {
     for (const auto& place : {wanted_.data_directory, wanted_.archive_directory, configuration})
       if (std::filesystem::exists(place, failure) && !std::filesystem::is_empty(place, failure))
         add_here("upgrade.places", place + " is not empty");
+    // The end of the upgrade removes the old data directory.
+    if (wanted_.data_directory.starts_with(facts_.data_directory + "/"))
+      add_here("upgrade.places", wanted_.data_directory + " lies in the present data directory");
     if (!output_of({context_.layout.ss_command, "-Hltn", fmt::format("sport = :{}", wanted_.port)})
              .empty())
       add_here("upgrade.places", fmt::format("the port {} is in use", wanted_.port));

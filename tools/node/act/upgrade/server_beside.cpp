@@ -189,6 +189,8 @@ Done remove_version(const Context& beside) {
   for (const auto& name : archived_in(postgresql.archive_directory))
     if (done && is_of_wal(name))
       done = ports::remove_tree(postgresql.archive_directory + "/" + name);
+  std::error_code not_empty;
+  std::filesystem::remove(postgresql.archive_directory, not_empty);
   return done;
 }
 

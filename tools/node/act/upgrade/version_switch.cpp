@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "model/parse.hpp"
+#include "model/stack.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/last_wal.hpp"
 #include "node/act/backup/repository.hpp"
@@ -195,6 +196,11 @@ class VersionSwitch {
     if (!ports::wait_until(writes, here.deadline, kServePoll))
       return std::unexpected(
           model::Error{.what = "it does not accept writes", .node = here.self.name});
+    // Otherwise the guards would do it, some seconds later.
+    if (model::traits_of(here.cluster).has_pools)
+      if (const auto attached = here.manager.attach(within(here, kPeerTimeout), here.self);
+          !attached)
+        here.log.warn("{}", to_string(attached.error()));
     for (const auto* node : peers(here))
       if (done) done = wait_until_streaming(here, *node, here.self);
     if (done && record_.online) done = unsubscribe(here);
@@ -243,7 +249,7 @@ class VersionSwitch {
     const Context left = within(both_.beside(record_.leaving), kOldWalTimeout);
     if (record_.serving == record_.leaving || !left.cluster.backup.wanted()) return;
     auto backups = backups_of(left);
-    if (const auto done = push_last_wal(left, backups, {}); !done)
+    if (const auto done = push_last_wal(left, backups, {.is_unclean = true}); !done)
       on_step_("the backups lack the last WAL of the former version: " + done.error().what);
   }
 

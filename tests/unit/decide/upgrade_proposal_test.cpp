@@ -1,0 +1,143 @@
+#include "controller/decide/changes/upgrade_proposal.hpp"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "reported.hpp"
+
+using namespace pgmahout;
+using decide::UpgradePhase;
+using model::UpgradeStage;
+
+namespace {
+
+using UpgradePhases = std::vector<UpgradePhase>;
+
+/// A healthy cluster with PostgreSQL 15, whose primary is n0.
+struct Upgraded {
+  Reported reported;
+  decide::UpgradeAnswers answers =
+      decide::UpgradeAnswers(3, model::UpgradeFacts{.serving = 15,
+                                                    .data_directory = "/d/15/data",
+                                                    .archive_directory = "/wal",
+                                                    .transaction = 900});
+
+  void open(UpgradeStage stage, bool online, int serving = 15) {
+    for (auto& answer : answers)
+      answer->record = {.serial = 4,
+                        .from = 15,
+                        .to = 17,
+                        .serving = serving,
+                        .online = online,
+                        .stage = stage,
+                        .primary = "n0",
+                        .transaction = 800};
+  }
+  [[nodiscard]] decide::UpgradePlan plan(const decide::UpgradeWish& wish) const {
+    return decide::plan_upgrade({reported.cluster, reported.reports, wish, answers});
+  }
+  [[nodiscard]] std::string failed(const decide::UpgradeWish& wish) const {
+    std::string ids;
+    for (const auto& condition : plan(wish).proposal.preconditions)
+      if (!condition.holds) ids += (ids.empty() ? "" : " ") + condition.id;
+    return ids;
+  }
+};
+
+}  // namespace
+
+TEST_CASE("an upgrade runs the phases that are left") {
+  Upgraded cluster;
+  CHECK(cluster.plan({.to = 17}).phases ==
+        UpgradePhases{UpgradePhase::prepare, UpgradePhase::switch_over});
+  CHECK(cluster.plan({.to = 17, .online = true}).phases.size() == 4);
+  CHECK(cluster.plan({.phase = UpgradePhase::check, .to = 17}).phases.empty());
+  CHECK(cluster.plan({.to = 15}).proposal.nothing_to_do.contains("already"));
+  CHECK(cluster.failed({.to = 14}) == "upgrade.supported");
+  cluster.open(UpgradeStage::built, true);
+  CHECK(cluster.plan({}).phases ==
+        UpgradePhases{UpgradePhase::rehearse, UpgradePhase::switch_over});
+  cluster.answers[0]->obstacles["upgrade.follows"] = {"shop: it has no slot"};
+  CHECK(cluster.plan({}).phases.front() == UpgradePhase::build);
+  CHECK(cluster.failed({}).empty());
+  CHECK(cluster.failed({.phase = UpgradePhase::switch_over}) == "upgrade.follows");
+}
+
+TEST_CASE("an upgrade names the obstacles of its way, from all nodes") {
+  Upgraded cluster;
+  cluster.answers[0]->obstacles = {{"upgrade.identity", {"shop: public.log"}},
+                                   {"upgrade.slots", {"orders"}}};
+  cluster.answers[2]->obstacles = {{"upgrade.room", {"n2: too little"}}};
+  CHECK(cluster.failed({.to = 17, .online = true}) ==
+        "upgrade.room upgrade.slots upgrade.identity");
+  CHECK(cluster.failed({.to = 17, .allow_slot_loss = true}) == "upgrade.room");
+}
+
+TEST_CASE("no phase of an upgrade removes the version that serves") {
+  Upgraded cluster;
+  cluster.open(UpgradeStage::built, true);
+  CHECK(cluster.failed({.phase = UpgradePhase::finish}) == "upgrade.order");
+  CHECK(cluster.failed({.phase = UpgradePhase::cancel}).empty());
+  cluster.open(UpgradeStage::built, true, 17);
+  CHECK(cluster.failed({.phase = UpgradePhase::finish}).empty());
+  CHECK(cluster.failed({.phase = UpgradePhase::cancel}) == "upgrade.order");
+  CHECK(cluster.failed({.phase = UpgradePhase::build}) == "upgrade.order");
+  SUBCASE("the newest record holds") {
+    cluster.answers[1]->record = {
+        .serial = 5, .from = 15, .to = 17, .serving = 17, .stage = UpgradeStage::switching};
+    CHECK(cluster.failed({.phase = UpgradePhase::finish}) == "upgrade.order");
+    CHECK(cluster.failed({.phase = UpgradePhase::back}).empty());
+  }
+  SUBCASE("a lost node keeps only the switch from running") {
+    cluster.answers[2] = std::unexpected(model::Error{.what = "no answer"});
+    CHECK(cluster.failed({.phase = UpgradePhase::finish}).empty());
+    CHECK(cluster.failed({.phase = UpgradePhase::back}) == "upgrade.agents");
+  }
+}
+
+TEST_CASE("an open upgrade keeps its options and its primary") {
+  Upgraded cluster;
+  cluster.open(UpgradeStage::prepared, false);
+  CHECK(cluster.failed({.to = 18}) == "upgrade.order");
+  CHECK(cluster.failed({.online = true}) == "upgrade.order");
+  CHECK(cluster.failed({.phase = UpgradePhase::build}) == "upgrade.order");
+  cluster.open(UpgradeStage::built, true);
+  for (auto& answer : cluster.answers)
+    answer->record = {.from = 15,
+                      .to = 17,
+                      .serving = 15,
+                      .online = true,
+                      .stage = UpgradeStage::built,
+                      .primary = "n1"};
+  CHECK(cluster.failed({.phase = UpgradePhase::switch_over}) == "upgrade.primary");
+}
+
+TEST_CASE("the offline way back counts what it loses, and needs no working new version") {
+  Upgraded cluster;
+  cluster.open(UpgradeStage::built, false, 17);
+  CHECK(cluster.plan({.phase = UpgradePhase::back})
+            .proposal.steps.back()
+            .contains("100 transactions"));
+  cluster.reported.stop(0);
+  CHECK(cluster.failed({.phase = UpgradePhase::back}).empty());
+}
+
+TEST_CASE("the new version's directories are named like the old ones") {
+  CHECK(decide::path_for_version("/data1/pgsql/15/data", 15, 17) == "/data1/pgsql/17/data");
+  CHECK(decide::path_for_version("/srv/15/pg/15", 15, 17) == "/srv/15/pg/17");
+  CHECK(decide::path_for_version("/srv/2015/data", 15, 17) == "/srv/2015/data-17");
+}
+
+TEST_CASE("a record of an upgrade is read back, unless it could cost the data in use") {
+  auto stored = to_json(
+      model::UpgradeRecord{.from = 15, .to = 17, .serving = 17, .stage = UpgradeStage::switching});
+  CHECK(to_json(model::parse_upgrade_record(stored).value_or(model::UpgradeRecord{})) == stored);
+  for (const auto& wrong :
+       {nlohmann::json{{"from", 17}}, {{"serving", 16}}, {{"stage", "later"}}}) {
+    auto changed = stored;
+    changed.update(wrong);
+    CHECK_FALSE(model::parse_upgrade_record(changed).has_value());
+  }
+}
