@@ -86,3 +86,8 @@ def contents(cluster, host=""):
     lines = [f"{database}: {line}" for database in DATABASES for line in feed(cluster, host, database, CONTENTS).splitlines()]
     assert len(lines) > 170
     return sorted(lines)
+
+
+def tables(lines):
+    """What outlasts a crash, which empties unlogged tables and lets sequences leap."""
+    return [line for line in lines if "scratch|" not in line and "_seq|" not in line]

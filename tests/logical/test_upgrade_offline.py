@@ -1,12 +1,15 @@
 """From PostgreSQL 15 to 17 by pg_upgrade, back, and there again. The tests are one story."""
+import os
 import re
+import signal
+import subprocess
 
 import application
 import pytest
 import upgrades
 from failoverlib import stacks
-from failoverlib.cluster import AS_POSTGRES
-from failoverlib.operations import REFUSED
+from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
+from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
 from steps import is_healthy, played
 from upgrades import NEW, OLD, until, upgrade
 
@@ -44,6 +47,20 @@ def test_pg_upgrade_judges_before_anything_stops(cluster):
     cluster.sql(cluster.others(primary)[0], "ALTER SYSTEM RESET vacuum_defer_cleanup_age")
 
 
+def test_a_killed_check_leaves_nothing(cluster):
+    primary = cluster.primary()
+
+    def scratch():
+        return cluster.on(primary, "find", f"/data1/pgsql/{NEW}", "-maxdepth", "1", "-name", "data*")
+
+    with subprocess.Popen(cluster.argv("run", "--", PGMAHOUT, "upgrade", "check", "-i", cluster.inventory),
+                          start_new_session=True) as running:
+        assert wait_for(scratch, HANGS, 0.1)
+        os.killpg(running.pid, signal.SIGKILL)
+    upgrades.await_agents(cluster)
+    assert not scratch()
+
+
 def test_a_killed_conversion_leaves_the_old_version_serving(cluster, tmp_path):
     def killed(trial):
         trial.fault("the command is killed", lambda: until(cluster, "converting the data", "switch"))
@@ -65,9 +82,7 @@ def test_power_loss_in_the_conversion_then_the_switch(cluster, tmp_path):
     played(cluster, cut_off, tmp_path)
     assert upgrades.serving(cluster) == {NEW}
     assert cluster.everywhere(lambda host: cluster.sql(host, "SHOW data_checksums")) == ["on"] * 3
-    # A crash empties unlogged tables, and lets sequences leap.
-    assert [line for line in application.contents(cluster) if "scratch" not in line and "_seq|" not in line] == [
-        line for line in before if "scratch" not in line and "_seq|" not in line]
+    assert application.tables(application.contents(cluster)) == application.tables(before)
 
 
 def test_the_way_back_says_what_it_loses(cluster):
@@ -94,3 +109,13 @@ def test_the_upgrade_ends_in_an_ordinary_cluster(cluster, tmp_path):
     assert f"pgmahout_postgresql_version: {NEW}" in upgrade(cluster, "finish", "--yes").said
     assert not any(cluster.everywhere(lambda host: cluster.on(host, "find", PLACE, "-name", f"PG_{OLD}_*")))
     upgrades.is_ordinary(cluster, old, tmp_path)
+
+
+def test_the_new_version_is_restored_to_a_mark(cluster):
+    before = application.contents(cluster)
+    assert pgmahout(cluster, "backup", "mark", "after").code == 0
+    cluster.psql(cluster.primary(), "zabbix", "DROP TABLE history")
+    restored = pgmahout(cluster, "restore", "--to-name", "after", "--yes", seconds=900)
+    assert restored.code == 0, restored.said
+    is_healthy(cluster)
+    assert application.tables(application.contents(cluster)) == application.tables(before)

@@ -8,6 +8,7 @@ from application import ODD
 from failoverlib import scenarios
 from failoverlib.cluster import AS_POSTGRES, HANGS, Failed, wait_for
 from failoverlib.operations import REFUSED
+from ledgerlib import receipts
 from steps import played
 from upgrades import NEW, OLD, ROUTES, until, upgrade
 
@@ -48,6 +49,7 @@ def switched(cluster, directory, phase, number):
     application.work(cluster)
     before = state(cluster)
     played(cluster, lambda trial: trial.fault(phase, lambda: upgrade(cluster, phase, "--yes")), directory, ROUTES)
+    assert not receipts.read(next(directory.glob("*/pooler"))).errors
     assert upgrades.serving(cluster) == {OLD if phase == "back" else NEW}
     assert state(cluster) == before
 

@@ -104,5 +104,4 @@ def is_ordinary(cluster, old_identifier, directory):
     played(cluster, lambda trial: scenarios.power_loss(trial, trial.primary), directory)
     is_healthy(cluster)
     assert serving(cluster) == {NEW}
-    assert [line for line in application.contents(cluster) if "_seq|" not in line] == [
-        line for line in before if "_seq|" not in line]
+    assert application.tables(application.contents(cluster)) == application.tables(before)

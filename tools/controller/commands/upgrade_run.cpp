@@ -169,8 +169,7 @@ class UpgradeRun {
                      .hint = "pgmahout upgrade check says what to do"});
   }
 
-  // The archiver must first make the repository's place for the new version, and the timer may be
-  // quicker than we are.
+  // The timer may have begun one already.
   [[nodiscard]] Done make_first_backup() {
     print_step(options_.change, "making a full backup");
     model::Result<nlohmann::json> made;

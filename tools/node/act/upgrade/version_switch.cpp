@@ -227,7 +227,10 @@ class VersionSwitch {
     record_.stage =
         record_.online || record_.is_switched() ? UpgradeStage::built : UpgradeStage::prepared;
     if (done = crew_.on_all("note"); !done) return done;
-    save_last_wal();
+    if (record_.serving != record_.leaving && context_.cluster.backup.wanted()) {
+      save_last_wal();
+      prepare_repository();
+    }
     return record_.online ? resume_mirror(context_, record_) : done;
   }
 
@@ -247,10 +250,18 @@ class VersionSwitch {
   // The end of the upgrade tries again.
   void save_last_wal() const {
     const Context left = within(both_.beside(record_.leaving), kOldWalTimeout);
-    if (record_.serving == record_.leaving || !left.cluster.backup.wanted()) return;
     auto backups = backups_of(left);
     if (const auto done = push_last_wal(left, backups, {.is_unclean = true}); !done)
       on_step_("the backups lack the last WAL of the former version: " + done.error().what);
+  }
+
+  // The archiver would do it within a minute.
+  void prepare_repository() const {
+    const Context here = within(serving(), kOldWalTimeout);
+    const auto cluster = data_identifier(here);
+    const auto done =
+        cluster ? backups_of(here).prepare(*cluster, here.deadline) : model::without_value(cluster);
+    if (!done) here.log.warn("{}", to_string(done.error()));
   }
 
   const Context& context_;
