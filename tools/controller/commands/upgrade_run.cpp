@@ -5,7 +5,6 @@
 
 #include "commands.hpp"
 #include "controller/act/bootstrap/playbook.hpp"
-#include "controller/report/change_output.hpp"
 #include "inventory_options.hpp"
 #include "model/json.hpp"
 #include "playbook_display.hpp"
@@ -25,6 +24,13 @@ constexpr ports::Duration kUpgradeLookTimeout{15000};
 constexpr ports::Duration kUpgradeCheckTimeout{1800000};
 constexpr ports::Duration kFirstBackupPatience{120000};
 constexpr ports::Duration kFirstBackupRetryDelay{3000};
+
+std::string objections_to(const model::Proposal& proposal) {
+  std::vector<std::string> all;
+  for (const auto& condition : proposal.preconditions)
+    if (!condition.holds) all.push_back(condition.evidence);
+  return fmt::format("{}", fmt::join(all, "; "));
+}
 
 /// One call of the command.
 class UpgradeRun {
@@ -161,11 +167,8 @@ class UpgradeRun {
     summary_ = fmt::format("the upgrade is prepared; next: pgmahout upgrade {}",
                            record_.online ? "build" : "switch");
     if (again.allowed()) return {};
-    std::string obstacles;
-    for (const auto& condition : again.preconditions)
-      if (!condition.holds) obstacles += (obstacles.empty() ? "" : "; ") + condition.evidence;
     return std::unexpected(
-        model::Error{.what = "the upgrade is prepared, but cannot go on: " + obstacles,
+        model::Error{.what = "the upgrade is prepared, but cannot go on: " + objections_to(again),
                      .hint = "pgmahout upgrade check says what to do"});
   }
 
@@ -223,7 +226,7 @@ class UpgradeRun {
     if (again.allowed()) return {};
     return std::unexpected(
         model::Error{.what = fmt::format("PostgreSQL {} serves again, but cannot switch now: {}",
-                                         record_.serving, report::failed_checks(again)),
+                                         record_.serving, objections_to(again)),
                      .hint = "run the command again"});
   }
 

@@ -10,6 +10,7 @@
 #include "node/act/backup/other_version.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/clone/clone.hpp"
+#include "node/act/clone/tablespaces.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/arm_primary.hpp"
 #include "node/act/logical/slot_record.hpp"
@@ -64,6 +65,9 @@ Done clear(const Step& step) {
   auto done = stop_beside(step.other());
   if (done) done = remove_version(step.other());
   if (done) done = ports::make_directories(step.record.archive_directory);
+  // An interrupted pg_upgrade may have filled the tablespaces before it linked them.
+  for (const auto& location : clone::used_locations(step.base.cluster.postgresql.data_directory))
+    if (done && step.leads()) done = clone::clear_location(location, step.record.to);
   if (done && step.record.online) done = drop_slots(step.serving());
   return done ? write_passfile(step.serving(), step.other()) : done;
 }

@@ -259,7 +259,10 @@ class Survey {
       if (wanted_.online) look_beside(other, is_primary);
       return {};
     }
-    if (!is_primary || facts_.obstacles.contains("upgrade.packages")) return {};
+    // After the way back, pg_upgrade would object to the new version's files in the tablespaces.
+    if (!is_primary || facts_.obstacles.contains("upgrade.packages") ||
+        !clone::used_locations(wanted_.data_directory).empty())
+      return {};
     const auto beginnings = ask_beginnings(context_, wanted_.to);
     if (!beginnings) return std::unexpected(beginnings.error());
     const std::string scratch = wanted_.data_directory + ".pgmahout-new";

@@ -6,7 +6,6 @@
 #include <sstream>
 #include <thread>
 
-#include "node/act/clone/tablespaces.hpp"
 #include "node/act/upgrade/each_database.hpp"
 #include "node/act/upgrade/server_beside.hpp"
 #include "ports/files.hpp"
@@ -39,9 +38,14 @@ std::string work_directory(const Conversion& conversion) {
 }
 
 void add_line(std::string& reason, const std::string& line) {
-  const auto begin = line.find_first_not_of(' ');
-  if (begin != std::string::npos && reason.size() < kLongestReason)
-    reason += (reason.empty() ? "" : " ") + line.substr(begin);
+  std::istringstream words(line);
+  for (std::string word; reason.size() < kLongestReason && words >> word;)
+    reason += (reason.empty() ? "" : " ") + word;
+}
+
+// A check learns that the old server runs by trying to start it.
+bool is_complaint(const std::string& line) {
+  return (line.contains("ERROR: ") || line.contains("FATAL: ")) && !line.contains("postmaster.pid");
 }
 
 // Before 15 the files lie in the working directory.
@@ -61,8 +65,7 @@ std::string reason_of(const Conversion& conversion, const ports::ShellResult& re
       if (kind != ".txt" && kind != ".log") continue;
       std::istringstream file(ports::read_file(entry.path()).value_or(""));
       for (std::string line; std::getline(file, line);)
-        if (kind == ".txt" || line.contains("ERROR: ") || line.contains("FATAL: "))
-          add_line(reason, line);
+        if (kind == ".txt" || is_complaint(line)) add_line(reason, line);
     }
   return reason;
 }
@@ -129,12 +132,7 @@ model::Result<Beginnings> ask_beginnings(const Context& serving, int new_major) 
 
 Done run_pg_upgrade(const Conversion& conversion) {
   const Context& next = conversion.new_version;
-  auto done = make_empty_cluster(conversion);
-  // An interrupted run may have filled the tablespaces before it linked them.
-  if (conversion.transfer == Transfer::copy)
-    for (const auto& location : clone::used_locations(conversion.old_data))
-      if (done) done = clone::clear_location(location, major_of(next));
-  if (!done) return done;
+  if (auto done = make_empty_cluster(conversion); !done) return done;
   const auto command = pg_upgrade_command(conversion);
   if (!command) return std::unexpected(command.error());
   const auto result = next.shell.run({.node = next.self.name}, *command, next.deadline);

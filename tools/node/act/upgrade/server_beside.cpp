@@ -142,7 +142,9 @@ Done stop_beside(const Context& beside) {
 Done check_settings(const Context& beside, const std::string& settings) {
   const std::string file = home_of(beside) + "/settings.conf";
   auto done = ports::make_directories(home_of(beside));
-  if (done) done = ports::write_file(file, settings);
+  // A missing postgresql.auto.conf would be the first thing that it reports.
+  if (done)
+    done = ports::replace_files({{file, settings}, {home_of(beside) + "/" + kAutoConf, ""}});
   if (!done) return done;
   const auto tried =
       beside.shell.run({.node = beside.self.name},

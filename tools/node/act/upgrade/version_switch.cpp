@@ -231,7 +231,9 @@ class VersionSwitch {
       save_last_wal();
       prepare_repository();
     }
-    return record_.online ? resume_mirror(context_, record_) : done;
+    if (record_.online) return resume_mirror(context_, record_);
+    const bool was_given_up = record_.serving == record_.from && record_.leaving == record_.from;
+    return was_given_up ? crew_.on_all("clear") : done;
   }
 
   // A Patroni that knows no leader would elect one as soon as its pause ends.
