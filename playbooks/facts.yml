@@ -110,7 +110,7 @@
       ansible.builtin.assert:
         that: "'/var/lib/pgmahout/upgrade.json' not in cluster_state_probe.files"
         fail_msg: >-
-          Nothing was changed. An upgrade to another major version is open on {{ inventory_hostname }}. End it first, with
-          pgmahout upgrade finish or pgmahout upgrade cancel.
+          Nothing was changed. An upgrade to another major version is open on {{ inventory_hostname }}. End it first,
+          with pgmahout upgrade finish or pgmahout upgrade cancel.
         quiet: true
       when: not upgrade_may_be_open | default(false)

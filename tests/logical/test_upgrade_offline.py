@@ -19,7 +19,7 @@ PLACE = "/data1/pgsql/space"
 AWKWARD = f"""CREATE TABLESPACE space LOCATION '{PLACE}';
 CREATE UNLOGGED TABLE scratch TABLESPACE space AS SELECT generate_series(1, 1000) AS n;
 CREATE TABLE pictures TABLESPACE space AS SELECT lo_from_bytea(0, 'a picture') AS picture;
-ALTER SYSTEM SET work_mem = '7MB'"""
+ALTER SYSTEM SET deadlock_timeout = '7s'"""
 
 
 @pytest.fixture(scope="module")
@@ -31,6 +31,8 @@ def cluster():
 def test_the_plan_says_how_long_clients_wait(cluster):
     cluster.everywhere(lambda host: cluster.on(host, "install", "-d", "-o", "postgres", "-m", "700", PLACE))
     application.feed(cluster, cluster.primary(), "bench", AWKWARD)
+    # No private server can replay the making of a tablespace.
+    assert wait_for(lambda: pgmahout(cluster, "backup").code == 0, HANGS, 3)
     assert re.search(r"clients wait about \d+ s", " ".join(upgrade(cluster, "check", "--to", NEW).said.split()))
     upgrade(cluster, "--to", "14", "--yes", "--json", code=REFUSED)
     assert "upgrade.open" not in upgrades.findings(cluster)
@@ -104,7 +106,7 @@ def test_the_upgrade_ends_in_an_ordinary_cluster(cluster, tmp_path):
     assert application.contents(cluster) == before
     assert cluster.psql(primary, "bench", "SELECT encode(lo_get(picture), 'escape') FROM pictures") == "a picture"
     assert cluster.psql(primary, "zabbix", "SELECT count(*) > 0 FROM pg_stats WHERE tablename = 'items'") == "t"
-    assert cluster.on(primary, *AS_POSTGRES, "psql", "-XAtc", "SHOW work_mem") == "7MB"
+    assert cluster.on(primary, *AS_POSTGRES, "psql", "-XAtc", "SHOW deadlock_timeout") == "7s"
     cluster.psql(primary, "bench", "DROP TABLE scratch")
     assert f"pgmahout_postgresql_version: {NEW}" in upgrade(cluster, "finish", "--yes").said
     assert not any(cluster.everywhere(lambda host: cluster.on(host, "find", PLACE, "-name", f"PG_{OLD}_*")))

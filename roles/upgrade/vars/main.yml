@@ -26,7 +26,8 @@ __upgrade_new_files: >-
   {%- set files = [] -%}
   {%- for file in upgrade_new_host.files if file not in upgrade_host.files and file.stage != 'recovery' -%}
   {%- set kept = file | combine({'stage': 'node', 'on_change': 'none'}) -%}
-  {%- set _ = files.append(kept | combine({'destination': __upgrade_home ~ '/' ~ upgrade_record.to ~ file.destination})) -%}
+  {%- set place = __upgrade_home ~ '/' ~ upgrade_record.to ~ file.destination -%}
+  {%- set _ = files.append(kept | combine({'destination': place})) -%}
   {%- if '/postgresql@' in file.destination -%}{%- set _ = files.append(kept) -%}{%- endif -%}
   {%- endfor -%}
   {{- files -}}
@@ -34,7 +35,8 @@ __upgrade_of_root: {stage: node, on_change: none, owner: root, group: root, secr
 __upgrade_own_files: >-
   {{ [{'destination': '/etc/sudoers.d/pgmahout-upgrade', 'mode': '0440', 'validate': 'visudo -cf %s',
   'content': __upgrade_sudoers},
-  {'destination': __upgrade_home ~ '/files', 'mode': '0755', 'content': lookup('ansible.builtin.file', 'files', rstrip=false)},
+  {'destination': __upgrade_home ~ '/files', 'mode': '0755',
+  'content': lookup('ansible.builtin.file', 'files', rstrip=false)},
   {'destination': '/etc/systemd/system/pgmahout-upgrade.service', 'mode': '0644', 'content': __upgrade_unit}]
   | map('combine', __upgrade_of_root) | list }}
 __upgrade_sudoers: |

@@ -327,11 +327,11 @@ UpgradePlan plan_upgrade(const UpgradeSituation& situation) {
   return plan;
 }
 
-// From the lab's two cores; see docs/upgrading.md. The data are written once for each node.
+// From the lab's two cores; see docs/performance.md. The data are written once for each node.
 std::int64_t offline_seconds(const model::UpgradeFacts& facts, std::size_t nodes) {
   constexpr std::int64_t kRestarts = 15;
-  constexpr std::int64_t kPerDatabase = 2;
-  constexpr std::int64_t kRelationsPerSecond = 200;
+  constexpr std::int64_t kPerDatabase = 4;
+  constexpr std::int64_t kRelationsPerSecond = 100;
   constexpr std::int64_t kBytesPerSecond = std::int64_t{100} << 20U;
   return kRestarts + kPerDatabase * facts.databases + facts.relations / kRelationsPerSecond +
          facts.bytes * static_cast<std::int64_t>(nodes) / kBytesPerSecond;
