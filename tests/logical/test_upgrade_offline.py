@@ -3,6 +3,7 @@ import os
 import re
 import signal
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
 
 import application
 import pytest
@@ -10,7 +11,7 @@ import upgrades
 from failoverlib import stacks
 from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
 from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
-from steps import is_healthy, played
+from steps import changed, is_healthy, played
 from upgrades import NEW, OLD, until, upgrade
 
 FAILED = 5
@@ -71,6 +72,20 @@ def test_a_killed_conversion_leaves_the_old_version_serving(cluster, tmp_path):
     played(cluster, killed, tmp_path)
     assert upgrades.serving(cluster) == {OLD}
     assert "failover.paused" not in upgrades.findings(cluster)
+
+
+def test_a_standby_that_is_promoted_during_the_conversion_keeps_its_commits(cluster, tmp_path):
+    """The user takes the waiting clients for an outage."""
+    def impatient(trial):
+        with ThreadPoolExecutor() as pool:
+            converting = pool.submit(upgrade, cluster, "switch", "--yes", code=FAILED)
+            assert wait_for(lambda: cluster.try_on(trial.primary, "ls", f"/data1/pgsql/{NEW}/data/PG_VERSION"), HANGS)
+            trial.fault("failover by hand", lambda: changed(cluster, "failover"))
+            assert "it was promoted meanwhile" in converting.result().said
+        assert cluster.primary() != trial.primary
+
+    played(cluster, impatient, tmp_path)
+    assert upgrades.serving(cluster) == {OLD}
 
 
 def test_power_loss_in_the_conversion_then_the_switch(cluster, tmp_path):

@@ -120,8 +120,19 @@ Done stop_serving(const Context& serving) {
   return done ? stop_manager(serving) : done;
 }
 
+// A standby that the user has promoted meanwhile has commits that the other version lacks. Only the
+// offline way back gives those up.
+Done check_not_promoted(const Step& step) {
+  if (step.leads() || (!step.record.online && step.record.leaving == step.record.to)) return {};
+  const auto control = step.base.server.control_data(step.base.deadline);
+  if (!control || control->was_standby) return model::without_value(control);
+  return std::unexpected(
+      model::Error{.what = "it was promoted meanwhile", .node = step.base.self.name});
+}
+
 // After a cut the node may have the files of either version, and either may run.
 Done halt(const Step& step) {
+  if (auto may = check_not_promoted(step); !may) return may;
   if (auto done = fence_for_switch(step.base); !done) return done;
   const Context present = step.both.serving(major_of(step.base));
   const Context absent = step.both.beside(step.record.from + step.record.to - major_of(step.base));

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "decide/failover_decision.hpp"
 #include "model/parse.hpp"
 #include "model/stack.hpp"
 #include "node/act/ask_nodes.hpp"
@@ -51,6 +52,10 @@ class VersionSwitch {
     record_.stage = UpgradeStage::switching;
     on_step_("pausing automatic failover");
     auto done = crew_.on_all("ready");
+    // There may have been a failover before the pause.
+    if (done && (record_.online || converts))
+      done = decide::may_step_down(context_.self.name, poll_servers(context_),
+                                   context_.cluster.replication);
     if (done && record_.online) done = switch_online(order);
     if (done && converts) done = convert_offline(asked, order);
     if (done && !record_.online && !converts) done = go_back_offline();
@@ -93,19 +98,23 @@ class VersionSwitch {
     const Context here = serving();
     const auto control = here.server.control_data(here.deadline);
     if (!control) return std::unexpected(control.error());
+    std::string silent;
     for (const auto* node : peers(here)) {
       const auto peer = ask_through_agent(here, *node, kPeerTimeout);
-      if (!peer.server && !peer.stopped)
-        return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
-                                            .what = "it does not say whether it was promoted",
-                                            .node = node->name,
-                                            .hint = "run the command again"});
+      if (!peer.server && !peer.stopped) {
+        silent = node->name;
+        continue;
+      }
       const auto cluster =
           peer.server ? peer.server->system_identifier : peer.stopped->system_identifier;
       const auto timeline = peer.server ? peer.server->timeline : peer.stopped->timeline;
       if (cluster == control->system_identifier && timeline > control->timeline()) return true;
     }
-    return control->was_standby && !here.server.is_fresh_copy();
+    if (silent.empty()) return control->was_standby;
+    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                        .what = "it does not say whether it was promoted",
+                                        .node = silent,
+                                        .hint = "run the command again"});
   }
 
   [[nodiscard]] Done switch_online(const SwitchOrder& order) {
@@ -175,8 +184,10 @@ class VersionSwitch {
     if (outcome) {
       if (auto noted = change_record(); !noted) return noted;
     } else if (!is_halted_) {
-      // A node that does not answer is a standby of the former version, or is fenced.
       if (auto halted = crew_.on_self("halt"); !halted) return halted;
+      // A node that does not answer is a standby of the former version, or is fenced.
+      is_down_ = !is_replaced().value_or(false);
+      if (!is_down_) return outcome;
       if (const auto halted = crew_.on_peers("halt", context_.deadline.within(kServeTimeout));
           !halted)
         context_.log.warn("{}", to_string(halted.error()));
