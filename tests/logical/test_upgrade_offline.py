@@ -19,8 +19,7 @@ PLACE = "/data1/pgsql/space"
 # What the online way refuses.
 AWKWARD = f"""CREATE TABLESPACE space LOCATION '{PLACE}';
 CREATE UNLOGGED TABLE scratch TABLESPACE space AS SELECT generate_series(1, 1000) AS n;
-CREATE TABLE pictures TABLESPACE space AS SELECT lo_from_bytea(0, 'a picture') AS picture;
-ALTER SYSTEM SET deadlock_timeout = '7s'"""
+CREATE TABLE pictures TABLESPACE space AS SELECT lo_from_bytea(0, 'a picture') AS picture"""
 
 
 @pytest.fixture(scope="module")
@@ -79,7 +78,7 @@ def test_a_standby_that_is_promoted_during_the_conversion_keeps_its_commits(clus
     def impatient(trial):
         with ThreadPoolExecutor() as pool:
             converting = pool.submit(upgrade, cluster, "switch", "--yes", code=FAILED)
-            assert wait_for(lambda: cluster.try_on(trial.primary, "ls", f"/data1/pgsql/{NEW}/data/PG_VERSION"), HANGS)
+            assert wait_for(lambda: cluster.try_on(trial.primary, "ls", "/var/lib/pgmahout/upgrade/start"), HANGS)
             trial.fault("failover by hand", lambda: changed(cluster, "failover"))
             assert "it was promoted meanwhile" in converting.result().said
         assert cluster.primary() != trial.primary
@@ -115,6 +114,7 @@ def test_the_way_back_says_what_it_loses(cluster):
 def test_the_upgrade_ends_in_an_ordinary_cluster(cluster, tmp_path):
     application.work(cluster)
     cluster.psql(cluster.primary(), "bench", "INSERT INTO scratch VALUES (0)")
+    cluster.sql(cluster.primary(), "ALTER SYSTEM SET deadlock_timeout = '7s'")
     before, old = application.contents(cluster), upgrades.identifier(cluster)
     played(cluster, lambda trial: trial.fault("upgrade", lambda: upgrade(cluster, "--yes", "--json")), tmp_path)
     primary = cluster.primary()

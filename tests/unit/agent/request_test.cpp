@@ -137,6 +137,7 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
                                                   {"timeline", Caller::node},
                                                   {"unfence", Caller::node},
                                                   {"unlogged", Caller::node},
+                                                  {"upgrade", Caller::node},
                                                   {"vip-drop", Caller::node},
                                                   {"vip-take", Caller::node},
                                                   {"wal-so-far", Caller::node},
