@@ -130,12 +130,10 @@ class UpgradeRun {
             {"pgmahout_postgresql_archive_directory", facts.archive_directory}};
   }
 
-  [[nodiscard]] Done play(const std::string& playbook, const nlohmann::json& variables,
-                          const std::vector<std::string>& more = {}) {
+  [[nodiscard]] Done play(const std::string& playbook, const nlohmann::json& variables) {
     const auto& load = options_.change.access.load;
     auto words = ansible_arguments(load);
     words.insert(words.end(), {"-e", model::to_line(variables)});
-    words.insert(words.end(), more.begin(), more.end());
     const act::PlaybookTask task{.playbook = options_.playbook,
                                  .instead = playbook,
                                  .inventory = load.inventory,
@@ -272,8 +270,7 @@ class UpgradeRun {
           .kind = model::ErrorKind::incomplete,
           .what = ended + "; " + decide::listed(silent, "has", "have") + " not answered",
           .hint = "run it again when the node is back, or replace the node"});
-    done = record_.is_switched() ? play("", serving_settings())
-                                 : play("", serving_settings(), {"--tags=firewall"});
+    done = play("", serving_settings());
     summary_ = ended;
     if (!done) done.error().hint = ended + "; then run site.yml";
     return done;

@@ -238,9 +238,9 @@ class UpgradePlanner {
                record_.from),
            "update the extensions, and run site.yml"});
     if (phase == UpgradePhase::cancel)
-      steps.push_back(
-          fmt::format("remove {} and all else that the upgrade has made, except packages",
-                      record_.data_directory));
+      steps.push_back(fmt::format(
+          "remove {} and all else that the upgrade has made, except packages, and run site.yml",
+          record_.data_directory));
   }
 
   const UpgradeWish& wish_;
