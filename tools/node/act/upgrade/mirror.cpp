@@ -166,7 +166,7 @@ Done subscribe(const Context& beside, const Context& serving,
       "SELECT pg_replication_origin_advance('pg_' || oid, $1::pg_lsn) FROM {}", kOurSubscription);
   return in_each_database(beside, [&](const std::string& database, ports::SqlSession& session) {
     auto done = run_found(beside, session, {create, {publisher_of(serving, database)}});
-    if (done && from) done = model::without_value(ask_column(beside, session, {skip, {*from}}));
+    if (done && from) done = model::without_value(ask_column(beside, session, {skip, {from}}));
     if (!done) return done;
     return model::without_value(
         ask_column(beside, session, {.text = "ALTER SUBSCRIPTION pgmahout_upgrade ENABLE"}));
