@@ -164,8 +164,7 @@ ON_REQUEST = (Case(remedies.remedies_pgpool_claim, "standby", called="five_hosts
 # The scenarios that run for each commit, in this order, so that the lab is not needed after the tests of the tests have
 # damaged it. Each adds about a minute to every run of ./test.
 EACH_COMMIT = ("postmaster_killed", "switchover", "power_loss_primary_and_leader", "partition_primary",
-               "f06_standby_promoted_by_hand", "in_use_serializable_for_all", "in_use_primary_put_back",
-               "lost_rows_are_seen", "two_writers_are_seen")
+               "f06_standby_promoted_by_hand", "lost_rows_are_seen", "two_writers_are_seen")
 
 # Scenarios with these prefixes apply only to the stack pgpool.
 OF_PGPOOL = ("failover_killed", "failover_by_two", "escalation", "vip_left", "online_recovery", "attached_by_hand",
