@@ -7,7 +7,6 @@ import time
 from dataclasses import dataclass, field
 
 from failoverlib.cluster import Cluster, Failed
-from lablib.systems import SYSTEM
 
 # Subscribers are senders too.
 STANDBYS = "pg_stat_replication WHERE pid NOT IN (SELECT pid FROM pg_stat_activity WHERE datid IS NOT NULL)"
@@ -20,7 +19,6 @@ SERVER = f"""SELECT json_build_object(
             WHERE slot_type = 'physical'),
   'timeline', CASE WHEN pg_is_in_recovery() THEN '0'
               ELSE substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END)"""
-UNIT = SYSTEM.unit
 # One line each; the third asks how many watchdogs the one here sees, and who leads.
 SCRIPT = f"""
 export PCPPASSFILE=/var/lib/postgresql/.pcppass
