@@ -230,8 +230,8 @@ def of_another_version(wanted: Wanted) -> List[str]:
                 continue
             if is_ours(place) and not is_cluster(wanted.data):
                 found.append("pgmahout has made a cluster of PostgreSQL %s here, and the inventory wants %s, for which "
-                             "a new and empty one would be made. Set pgmahout_postgresql_version back to %s; "
-                             "pgmahout upgrade changes the version of a cluster."
+                             "a new and empty one would be made. Set pgmahout_postgresql_version back to %s. "
+                             "Then pgmahout upgrade changes it."
                              % (major, wanted.major, major))
             elif starts and parameter(conf, "port", "5432") == str(wanted.port):
                 found.append("The PostgreSQL cluster %s/%s has the port %d, which ours is to have. Set another "
