@@ -16,7 +16,7 @@ from upgrades import NEW, OLD, until, upgrade
 
 FAILED = 5
 PLACE = "/data1/pgsql/space"
-# What the online way refuses.
+# The online way refuses these objects.
 AWKWARD = f"""CREATE TABLESPACE space LOCATION '{PLACE}';
 CREATE UNLOGGED TABLE scratch TABLESPACE space AS SELECT generate_series(1, 1000) AS n;
 CREATE TABLE pictures TABLESPACE space AS SELECT lo_from_bytea(0, 'a picture') AS picture"""

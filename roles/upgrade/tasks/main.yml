@@ -1,13 +1,24 @@
 ---
-# An existing directory keeps its owner and mode, if PostgreSQL may write there.
+# An existing directory keeps its owner and mode, because other programs may use it.
 - name: Look at the directories of the new version
   ansible.builtin.command:
-    argv: [runuser, -u, postgres, --, test, -w, "{{ item.path }}"]
+    argv: [sh, -c, 'test -e "$0" || exit 1; runuser -u postgres -- test -w "$0" || exit 2', "{{ item.path }}"]
   loop: "{{ __upgrade_directories }}"
   register: __upgrade_writable
   changed_when: false
   failed_when: false
   check_mode: false
+
+- name: Check that PostgreSQL may write in those that exist
+  ansible.builtin.assert:
+    that: item.rc != 2
+    fail_msg: >-
+      PostgreSQL may not write in {{ item.item.path }}. Give it that directory and run the command again, or run
+      pgmahout upgrade cancel and name another with --data-directory.
+    quiet: true
+  loop: "{{ __upgrade_writable.results }}"
+  loop_control:
+    label: "{{ item.item.path }}"
 
 - name: Create the directories of the new version
   pgmahout_place:

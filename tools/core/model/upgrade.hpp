@@ -48,7 +48,7 @@ struct UpgradeRecord {
 /// Nothing if it is no such record.
 [[nodiscard]] std::optional<UpgradeRecord> parse_upgrade_record(const nlohmann::json& object);
 
-/// What one node says about an upgrade.
+/// One node's answer about an upgrade.
 struct UpgradeFacts {
   std::optional<UpgradeRecord> record;
   int serving = 0;

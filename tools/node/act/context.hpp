@@ -53,7 +53,7 @@ struct Context {
 /// A copy of the context with other settings of the same nodes. `cluster` must outlive it.
 [[nodiscard]] Context with_cluster(const Context& context, const model::Cluster& cluster);
 
-/// What differs between the servers of two major versions on one node.
+/// These parts of a context differ between two major versions on one node.
 struct ServerParts {
   const model::Cluster& cluster;
   const model::Layout& layout;

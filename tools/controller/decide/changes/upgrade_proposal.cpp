@@ -86,7 +86,7 @@ class UpgradePlanner {
     return record_.stage == UpgradeStage::built && found("upgrade.follows").empty();
   }
 
-  // What is wrong, and what to run instead.
+  // Returns the objection, and the command to run instead.
   [[nodiscard]] std::pair<std::string, std::string> objection_to_order() const {
     const auto phase = wish_.phase;
     if (is_open_ &&

@@ -2,7 +2,7 @@
 
 #include "node/act/upgrade/each_database.hpp"
 
-// What logical replication leaves behind. `source` and `target` are sessions in the same database.
+// Replication carries no sequence or role. `source` and `target` are sessions in the same database.
 namespace pgmahout::act::upgrade {
 
 [[nodiscard]] Done carry_sequences(const Context& context, ports::SqlSession& source,

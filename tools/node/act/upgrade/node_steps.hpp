@@ -5,7 +5,7 @@
 #include "node/act/switchover.hpp"
 #include "node/act/upgrade/both_versions.hpp"
 
-// What each node does for itself when the node that leads the upgrade says so. Every step first
+// Each node takes these steps on the order of the node that leads the upgrade. Every step first
 // stores the record, and can be repeated.
 namespace pgmahout::act::upgrade {
 

@@ -8,7 +8,7 @@
 
 namespace pgmahout::act::upgrade {
 
-/// What initdb must repeat of the old cluster.
+/// initdb must repeat the old cluster's superuser and options.
 struct Beginnings {
   std::string superuser;
   std::vector<std::string> initdb_options;

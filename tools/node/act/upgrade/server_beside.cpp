@@ -170,7 +170,7 @@ Done remove_data(const Context& context, const std::string& directory, int major
                                      {.node = context.self.name, .data_directory = directory});
   auto done = server.stop(ports::StopMode::immediate,
                           ports::Deadline(context.deadline.clock(), kEndTimeout));
-  // What an interruption leaves must not look like a cluster.
+  // A half removed directory must not look like a cluster.
   if (done) done = ports::remove_tree(directory + "/global/pg_control");
   for (const auto& location : clone::used_locations(directory))
     if (done) done = clone::clear_location(location, major);
