@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 import application
 import pytest
 import upgrades
-from failoverlib import stacks
+from failoverlib import scenarios, stacks, told
 from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
 from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
 from steps import changed, is_healthy, played
@@ -28,12 +28,29 @@ def cluster():
         yield made
 
 
+def test_a_failover_records_the_slot_that_it_loses(cluster, tmp_path):
+    """PostgreSQL 15 copies no slot without pg_failover_slots."""
+    def with_a_slot(trial):
+        cluster.psql(trial.primary, "bench", "SELECT pg_create_logical_replication_slot('orders', 'pgoutput')")
+        told.expect_status(trial, "the slot is doomed", lambda status: [
+            slot["survives"] for slot in status.get("logical_slots", [])] == [False])
+        scenarios.power_loss(trial, trial.primary)
+        assert told.last_change(trial)["lost_slots"] == ["orders"]
+        told.expect_finding(trial, "logical.lost", cluster.primary(), "orders")
+
+    played(cluster, with_a_slot, tmp_path)
+    assert cluster.sql(cluster.primary(), "SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'logical'") == "0"
+    cluster.forget_changes()
+
+
 def test_the_plan_says_how_long_clients_wait(cluster):
     cluster.everywhere(lambda host: cluster.on(host, "install", "-d", "-o", "postgres", "-m", "700", PLACE))
     application.feed(cluster, cluster.primary(), "bench", AWKWARD)
     # No private server can replay the making of a tablespace.
     assert wait_for(lambda: pgmahout(cluster, "backup").code == 0, HANGS, 3)
     assert re.search(r"clients wait about \d+ s", " ".join(upgrade(cluster, "check", "--to", NEW).said.split()))
+    assert "postgres may not write in /srv" in " ".join(upgrade(
+        cluster, "--to", NEW, "--data-directory", "/srv/data", "--yes", code=REFUSED).said.split())
     upgrade(cluster, "--to", "14", "--yes", "--json", code=REFUSED)
     assert "upgrade.open" not in upgrades.findings(cluster)
 
@@ -42,8 +59,12 @@ def test_pg_upgrade_judges_before_anything_stops(cluster):
     primary = cluster.primary()
     cluster.psql(primary, "bench", "CREATE TABLE rights (item aclitem)")
     cluster.sql(cluster.others(primary)[0], "ALTER SYSTEM SET vacuum_defer_cleanup_age = 1")
+    automatic = f"/data1/pgsql/{OLD}/data/postgresql.auto.conf"
+    cluster.on(cluster.others(primary)[1], "sh", "-c", f"echo \"wal_compression = 'a secret'\" >>{automatic}")
     said = upgrade(cluster, "--to", NEW, "--yes", code=FAILED).said
     assert "public.rights.item" in said and "vacuum_defer_cleanup_age" in said
+    assert "wal_compression" in said and "secret" not in said
+    cluster.sql(cluster.others(primary)[1], "ALTER SYSTEM RESET wal_compression")
     assert "upgrade is open" in stacks.playbook(cluster, "site.yml", code=2).replace("to another major version ", "")
     cluster.psql(primary, "bench", "DROP TABLE rights")
     cluster.sql(cluster.others(primary)[0], "ALTER SYSTEM RESET vacuum_defer_cleanup_age")
@@ -123,7 +144,11 @@ def test_the_upgrade_ends_in_an_ordinary_cluster(cluster, tmp_path):
     assert cluster.psql(primary, "zabbix", "SELECT count(*) > 0 FROM pg_stats WHERE tablename = 'items'") == "t"
     assert cluster.on(primary, *AS_POSTGRES, "psql", "-XAtc", "SHOW deadlock_timeout") == "7s"
     cluster.psql(primary, "bench", "DROP TABLE scratch")
+    old_data = f"/data1/pgsql/{OLD}/data"
+    cluster.on(primary, *AS_POSTGRES, "touch", f"{old_data}/server.key", f"{old_data}/pg_dump.sql")
     assert f"pgmahout_postgresql_version: {NEW}" in upgrade(cluster, "finish", "--yes").said
+    assert cluster.on(primary, "ls", "-A", old_data).split() == ["pg_dump.sql", "server.key"]
+    cluster.on(primary, "rm", "-r", old_data)
     assert not any(cluster.everywhere(lambda host: cluster.on(host, "find", PLACE, "-name", f"PG_{OLD}_*")))
     upgrades.is_ordinary(cluster, old, tmp_path)
 

@@ -18,9 +18,7 @@ OBSTACLES = """CREATE UNLOGGED TABLE scratch (n int PRIMARY KEY); SELECT lo_from
 CREATE TABLE notes (note json); ALTER TABLE notes REPLICA IDENTITY FULL; CREATE EXTENSION ip4r;
 SELECT pg_create_logical_replication_slot('of_a_user', 'pgoutput')"""
 WAYS_OUT = """DROP TABLE scratch, notes; SELECT lo_unlink(4711); SELECT pg_drop_replication_slot('of_a_user');
-ALTER TABLE pgbench_history REPLICA IDENTITY FULL;
-\\connect ledger
-ALTER TABLE ledger REPLICA IDENTITY FULL"""
+""" + upgrades.IDENTITIES
 ROLES = """CREATE ROLE "late {0}" LOGIN CREATEDB PASSWORD 'Of-the-lab-{0}' IN ROLE pg_monitor;
 GRANT CONNECT ON DATABASE zabbix TO "late {0}"; ALTER ROLE "late {0}" IN DATABASE bench SET search_path = "A b", public;
 ALTER DATABASE bench SET work_mem = '{0}MB'; ALTER SYSTEM SET deadlock_timeout = '{0}s'; DROP ROLE IF EXISTS "late {1}" """

@@ -20,6 +20,9 @@ pgmahout_logical_slots: true
 pgmahout_monitoring: "off"
 pgmahout_backup_target: /srv/shared/backups
 """
+IDENTITIES = """ALTER TABLE pgbench_history REPLICA IDENTITY FULL;
+\\connect ledger
+ALTER TABLE ledger REPLICA IDENTITY FULL"""
 ROUTES = ("haproxy", "pooler")
 
 
@@ -57,12 +60,12 @@ def until(cluster, line, *words, then=lambda: None):
     raise AssertionError(f"it ended with {running.returncode} before {line}")
 
 
-def await_agents(cluster):
+def await_agents(cluster, hosts=None):
     """The nodes finish or undo what a killed command has begun."""
     def is_free(host):
         return cluster.try_on(host, "runuser", "-u", "postgres", "--", "flock", "-n", "/var/lib/pgmahout/upgrade.lock",
                               "echo", "free")
-    assert wait_for(lambda: all(cluster.everywhere(is_free)), HANGS, 1)
+    assert wait_for(lambda: all(map(is_free, hosts or cluster.names)), HANGS, 1)
 
 
 def serving(cluster):

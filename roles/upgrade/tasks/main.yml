@@ -1,24 +1,11 @@
 ---
 # An existing directory keeps its owner and mode, because other programs may use it.
 - name: Look at the directories of the new version
-  ansible.builtin.command:
-    argv: [sh, -c, 'test -e "$0" || exit 1; runuser -u postgres -- test -w "$0" || exit 2', "{{ item.path }}"]
+  ansible.builtin.stat:
+    path: "{{ item.path }}"
+    get_checksum: false
   loop: "{{ __upgrade_directories }}"
-  register: __upgrade_writable
-  changed_when: false
-  failed_when: false
-  check_mode: false
-
-- name: Check that PostgreSQL may write in those that exist
-  ansible.builtin.assert:
-    that: item.rc != 2
-    fail_msg: >-
-      PostgreSQL may not write in {{ item.item.path }}. Give it that directory and run the command again, or run
-      pgmahout upgrade cancel and name another with --data-directory.
-    quiet: true
-  loop: "{{ __upgrade_writable.results }}"
-  loop_control:
-    label: "{{ item.item.path }}"
+  register: __upgrade_places
 
 - name: Create the directories of the new version
   pgmahout_place:
@@ -26,7 +13,7 @@
     owner: postgres
     group: postgres
     mode: "{{ item.item.mode }}"
-  loop: "{{ __upgrade_writable.results | selectattr('rc') | list }}"
+  loop: "{{ __upgrade_places.results | rejectattr('stat.exists') | list }}"
   loop_control:
     label: "{{ item.item.path }}"
 

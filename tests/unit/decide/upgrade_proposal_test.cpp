@@ -124,6 +124,54 @@ TEST_CASE("the offline way back counts what it loses, and needs no working new v
   CHECK(cluster.failed({.phase = UpgradePhase::back}).empty());
 }
 
+TEST_CASE("a cut-off switch names the loss whenever the old version replaces the new one offline") {
+  const auto loses = [](UpgradePhase phase, int leaving, int serving, bool online = false) {
+    Upgraded cluster;
+    cluster.answers[0]->record = {.from = 15,
+                                  .to = 17,
+                                  .serving = serving,
+                                  .leaving = leaving,
+                                  .online = online,
+                                  .stage = UpgradeStage::switching};
+    const auto plan = cluster.plan({.phase = phase});
+    CHECK(plan.needs_name == plan.proposal.steps.back().starts_with("LOSE"));
+    return plan.needs_name;
+  };
+  CHECK(loses(UpgradePhase::back, 15, 17));
+  CHECK(loses(UpgradePhase::back, 17, 17));
+  CHECK(loses(UpgradePhase::back, 17, 15));
+  CHECK(loses(UpgradePhase::switch_over, 17, 15));
+  CHECK_FALSE(loses(UpgradePhase::back, 15, 15));
+  CHECK_FALSE(loses(UpgradePhase::switch_over, 15, 17));
+  CHECK_FALSE(loses(UpgradePhase::back, 15, 17, true));
+}
+
+TEST_CASE("only a silent node of a cut-off switch can be given up") {
+  Upgraded cluster;
+  const decide::UpgradeWish without_first{.phase = UpgradePhase::switch_over, .lost = "n0"};
+  const auto silence = [&](int id) {
+    cluster.reported.silence(id);
+    cluster.answers.at(static_cast<std::size_t>(id)) =
+        std::unexpected(model::Error{.what = "no answer"});
+  };
+  cluster.open(UpgradeStage::switching, true);
+  CHECK(cluster.failed(without_first) == "upgrade.lost");
+  CHECK(cluster.failed({.lost = "n7"}) == "upgrade.lost");
+  silence(0);
+  CHECK(cluster.failed({}) == "upgrade.agents");
+  CHECK(cluster.failed(without_first).empty());
+  CHECK(cluster.plan(without_first).needs_name);
+  CHECK(cluster.failed({.phase = UpgradePhase::cancel, .lost = "n0"}) == "upgrade.order");
+  SUBCASE("the others must answer") {
+    silence(1);
+    CHECK(cluster.failed(without_first) == "upgrade.agents");
+  }
+  SUBCASE("no upgrade begins without it") {
+    for (const std::size_t id : {1U, 2U}) cluster.answers[id]->record.reset();
+    CHECK(cluster.failed({.to = 17, .lost = "n0"}) == "upgrade.lost");
+  }
+}
+
 TEST_CASE("the new version's directories are named like the old ones") {
   CHECK(decide::path_for_version("/data1/pgsql/15/data", 15, 17) == "/data1/pgsql/17/data");
   CHECK(decide::path_for_version("/srv/15/pg/15", 15, 17) == "/srv/15/pg/17");

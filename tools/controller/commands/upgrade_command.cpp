@@ -86,6 +86,8 @@ void add_upgrade(CLI::App& app, Action& action) {
           "--limit", options->limit_seconds,
           "Seconds that an online switch waits for the last writes before it gives up (default: 5)")
       ->check(CLI::Range(1, kLongestLimit));
+  command->add_option("--lost", wish.lost,
+                      "End a switch that was cut off without this node, which is off for good");
   add_slot_loss_option(*command, wish.allow_slot_loss);
   add_end_transactions_option(*command, options->end_transactions);
   command->add_option("--playbook", options->playbook,

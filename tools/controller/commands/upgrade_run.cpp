@@ -41,15 +41,14 @@ class UpgradeRun {
     plan_ = make_plan(options_.wish);
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
     const auto phase = options_.wish.phase;
-    const bool loses =
-        phase == UpgradePhase::finish || (phase == UpgradePhase::back && !record_.online);
     auto change_options = options_.change;
     change_options.dry_run = change_options.dry_run || phase == UpgradePhase::check;
-    return confirm_and_apply(change_options, {.proposal = plan_.proposal,
-                                              .question = "Go on?",
-                                              .make = [&] { return make(); },
-                                              .stop = stop_.token(),
-                                              .word = loses ? access_.cluster().name : ""});
+    return confirm_and_apply(change_options,
+                             {.proposal = plan_.proposal,
+                              .question = "Go on?",
+                              .make = [&] { return make(); },
+                              .stop = stop_.token(),
+                              .word = plan_.needs_name ? access_.cluster().name : ""});
   }
 
  private:
@@ -109,6 +108,7 @@ class UpgradeRun {
     if (!now) return std::unexpected(now.error());
     record_ =
         model::parse_upgrade_facts(*now).value_or(model::UpgradeFacts{}).record.value_or(record_);
+    record_.lost = options_.wish.lost;
     return {};
   }
 
@@ -188,7 +188,25 @@ class UpgradeRun {
                      .hint = "pgmahout backup --full"});
   }
 
+  // No switch can follow, because that needs every node.
+  [[nodiscard]] Done recover_without_lost() {
+    const auto& nodes = access_.cluster().nodes;
+    const bool needs_failover = record_.has_lost_primary();
+    const auto& survivor = nodes.front().name == record_.lost ? nodes.back() : nodes.front();
+    auto done = order(needs_failover ? survivor.name : record_.primary, "recover");
+    if (done && !needs_failover && record_.is_switched() && access_.cluster().backup.wanted())
+      done = make_first_backup();
+    primary_ = needs_failover ? "" : record_.primary;
+    summary_ = fmt::format(
+        "PostgreSQL {} runs without {}; next: {}pgmahout upgrade {}, then replace the node",
+        record_.serving, record_.lost,
+        needs_failover ? "when pgmahout status shows a primary, " : "",
+        record_.is_switched() ? "finish" : "cancel");
+    return done;
+  }
+
   [[nodiscard]] Done switch_to(int target) {
+    if (!options_.wish.lost.empty()) return recover_without_lost();
     const bool was_cut_off = record_.stage == UpgradeStage::switching;
     if (!was_cut_off && record_.serving == target) {
       auto done = order(record_.primary, "mirror");

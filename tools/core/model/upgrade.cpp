@@ -24,6 +24,7 @@ void for_each_recorded(auto& record, const auto& visit) {
   visit("data_directory", record.data_directory);
   visit("archive_directory", record.archive_directory);
   visit("primary", record.primary);
+  visit("lost", record.lost);
   visit("since", record.since);
   visit("transaction", record.transaction);
 }

@@ -35,12 +35,14 @@ struct UpgradeRecord {
   UpgradeStage stage = UpgradeStage::preparing;
   std::string data_directory;  ///< of the new version
   std::string archive_directory;
-  std::string primary;           ///< the node with the primary of the version that does not serve
-  std::string since;             ///< of the last switch
+  std::string primary;  ///< the node with the primary of the version that does not serve
+  std::string lost;     ///< a node that the user has given up in a switch; it gets no orders
+  std::string since;    ///< of the last switch
   std::int64_t transaction = 0;  ///< the serving version's next transaction id at that time
 
   [[nodiscard]] int other() const { return serving == from ? to : from; }
   [[nodiscard]] bool is_switched() const { return serving == to; }
+  [[nodiscard]] bool has_lost_primary() const { return !lost.empty() && lost == primary; }
 };
 
 [[nodiscard]] nlohmann::json to_json(const UpgradeRecord& record);

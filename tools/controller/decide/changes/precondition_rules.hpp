@@ -164,11 +164,14 @@ inline constexpr auto kPreconditionRules = std::to_array<PreconditionRule>({
      "new cluster"},
     {"upgrade.agents", "every node answers, and can take part", "each has both versions",
      "see pgmahout status; a node with an older pgmahout needs site.yml first"},
+    {"upgrade.lost", "--lost names a silent node of a switch that was cut off",
+     "a node that runs on could serve the other version", "run the command without --lost"},
     {"upgrade.order", "this phase is due", "each phase builds on the one before",
      "see pgmahout status"},
-    {"upgrade.places", "the new version's directories and the port beside are free",
+    {"upgrade.places", "the new version's directories and the port beside can be used",
      "a cancelled upgrade removes what is there",
-     "move it away, or name others with --data-directory and --port"},
+     "move it away, give the directory to postgres, or name others with --data-directory and "
+     "--port"},
     {"upgrade.packages", "the new version and its extensions can be installed",
      "pg_upgrade needs every extension's library",
      "add a package source that has it and run apt-get update, or install it by hand, or drop the "

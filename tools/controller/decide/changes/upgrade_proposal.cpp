@@ -48,13 +48,9 @@ class UpgradePlanner {
     const auto [objection, next] = objection_to_order();
     proposal.preconditions.push_back(holds_unless("upgrade.order", objection, {}, next));
     if (!objection.empty()) return;
-    if (record_.stage == UpgradeStage::switching) {
-      plan.phases = {wish_.phase == UpgradePhase::back ? wish_.phase : UpgradePhase::switch_over};
-      proposal.steps = {
-          "stop all servers, and start the version that the cut-off switch has recorded",
-          "switch again if that is the former one"};
-      return;
-    }
+    if (record_.stage == UpgradeStage::switching) return plan_recovery(plan);
+    plan.needs_name = wish_.phase == UpgradePhase::finish ||
+                      (wish_.phase == UpgradePhase::back && !record_.online);
     plan.phases = phases();
     if (plan.phases.empty() && wish_.phase != UpgradePhase::check) {
       proposal.nothing_to_do =
@@ -72,6 +68,28 @@ class UpgradePlanner {
   }
 
  private:
+  // The new version may have served on after an offline way back was recorded.
+  void plan_recovery(UpgradePlan& plan) const {
+    const bool is_back = wish_.phase == UpgradePhase::back;
+    const bool switches_again = wish_.lost.empty() && record_.is_switched() == is_back;
+    auto& steps = plan.proposal.steps;
+    plan.phases = {is_back ? wish_.phase : UpgradePhase::switch_over};
+    steps = {fmt::format("restart as PostgreSQL {}, which the cut-off switch has recorded",
+                         record_.serving)};
+    if (switches_again) steps.push_back(fmt::format("switch to PostgreSQL {}", record_.other()));
+    if (record_.has_lost_primary()) steps.emplace_back("let a failover choose the primary");
+    if (!wish_.lost.empty())
+      steps.push_back(fmt::format("GIVE UP {}: it must stay off until it is replaced", wish_.lost));
+    const bool loses =
+        !record_.online && (record_.is_switched() ? switches_again : record_.leaving == record_.to);
+    if (loses)
+      steps.push_back(
+          fmt::format("LOSE everything that was written with PostgreSQL {}; it stays in {} until "
+                      "the next switch or cancel",
+                      record_.to, record_.data_directory));
+    plan.needs_name = loses || !wish_.lost.empty();
+  }
+
   [[nodiscard]] std::string found(PreconditionId rule) const {
     std::vector<std::string> all;
     for (const auto& answer : answers_)
@@ -250,12 +268,30 @@ class UpgradePlanner {
   bool is_open_;
 };
 
+bool is_switching(const UpgradeAnswers& answers) {
+  const auto record = open_upgrade(answers);
+  return record && record->stage == UpgradeStage::switching;
+}
+
 model::Precondition agents_answer(const UpgradeSituation& situation) {
   std::vector<std::string> failures;
   for (const auto& node : situation.cluster.nodes)
-    if (const auto& answer = situation.answers.at(static_cast<std::size_t>(node.id)); !answer)
+    if (const auto& answer = situation.answers.at(static_cast<std::size_t>(node.id));
+        !answer && node.name != situation.wish.lost)
       failures.push_back(node.name + ": " + answer.error().what);
-  return holds_unless("upgrade.agents", fmt::format("{}", fmt::join(failures, "; ")));
+  return holds_unless("upgrade.agents", fmt::format("{}", fmt::join(failures, "; ")), {},
+                      is_switching(situation.answers)
+                          ? "start the node; if it is lost for good, add --lost and its name"
+                          : "");
+}
+
+std::string objection_to_loss(const UpgradeSituation& situation) {
+  const auto& name = situation.wish.lost;
+  const auto* node = situation.cluster.find(name);
+  if (node == nullptr) return "the inventory has no node " + name;
+  if (!is_switching(situation.answers)) return "no switch was cut off";
+  const auto id = static_cast<std::size_t>(node->id);
+  return situation.answers.at(id) || situation.reports.nodes.at(id) ? name + " answers" : "";
 }
 
 }  // namespace
@@ -277,7 +313,10 @@ std::string path_for_version(const std::string& path, int from, int to) {
 
 std::optional<UpgradeRecord> wanted_upgrade(const UpgradeWish& wish,
                                             const UpgradeAnswers& answers) {
-  if (auto open = open_upgrade(answers)) return open;
+  if (auto open = open_upgrade(answers)) {
+    open->lost = wish.lost;
+    return open;
+  }
   const auto answer =
       std::ranges::find_if(answers, [](const auto& each) { return each.has_value(); });
   if (answer == answers.end() || wish.to <= (*answer)->serving) return std::nullopt;
@@ -309,6 +348,8 @@ UpgradePlan plan_upgrade(const UpgradeSituation& situation) {
   auto& proposal = plan.proposal;
   const bool is_open = open_upgrade(situation.answers).has_value();
   const bool ends = wish.phase == UpgradePhase::finish || wish.phase == UpgradePhase::cancel;
+  if (!wish.lost.empty())
+    proposal.preconditions.push_back(holds_unless("upgrade.lost", objection_to_loss(situation)));
   if (!ends || !is_open) proposal.preconditions.push_back(agents_answer(situation));
   if (!proposal.allowed()) return plan;
   const auto record = wanted_upgrade(wish, situation.answers);

@@ -32,6 +32,7 @@ struct UpgradeWish {
   std::uint16_t port = 0;
   std::string data_directory;
   bool allow_slot_loss = false;
+  std::string lost;  ///< the user vouches that this node is off, and will be replaced
 };
 
 /// By the node's id.
@@ -55,6 +56,7 @@ struct UpgradePlan {
   model::Proposal proposal;
   std::vector<UpgradePhase> phases;  ///< to run, in this order; a switch may only need its repair
   std::vector<std::string> packages;
+  bool needs_name = false;  ///< it cannot be undone, so the user types the cluster's name
 };
 
 struct UpgradeSituation {

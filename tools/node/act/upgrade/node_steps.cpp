@@ -63,7 +63,7 @@ Done clear(const Step& step) {
     return std::unexpected(
         model::Error{.what = "the new version serves", .node = step.base.self.name});
   auto done = stop_beside(step.other());
-  if (done) done = remove_version(step.other());
+  if (done) done = remove_version(step.other(), OtherFiles::go);
   if (done) done = ports::make_directories(step.record.archive_directory);
   // An interrupted pg_upgrade may have filled the tablespaces before it linked them.
   for (const auto& location : clone::used_locations(step.base.cluster.postgresql.data_directory))
@@ -130,8 +130,17 @@ Done check_not_promoted(const Step& step) {
       model::Error{.what = "it was promoted meanwhile", .node = step.base.self.name});
 }
 
+// Without the primary's node, one that has the right version needs no restart. The user may even
+// have promoted it.
+bool is_left_running(const Step& step) {
+  if (!step.record.has_lost_primary() || major_of(step.base) != step.record.serving) return false;
+  const auto fence = read_fence(step.base);
+  return fence && (!*fence || (*fence)->reason != kSwitchReason);
+}
+
 // After a cut the node may have the files of either version, and either may run.
 Done halt(const Step& step) {
+  if (is_left_running(step)) return {};
   if (auto may = check_not_promoted(step); !may) return may;
   if (auto done = fence_for_switch(step.base); !done) return done;
   const Context present = step.both.serving(major_of(step.base));
@@ -163,6 +172,7 @@ Done carry_settings(const Step& step) {
 
 // A paused Patroni starts standbys only.
 Done serve(const Step& step) {
+  if (is_left_running(step)) return {};
   const Context serving = step.serving();
   Done done;
   // The unit may not have noticed yet that its server has ended.
@@ -209,7 +219,8 @@ Done remove_other(const Step& step) {
   if (done && step.record.is_switched())
     done = keep_configuration(
         other, kept_file(step.record.from, other.layout.postgresql_conf + "/postgresql.conf"));
-  return done ? remove_version(other) : done;
+  return done ? remove_version(other, step.record.is_switched() ? OtherFiles::stay : OtherFiles::go)
+              : done;
 }
 
 // The preparation may have been cut off before the node had any files.
@@ -265,6 +276,12 @@ Done take_step(const Context& context, std::string_view step, const Record& reco
   return found->take({context, record, *both});
 }
 
+std::vector<const model::Node*> Crew::members() const {
+  auto nodes = peers(context_);
+  std::erase_if(nodes, [&](const model::Node* node) { return node->name == record_.lost; });
+  return nodes;
+}
+
 Done Crew::on_self(std::string_view step) {
   ++record_.serial;
   return take_step(context_, step, record_);
@@ -276,7 +293,7 @@ Done Crew::on_peers(std::string_view step, const ports::Deadline& deadline) {
   const nlohmann::json request{
       {"operation", "upgrade"}, {"step", step}, {"record", to_json(record_)}};
   for (const auto& answer :
-       ports::at_once(context_.runner, peers(context_),
+       ports::at_once(context_.runner, members(),
                       [&](const model::Node* node) { return ask_agent(bounded, *node, request); }))
     if (!answer) return std::unexpected(answer.error());
   return {};

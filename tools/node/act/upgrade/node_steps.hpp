@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string_view>
+#include <vector>
 
 #include "node/act/switchover.hpp"
 #include "node/act/upgrade/both_versions.hpp"
@@ -29,13 +30,16 @@ inline constexpr const char* kSwitchReason = "PostgreSQL changes its major versi
 /// Fences this node for a switch. A running server is not touched.
 [[nodiscard]] Done fence_for_switch(const Context& context);
 
-/// Gives the orders of an upgrade, on the node with the primary.
+/// Gives the orders of an upgrade, on the node with the primary, or on any if that one is lost.
 class Crew {
  public:
   Crew(const Context& context, Record record) : context_(context), record_(std::move(record)) {}
 
   /// A change takes effect with the next step.
   [[nodiscard]] Record& record() { return record_; }
+
+  /// The other nodes, without one that is lost.
+  [[nodiscard]] std::vector<const model::Node*> members() const;
 
   /// Each of these waits for all of its nodes, and returns the first error.
   [[nodiscard]] Done on_self(std::string_view step);

@@ -2,7 +2,9 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <unistd.h>
 
+#include <cerrno>
 #include <filesystem>
 #include <set>
 #include <sstream>
@@ -159,6 +161,11 @@ class Survey {
     for (const auto& place : {wanted_.data_directory, wanted_.archive_directory, configuration})
       if (std::filesystem::exists(place, failure) && !std::filesystem::is_empty(place, failure))
         add_here("upgrade.places", place + " is not empty");
+    // The preparation makes those that are missing, and changes the owner of none.
+    for (const auto& place : {std::filesystem::path(wanted_.data_directory).parent_path().string(),
+                              wanted_.archive_directory})
+      if (::access(place.c_str(), W_OK | X_OK) != 0 && errno != ENOENT)
+        add_here("upgrade.places", "postgres may not write in " + place);
     // The end of the upgrade removes the old data directory.
     if (wanted_.data_directory.starts_with(facts_.data_directory + "/"))
       add_here("upgrade.places", wanted_.data_directory + " lies in the present data directory");

@@ -21,6 +21,34 @@ namespace {
 constexpr const char* kStartScript = "/start";
 constexpr const char* kAutoConf = "postgresql.auto.conf";
 
+// The entries that PostgreSQL, Patroni and pgmahout make in a data directory. Logs are the user's.
+constexpr const char* kEntriesOfData =
+    "PG_VERSION backup_label backup_label.old backup_manifest base current_logfiles global"
+    " patroni.dynamic.json pg_commit_ts pg_dynshmem pg_logical pg_multixact pg_notify pg_replslot"
+    " pg_serial pg_snapshots pg_stat pg_stat_tmp pg_subtrans pg_tblspc pg_twophase pg_wal pg_xact"
+    " pgpool_remote_start postgresql.auto.conf postmaster.opts postmaster.pid recovery.signal"
+    " recovery_1st_stage standby.signal tablespace_map tablespace_map.old";
+
+// The directory stays if anything else is in it.
+Done remove_entries_of_data(const std::filesystem::path& directory) {
+  std::istringstream names(kEntriesOfData);
+  for (std::string name; names >> name;)
+    if (auto done = ports::remove_tree(directory / name); !done) return done;
+  std::error_code not_empty;
+  if (!std::filesystem::is_symlink(directory, not_empty))
+    std::filesystem::remove(directory, not_empty);
+  return {};
+}
+
+// The rest of PostgreSQL's message may quote the value, and that may be a secret.
+std::string rejected_parameter(const std::string& errors) {
+  constexpr std::string_view kBeforeName = "parameter \"";
+  const auto at = errors.find(kBeforeName);
+  if (at == std::string::npos) return "a value";
+  const auto begin = at + kBeforeName.size();
+  return errors.substr(begin, errors.find('"', begin) - begin);
+}
+
 // Only postgres and root can reach the socket.
 std::string rules_for_nodes(const model::Cluster& cluster) {
   const char* type = cluster.tls.mode == model::TlsMode::required ? "hostssl" : "host";
@@ -153,18 +181,16 @@ Done check_settings(const Context& beside, const std::string& settings) {
                         .environment = {{"LC_ALL", "C"}}},
                        beside.deadline);
   if (!tried || tried->exit_status == 0) return model::without_value(tried);
-  const std::string first = tried->errors.substr(0, tried->errors.find('\n'));
-  const auto mark = first.find(":  ");
-  const std::string why = mark == std::string::npos ? first : first.substr(mark + 3);
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::refused,
-                   .what = fmt::format("PostgreSQL {} rejects what ALTER SYSTEM has set: {}",
-                                       major_of(beside), why.substr(0, why.find(" in file "))),
+                   .what = fmt::format("PostgreSQL {} rejects {}, which ALTER SYSTEM has set",
+                                       major_of(beside), rejected_parameter(tried->errors)),
                    .node = beside.self.name,
                    .hint = "remove it with ALTER SYSTEM RESET"});
 }
 
-Done remove_data(const Context& context, const std::string& directory, int major) {
+Done remove_data(const Context& context, const std::string& directory, int major,
+                 OtherFiles others) {
   constexpr ports::Duration kEndTimeout{20000};
   ports::local::SystemdServer server(context.shell,
                                      {.node = context.self.name, .data_directory = directory});
@@ -174,13 +200,15 @@ Done remove_data(const Context& context, const std::string& directory, int major
   if (done) done = ports::remove_tree(directory + "/global/pg_control");
   for (const auto& location : clone::used_locations(directory))
     if (done) done = clone::clear_location(location, major);
-  return done ? ports::remove_tree(directory) : done;
+  if (!done) return done;
+  return others == OtherFiles::stay ? remove_entries_of_data(directory)
+                                    : ports::remove_tree(directory);
 }
 
 // The archive may hold files of the user's.
-Done remove_version(const Context& beside) {
+Done remove_version(const Context& beside, OtherFiles others) {
   const auto& postgresql = beside.cluster.postgresql;
-  auto done = remove_data(beside, postgresql.data_directory, major_of(beside));
+  auto done = remove_data(beside, postgresql.data_directory, major_of(beside), others);
   for (const char* suffix : {"-new", "-old", "-restored"})
     if (done)
       done =

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -27,13 +28,17 @@ namespace pgmahout::act::upgrade {
 /// What ALTER SYSTEM has set on this node's server, without whom it follows.
 [[nodiscard]] std::string own_settings(const Context& context);
 
-/// Refused if that version would not start with these settings.
+/// Refused if that version would not start with these settings. The error quotes no value.
 [[nodiscard]] Done check_settings(const Context& beside, const std::string& settings);
 
+/// The fate of files in a data directory that neither PostgreSQL nor pgmahout has made.
+enum class OtherFiles : std::uint8_t { go, stay };
+
 /// Removes the data in that directory with their tablespaces. A server on them is ended first.
-[[nodiscard]] Done remove_data(const Context& context, const std::string& directory, int major);
+[[nodiscard]] Done remove_data(const Context& context, const std::string& directory, int major,
+                               OtherFiles others = OtherFiles::go);
 
 /// Removes that version's data, and the WAL in its archive.
-[[nodiscard]] Done remove_version(const Context& beside);
+[[nodiscard]] Done remove_version(const Context& beside, OtherFiles others);
 
 }  // namespace pgmahout::act::upgrade

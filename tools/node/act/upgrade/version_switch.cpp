@@ -70,6 +70,7 @@ class VersionSwitch {
   }
 
   [[nodiscard]] Done recover() {
+    if (record_.has_lost_primary()) return recover_as_standbys();
     const auto replaced = is_replaced();
     if (!replaced) return std::unexpected(replaced.error());
     Done done;
@@ -93,13 +94,26 @@ class VersionSwitch {
     return std::unexpected(error);
   }
 
+  // Only a failover can tell which standby has every commit, so none is promoted here.
+  [[nodiscard]] Done recover_as_standbys() {
+    const Context here = within(serving(), kServeTimeout);
+    on_step_(fmt::format("starting PostgreSQL {} without {}", record_.serving, record_.lost));
+    auto done = crew_.on_all("halt");
+    if (done && record_.serving != record_.leaving &&
+        std::ranges::none_of(poll_servers(here).nodes, &model::NodeState::accepts_writes))
+      done = here.manager.forget_leaders(here);
+    if (done) done = crew_.on_all("serve");
+    if (done) done = resume_failover();
+    return done ? done : incomplete(done.error());
+  }
+
   // A standby that the user has promoted, while this node was away, has commits that it lacks.
   [[nodiscard]] model::Result<bool> is_replaced() const {
     const Context here = serving();
     const auto control = here.server.control_data(here.deadline);
     if (!control) return std::unexpected(control.error());
     std::string silent;
-    for (const auto* node : peers(here)) {
+    for (const auto* node : crew_.members()) {
       const auto peer = ask_through_agent(here, *node, kPeerTimeout);
       if (!peer.server && !peer.stopped) {
         silent = node->name;
@@ -159,10 +173,11 @@ class VersionSwitch {
   }
 
   // It may fail after the record has reached the disk, so only a recovery can tell what holds.
+  // All nodes get it before any serves: they must know the version if this node is lost.
   [[nodiscard]] Done change_record() {
     record_.serving = record_.other();
     record_.since = ports::timestamp(context_.deadline.clock());
-    return crew_.on_self("note");
+    return crew_.on_all("note");
   }
 
   [[nodiscard]] Done await_new_standbys() const {
@@ -212,7 +227,7 @@ class VersionSwitch {
       if (const auto attached = here.manager.attach(within(here, kPeerTimeout), here.self);
           !attached)
         here.log.warn("{}", to_string(attached.error()));
-    for (const auto* node : peers(here))
+    for (const auto* node : crew_.members())
       if (done) done = wait_until_streaming(here, *node, here.self);
     if (done && record_.online) done = unsubscribe(here);
     return done ? note_transaction(here) : done;
@@ -228,16 +243,21 @@ class VersionSwitch {
     return {};
   }
 
-  // Automatic failover is on again before the slower steps.
-  [[nodiscard]] Done settle() {
+  [[nodiscard]] Done resume_failover() {
     on_step_("resuming automatic failover");
     auto done = crew_.on_all("settle");
-    if (done) done = await_manager();
+    if (done && !record_.has_lost_primary()) done = await_manager();
     if (done) done = crew_.on_all("resume");
     if (!done) return done;
     record_.stage =
         record_.online || record_.is_switched() ? UpgradeStage::built : UpgradeStage::prepared;
-    if (done = crew_.on_all("note"); !done) return done;
+    return crew_.on_all("note");
+  }
+
+  // Automatic failover is on again before the slower steps.
+  [[nodiscard]] Done settle() {
+    auto done = resume_failover();
+    if (!done) return done;
     if (record_.serving != record_.leaving && context_.cluster.backup.wanted()) {
       save_last_wal();
       prepare_repository();

@@ -13,13 +13,14 @@ struct SwitchOrder {
 
 /// Makes that version serve on all nodes, with this node as primary.
 ///
-/// No node starts the other version before all are fenced and stopped, and this node has recorded
+/// No node starts the other version before all are fenced and stopped, and have recorded
 /// the change. So the two versions never serve together, wherever a run is cut off. A failure
 /// before the record brings the former version back. Kind incomplete: it needs recover_switch().
 [[nodiscard]] Done switch_version(const Context& context, const Record& record,
                                   const SwitchOrder& order, const OnStep& on_step);
 
-/// After a switch that was cut off: starts the version that this node has recorded.
+/// After a switch that was cut off: starts the version that the record names. If its primary is
+/// lost, the other nodes start as standbys, and a failover follows.
 [[nodiscard]] Done recover_switch(const Context& context, const Record& record,
                                   const OnStep& on_step);
 
