@@ -1,11 +1,12 @@
 """A subscriber copies the ledger through changes of primary. The setting is turned on in a cluster that runs."""
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import extension
 import pytest
 import subscribers
 from failoverlib import lab, scenarios, site, told
-from failoverlib.cluster import HANGS, wait_for
+from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.operations import REFUSED, pgmahout
 from lablib.systems import SYSTEM
@@ -104,6 +105,27 @@ def test_power_loss_with_a_row_that_no_standby_has(cluster, copy, tmp_path):
     played(cluster, unshared, tmp_path)
     if BY_POSTGRESQL:
         copy.unsubscribe("hasty")
+
+
+def test_a_slot_that_restarts_amid_transactions(cluster, copy, tmp_path):
+    """A copy of its positions alone skips every commit from there to the promotion."""
+    overlapping = """for n in $(seq 8); do
+        psql -qd ledger -c "begin; insert into ledger values ('overlap-$$', $n); select pg_sleep(3); commit" &
+        sleep 0.3; psql -qc checkpoint; sleep 1
+      done; wait"""
+
+    def amid(trial):
+        with ThreadPoolExecutor() as pool:
+            writing = pool.submit(cluster.on, trial.primary, *AS_POSTGRES, "sh", "-c", overlapping)
+            time.sleep(8)
+            copy.sql("whole", "alter subscription whole disable")
+            writing.result()
+        would_survive(cluster)
+        scenarios.power_loss(trial, trial.primary)
+        assert told.last_change(trial)["lost_slots"] == []
+        copy.sql("whole", "alter subscription whole enable")
+
+    played(cluster, amid, tmp_path)
 
 
 def test_a_dead_standby_stalls_no_subscriber(cluster, copy, tmp_path):

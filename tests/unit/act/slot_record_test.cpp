@@ -38,15 +38,20 @@ TEST_CASE("the extension's copy goes with its slot, and a standby's own slot sta
   CHECK(act::obsolete_slots(node.context(), {2, {}}, own).empty());
 }
 
-TEST_CASE("a slot that its client makes anew on the new primary is still reported as lost") {
+TEST_CASE("a slot that is made anew, or lacks its snapshot, is lost on the new primary") {
   NodeWithSlots node(15);
-  const act::LogicalSlots before{1, {{.name = "anew"}, {.name = "copied"}}};
-  REQUIRE(act::remember_slots(node.context(), before, {.slots = {{.name = "copied"}}}).has_value());
-  REQUIRE(
-      act::remember_slots(node.context(), before, {.slots = {{.name = "copied", .active = true}}})
-          .has_value());
-  REQUIRE(act::report_lost_slots(node.context(), {2, before.slots}).has_value());
+  const act::LogicalSlots before{1,
+                                 {{.name = "anew", .synced = true},
+                                  {.name = "bare", .synced = true},
+                                  {.name = "copied", .synced = true}}};
+  act::LogicalSlots own{.slots = {before.slots[1], before.slots[2]}};
+  REQUIRE(act::remember_slots(node.context(), before, own).has_value());
+  own.slots.back().active = true;
+  REQUIRE(act::remember_slots(node.context(), before, own).has_value());
+  act::LogicalSlots after{2, before.slots};
+  after.slots[1].synced = false;
+  REQUIRE(act::report_lost_slots(node.context(), after).has_value());
   const auto troubles = act::noted_troubles(node.context());
   REQUIRE(troubles.size() == 1);
-  CHECK(troubles.front().what == "anew");
+  CHECK(troubles.front().what == "anew, bare");
 }

@@ -138,7 +138,10 @@ TEST_CASE("a logical slot arrives if the successor has a usable copy") {
   CHECK(obstacle().contains("only pg_failover_slots"));
   cluster.repository = model::Repository::pgdg;
   copy = slot;
+  copy.synced = true;
   CHECK_FALSE(change_to_n1(reported, true, false).allowed());
-  copy.active = false;
+  copy.active = copy.synced = false;
+  CHECK_FALSE(change_to_n1(reported, true, false).allowed());
+  copy.synced = true;
   CHECK(change_to_n1(reported, true, false).allowed());
 }

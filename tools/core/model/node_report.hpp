@@ -47,8 +47,8 @@ struct SlotUse {
   std::optional<std::int64_t> retained_bytes;  ///< WAL that is kept for it
   bool logical = false;                        ///< older agents do not say
   bool failover = false;                       ///< PostgreSQL may copy it to standbys
-  bool synced = false;                         ///< it is such a copy, or began as one
-  bool confirms = false;                       ///< its client counts as a synchronous standby
+  bool synced = false;    ///< it is or was such a copy; before 17: it has its snapshot
+  bool confirms = false;  ///< its client counts as a synchronous standby
 };
 
 /// What a running server reports about itself and its standbys.

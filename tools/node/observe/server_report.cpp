@@ -1,5 +1,7 @@
 #include "node/observe/server_report.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "node/observe/config_errors.hpp"
@@ -36,12 +38,12 @@ constexpr const char* kStandbys = R"(
    WHERE application_name NOT IN ('pg_basebackup', 'pgmahout')
    ORDER BY application_name)";
 
-// Servers before 17 lack two of the columns.
+// Servers before 17 lack the column failover.
 constexpr const char* kSlotsInUse = R"(
   SELECT slot_name, active, wal_status,
          CASE WHEN pg_is_in_recovery() THEN NULL
               ELSE greatest(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn), 0)::bigint END,
-         slot_type = 'logical', (to_jsonb(s) -> 'failover')::bool, (to_jsonb(s) -> 'synced')::bool,
+         slot_type = 'logical', (to_jsonb(s) -> 'failover')::bool, {},
          (SELECT sync_state <> 'async' FROM pg_stat_replication WHERE pid = active_pid)
     FROM pg_replication_slots s WHERE NOT temporary ORDER BY slot_name)";
 
@@ -115,7 +117,7 @@ model::Result<model::ServerReport> ask_server_report(ports::Sql& sql,
   if (!self) return std::unexpected(self.error());
   const auto standbys = (*session)->run({.text = kStandbys}, deadline);
   if (!standbys) return std::unexpected(standbys.error());
-  const auto slots = (*session)->run({.text = kSlotsInUse}, deadline);
+  const auto slots = (*session)->run({.text = fmt::format(kSlotsInUse, kIsSynced)}, deadline);
   if (!slots) return std::unexpected(slots.error());
   const auto in_clear = (*session)->run({.text = kInClear}, deadline);
   if (!in_clear) return std::unexpected(in_clear.error());

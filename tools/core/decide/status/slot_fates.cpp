@@ -15,8 +15,8 @@ using model::SlotCopier;
 bool has_usable_copy(const model::ServerReport& standby, const std::string& name,
                      SlotCopier copier) {
   const auto copy = std::ranges::find(standby.slots, name, &model::SlotUse::name);
-  return copy != standby.slots.end() && copy->wal_status != "lost" &&
-         (copier == SlotCopier::postgresql ? copy->synced : !copy->active);
+  return copy != standby.slots.end() && copy->wal_status != "lost" && copy->synced &&
+         (copier == SlotCopier::postgresql || !copy->active);
 }
 
 std::string without_copier(const model::Cluster& cluster) {

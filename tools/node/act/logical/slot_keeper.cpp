@@ -10,6 +10,7 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/failover/lock.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/logical/decoding_snapshots.hpp"
 #include "node/act/logical/slot_record.hpp"
 #include "node/act/replication/repoint.hpp"
 #include "node/decide/awaited_standbys.hpp"
@@ -156,6 +157,8 @@ model::Result<void> SlotKeeper::as_standby(const Context& context, const model::
   if (primary == nullptr) return {};
   const auto theirs = ask_logical_slots(context, superuser_at(context, *primary));
   if (!theirs) return std::unexpected(theirs.error());
+  if (copier == SlotCopier::extension && !theirs->slots.empty())
+    if (auto done = copy_decoding_snapshots(context, *primary); !done) return done;
   const auto own = ask_logical_slots(context, local_superuser(context));
   if (!own) return std::unexpected(own.error());
   if (auto done = drop_from_standby(context, obsolete_slots(context, *theirs, *own)); !done)

@@ -9,6 +9,7 @@
 #include "model/moment.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/troubles.hpp"
+#include "node/observe/server_report.hpp"
 #include "node/observe/sql_values.hpp"
 
 namespace pgmahout::act {
@@ -18,11 +19,11 @@ namespace {
 constexpr const char* kLogicalSlotsRecord = "logical_slots.json";
 constexpr std::int64_t kSlotLossShownSeconds = 3600;
 
-// One row at least, for the timeline. Servers before 17 lack two of the columns.
+// One row at least, for the timeline. Servers before 17 lack the column failover.
 constexpr const char* kLogicalSlots = R"(
   SELECT CASE WHEN NOT pg_is_in_recovery()
               THEN ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint END,
-         slot_name, active, (to_jsonb(s) -> 'failover')::bool, (to_jsonb(s) -> 'synced')::bool
+         slot_name, active, (to_jsonb(s) -> 'failover')::bool, {}
     FROM (SELECT) AS always
     LEFT JOIN pg_replication_slots s
       ON slot_type = 'logical' AND NOT temporary AND wal_status IS DISTINCT FROM 'lost'
@@ -32,7 +33,7 @@ const model::SlotUse* copy_among(const LogicalSlots& server, const std::string& 
                                  model::SlotCopier copier) {
   const auto found = std::ranges::find(server.slots, name, &model::SlotUse::name);
   if (found == server.slots.end() || copier == model::SlotCopier::none) return nullptr;
-  return found->synced || copier == model::SlotCopier::extension ? &*found : nullptr;
+  return found->synced ? &*found : nullptr;
 }
 
 nlohmann::json stored_slots(const Context& context) {
@@ -49,7 +50,9 @@ bool lists_slot(const nlohmann::json& record, const char* list, const std::strin
 
 model::Result<LogicalSlots> ask_logical_slots(const Context& context,
                                               const ports::SqlTarget& server) {
-  const auto rows = ports::query(context.sql, server, {.text = kLogicalSlots}, context.deadline);
+  const auto rows =
+      ports::query(context.sql, server, {.text = fmt::format(kLogicalSlots, observe::kIsSynced)},
+                   context.deadline);
   if (!rows) return std::unexpected(rows.error());
   LogicalSlots found;
   for (const auto& cells : rows->rows) {
