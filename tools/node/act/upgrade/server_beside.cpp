@@ -24,10 +24,12 @@ constexpr const char* kAutoConf = "postgresql.auto.conf";
 // The entries that PostgreSQL, Patroni and pgmahout make in a data directory. Logs are the user's.
 constexpr const char* kEntriesOfData =
     "PG_VERSION backup_label backup_label.old backup_manifest base current_logfiles global"
-    " patroni.dynamic.json pg_commit_ts pg_dynshmem pg_logical pg_multixact pg_notify pg_replslot"
-    " pg_serial pg_snapshots pg_stat pg_stat_tmp pg_subtrans pg_tblspc pg_twophase pg_wal pg_xact"
-    " pgpool_remote_start postgresql.auto.conf postmaster.opts postmaster.pid recovery.signal"
-    " recovery_1st_stage standby.signal tablespace_map tablespace_map.old";
+    " patroni.conf.backup patroni.dynamic.json pg_commit_ts pg_dynshmem pg_hba.conf"
+    " pg_hba.conf.backup pg_ident.conf pg_ident.conf.backup pg_logical pg_multixact pg_notify"
+    " pg_replslot pg_serial pg_snapshots pg_stat pg_stat_tmp pg_subtrans pg_tblspc pg_twophase"
+    " pg_wal pg_xact pgpool_remote_start pgsql_tmp.pgmahout postgresql.auto.conf postgresql.conf"
+    " postmaster.opts postmaster.pid recovery.signal recovery_1st_stage standby.signal"
+    " tablespace_map tablespace_map.old";
 
 // The directory stays if anything else is in it.
 Done remove_entries_of_data(const std::filesystem::path& directory) {
