@@ -19,7 +19,7 @@ CONNECT_SECONDS = 1.0
 TABLE = """CREATE TABLE IF NOT EXISTS writer_probe (
   node text PRIMARY KEY, n bigint NOT NULL) WITH (fillfactor = 20)"""
 WRITE = """UPDATE writer_probe SET n = n + 1 WHERE node = '{node}'
-  RETURNING substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)"""
+  RETURNING substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) || ' ' || left(current_setting('server_version_num'), 2)"""
 ROLE = """SELECT pg_is_in_recovery(), (SELECT coalesce(sender_host, '') FROM pg_stat_wal_receiver
   WHERE status = 'streaming')"""
 

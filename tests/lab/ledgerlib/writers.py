@@ -3,6 +3,7 @@
 An acknowledgement that was asked for and given while another node had already acknowledged
 something of the same or a newer timeline proves two writers. One that was asked for before proves
 nothing: it may have been committed then and be told late, as on a host that was paused.
+Timelines of different major versions have no order. There the proof is an acknowledgement between two of the other node.
 """
 
 from __future__ import annotations
@@ -27,7 +28,11 @@ class Sample:
 
     @property
     def timeline(self) -> int:
-        return int(self.text, 16)
+        return int(self.text.partition(" ")[0], 16)
+
+    @property
+    def version(self) -> str:
+        return self.text.partition(" ")[2]
 
     @property
     def primary(self) -> bool:
@@ -84,11 +89,15 @@ def two_writers(samples: Samples) -> list[TwoWriters]:
 
 def _beside(node: str, acks: list[Sample], other: str,
             others: list[Sample]) -> TwoWriters | None:
-    began: dict[int, float] = {}
-    for each in others:
-        began[each.timeline] = min(each.ended, began.get(each.timeline, each.ended))
-    wrong = [each for each in acks if any(timeline >= each.timeline and each.begun > at
-                                          for timeline, at in began.items())]
+    ends: dict[str, tuple[Sample, Sample]] = {}
+    for each in sorted(others, key=lambda sample: sample.ended):
+        ends[each.text] = (ends.get(each.text, (each,))[0], each)
+
+    def is_beside(ack: Sample, first: Sample, last: Sample) -> bool:
+        return ack.begun > first.ended and (
+            first.timeline >= ack.timeline if first.version == ack.version else ack.ended < last.begun)
+
+    wrong = [each for each in acks if any(is_beside(each, *pair) for pair in ends.values())]
     if not wrong:
         return None
     return TwoWriters(node, other, len(wrong), wrong[0].ended, wrong[-1].ended)
