@@ -70,6 +70,12 @@ def test_pg_upgrade_judges_before_anything_stops(cluster):
     cluster.sql(cluster.others(primary)[0], "ALTER SYSTEM RESET vacuum_defer_cleanup_age")
 
 
+def test_a_prepared_upgrade_is_cancelled(cluster):
+    upgrade(cluster, "cancel", "--yes")
+    upgrades.leaves_nothing_of(cluster, NEW)
+    upgrade(cluster, "prepare", "--to", NEW, "--yes")
+
+
 def test_a_killed_check_leaves_nothing(cluster):
     primary = cluster.primary()
 
