@@ -25,6 +25,9 @@
 - name: Passwords
   ansible.builtin.import_playbook: playbooks/passwords.yml
 
+- name: Commits without newly tagged standbys
+  ansible.builtin.import_playbook: playbooks/parts/confirmers.yml
+
 - name: The pgmahout package and the cluster description
   ansible.builtin.import_playbook: playbooks/tools.yml
 

@@ -41,6 +41,7 @@
       when: cluster_facts_result.msg.backup_host is defined
   roles:
     - role: backup
+      when: cluster_facts_node.has_server
       vars:
         backup_wanted: "{{ cluster_facts_result.msg.cluster.backup is defined }}"
         backup_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"

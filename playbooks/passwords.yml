@@ -13,6 +13,8 @@
         - cluster_state_adopted | default('') | length == 0
         # If no server runs, the password files are copied with the other files.
         - cluster_state_probe.server.in_recovery is defined
+        # The same on a delayed standby, which gets the new passwords late.
+        - cluster_facts_node.is_backend
         - hostvars[cluster_state_primary].cluster_state_probe.server.in_recovery is defined
       vars:
         passwords_cluster: "{{ cluster_facts_result.msg.cluster }}"

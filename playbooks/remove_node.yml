@@ -43,6 +43,7 @@
         membership_cluster: "{{ cluster_facts_result.msg.cluster }}"
         membership_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         membership_primary: "{{ cluster_state_primary }}"
+        membership_confirmers: "{{ cluster_facts_confirmers }}"
         membership_slot: "{{ cluster_state_seen.known[node].slot_name }}"
       when: node in cluster_state_seen.missing
 

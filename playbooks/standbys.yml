@@ -7,6 +7,7 @@
   tags: [standbys]
   roles:
     - role: standbys
+      when: cluster_facts_node.has_server
       vars:
         standbys_command: "{{ cluster_facts_binary }}"
         standbys_facts: "{{ cluster_facts_machines }}"
@@ -16,10 +17,26 @@
         standbys_name_primary: "{{ cluster_state_adopted_standbys | default([]) | length > 0 }}"
         standbys_ready: "{{ not (ansible_check_mode and cluster_state_is_bare) }}"
         standbys_replace: "{{ pgmahout_replace_data | default(false) | bool }}"
-        standbys_streaming: "{{ cluster_state_probe.server.receiving | default(false) }}"
+        # A delayed standby does not stream while it works off its backlog.
+        standbys_streaming: >-
+          {{ cluster_state_probe.server['receiving' if cluster_facts_node.is_backend else 'in_recovery']
+          | default(false) }}
         standbys_units: "{{ cluster_state_probe.units }}"
         standbys_secure_logging: "{{ pgmahout_secure_logging | default(true) | bool }}"
   tasks:
+    - name: Remove the WAL of a witness that has become a server
+      ansible.builtin.file:
+        path: /var/lib/pgmahout/{{ item }}
+        state: absent
+      become: true
+      become_user: postgres
+      vars:
+        ansible_remote_tmp: /tmp # nothing is left in that user's home
+      loop: [witness, witness.json]
+      when:
+        - cluster_facts_node.has_server
+        - "'/var/lib/pgmahout/witness.json' in cluster_state_probe.files"
+
     - name: Adopt the server, now that the other nodes are its standbys
       ansible.builtin.include_role:
         name: adoption

@@ -10,7 +10,8 @@
   vars:
     __watchers_node: "{{ hostvars[groups['postgres'] | first] }}"
     watcher_cluster: "{{ __watchers_node.cluster_facts_result.msg.cluster }}"
-    watcher_layout: "{{ __watchers_node.cluster_facts_result.msg.hosts[groups['postgres'] | first].layout }}"
+    watcher_layout: >-
+      {{ (__watchers_node.cluster_facts_result.msg.hosts.values() | selectattr('node.has_server') | first).layout }}
     watcher_machines: "{{ __watchers_node.cluster_facts_machines }}"
     watcher_command: "{{ __watchers_node.cluster_facts_binary }}"
     watcher_closes_ports: "{{ __watchers_node.pgmahout_close_internal_ports | default(true) | bool }}"

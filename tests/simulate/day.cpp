@@ -27,7 +27,17 @@ constexpr std::uint64_t kFirstDayOfMajority = 1'000'000'000;
 constexpr std::uint64_t kFirstRareDay = 2'000'000'000;
 constexpr std::uint64_t kFirstDayInUse = 3'000'000'000;
 
+constexpr std::uint64_t kFirstDayOfParts = 4'000'000'000;
+
+// The other days from there on have only nodes that never lead. The asynchronous ones are among
+// them.
+bool has_witness(std::uint64_t number) {
+  return number >= kFirstDayOfParts && number % 8 != 3 && number % 16 != 7 && number % 16 != 0;
+}
+
 Beginning beginning_of(std::uint64_t number) {
+  if (number >= kFirstDayOfParts)
+    return has_witness(number) ? Beginning::with_witness : Beginning::ordinary;
   if (number >= kFirstDayInUse) return Beginning::in_use;
   return number < kFirstRareDay ? Beginning::ordinary : Beginning::rare;
 }
@@ -55,6 +65,14 @@ model::Node node_of(int id, std::uint64_t number) {
   return node;
 }
 
+// Two servers may lead beside a witness or on three hosts, and otherwise three.
+void give_parts(model::Cluster& cluster, std::uint64_t number) {
+  const int leaders = has_witness(number) || cluster.nodes.size() == 3 ? 2 : 3;
+  for (auto& node : cluster.nodes) node.never_promote = node.id >= leaders;
+  cluster.nodes.back().witness = has_witness(number);
+  cluster.replication.confirmations = 1;
+}
+
 model::Cluster cluster_of(std::uint64_t number) {
   model::Cluster cluster;
   cluster.name = "simulated";
@@ -68,6 +86,7 @@ model::Cluster cluster_of(std::uint64_t number) {
   cluster.guard_timers.disk_timeout_ms = 6000;  // so that hanging disks fit into a day
   for (int id = 0; id < hosts_of(number); ++id) cluster.nodes.push_back(node_of(id, number));
   cluster.replication.confirmations = hosts_of(number) > 3 ? 2 : 1;
+  if (number >= kFirstDayOfParts) give_parts(cluster, number);
   if (number % 8 == 3) {
     cluster.replication.synchronous = model::Synchronous::off;
     cluster.replication.durability = model::Durability::preferred;
@@ -110,7 +129,7 @@ bool writes_come_through_address(const World& world) {
 
 // Whether the leading Pgpool-II has detached a standby that streams.
 bool leaves_a_standby_out(const World& world) {
-  for (std::size_t host = 0; host < world.servers.size(); ++host) {
+  for (std::size_t host = 0; host < static_cast<std::size_t>(world.backends()); ++host) {
     const auto& server = *world.servers.at(host);
     const auto leaves_it_out = [&](const auto& pgpool) {
       return pgpool->leads() && !pgpool->has_attached(static_cast<int>(host));

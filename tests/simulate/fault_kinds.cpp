@@ -4,6 +4,7 @@
 #include <array>
 
 #include "node/act/failover/failover.hpp"
+#include "node/model/witness_record.hpp"
 #include "pgpool.hpp"
 #include "ports.hpp"
 
@@ -64,6 +65,7 @@ void power_on(World& world, int host, const Fault& /*fault*/) {
 
 // Like a user who types the command, or a Pgpool-II that leads the other half of a split network.
 void run_failover(World& world, int host, int lost, int proposed) {
+  if (lost >= world.backends()) return;
   world.run(host, "failover", [lost, proposed = proposed % world.size()](Ports& ports) {
     const auto context = ports.context(ports::Duration{60000});
     const bool is_primary = server_of(ports.world, lost).phase == Phase::primary;
@@ -300,7 +302,8 @@ constexpr std::array kKinds{
         }},
     FaultKind{"a node is detached", kLongest,
               [](World& world, int host, const Fault&) {
-                (void)pgpool_of(world, host).pcp({"/pcp_detach_node", std::to_string(host)});
+                if (host < world.backends())
+                  (void)pgpool_of(world, host).pcp({"/pcp_detach_node", std::to_string(host)});
               },
               nothing},
     // The last kDeliberateKinds begin days of their own.
@@ -331,6 +334,15 @@ constexpr std::array kKinds{
                 };
               },
               [](World& world, int, const Fault&) { world.on_promotion = nullptr; }},
+    // With a new disk its record is gone too.
+    FaultKind{"the witness is wiped", kLongest,
+              [](World& world, int host, const Fault& fault) {
+                world.lose_power(host);
+                server_of(world, host).wipe();
+                if (fault.other == 1)
+                  host_of(world, host).disk->put_back(model::kWitnessRecord, std::nullopt);
+              },
+              power_on},
 };
 
 }  // namespace

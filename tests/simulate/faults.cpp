@@ -238,6 +238,49 @@ Schedule draw_unheard_successor(Random& random, int /*hosts*/, Time from) {
           random.chance(50) ? loss : drawn_from(random, kLosses, kPrimary, loss.when)};
 }
 
+Fault all_day(Fault fault) {
+  fault.lasts = kAllDay;
+  return fault;
+}
+
+Schedule draw_lost_host(Random& random, int hosts, Time from) {
+  return {all_day(drawn(random, "power loss", random.below(hosts), from))};
+}
+
+// Only the witness confirms the last commits.
+Schedule draw_witness_ahead(Random& random, int /*hosts*/, Time from) {
+  const Time lost = from + random.between(kShortest, 3 * kClose);
+  return {all_day(drawn(random, "one link is cut", kPrimary, from)),
+          all_day(drawn(random, "power loss", kPrimary, lost))};
+}
+
+Fault draw_harm_to_witness(Random& random, int hosts, Time when) {
+  constexpr std::array<std::string_view, 5> kHarms{"power loss", "the witness is wiped",
+                                                   "the witness is wiped", "no space at all",
+                                                   "no space for PostgreSQL"};
+  Fault harm = lasting(drawn_from(random, kHarms, hosts - 1, when), kShortest, kClose, random);
+  harm.other = 1 + random.below(2);
+  return harm;
+}
+
+// The primary is lost about when the witness is back.
+Schedule draw_witness_harmed(Random& random, int hosts, Time from) {
+  const Fault harm = draw_harm_to_witness(random, hosts, from + random.between(kQuick, 3 * kClose));
+  const Time lost = harm.when + harm.lasts + random.between(Time{0}, 2 * kQuick) - kShortest;
+  return {all_day(drawn(random, "one link is cut", kPrimary, from)), harm,
+          drawn_from(random, kLosses, kPrimary, lost)};
+}
+
+// The old primary wakes up beside a witness that has forgotten the failover, and hears no other.
+Schedule draw_forgotten_freeze(Random& random, int hosts, Time from) {
+  const Fault pause =
+      lasting(drawn(random, "pause", kPrimary, from), 3 * kClose, 4 * kClose, random);
+  const Time awake = from + pause.lasts;
+  Fault harm = draw_harm_to_witness(random, hosts, awake - kQuick);
+  harm.lasts = random.between(kShortest, kQuick);
+  return {pause, drawn(random, "partition", 1, awake - kQuick), harm};
+}
+
 struct Opening {
   int percent;
   Schedule (*draw)(Random& random, int hosts, Time from);
@@ -258,9 +301,17 @@ constexpr std::array kOpeningsInUse{Opening{25, draw_snapshot},
                                     Opening{30, draw_hanging_disk}, Opening{10, draw_broken_logins},
                                     Opening{25, draw_unheard_successor}};
 
+constexpr std::array kOpeningsWithWitness{
+    Opening{5, draw_lost_host},       Opening{15, draw_witness_ahead},
+    Opening{20, draw_witness_harmed}, Opening{10, draw_forgotten_freeze},
+    Opening{10, draw_close_race},     Opening{5, draw_crashes},
+    Opening{5, draw_two_failovers},   Opening{5, draw_failed_freeze},
+    Opening{5, draw_hanging_disk}};
+
 // How a day begins. An ordinary one mostly begins with nothing in particular.
 Schedule draw_opening(Random& random, int hosts, Time from, Beginning beginning) {
-  const std::array<std::span<const Opening>, 3> all{kOpenings, kRareOpenings, kOpeningsInUse};
+  const std::array<std::span<const Opening>, 4> all{kOpenings, kRareOpenings, kOpeningsInUse,
+                                                    kOpeningsWithWitness};
   const auto openings = all.at(static_cast<std::size_t>(beginning));
   int drawn = random.below(100);
   for (const auto& opening : openings) {
@@ -285,6 +336,21 @@ void strike(World& world, const Fault& fault) {
   world.scheduler.after(fault.lasts, [&world, &fault, host] {
     world.say(host, "over: " + name_of(fault));
     kind_of(fault).end(world, host, fault);
+  });
+}
+
+// With a witness clients write whichever host is down, also after commits that only it confirmed.
+void expect_writes(World& world, const Schedule& schedule) {
+  constexpr Time kToWriteAgain{11'000'000};
+  constexpr Time kLately{1'000'000};
+  const auto& loss = schedule.back();
+  const bool is_ahead = schedule.size() == 2 && name_of(schedule.front()) == "one link is cut" &&
+                        schedule.front().lasts == kAllDay;
+  if (name_of(loss) != "power loss" || loss.lasts != kAllDay || (schedule.size() > 1 && !is_ahead))
+    return;
+  world.scheduler.at(loss.when + (is_ahead ? 2 : 1) * kToWriteAgain, [&world, kLately] {
+    world.ledger.expect(world.now() - world.ledger.last_acknowledged() < kLately,
+                        "nobody can write while one host is down");
   });
 }
 
@@ -322,6 +388,8 @@ Schedule draw_faults(Random& random, int hosts, Time from, Time until, Beginning
       (schedule.front().kind == kind_called("a snapshot is taken, and later put back") ||
        random.chance(50)))
     return schedule;
+  if (beginning == Beginning::with_witness && !schedule.empty() && random.chance(40))
+    return schedule;
   const int faults = schedule.empty() ? 1 + random.below(5) : random.below(3);
   Time when = schedule.empty() ? from : schedule.back().when;
   for (int index = 0; index < faults && when < until; ++index) {
@@ -334,6 +402,7 @@ Schedule draw_faults(Random& random, int hosts, Time from, Time until, Beginning
 
 void play(World& world, const Schedule& schedule) {
   if (!schedule.empty()) expect_outcome(world, schedule);
+  if (!schedule.empty() && world.cluster.witness() != nullptr) expect_writes(world, schedule);
   for (const auto& fault : schedule)
     world.scheduler.at(fault.when, [&world, &fault] { strike(world, fault); });
 }

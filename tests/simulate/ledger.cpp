@@ -81,6 +81,7 @@ void Ledger::promoted_by_hand(int node) {
 // moment: it acknowledges nothing more, and every row that it did acknowledge counts.
 void Ledger::promoted(int node) {
   ++promotions_;
+  expect(world_.cluster.at(node).may_lead(), "a failover promotes a node that must never lead");
   const auto before = newest_;
   begin(world_.servers.at(static_cast<std::size_t>(node))->branch);
   count_losses(node);

@@ -40,7 +40,7 @@ void Pgpool::start() {
   next_life_check_ = world_.now() + world_.random.between(Time{0}, world_.timers.wd_interval);
   follow_locked_ = false;
   if (std::ranges::find(status_file_, true) == status_file_.end())
-    status_file_.assign(static_cast<std::size_t>(world_.size()), true);
+    status_file_.assign(static_cast<std::size_t>(world_.backends()), true);
   up_ = status_file_;
   primary_ = -1;
   process_ = world_.run(host_, "pgpool", [this](Ports& /*ports*/) {
@@ -67,7 +67,7 @@ void Pgpool::crash() {
 
 // One process for each node (health_check.c).
 void Pgpool::check_healths() {
-  for (int node = 0; node < world_.size(); ++node)
+  for (int node = 0; node < world_.backends(); ++node)
     if (world_.now() >= next_checks_[node]) check_health(node);
 }
 
@@ -119,6 +119,7 @@ std::optional<std::string> Pgpool::pcp(const std::vector<std::string>& argv) {
   if (!runs() || !ready_) return std::nullopt;
   const auto& program = argv.front();
   const int node = std::stoi(argv.back());
+  if (node >= world_.backends()) throw std::logic_error("Pgpool-II has no such backend");
   if (program.ends_with("pcp_health_check_stats"))
     return fmt::format("{} h 5432 {} {}\n", node,
                        up_.at(static_cast<std::size_t>(node)) ? "up" : "down",
@@ -188,7 +189,7 @@ void Pgpool::find_primary() {
   const Time until = world_.now() + world_.timers.search_primary_node_timeout;
   while (true) {
     while (follow_locked_) world_.scheduler.sleep(kSearchPause);
-    for (int node = 0; node < world_.size(); ++node) {
+    for (int node = 0; node < world_.backends(); ++node) {
       const auto& server = *world_.servers.at(static_cast<std::size_t>(node));
       if (up_.at(static_cast<std::size_t>(node)) && world_.is_up(node) &&
           world_.both_ways(host_, node) && server.phase == Phase::primary && !server.hung) {
@@ -207,13 +208,13 @@ void Pgpool::find_primary() {
 void Pgpool::follow() {
   if (following_) return;
   following_ = true;
-  for (int node = 0; node < world_.size(); ++node)
+  for (int node = 0; node < world_.backends(); ++node)
     up_.at(static_cast<std::size_t>(node)) = node == primary_;
   write_status();
   share();
   lock_others(true);
   world_.run(host_, "follow", [this, primary = primary_, now = incarnation_](Ports& /*ports*/) {
-    for (int node = 0; node < world_.size(); ++node)
+    for (int node = 0; node < world_.backends(); ++node)
       if (node != primary) run_command("follow_primary", node, primary, primary);
     if (incarnation_ != now) return;
     following_ = false;

@@ -79,7 +79,8 @@ act::Context Ports::context(ports::Duration deadline) {
           .runner = runner,
           .manager = world.manager,
           .deadline = {clock, deadline},
-          .log = *log};
+          .log = *log,
+          .kept_wal = &kept_wal};
 }
 
 void Ports::spend(Time least, Time most) {

@@ -6,6 +6,7 @@
 #include "node/act/context.hpp"
 #include "node/ports/echo.hpp"
 #include "node/ports/watchdog.hpp"
+#include "witness.hpp"
 #include "world.hpp"
 
 namespace pgmahout::simulate {
@@ -183,6 +184,7 @@ struct Ports {
   TaskRunner runner{*this};
   Echo echo{*this};
   Watchdog watchdog{*this};
+  WitnessWal kept_wal{*this};
   std::shared_ptr<spdlog::logger> log;
 };
 

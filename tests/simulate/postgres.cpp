@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "witness.hpp"
 #include "world.hpp"
 
 namespace pgmahout::simulate {
@@ -32,9 +33,24 @@ Time Postgres::flush() const {
 
 bool Postgres::is_full() const { return world_.hosts.at(static_cast<std::size_t>(id_)).data_full; }
 
-Postgres::Postgres(World& world, int id) : world_(world), id_(id) {}
+Postgres::Postgres(World& world, int id)
+    : world_(world), id_(id), is_witness_(world.cluster.at(id).witness) {}
+
+void Postgres::receive_only(int source, ProcessPtr parent) {
+  crash();
+  phase = Phase::recovery;
+  parent_ = std::move(parent);
+  live_.follows = source;
+  connect();
+}
+
+void Postgres::wipe() {
+  branch = nullptr;
+  first_segment.reset();
+}
 
 void Postgres::start() {
+  if (is_witness_) return;
   ++incarnation;
   phase = Phase::starting;
   started = world_.now();
@@ -117,7 +133,7 @@ void Postgres::stop_in_order() {
 }
 
 void Postgres::crash() {
-  if (!runs()) return;
+  if (phase == Phase::stopped) return;
   ++incarnation;
   phase = Phase::stopped;
   service = model::ServiceState::failed;
@@ -145,7 +161,7 @@ void Postgres::reset() {
 }
 
 void Postgres::promote(bool by_hand) {
-  if (phase != Phase::recovery || promoting) return;
+  if (phase != Phase::recovery || promoting || is_witness_) return;
   promoting = true;
   by_hand_ = by_hand;
   if (const auto then = std::exchange(world_.on_promotion, nullptr)) then(id_);
@@ -239,11 +255,17 @@ void Postgres::deliver(int standby, int connection) {
                            [this, standby, connection] { deliver(standby, connection); });
     return;
   }
-  world_.servers.at(static_cast<std::size_t>(standby))->receive_wal(id_, connection, branch, end);
+  auto& receiver = *world_.servers.at(static_cast<std::size_t>(standby));
+  // A witness that is behind takes its time, so that a fault can find it on its way.
+  const Lsn reach{receiver.end.bytes + kWitnessSegment};
+  if (!receiver.is_witness_ || reach >= end)
+    return receiver.receive_wal(id_, connection, branch, end);
+  receiver.receive_wal(id_, connection, writer_of(branch, reach), reach);
 }
 
 void Postgres::receive_wal(int source, int connection, const BranchPtr& from, Lsn upto) {
   if (!has_receiver(connection) || hung || disk_hangs() || phase != Phase::recovery) return;
+  if (is_witness_ && (!is_receiving() || !first_segment)) return;
   receiver_->heard = world_.now();
   streamed = true;
   if (upto > end || from != branch) {
@@ -265,15 +287,18 @@ void Postgres::confirm(int standby, int connection, Lsn upto) {
   if (!world_.is_up(id_)) return;
   found->second.replied = world_.now();
   found->second.confirmed = std::max(found->second.confirmed, upto);
+  slot_positions[world_.cluster.at(standby).slot_name] = upto;
   acknowledge();
 }
 
-// The standbys that synchronous_standby_names lists are all the others; how many of them is what
-// the inventory says.
+// The standbys that synchronous_standby_names lists are the others that confirm; how many of them
+// is what the inventory says.
 bool Postgres::is_confirmed(Lsn position) const {
   if (live_.names.empty()) return true;
-  const auto have = std::ranges::count_if(
-      senders_, [&](const auto& each) { return each.second.confirmed >= position; });
+  const auto have = std::ranges::count_if(senders_, [&](const auto& each) {
+    return each.second.confirmed >= position &&
+           world_.cluster.confirms(world_.cluster.at(each.first));
+  });
   return have >= world_.cluster.replication.confirmations;
 }
 
@@ -297,8 +322,8 @@ void Postgres::connect() {
     return;
   // "requested timeline is not a child of this server's history", or it has no such WAL. A primary
   // is asked from the beginning of a segment, so it accepts a standby that is a little ahead.
-  if (!source.branch->continues(*branch, end) ||
-      (source.branch == branch && end > source.end && source.phase != Phase::primary))
+  if (branch && (!source.branch->continues(*branch, end) ||
+                 (source.branch == branch && end > source.end && source.phase != Phase::primary)))
     return;
   const int connection = world_.next_session();
   receiver_ = Receiver{live_.follows, source.incarnation, connection, world_.now()};
@@ -308,20 +333,26 @@ void Postgres::connect() {
   source.deliver(id_, connection);
 }
 
-void Postgres::tick() {
-  if (!world_.is_up(id_) || !runs() || hung) return;
+// pg_receivewal has no timeout of its own, only that of TCP.
+void Postgres::keep_receiver() {
+  constexpr Time kTcpUserTimeout{10'000'000};
   const auto now = world_.now();
-  if (phase == Phase::recovery && !promoting) {
-    if (receiver_) {
-      auto& source = *world_.servers.at(static_cast<std::size_t>(receiver_->source));
-      const bool was_reset = (source.incarnation != receiver_->source_incarnation ||
-                              !source.has_sender(id_, receiver_->connection)) &&
-                             world_.both_ways(id_, receiver_->source);
-      if (was_reset || is_full() || now - receiver_->heard > world_.timers.wal_receiver_timeout)
-        receiver_.reset();
-    }
-    if (!receiver_ && live_.follows >= 0 && now >= next_connect_) connect();
+  if (receiver_) {
+    auto& source = *world_.servers.at(static_cast<std::size_t>(receiver_->source));
+    const bool was_reset = (source.incarnation != receiver_->source_incarnation ||
+                            !source.has_sender(id_, receiver_->connection)) &&
+                           world_.both_ways(id_, receiver_->source);
+    const Time patience = is_witness_ ? kTcpUserTimeout : world_.timers.wal_receiver_timeout;
+    if (was_reset || is_full() || now - receiver_->heard > patience) receiver_.reset();
   }
+  if (is_witness_ && (!receiver_ || !is_receiving())) return crash();
+  if (!receiver_ && live_.follows >= 0 && now >= next_connect_) connect();
+}
+
+void Postgres::tick() {
+  if (!world_.is_up(id_) || phase == Phase::stopped || hung) return;
+  const auto now = world_.now();
+  if (phase == Phase::recovery && !promoting) keep_receiver();
   for (auto sender = senders_.begin(); sender != senders_.end();) {
     const auto& standby = *world_.servers.at(static_cast<std::size_t>(sender->first));
     const bool was_reset = !standby.has_receiver(sender->second.connection) &&

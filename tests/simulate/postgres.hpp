@@ -26,7 +26,7 @@ enum class Phase : std::uint8_t {
 };
 
 /// One PostgreSQL server: its disk, its process, and its part in streaming replication, as
-/// PostgreSQL 15 behaves.
+/// PostgreSQL 15 behaves. On a witness only the WAL and the receiver are there.
 class Postgres {
  public:
   Postgres(World& world, int id);
@@ -46,6 +46,8 @@ class Postgres {
   };
   Settings file;  ///< as ALTER SYSTEM left it
   std::set<std::string> slots;
+  std::map<std::string, model::Lsn> slot_positions;  ///< restart_lsn
+  std::optional<std::uint64_t> first_segment;        ///< on a witness; nothing: it has no files
   Time backlog{0};  ///< how long a crashed server replays WAL before it is up again
 
   /// A snapshot of the disk.
@@ -75,12 +77,19 @@ class Postgres {
   int lock = 0;                        ///< the session that holds the advisory lock; 0: nobody
   int pgpool_lock = 0;                 ///< the same for the lock on starting a Pgpool-II anew
 
-  [[nodiscard]] bool runs() const { return phase != Phase::stopped; }
-  [[nodiscard]] bool answers() const { return phase == Phase::recovery || phase == Phase::primary; }
+  [[nodiscard]] bool runs() const { return phase != Phase::stopped && !is_witness_; }
+  [[nodiscard]] bool answers() const {
+    return runs() && (phase == Phase::recovery || phase == Phase::primary);
+  }
   [[nodiscard]] const Settings& live() const { return live_; }
 
   /// The postmaster begins; it accepts connections some time later.
   void start();
+  /// On a witness: pg_receivewal begins. It ends with its parent, or at its first error.
+  void receive_only(int source, ProcessPtr parent);
+  [[nodiscard]] bool is_receiving() const { return phase == Phase::recovery && parent_->alive(); }
+  /// On a witness: its WAL is gone.
+  void wipe();
   /// SIGINT: sessions end, the shutdown checkpoint goes to the standbys that stream.
   void stop_in_order();
   /// SIGQUIT or SIGKILL, or the power is gone: nothing more is written.
@@ -146,6 +155,7 @@ class Postgres {
   void come_up();
   void leave_recovery();
   void connect();
+  void keep_receiver();
   void pass_on();
   void deliver(int standby, int connection);
   void receive_wal(int source, int connection, const BranchPtr& from, model::Lsn upto);
@@ -162,6 +172,8 @@ class Postgres {
 
   World& world_;
   int id_;
+  bool is_witness_;
+  ProcessPtr parent_;  ///< of a witness's receiver
   Settings live_;
   bool by_hand_ = false;  ///< that is how it is being promoted
   std::optional<Receiver> receiver_;

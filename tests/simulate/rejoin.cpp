@@ -14,6 +14,7 @@
 namespace pgmahout::simulate {
 
 void Rejoiner::poll() {
+  if (context_.self.witness) return;
   const auto fence = act::read_fence(context_);
   decide::RepairQuestion question{.seen = act::poll_servers(context_),
                                   .replication = context_.cluster.replication,

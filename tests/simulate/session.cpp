@@ -109,7 +109,9 @@ Row Session::state() const {
       flag(self.branch->number().number == 1 ||
            self.live().promoted == std::to_string(self.branch->number().number)),
       flag(self.lock != 0),
-      self.live().claimed};
+      self.live().claimed,
+      std::nullopt,
+      std::nullopt};
 }
 
 Rows Session::senders(const std::vector<std::string>& columns) const {

@@ -92,8 +92,21 @@ model::Result<Rows> drop_slots(Session& session, const ports::Query& query) {
 }
 
 model::Result<Rows> make_slots(Session& session, const ports::Query& query) {
-  for (const auto& slot : array_of(parameter(query, 0))) session.server().slots.insert(slot);
+  auto& server = session.server();
+  for (const auto& slot : array_of(parameter(query, 0)))
+    if (server.slots.insert(slot).second) server.slot_positions[slot] = server.end;
   return Rows{};
+}
+
+model::Result<Rows> wal_and_slot(Session& session, const ports::Query& query) {
+  auto& server = session.server();
+  if (server.phase != Phase::primary)
+    return sql_error(ErrorKind::failed, "recovery is in progress", session.name());
+  Row row{to_string(server.end), std::to_string(kWitnessSegment), std::nullopt};
+  for (const auto& slot : array_of(parameter(query, 0)))
+    if (server.slots.contains(slot))
+      row.back() = to_string(server.slot_positions.try_emplace(slot, server.end).first->second);
+  return Rows{.rows = {row}};
 }
 
 model::Result<Rows> is_streaming(Session& session, const ports::Query& query) {
@@ -109,6 +122,7 @@ constexpr std::array kStatements{
                 return Rows{.columns = {}, .rows = {session.state()}};
               }},
     Statement{"pg_try_advisory_lock", try_lock},
+    Statement{"pg_current_wal_flush_lsn", wal_and_slot},
     Statement{"pg_wal_replay_resume", resume_replay},
     // No reader holds up a replay, every role waits for standbys, and no login is put back.
     Statement{"pg_terminate_backend", no_rows},

@@ -19,6 +19,11 @@ bool Branch::continues(const Branch& other, model::Lsn position) const {
   return false;
 }
 
+BranchPtr writer_of(BranchPtr branch, model::Lsn end) {
+  while (branch->parent_ && end <= branch->fork_) branch = branch->parent_;
+  return branch;
+}
+
 std::string Branch::history() const {
   if (!parent_) return "";
   return fmt::format("{}{}\t{}\tno recovery target specified\n", parent_->history(),

@@ -14,7 +14,7 @@ namespace pgmahout::simulate {
 class Branch {
  public:
   Branch() : number_{1} {}
-  Branch(std::shared_ptr<const Branch> parent, model::Timeline number, model::Lsn fork)
+  Branch(std::shared_ptr<Branch> parent, model::Timeline number, model::Lsn fork)
       : parent_(std::move(parent)), number_(number), fork_(fork) {}
 
   [[nodiscard]] model::Timeline number() const { return number_; }
@@ -33,7 +33,9 @@ class Branch {
   [[nodiscard]] std::string history() const;
 
  private:
-  std::shared_ptr<const Branch> parent_;
+  friend std::shared_ptr<Branch> writer_of(std::shared_ptr<Branch> branch, model::Lsn end);
+
+  std::shared_ptr<Branch> parent_;
   model::Timeline number_;
   model::Lsn fork_;  ///< where it left its parent
   bool by_hand_ = false;
@@ -41,5 +43,8 @@ class Branch {
 };
 
 using BranchPtr = std::shared_ptr<Branch>;
+
+/// The branch in that one's history that wrote the record which ends there.
+[[nodiscard]] BranchPtr writer_of(BranchPtr branch, model::Lsn end);
 
 }  // namespace pgmahout::simulate

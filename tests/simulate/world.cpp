@@ -65,6 +65,7 @@ World::World(std::uint64_t seed, const model::Cluster& made, const act::Manager&
     if (id != 0)
       servers.front()->slots.insert(cluster.nodes.at(static_cast<std::size_t>(id)).slot_name);
     if (id == 0) server.file.names = model::synchronous_names(cluster, cluster.nodes.front());
+    if (cluster.at(id).witness) server.wipe();
     boot(id);
   }
   every(kTick, [this] {
@@ -238,7 +239,7 @@ void World::go_back_after(int host, Time later) {
 // systemd starts the server, and continues when the caller is killed.
 model::Result<void> World::start_service(int host, const ports::Deadline& deadline) {
   auto& server = *servers.at(static_cast<std::size_t>(host));
-  if (server.runs()) return {};
+  if (server.runs() || cluster.at(host).witness) return {};
   if (server.service == model::ServiceState::changing)
     return std::unexpected(model::Error{.what = "it is being started already"});
   server.service = model::ServiceState::changing;

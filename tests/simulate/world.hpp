@@ -87,6 +87,7 @@ class World {
   Address virtual_ip;
   Ledger ledger;
   std::map<std::string, Trap> traps;
+  std::vector<std::pair<BranchPtr, model::Lsn>> pieces;  ///< of WAL that the witness has sent
   std::function<void(int node)>
       on_promotion;            ///< called once, when a server is told to promote itself
   bool icmp_passes = true;     ///< no firewall drops it
@@ -94,6 +95,8 @@ class World {
 
   [[nodiscard]] Time now() const { return scheduler.now(); }
   [[nodiscard]] int size() const { return static_cast<int>(hosts.size()); }
+  /// The first so many hosts are Pgpool-II's backends.
+  [[nodiscard]] int backends() const { return size() - (cluster.witness() == nullptr ? 0 : 1); }
   /// Without Pgpool-II there is no virtual IP either, and clients connect to the servers.
   [[nodiscard]] bool has_pgpool() const { return &manager == &act::pgpool_manager(); }
   [[nodiscard]] bool is_up(int host) const;  ///< it has power and time

@@ -155,16 +155,18 @@
     cluster_facts_initial_primary: >-
       {{ cluster_facts_result.msg.hosts.values() | map(attribute='node') | selectattr('initial_primary')
       | map(attribute='name') | first }}
+    cluster_facts_node: "{{ cluster_facts_result.msg.hosts[inventory_hostname].node }}"
+    cluster_facts_confirmers: >-
+      {{ cluster_facts_result.msg.hosts.values() | map(attribute='node') | selectattr('confirms', 'defined')
+      | selectattr('confirms') | map(attribute='name') | list }}
     cluster_facts_postgresql_version: >-
       {{ cluster_facts_result.msg.cluster.postgresql.version | string | regex_search('^[0-9]+') }}
     cluster_facts_pgpool_version: "{{ cluster_facts_result.msg.cluster.pgpool.version | string }}"
     # An older command names no stack. The role cluster_state then says that the versions differ.
     cluster_facts_stack: "{{ cluster_facts_result.msg.stack.name | default('pgpool') }}"
     cluster_facts_further_packages: >-
-      {{ pgmahout_packages | default([]) + (['haproxy'] if cluster_facts_result.msg.cluster.proxy is defined else [])
+      {{ (['haproxy'] if cluster_facts_result.msg.cluster.proxy is defined else [])
       + (['pgbouncer'] if cluster_facts_result.msg.cluster.pooler is defined else [])
-      + cluster_facts_result.msg.hosts[inventory_hostname].layout.extension_packages | default([])
-      + (['pgbackrest'] if cluster_facts_result.msg.cluster.backup is defined else [])
-      + (['prometheus-node-exporter', 'prometheus-postgres-exporter'] if __cluster_facts_monitoring.kind is defined
-      else []) + (['prometheus', 'prometheus-alertmanager']
-      if __cluster_facts_monitoring.kind | default('') == 'prometheus' else []) }}
+      + (['prometheus-node-exporter'] if __cluster_facts_monitoring.kind is defined else [])
+      + ([] if cluster_facts_result.msg.hosts[inventory_hostname].node.witness is defined
+      else __cluster_facts_server_packages) }}

@@ -10,6 +10,13 @@ __cluster_facts_binary: >-
   {{ cluster_facts_command if cluster_facts_command | length > 0
   else lookup('ansible.builtin.first_found', {'files': __cluster_facts_candidates, 'skip': true}) | default('', true) }}
 __cluster_facts_monitoring: "{{ cluster_facts_result.msg.cluster.monitoring | default({}) }}"
+__cluster_facts_server_packages: >-
+  {{ pgmahout_packages | default([])
+  + cluster_facts_result.msg.hosts[inventory_hostname].layout.extension_packages | default([])
+  + (['pgbackrest'] if cluster_facts_result.msg.cluster.backup is defined else [])
+  + (['prometheus-postgres-exporter'] if __cluster_facts_monitoring.kind is defined else [])
+  + (['prometheus', 'prometheus-alertmanager'] if __cluster_facts_monitoring.kind | default('') == 'prometheus'
+  else []) }}
 # Used only to report where a value is defined; the values themselves come from Ansible.
 __cluster_facts_inventories: "{{ ['--inventory'] | product(ansible_inventory_sources) | flatten }}"
 __cluster_facts_all_unresolved: >-

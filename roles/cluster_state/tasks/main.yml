@@ -14,7 +14,7 @@
     packages: "{{ cluster_state_packages + cluster_state_further_packages + ['pgmahout-node', 'pgmahout'] }}"
     state_directory: "{{ cluster_state_layout.state }}"
     description: "{{ cluster_state_layout.etc }}/cluster.json"
-    units: "{{ __cluster_state_own_units + cluster_state_units }}"
+    units: "{{ __cluster_state_own_units | select | list + cluster_state_units }}"
     inventory: "{{ __cluster_state_inventory }}"
   register: cluster_state_probe
 
@@ -34,7 +34,7 @@
 - name: Check that the command gave the whole answer
   ansible.builtin.assert:
     that:
-      - cluster_state_seen.ports is defined
+      - cluster_state_seen.narrows is defined
     fail_msg: "Nothing was changed: The pgmahout command is older than the roles. Build or install their version."
     quiet: true
   run_once: true

@@ -9,6 +9,16 @@
       the one that you want.
     quiet: true
 
+# A witness confirms commits on one stack only, and a delayed standby does not stream after its restart.
+- name: Check that every node keeps up with the primary
+  ansible.builtin.assert:
+    that:
+      - conversion_host.node.is_backend | default(true)
+    fail_msg: >-
+      Nothing was changed. {{ inventory_hostname }} is a witness or a delayed standby, which cannot change its stack.
+      Make it an ordinary standby first.
+    quiet: true
+
 - name: Check that clients can stay connected through HAProxy
   ansible.builtin.assert:
     that:

@@ -1,5 +1,6 @@
 ---
 membership_confirm: ""
+membership_confirmers: []
 membership_facts: {}
 membership_fewest_nodes: 1
 membership_gone: false

@@ -122,10 +122,47 @@ argument_specs:
         type: str
         required: true
         description: The primary's host.
+      membership_confirmers:
+        type: list
+        elements: str
+        default: []
+        description: The hosts that can confirm commits from now on. If empty, all can.
       membership_slot:
         type: str
         required: true
         description: The replication slot of the node that left.
+      membership_os_user:
+        type: str
+        default: postgres
+        description: Operating system user of the servers.
+      membership_wait_seconds:
+        type: int
+        default: 120
+        description: How long the standbys may take to receive what the primary has written.
+  narrow:
+    short_description: On the primary, make sure that no commit depends on a standby that gets a tag
+    options:
+      membership_cluster:
+        type: dict
+        required: true
+        description: The cluster's description as pgmahout renders it.
+      membership_layout:
+        type: dict
+        required: true
+        description: Paths and service names on this node.
+      membership_primary:
+        type: str
+        required: true
+        description: The primary's host.
+      membership_confirmers:
+        type: list
+        elements: str
+        default: []
+        description: The hosts that can confirm commits from now on. If empty, all can.
+      membership_synchronous_names:
+        type: str
+        required: true
+        description: The primary's synchronous_standby_names without the tagged standbys.
       membership_os_user:
         type: str
         default: postgres

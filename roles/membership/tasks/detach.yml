@@ -9,6 +9,16 @@
       {{ membership_node }} with playbooks/add_node.yml first. Nothing was changed.
     quiet: true
 
+- name: Check that the primary keeps a successor
+  ansible.builtin.assert:
+    that:
+      - __membership_leaders | difference([membership_node]) | length >= 2
+    fail_msg: >-
+      Without {{ membership_node }}, only one node could be primary. Replace its machine with
+      playbooks/replace_node.yml, or add its successor first. Nothing was changed.
+    quiet: true
+  when: __membership_leaders | length < membership_cluster.nodes | length
+
 - name: Ask pgmahout whether the cluster can run without the node
   ansible.builtin.command:
     argv: "{{ __membership_fence + __membership_inventories + __membership_given + ['--dry-run'] }}"
@@ -57,5 +67,6 @@
   timeout: "{{ 30 * pgmahout_slowness | default(1) | int }}"
   when:
     - not ansible_check_mode
+    - membership_node in __membership_backends | map(attribute='name')
     - membership_units[membership_layout.pgpool_service].active | default('') == 'active'
     - not (__membership_asked.stdout | from_json).nothing_to_do

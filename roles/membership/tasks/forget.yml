@@ -21,32 +21,9 @@
       status: "{{ __membership_status }}"
   when: inventory_hostname == membership_primary
 
-- name: Read the primary's WAL position
-  ansible.builtin.command:
-    argv: "{{ __membership_psql + ['--command=select pg_current_wal_lsn()'] }}"
-    chdir: /
-  become: true
-  become_user: "{{ membership_os_user }}"
-  register: __membership_reached
-  changed_when: false
-  check_mode: false
-  when: inventory_hostname == membership_primary
-
 # After this, every commit that only the leaving node had confirmed is on the other standbys too.
-- name: Wait until the other standbys have flushed that position
-  ansible.builtin.command:
-    argv: "{{ __membership_psql + ['--command=' ~ __membership_flushed_query] }}"
-    chdir: /
-  become: true
-  become_user: "{{ membership_os_user }}"
-  register: __membership_flushed
-  changed_when: false
-  failed_when: false # the next task fails and names the lagging standbys
-  check_mode: false
-  until: __membership_behind | length == 0 and __membership_connected | length == 0
-  retries: "{{ membership_wait_seconds }}"
-  delay: 1
-  when: inventory_hostname == membership_primary
+- name: Wait for the other standbys
+  ansible.builtin.import_tasks: flushed.yml
 
 - name: Check that the other standbys have caught up
   ansible.builtin.assert:
@@ -71,6 +48,7 @@
   register: __membership_slot
   changed_when: false
   check_mode: false
+  when: membership_layout.postgresql_service | length > 0
 
 - name: Show what would be dropped
   ansible.builtin.debug:
@@ -78,7 +56,7 @@
   changed_when: true
   when:
     - ansible_check_mode
-    - __membership_slot.stdout | length > 0
+    - __membership_slot.stdout | default('') | length > 0
 
 - name: Drop the node's replication slot
   ansible.builtin.command:
@@ -89,4 +67,4 @@
   changed_when: true
   when:
     - not ansible_check_mode
-    - __membership_slot.stdout | length > 0
+    - __membership_slot.stdout | default('') | length > 0

@@ -41,10 +41,17 @@ __membership_standbys: >-
   {{ __membership_flushed.stdout | default('{}', true) | from_json }}
 # A connection of a machine that lost its power lasts until wal_sender_timeout.
 __membership_connected: >-
-  {{ [membership_node] | intersect(__membership_standbys.connected | default([])) }}
+  {{ [membership_node | default('')] | intersect(__membership_standbys.connected | default([])) }}
 __membership_behind: >-
-  {{ ansible_play_hosts | difference([membership_primary] + __membership_standbys.flushed | default([])) }}
+  {{ membership_confirmers | default(ansible_play_hosts, true)
+  | difference([membership_primary] + __membership_standbys.flushed | default([])) }}
 # PostgreSQL allows a-z, 0-9 and "_" in the name of a slot, nothing that would need quoting.
 __membership_slot_text: "'{{ membership_slot }}'"
 __membership_slot_query: >-
   select slot_name from pg_replication_slots where slot_name = {{ __membership_slot_text }} and not active
+
+# The description names a witness and a tag only where they are set.
+__membership_backends: >-
+  {{ membership_cluster.nodes | selectattr('witness', 'undefined') | selectattr('delay_seconds', 'undefined') | list }}
+__membership_leaders: >-
+  {{ __membership_backends | selectattr('never_promote', 'undefined') | map(attribute='name') | list }}

@@ -123,8 +123,10 @@ __postgresql_files_query: >-
   select concat('pg_hba.conf:', line_number, ': ', error) from pg_hba_file_rules where error is not null) e))
 __postgresql_is_run_by_manager: >-
   {{ postgresql_layout.manager_service | default('') == postgresql_layout.postgresql_service }}
+# A delayed standby streams again only when it has replayed what it has.
 __postgresql_back_query: >-
   select not pg_is_in_recovery() or exists (select from pg_stat_wal_receiver where status = 'streaming')
+  or current_setting('recovery_min_apply_delay') <> '0'
 # This reason lets a run tell a pause left by an earlier run from any other pause.
 __postgresql_pause_reason: site.yml restarts the primary for its new parameters
 __postgresql_was_left_paused: "{{ postgresql_pauses | unique | list == [__postgresql_pause_reason] }}"

@@ -92,6 +92,17 @@ class Cluster:
         self.hurt = False  # and not yet put back from the snapshot
         self.nodes = tuple(Node(f"postgres{n + 1}", f"10.0.0.{181 + n}", n) for n in range(hosts))
         self.names = tuple(node.name for node in self.nodes)
+        self.witness = ""
+        self.delayed = ""
+        self.never_promoted: tuple[str, ...] = ()  # the delayed standby too
+
+    @property
+    def servers(self) -> list[str]:
+        return self.others(self.witness)
+
+    @property
+    def backends(self) -> list[str]:
+        return self.others(self.witness, self.delayed)
 
     @property
     def unit(self) -> str:

@@ -68,13 +68,14 @@ def _view(cluster: Cluster, host: str) -> View:
 def complaints(cluster: Cluster) -> list[str]:
     """The cluster's problems, one sentence each; empty if it is healthy."""
     views = dict(zip(cluster.names, cluster.everywhere(lambda host: _view(cluster, host))))
-    mute = [f"{host}: PostgreSQL does not answer" for host, view in views.items()
+    servers = {host: views[host] for host in cluster.servers}
+    mute = [f"{host}: PostgreSQL does not answer" for host, view in servers.items()
             if not view.server]
-    outside = [f"PostgreSQL's service on {host} is {view.service}" for host, view in views.items()
+    outside = [f"PostgreSQL's service on {host} is {view.service}" for host, view in servers.items()
                if view.service != "active"]
     if cluster.stack == "patroni":
-        return mute or [*outside, *_replication(cluster, views), *_patroni(views), *_address(cluster, views)]
-    return mute or [*outside, *_replication(cluster, views), *_pools(views), *_watchdogs(views),
+        return mute or [*outside, *_replication(cluster, servers), *_patroni(cluster, servers), *_address(cluster, views)]
+    return mute or [*outside, *_replication(cluster, servers), *_pools(cluster, views), *_watchdogs(views),
                     *_address(cluster, views)]
 
 
@@ -87,11 +88,12 @@ def _replication(cluster: Cluster, views: dict[str, View]) -> list[str]:
     timeline = int(server["timeline"], 16)
     found = [f"{host} does not stream from {primary} on timeline {timeline}"
              for host, view in views.items()
-             if host != primary and not _follows(cluster, view, primary, timeline)]
-    if len(server["senders"]) != len(views) - 1:
+             if host not in (primary, cluster.delayed) and not _follows(cluster, view, primary, timeline)]
+    receivers = cluster.others(primary, cluster.delayed, cluster.witness if cluster.stack == "patroni" else "")
+    if sorted(name for name in server["senders"] if name != cluster.delayed) != sorted(receivers):
         found.append(f"{primary} streams to {server['senders']}")
     return found + [f"{host} has the orphan slot {slot}" for host, view in views.items()
-                    for slot, active in view.server["slots"].items() if not active
+                    for slot, active in view.server["slots"].items() if not active and slot != cluster.delayed
                     and (host == primary or cluster.stack != "patroni")]
 
 
@@ -101,16 +103,17 @@ def _follows(cluster: Cluster, view: View, primary: str, timeline: int) -> bool:
         receiver.get("timeline") == timeline
 
 
-def _patroni(views: dict[str, View]) -> list[str]:
-    return [f"{host} has standbys that do not vote" for host, view in views.items() if view.watchdog != "0"]
+def _patroni(cluster: Cluster, views: dict[str, View]) -> list[str]:
+    return [f"{host} has standbys that do not vote" for host, view in views.items()
+            if not view.watchdog.isdigit() or int(view.watchdog) > len(cluster.never_promoted)]
 
 
-def _pools(views: dict[str, View]) -> list[str]:
+def _pools(cluster: Cluster, views: dict[str, View]) -> list[str]:
     found = []
     for host, view in views.items():
         states = [row[3] for row in view.pool if len(row) > 6]
         # "waiting" means up, with no connection since the node was attached (pcp_node_info).
-        if len(states) != len(views) or not set(states) <= {"up", "waiting"}:
+        if len(states) != len(cluster.backends) or not set(states) <= {"up", "waiting"}:
             found.append(f"Pgpool-II on {host} shows {' '.join(states) or 'nothing'}")
     return found
 

@@ -81,7 +81,7 @@ class Trial:
         self.patience = patience
         self.primary = cluster.primary()
         self.leader = cluster.leader()
-        self.standbys = cluster.others(self.primary)
+        self.standbys = cluster.others(self.primary, cluster.witness)
         self.began = time.monotonic()
         self.faulted = 0.0
         self.broken = 0.0
@@ -250,7 +250,7 @@ def _audit(cluster: Cluster, run_name: str, receipts: Receipts) -> audit.Audit:
             return [int(line) for line in cluster.psql(host, "ledger", statement).splitlines()]
         except Failed:
             return None
-    answers = dict(zip(cluster.names, cluster.everywhere(rows)))
+    answers = dict(zip(cluster.backends, cluster.everywhere(rows, cluster.backends)))
     served = _served(cluster)
 
     def answered() -> bool:
@@ -314,7 +314,7 @@ def _streams(trial: Trial, samples: writers.Samples, host: str, source: str,
              since: float) -> float | None:
     """How long after a moment a host first streamed from another."""
     node = trial.cluster.node(source)
-    moment = writers.first((each for each in samples[host] if each.kind == "role"
+    moment = writers.first((each for each in samples.get(host, []) if each.kind == "role"
                             and each.sender in (node.name, node.address)), since)
     return moment.ended - since if moment else None
 

@@ -93,6 +93,8 @@ class Watch:
     def probe(self, host: str) -> None:
         """Starts the probe of a host, also after a reboot."""
         _end(self._probes.pop(host, None))
+        if host == self.cluster.witness:
+            return
         words = self.cluster.argv("exec", host, "--", *AS_POSTGRES, "python3", INSIDE, "probe",
                                   host)
         with (self.directory / f"{host}.samples").open("ab") as samples:
@@ -108,7 +110,7 @@ class Watch:
 
     def samples(self) -> dict[str, list[writers.Sample]]:
         return {host: writers.read(self.directory / f"{host}.samples")
-                for host in self.cluster.names}
+                for host in self._probes}
 
     def writing_since(self, moment: float, steady: float) -> bool:
         """Whether writes flowed all through the last seconds, and those are after the moment."""

@@ -65,13 +65,13 @@ def working_in(name: str) -> Iterator[None]:
         (home / "cgroup.procs").write_text(str(os.getpid()), encoding="ascii")
 
 
-def limited(name: str) -> list[Path]:
+def limited(name: str, most_memory: int = MEMORY_MAX) -> list[Path]:
     """Make a cgroup with a host's limits (tasks, memory) where the kernel offers them.
 
     Returns the directories of other trees that a host's first process has to join as well.
     """
     group(name).mkdir(parents=True, exist_ok=True)
-    memory = min(MEMORY_MAX, os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") // 2)
+    memory = min(most_memory, os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") // 2)
     found = []
     for controller, values in (("pids", {"pids.max": PIDS_MAX}),
                                ("memory", {"memory.max": memory,

@@ -66,11 +66,11 @@ TEST_CASE("the fence needs half a second to spare, not a millisecond less") {
 }
 
 TEST_CASE("a witness has heard the primary within half of wal_receiver_timeout and a little") {
-  CHECK(settings::witness_age(timers_of(FailoverProfile::fast)) == milliseconds{2300});
-  CHECK(settings::witness_age(timers_of(FailoverProfile::balanced)) == milliseconds{4300});
-  CHECK(settings::witness_age(timers_of(FailoverProfile::safe)) == milliseconds{10300});
+  CHECK(settings::hearing_age(timers_of(FailoverProfile::fast)) == milliseconds{2300});
+  CHECK(settings::hearing_age(timers_of(FailoverProfile::balanced)) == milliseconds{4300});
+  CHECK(settings::hearing_age(timers_of(FailoverProfile::safe)) == milliseconds{10300});
   for (const auto profile : kEveryProfile)
-    CHECK(settings::witness_age(timers_of(profile)) < timers_of(profile).wal_receiver_timeout);
+    CHECK(settings::hearing_age(timers_of(profile)) < timers_of(profile).wal_receiver_timeout);
 }
 
 TEST_CASE("a vanished primary has no witness left by the time of the first vote") {
@@ -79,7 +79,7 @@ TEST_CASE("a vanished primary has no witness left by the time of the first vote"
     const auto attempt = std::min<milliseconds>(t.health_check_timeout, t.connect_timeout);
     const auto first_vote = (t.health_check_max_retries + 1) * attempt +
                             t.health_check_max_retries * t.health_check_retry_delay;
-    CHECK(settings::witness_age(t) < first_vote);
+    CHECK(settings::hearing_age(t) < first_vote);
   }
 }
 

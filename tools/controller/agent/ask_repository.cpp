@@ -11,7 +11,7 @@ SavedWal save_last_wal(const Reach& reach, const model::Cluster& cluster,
   SavedWal saved;
   std::vector<decide::NodeWal> nodes;
   std::string unheard;
-  for (const auto& node : cluster.nodes) {
+  for (const auto& node : cluster.servers()) {
     const auto& report = reports.at(node.id);
     if (!report) continue;
     const auto told = call(reach, node, {{"operation", "wal-end"}}, deadline);
@@ -49,7 +49,7 @@ model::Result<std::vector<model::StoredCluster>> ask_clusters(const Reach& reach
                                                               const ports::Deadline& deadline) {
   request["operation"] = "clusters";
   model::Result<nlohmann::json> answer;
-  for (const auto& node : cluster.nodes) {
+  for (const auto& node : cluster.servers()) {
     answer = call(reach, node, request, deadline);
     if (answer) break;
   }

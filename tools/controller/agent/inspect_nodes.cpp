@@ -46,7 +46,7 @@ void add_vip_logins(const model::Cluster& cluster, const Node& node,
 }
 
 void add_replication_logins(const model::Cluster& cluster, observe::InspectRequest& request) {
-  for (const Node& target : cluster.nodes)
+  for (const Node& target : cluster.servers())
     request.logins.push_back({LoginKind::replication, cluster.postgresql.replication_user,
                               target.address, cluster.postgresql.port,
                               cluster.postgresql.replication_password});
@@ -155,15 +155,16 @@ model::Result<model::WriteProbe> write_through_vip(const Inspector& inspector,
       return model::Result<bool>(std::unexpected(server.error()));
     return seen_by(inspector, node, *transaction);
   };
-  return model::WriteProbe{
-      .transaction = *transaction,
-      .seen = ports::at_once_by_name(inspector.runner, inspector.cluster.nodes, ask)};
+  std::vector<Node> backends;
+  std::ranges::copy(inspector.cluster.backends(), std::back_inserter(backends));
+  return model::WriteProbe{.transaction = *transaction,
+                           .seen = ports::at_once_by_name(inspector.runner, backends, ask)};
 }
 
 // Any node that answered can list the backups.
 model::Result<model::BackupHoles> ask_holes(const Inspector& inspector,
                                             const model::Inspection& inspection) {
-  for (const Node& node : inspector.cluster.nodes) {
+  for (const Node& node : inspector.cluster.servers()) {
     const auto& state = inspection.nodes.at(node.name);
     if (!state || !state->report.server) continue;
     const auto answer = call(inspector.reach, node, {{"operation", "backups"}}, inspector.deadline);

@@ -67,6 +67,7 @@ RoleAnswer answer_state(const RoleJson& given) {
                   {"adopted_standbys", adopted_standbys},
                   {"primaries", plan->writers},
                   {"missing", plan->missing},
+                  {"narrows", plan->narrows},
                   {"ports", firewall_json(decide::firewall_ports(run))},
                   {"known", deployed_members(given["nodes"], plan->holders)}};
 }
@@ -76,11 +77,13 @@ RoleAnswer answer_machines(const RoleJson& given) {
   if (!cluster) return std::unexpected(cluster.error());
   // Ansible's facts do not say which device has which address.
   cluster->vip_interface.clear();
+  const std::string witness = cluster->witness() == nullptr ? "" : cluster->witness()->name;
   cluster->nodes.clear();
   model::Preflight seen;
   for (const RoleJson& machine : given.at("nodes")) {
     auto& node = cluster->nodes.emplace_back();
     node.name = machine.at("name");
+    node.witness = node.name == witness;
     node.address = machine.at("value").at("address");
     auto probe = observe::probed_machine(machine["value"]);
     if (seen.nodes.empty()) probe.vip_answered_by = observe::neighbour_in(given.at("neighbour"));

@@ -34,7 +34,7 @@ class AsideRestore {
                                   access.cluster().replication);
     if (pair) primary_ = pair->primary;
     node_ = options.node;
-    if (node_.empty()) node_ = pair ? pair->maker : access.cluster().nodes.back().name;
+    if (node_.empty()) node_ = pair ? pair->maker : access.cluster().last_successor().name;
   }
 
   [[nodiscard]] const std::string& node() const { return node_; }
@@ -43,6 +43,9 @@ class AsideRestore {
   [[nodiscard]] model::Result<nlohmann::json> order(
       Request request, const std::function<void(const std::string&)>& on_line = {}) {
     const auto& node = *access_.cluster().find(node_);
+    if (node.witness)
+      return std::unexpected(
+          wrong_target(node_ + " is the witness, which has no backups", "name another node"));
     const auto present = options_.lost.empty() ? "" : identifier_in(access_.poll(stop_.token()));
     const auto lost = cluster_of(options_, access_, present, stop_.token());
     if (!lost) return std::unexpected(lost.error());

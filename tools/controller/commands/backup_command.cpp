@@ -76,7 +76,7 @@ model::Result<model::StoredBackups> make(const BackupOptions& options, const Bac
 // Every node can list the backups, so the first answer is used.
 model::ExitCode list(const BackupOptions& options, const BackupClient& asked) {
   model::Result<nlohmann::json> answer;
-  for (const auto& node : asked.access.cluster().nodes) {
+  for (const auto& node : asked.access.cluster().servers()) {
     answer = asked.order(node.name, {{"operation", "backups"}}, kBackupListTimeout);
     if (answer || answer.error().kind != model::ErrorKind::no_answer) break;
   }

@@ -103,7 +103,7 @@ void ask_what_stays(Access& access, const decide::Evidence& evidence, const Prim
                     const std::stop_token& stop, model::Proposal& proposal) {
   if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;
   const auto* asked = evidence.primary;
-  for (const auto& node : evidence.cluster.nodes)
+  for (const auto& node : evidence.cluster.backends())
     if (asked == nullptr && evidence.server(node) != nullptr) asked = &node;
   if (asked == nullptr) return;
   const ports::Deadline deadline(access.clock(), 2 * kRehearsalTimeout, stop);

@@ -119,6 +119,7 @@ model::ExitCode init(const InitOptions& options) {
     return options.adopt.host.empty() && !given.proxmox ? system_of_nodes(given, stop.token()) : "";
   });
   if (!input) return refuse(input.error());
+  if (const auto named = inventory::check_witness(*input); !named) return refuse({named.error()});
   auto inventory = inventory::new_inventory(*input);
   const auto described = describe_adopted(options, terminal, stop.token(), inventory);
   if (!described) return refuse(described.error());
@@ -218,6 +219,8 @@ void add_init(CLI::App& app, Action& action) {
       ->required();
   command->add_option("--nodes", input.nodes,
                       "Hosts as NAME=ADDRESS,...; the first is the initial primary");
+  command->add_option("--witness", input.witness,
+                      "The one of three nodes that is a small witness, and runs no PostgreSQL");
   add_entrance_options(*command, input);
   command->add_option("--cluster-name", input.cluster_name,
                       "Name of the cluster (default: pgmahout)");

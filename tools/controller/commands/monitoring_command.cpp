@@ -57,7 +57,7 @@ model::ExitCode write_files(const MonitoringOptions& options, const model::Clust
 model::ExitCode print_hosts(const MonitoringOptions& options, const model::Cluster& cluster) {
   std::vector<std::string> addresses;
   for (const auto& [name, address] : options.hosts) addresses.push_back(address);
-  const auto layout = model::layout_of(cluster, cluster.nodes.front());
+  const auto layout = model::layout_of(cluster, cluster.servers().front());
   nlohmann::json hosts = nlohmann::json::object();
   for (const auto& [name, address] : options.hosts) {
     const auto files = render::monitoring_host_files(

@@ -116,7 +116,9 @@ class Restart {
     const ports::Deadline deadline(access_.clock(), kReattachTimeout, stop_.token());
     const auto used = [&] { return stop_.token().stop_requested() || is_used(node); };
     if (ports::wait_until(used, deadline, kReattachPoll) && !deadline.stopped()) {
-      print_step(options_.change, node.name + " streams, and " + manager() + " uses it");
+      print_step(
+          options_.change,
+          node.name + (node.is_backend() ? " streams, and " + manager() + " uses it" : " follows"));
       return {};
     }
     if (deadline.stopped())
@@ -130,6 +132,7 @@ class Restart {
   [[nodiscard]] bool is_used(const model::Node& node) {
     const auto reports = access_.poll(stop_.token());
     const auto evidence = decide::gather(access_.cluster(), reports);
+    if (!node.is_backend()) return evidence.is_in_place(node);
     const auto* views = decide::leading_views(evidence);
     return views != nullptr && evidence.streams(node) &&
            std::ranges::any_of(*views,

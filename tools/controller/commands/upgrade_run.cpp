@@ -192,7 +192,9 @@ class UpgradeRun {
   [[nodiscard]] Done recover_without_lost() {
     const auto& nodes = access_.cluster().nodes;
     const bool needs_failover = record_.has_lost_primary();
-    const auto& survivor = nodes.front().name == record_.lost ? nodes.back() : nodes.front();
+    const auto& survivor = *std::ranges::find_if(nodes, [&](const model::Node& node) {
+      return node.may_lead() && node.name != record_.lost;
+    });
     auto done = order(needs_failover ? survivor.name : record_.primary, "recover");
     if (done && !needs_failover && record_.is_switched() && access_.cluster().backup.wanted())
       done = make_first_backup();

@@ -309,7 +309,7 @@ class WholeRestore {
       const auto reports = access_.poll(stop_.token());
       const auto evidence = decide::gather(access_.cluster(), reports);
       return std::ranges::count_if(access_.cluster().nodes, [&](const model::Node& node) {
-               return evidence.streams(node);
+               return access_.cluster().confirms(node) && evidence.streams(node);
              }) >= needed;
     };
     if (ports::wait_until(enough,

@@ -166,6 +166,34 @@ model::Result<void> check_members(const model::SiteRun& run, const SitePlan& pla
                   fmt::join(settings, ", ")));
 }
 
+model::Result<void> check_tags(const model::SiteRun& run, const SitePlan& plan) {
+  if (const auto* witness = run.cluster.witness();
+      witness != nullptr && is_named(plan.holders, witness->name))
+    return refuse(witness->name + " holds the data of a server, and cannot become a witness",
+                  "take it out with playbooks/retire_node.yml and playbooks/remove_node.yml, and "
+                  "add a fresh machine as the witness");
+  if (const auto* primary = run.cluster.find(plan.primary);
+      primary != nullptr && !primary->may_lead())
+    return refuse(plan.primary + " is the primary, and its tags say that it never is",
+                  "pgmahout switchover first");
+  return {};
+}
+
+bool is_bystander(const ProbedNode& primary, const std::string& name) {
+  return primary.deployed && is_named(primary.deployed->bystanders, name);
+}
+
+// Patroni takes a standby out of its quorum safely by itself.
+bool narrows(const model::SiteRun& run) {
+  const auto primary = std::ranges::find_if(run.nodes, is_probed_writer);
+  if (primary == run.nodes.end() || !primary->deployed || model::traits_of(run.cluster).runs_server)
+    return false;
+  return std::ranges::any_of(run.cluster.nodes, [&](const model::Node& node) {
+    return !run.cluster.confirms(node) && primary->deployed->ids.contains(node.name) &&
+           !is_bystander(*primary, node.name);
+  });
+}
+
 model::Result<std::string> running_primary(const model::SiteRun& run, const NodeNames& writers) {
   if (writers.size() > 1)
     return refuse(fmt::format("{} are primaries at the same time", fmt::join(writers, " and ")),
@@ -224,7 +252,8 @@ model::Result<SitePlan> plan_site(const model::SiteRun& run) {
       .holders = probed_where(run.nodes, holds_data),
       .standbys = probed_where(run.nodes, starts_as_standby),
       .adopting = probed_where(run.nodes, [](const ProbedNode& node) { return node.adopting; }),
-      .missing = {}};
+      .missing = {},
+      .narrows = narrows(run)};
   for (const auto& [name, id] : deployed_ids(run))
     if (std::ranges::find(run.nodes, name, &ProbedNode::name) == run.nodes.end())
       plan.missing.push_back(name);
@@ -233,7 +262,8 @@ model::Result<SitePlan> plan_site(const model::SiteRun& run) {
   plan.primary = *primary;
   if (const auto fits = check_adoption(run.cluster, plan); !fits)
     return std::unexpected(fits.error());
-  if (const auto fits = check_members(run, plan); !fits) return std::unexpected(fits.error());
+  for (const auto check : {check_members, check_tags})
+    if (const auto fits = check(run, plan); !fits) return std::unexpected(fits.error());
   return plan;
 }
 
@@ -248,7 +278,7 @@ model::Result<void> may_join(const std::string& name, const std::vector<ProbedNo
   if (primary == nodes.end() || primary == joining)
     return refuse("another node must be primary before " + name + " joins", "see pgmahout status");
   const auto absent = probed_where(nodes, [&](const ProbedNode& node) {
-    return node.name != name && node.name != primary->name &&
+    return node.name != name && node.name != primary->name && !is_bystander(*primary, node.name) &&
            !is_named(primary->server->streaming, node.name);
   });
   if (!absent.empty())

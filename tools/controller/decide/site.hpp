@@ -20,6 +20,8 @@ struct SitePlan {
   std::vector<std::string> standbys;  ///< the nodes whose data would start as a standby
   std::vector<std::string> adopting;  ///< the nodes whose servers are being adopted
   std::vector<std::string> missing;   ///< nodes of the running cluster that the inventory lacks
+  /// A node confirms commits now, and a new tag will keep failovers from asking it.
+  bool narrows = false;
 };
 
 /// Refuses a state that the run could make worse: foreign files or servers, data of two clusters,

@@ -45,7 +45,8 @@ void refuse_empty(const LoadOptions& options, Diagnostics& diagnostics) {
 void choose_primary(BoundCluster& bound) {
   auto& nodes = bound.cluster.nodes;
   if (std::ranges::any_of(nodes, &model::Node::initial_primary)) return;
-  const auto first = std::ranges::find(nodes, 0, &model::Node::id);
+  const auto first = std::ranges::min_element(
+      nodes, {}, [](const model::Node& node) { return std::pair(!node.may_lead(), node.id); });
   // An explicit standby stays a standby; the rule one-initial-primary then reports the error.
   if (first != nodes.end() && !bound.places.contains({"pgmahout_role", first->name}))
     first->initial_primary = true;

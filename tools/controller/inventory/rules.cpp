@@ -47,12 +47,13 @@ void RuleContext::warn(const std::string& what) const {
 
 std::vector<Rule> all_rules() {
   std::vector<Rule> rules;
-  for (const auto part : {rules::node_rules(), rules::network_rules(), rules::version_rules(),
-                          rules::capacity_rules(), rules::replication_rules(), rules::timer_rules(),
-                          rules::path_rules(), rules::name_rules(), rules::secret_rules(),
-                          rules::hba_rules(), rules::parameter_rules(), rules::adoption_rules(),
-                          rules::tls_rules(), rules::backup_rules(), rules::monitoring_rules(),
-                          rules::stack_rules(), rules::proxmox_rules()})
+  for (const auto part :
+       {rules::node_rules(), rules::tag_rules(), rules::network_rules(), rules::version_rules(),
+        rules::capacity_rules(), rules::replication_rules(), rules::timer_rules(),
+        rules::path_rules(), rules::name_rules(), rules::secret_rules(), rules::hba_rules(),
+        rules::parameter_rules(), rules::adoption_rules(), rules::tls_rules(),
+        rules::backup_rules(), rules::monitoring_rules(), rules::stack_rules(),
+        rules::proxmox_rules()})
     rules.insert(rules.end(), part.begin(), part.end());
   return rules;
 }

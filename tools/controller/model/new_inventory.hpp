@@ -12,6 +12,7 @@ namespace pgmahout::model {
 struct NewNode {
   std::string name;
   std::string address;
+  bool witness = false;
 
   bool operator==(const NewNode&) const = default;
 };

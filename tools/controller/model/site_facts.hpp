@@ -29,7 +29,8 @@ struct DeployedCluster {
   Stack stack = Stack::pgpool;
   std::optional<Patroni> patroni;  ///< its ports, with that stack
   std::vector<ServicePort> manager_ports;
-  std::map<std::string, int> ids;  ///< of its nodes, by name
+  std::map<std::string, int> ids;       ///< of its nodes, by name
+  std::vector<std::string> bystanders;  ///< the nodes that confirm no commits
 };
 
 /// One node as the roles' probe saw it.

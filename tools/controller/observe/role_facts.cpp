@@ -52,8 +52,11 @@ std::optional<model::DeployedCluster> probed_description(const json& probe) {
                                      .etcd_port = ports->at("etcd_port"),
                                      .etcd_peer_port = ports->at("etcd_peer_port")};
   }
-  if (const auto whole = model::from_json(deployed))
+  if (const auto whole = model::from_json(deployed)) {
     cluster.manager_ports = model::traits_of(*whole).ports;
+    for (const auto& node : whole->nodes)
+      if (!whole->confirms(node)) cluster.bystanders.push_back(node.name);
+  }
   const json members = probed_part(probe, "members");
   for (const auto& [name, member] : members.items()) cluster.ids[name] = member.at("id");
   return cluster;

@@ -17,6 +17,8 @@ std::string action_of(StepKind kind) {
       return "resume receiving WAL: ";
     case StepKind::release:
       return "may start again: ";
+    case StepKind::catch_up:
+      return "replay the witness's WAL: ";
     case StepKind::slots:
       return "make slots for the others: ";
     case StepKind::synchronous:

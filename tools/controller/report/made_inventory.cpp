@@ -68,6 +68,7 @@ std::string made_inventory_text(const model::MadeInventory& made) {
   std::string text =
       "created " + made.directory + ": cluster " + asked.cluster_name + ", PostgreSQL " +
       asked.postgresql_version + " on " + std::to_string(asked.nodes.size()) + " nodes" +
+      (asked.nodes.back().witness ? " with the witness " + asked.nodes.back().name : "") +
       (asked.vip.empty() ? "" : ", virtual IP " + asked.vip) + " in " + asked.network + "\n";
   for (const auto& file : made.files) text += "  " + file + "\n";
   text += adopted_text(asked);
@@ -78,8 +79,10 @@ std::string made_inventory_text(const model::MadeInventory& made) {
 
 namespace {
 
-bool is_first_primary(const model::NewInventory& asked, const model::NewNode& node) {
-  return node.name == (asked.adopted ? asked.adopted->node : asked.nodes.front().name);
+const char* first_role(const model::NewInventory& asked, const model::NewNode& node) {
+  if (node.witness) return "witness";
+  const auto& primary = asked.adopted ? asked.adopted->node : asked.nodes.front().name;
+  return node.name == primary ? "primary" : "standby";
 }
 
 }  // namespace
@@ -89,9 +92,8 @@ std::string made_inventory_json(const model::MadeInventory& made) {
   const auto& asked = made.inventory;
   json nodes = json::array();
   for (const auto& node : asked.nodes)
-    nodes.push_back({{"name", node.name},
-                     {"address", node.address},
-                     {"role", is_first_primary(asked, node) ? "primary" : "standby"}});
+    nodes.push_back(
+        {{"name", node.name}, {"address", node.address}, {"role", first_role(asked, node)}});
   json document{{"directory", made.directory},
                 {"files", made.files},
                 {"vault_password_file", made.vault_password_file},

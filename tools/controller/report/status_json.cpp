@@ -26,6 +26,7 @@ ordered_json status_of_node(const model::NodeStatus& node) {
           {"address", node.address},
           {"role", to_string(node.role)},
           {"expected_role", to_string(node.expected)},
+          {"tags", node.tags},
           {"state", node.state},
           {"timeline", has_position ? ordered_json(node.timeline.number) : ordered_json()},
           {"lsn", has_position ? ordered_json(to_string(node.lsn)) : ordered_json()},

@@ -1,4 +1,5 @@
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -99,6 +100,13 @@ Table table_of(const ClusterStatus& status) {
   return table;
 }
 
+std::string tags_text(const ClusterStatus& status) {
+  std::string text;
+  for (const NodeStatus& node : status.nodes)
+    if (!node.tags.empty()) text += fmt::format("{}: {}\n", node.name, fmt::join(node.tags, ", "));
+  return text.empty() ? "" : text + "\n";
+}
+
 std::string slots_text(const ClusterStatus& status, const TextStyle& style) {
   std::string text;
   for (const auto& [slot, obstacle] : status.logical_slots)
@@ -123,7 +131,7 @@ std::string finding_text(const model::Finding& finding, const TextStyle& style) 
 
 std::string status_text(const ClusterStatus& status, const TextStyle& style) {
   std::string text = head(status) + readiness_lines(status, style) + pause_line(status, style) +
-                     "\n" + table_text(table_of(status), style.width) + "\n" +
+                     "\n" + table_text(table_of(status), style.width) + "\n" + tags_text(status) +
                      slots_text(status, style);
   for (const auto& finding : status.findings) text += finding_text(finding, style);
   return text + (status.findings.empty() ? "all is well\n" : "");

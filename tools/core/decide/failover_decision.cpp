@@ -37,7 +37,7 @@ std::string reason_to_leave_running(const model::NodeState& lost,
                                     const model::Observation& observation,
                                     const model::Replication& replication) {
   const auto& nodes = observation.nodes;
-  if (lost.accepts_writes() && std::ranges::none_of(nodes, &model::NodeState::is_standby))
+  if (lost.accepts_writes() && std::ranges::none_of(nodes, &model::NodeState::is_candidate))
     return lost.name + " accepts writes, and no standby answers";
   if (!lost.rejects) return "";
   if (std::ranges::count_if(nodes, &model::NodeState::rejects) == 1 &&
@@ -51,7 +51,7 @@ std::string reason_to_leave_running(const model::NodeState& lost,
 bool is_ahead_of_all_standbys(const model::NodeState& primary,
                               const model::Observation& observation) {
   if (!primary.accepts_writes() || !primary.server->elected) return false;
-  auto standbys = observation.nodes | std::views::filter(&model::NodeState::is_standby);
+  auto standbys = observation.nodes | std::views::filter(&model::NodeState::is_candidate);
   return !standbys.empty() && std::ranges::all_of(standbys, [&](const model::NodeState& standby) {
     return standby.server->timeline < primary.server->timeline;
   });
@@ -64,8 +64,8 @@ std::optional<HeardElsewhere> heard_elsewhere(const model::Observation& observat
                                               std::int64_t fresh_ms) {
   for (const auto& silent : observation.nodes) {
     if (silent.server) continue;
-    for (const auto& witness : observation.nodes)
-      if (hears(witness, silent, fresh_ms)) return HeardElsewhere{&silent, &witness};
+    for (const auto& standby : observation.nodes)
+      if (hears(standby, silent, fresh_ms)) return HeardElsewhere{&silent, &standby};
   }
   return std::nullopt;
 }
@@ -113,10 +113,9 @@ std::string too_few_hosts(const model::Replication& replication, std::size_t sil
 bool too_few_standbys(const model::Observation& seen, int lost_id,
                       const model::Replication& replication) {
   const auto answered = std::ranges::count_if(seen.nodes, [&](const model::NodeState& node) {
-    return node.id != lost_id && node.is_standby();
+    return node.id != lost_id && node.is_confirmer();
   });
-  return too_few_standbys(static_cast<int>(answered), static_cast<int>(seen.nodes.size()) - 1,
-                          replication);
+  return too_few_standbys(static_cast<int>(answered), seen.confirmers_beside(lost_id), replication);
 }
 
 bool too_few_standbys(int answered, int others, const model::Replication& replication) {
@@ -133,7 +132,7 @@ bool is_powerless(int frozen, int others, const model::Replication& replication)
 bool is_followed_alone(const model::Observation& observation, int id) {
   const auto follow = [&](bool that_node) {
     return std::ranges::any_of(observation.nodes, [&](const model::NodeState& each) {
-      return each.server && !each.server->follows.empty() &&
+      return each.confirms && each.server && !each.server->follows.empty() &&
              (each.server->follows == observation.at(id).name) == that_node;
     });
   };
@@ -172,7 +171,7 @@ FailoverDecision decide_failover(const PgpoolCall& call, const model::Observatio
     return {.action = FailoverAction::wait, .reason = std::move(reason)};
   if (const auto heard = heard_elsewhere(observation, fresh_ms))
     return {.action = FailoverAction::wait,
-            .reason = heard->witness->name + " still hears " + heard->silent->name +
+            .reason = heard->standby->name + " still hears " + heard->silent->name +
                       ", which does not answer here"};
   return {.action = FailoverAction::replace,
           .reason = lost->name + " is lost and no node is primary",
@@ -192,7 +191,7 @@ model::Result<void> may_step_down(const std::string& from, const model::Observat
                                           : primary->name + " is"),
                   "see pgmahout status, and repeat the switchover if you still need it");
   const auto part = std::ranges::find_if(seen.nodes, [](const model::NodeState& node) {
-    return node.server && is_part_of_failover(*node.server);
+    return node.confirms && node.server && is_part_of_failover(*node.server);
   });
   if (part == seen.nodes.end()) return {};
   return refuse("a failover is in progress: " + part->name + " is involved",

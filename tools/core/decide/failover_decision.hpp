@@ -35,7 +35,7 @@ struct FailoverDecision {
 };
 
 /// Whether the lost node is to be replaced as primary, by the nodes' own answers. A standby that
-/// heard a silent node less than `fresh_ms` ago is a witness that this node lives.
+/// heard a silent node less than `fresh_ms` ago shows that this node lives.
 [[nodiscard]] FailoverDecision decide_failover(const PgpoolCall& call,
                                                const model::Observation& observation,
                                                const model::Replication& replication,
@@ -62,7 +62,7 @@ struct FailoverDecision {
 /// A silent node, and a standby that heard it less than `fresh_ms` ago.
 struct HeardElsewhere {
   const model::NodeState* silent = nullptr;
-  const model::NodeState* witness = nullptr;
+  const model::NodeState* standby = nullptr;
 };
 
 /// The first such pair.

@@ -31,7 +31,7 @@ template <typename Test>
 bool enough_standbys(const model::Observation& observation, const model::Replication& replication,
                      const Test& test) {
   const auto count = std::ranges::count_if(observation.nodes, [&](const NodeState& node) {
-    return node.is_standby() && test(*node.server);
+    return node.is_confirmer() && test(*node.server);
   });
   return replication.is_strict() && count >= replication.confirmations;
 }
@@ -39,7 +39,8 @@ bool enough_standbys(const model::Observation& observation, const model::Replica
 std::string silent_nodes_with_reasons(const model::Observation& observation) {
   std::vector<std::string> silent;
   for (const auto& node : observation.nodes)
-    if (node.silence) silent.push_back(node.name + " (" + node.silence->what + ")");
+    if (node.silence && node.may_lead)
+      silent.push_back(node.name + " (" + node.silence->what + ")");
   return fmt::format("{}", fmt::join(silent, ", "));
 }
 
@@ -64,6 +65,10 @@ bool was_confirmed_last(const NodeState& node, const model::Observation& observa
 
 bool lacks_what_was_confirmed(const NodeState& node, const model::Observation& observation,
                               const model::Replication& replication) {
+  // A failover that went on without the witness has given its WAL up on a person's word.
+  if (node.accepts_writes() && node.server->elected &&
+      std::ranges::any_of(observation.nodes, &NodeState::is_witness))
+    return false;
   return node.server &&
          enough_standbys(observation, replication, [&](const model::ServerState& standby) {
            return !standby.confirmed_to().empty() && standby.confirmed_to() != node.name &&

@@ -11,9 +11,10 @@
 // Which node is the primary. The gate, failover, rejoin, clone, backups, status, verify and the
 // playbooks all ask here.
 //
-// The proofs use N for the number of standbys, W for the number that confirm each commit, and R for
-// the number that a failover has frozen. Under strict replication a failover promotes only if
-// R + W > N. So fewer than W standbys still follow a primary that a failover has replaced.
+// The proofs use N for the number of standbys that can confirm a commit, a witness included, W for
+// the number that confirm each one, and R for the number that a failover has frozen. Under strict
+// replication a failover promotes only if R + W > N. So fewer than W standbys still follow a
+// primary that a failover has replaced.
 
 namespace pgmahout::decide {
 

@@ -13,7 +13,7 @@ using Nodes = std::vector<model::NodeState>;
 Nodes silent_nodes(const model::Observation& seen) {
   Nodes silent;
   std::ranges::copy_if(seen.nodes, std::back_inserter(silent),
-                       [](const auto& node) { return !node.server; });
+                       [](const auto& node) { return node.may_lead && !node.server; });
   return silent;
 }
 
@@ -41,7 +41,7 @@ std::optional<PgpoolCall> failover_to_retry(const RetryQuestion& question) {
   const auto leads = [](const auto& node) { return node.accepts_writes(); };
   if (std::ranges::any_of(nodes, leads)) return std::nullopt;
   const auto answering =
-      std::ranges::find_if(nodes, [](const auto& node) { return node.server.has_value(); });
+      std::ranges::find_if(nodes, [](const auto& node) { return node.may_lead && node.server; });
   const auto lost = lost_of(question);
   if (answering == nodes.end() || !lost) return std::nullopt;
   return PgpoolCall{.node_id = *lost, .new_main_id = answering->id, .old_primary_id = *lost};

@@ -15,6 +15,20 @@ const Node* Cluster::find(int id) const {
   return found == nodes.end() ? nullptr : &*found;
 }
 
+const Node* Cluster::witness() const {
+  const auto found = std::ranges::find_if(nodes, &Node::witness);
+  return found == nodes.end() ? nullptr : &*found;
+}
+
+const Node& Cluster::last_successor() const {
+  return *std::ranges::find_if(nodes.rbegin(), nodes.rend(), &Node::may_lead);
+}
+
+int Cluster::confirmers_beside(int primary) const {
+  return static_cast<int>(std::ranges::count_if(
+      nodes, [&](const Node& node) { return node.id != primary && confirms(node); }));
+}
+
 std::vector<std::string> Cluster::networks() const {
   std::vector<std::string> all{network};
   all.insert(all.end(), other_networks.begin(), other_networks.end());

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <string>
 #include <vector>
 
@@ -81,6 +82,11 @@ struct Node {
   double backend_weight = 1.0;
   int watchdog_priority = 1;
 
+  bool witness = false;  ///< it votes, and runs no server
+  bool never_promote = false;
+  bool no_reads = false;
+  int delay_seconds = 0;  ///< its server replays each commit so much later; implies both tags
+
   std::string ssh_host;               ///< where the controller reaches it (ansible_host)
   std::uint16_t ssh_port = 22;        ///< where its sshd listens, for the other nodes
   std::uint16_t controller_port = 0;  ///< the controller's SSH port; 0: from ssh's configuration
@@ -101,6 +107,13 @@ struct Node {
   std::vector<std::string> ssh_host_keys;  ///< facts: "ssh-ed25519 AAAA..." lines without a host
   std::string postgresql_certificate;      ///< facts: PostgreSQL's current one; empty: none
   std::string pgpool_certificate;          ///< facts: Pgpool-II's current one
+
+  [[nodiscard]] bool has_server() const { return !witness; }
+  [[nodiscard]] bool is_delayed() const { return delay_seconds > 0; }
+  /// Its server keeps up with the primary, so Pgpool-II and HAProxy know it as a backend.
+  [[nodiscard]] bool is_backend() const { return has_server() && !is_delayed(); }
+  [[nodiscard]] bool may_lead() const { return is_backend() && !never_promote; }
+  [[nodiscard]] bool serves_reads() const { return is_backend() && !no_reads; }
 };
 
 /// One line of pg_hba.conf or pool_hba.conf.
@@ -314,6 +327,29 @@ struct Cluster {
   [[nodiscard]] const Node* find(int id) const;
   /// The node of that name, or null.
   [[nodiscard]] const Node* find(const std::string& node_name) const;
+  /// The witness, or null.
+  [[nodiscard]] const Node* witness() const;
+  /// The last node that may become primary. The rules of the inventory leave two.
+  [[nodiscard]] const Node& last_successor() const;
+
+  /// Whether that node's word can acknowledge a commit. A node that never leads confirms nothing,
+  /// or it could hold the only copy. Patroni admits no witness as a synchronous standby.
+  [[nodiscard]] bool confirms(const Node& node) const {
+    return node.witness ? stack == Stack::pgpool : node.may_lead();
+  }
+  /// Whether that node is a witness that receives WAL.
+  [[nodiscard]] bool keeps_wal(const Node& node) const { return node.witness && confirms(node); }
+  /// Whether that node gets the primary's WAL, into a server or not.
+  [[nodiscard]] bool receives_wal(const Node& node) const {
+    return node.has_server() || keeps_wal(node);
+  }
+  /// How many other nodes can confirm the commits of that primary.
+  [[nodiscard]] int confirmers_beside(int primary) const;
+
+  /// The nodes that run a server, and those of them that are backends.
+  [[nodiscard]] auto servers() const { return nodes | std::views::filter(&Node::has_server); }
+  [[nodiscard]] auto backends() const { return nodes | std::views::filter(&Node::is_backend); }
+
   /// All networks of the nodes.
   [[nodiscard]] std::vector<std::string> networks() const;
   /// The node that is primary when the cluster is created.

@@ -11,7 +11,8 @@ std::string_view to_string(Severity severity) {
 }
 
 std::string_view to_string(Role role) {
-  constexpr std::array<std::string_view, 4> kWords{"unknown", "primary", "standby", "none"};
+  constexpr std::array<std::string_view, 5> kWords{"unknown", "primary", "standby", "none",
+                                                   "witness"};
   return kWords.at(static_cast<std::size_t>(role));
 }
 

@@ -40,9 +40,9 @@ struct Finding {
 };
 
 /// The observed role of a node.
-enum class Role : std::uint8_t { unknown, primary, standby, none };
+enum class Role : std::uint8_t { unknown, primary, standby, none, witness };
 
-/// "unknown", "primary", "standby", "none".
+/// "unknown", "primary", "standby", "none", "witness".
 [[nodiscard]] std::string_view to_string(Role role);
 
 /// One node as shown to the user: its actual state and the cluster manager's view of it.
@@ -69,6 +69,7 @@ struct NodeStatus {
   bool paused = false;                           ///< automatic failover is paused
   std::string fence;                             ///< why it is fenced
   std::optional<std::int64_t> certificate_days;  ///< until its server certificate expires
+  std::vector<std::string> tags;                 ///< "never promote", "no reads", "delayed 3600 s"
   std::vector<Link> links;                       ///< its SSH and SQL checks of the nodes
 };
 

@@ -14,8 +14,15 @@ namespace {
 
 using nlohmann::json;
 
-// Increment with every change that an older node could not read.
-constexpr int kFormat = 1;
+// A description has the oldest format that can say it. A node refuses a format that it does not
+// know: it would take a witness for a server, and promote a node that must never lead.
+constexpr int kFirstFormat = 1;
+constexpr int kFormatWithTags = 2;
+
+int format_of(const Cluster& cluster) {
+  const auto is_plain = [](const Node& node) { return node.may_lead() && node.serves_reads(); };
+  return std::ranges::all_of(cluster.nodes, is_plain) ? kFirstFormat : kFormatWithTags;
+}
 
 // Each field is named once, for writing and for reading. `visit.optional` is for a field that an
 // older release does not write, or that is left out if its third argument is false. It returns
@@ -168,6 +175,10 @@ void stored_fields(Node& node, auto& visit) {
   visit("memory_mb", node.memory_mb);
   visit("interface", node.interface);
   visit("ssh_host_keys", node.ssh_host_keys);
+  visit.optional("witness", node.witness, node.witness);
+  visit.optional("never_promote", node.never_promote, node.never_promote);
+  visit.optional("no_reads", node.no_reads, node.no_reads);
+  visit.optional("delay_seconds", node.delay_seconds, node.is_delayed());
   if (!visit.optional("controller_port", node.controller_port, has_other_way_in(node)))
     node.controller_port = node.ssh_port;
 }
@@ -318,7 +329,8 @@ void mask(Parameters& settings, std::vector<HbaRule>& rules) {
 }
 
 Cluster cluster_from_json(const json& object) {
-  if (number<int>(object, "format") != kFormat)
+  if (const int format = number<int>(object, "format");
+      format < kFirstFormat || format > kFormatWithTags)
     throw std::out_of_range("its format is of another version of pgmahout");
   Cluster cluster;
   const FieldReader reader(object);
@@ -340,7 +352,7 @@ json to_json(const model::Cluster& cluster) {
   mask(shown.postgresql.settings, shown.postgresql.hba_rules);
   mask(shown.pgpool.settings, shown.pgpool.hba_rules);
   json object = FieldWriter::written(shown);
-  object["format"] = kFormat;
+  object["format"] = format_of(cluster);
   return object;
 }
 

@@ -76,6 +76,7 @@ struct DrillRecord {
   std::vector<LedgerEntry> ledger;
   std::vector<NodeSample> samples;
   std::vector<NodeCommit> commits;
+  std::vector<std::string> without_rows;  ///< a witness has none, and a delayed standby not yet
 };
 
 /// The ledger rows on one node. Ranges are inclusive and sorted.

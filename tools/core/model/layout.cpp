@@ -59,6 +59,15 @@ void add_patroni(Layout& layout) {
   layout.arbiter_service = kEtcdService;
 }
 
+// Prometheus would not fit into its memory.
+void leave_out_for_witness(Layout& layout) {
+  if (layout.manager_service == layout.postgresql_service) layout.manager_service.clear();
+  for (auto* unit : {&layout.postgresql_service, &layout.archive_service, &layout.backup_service,
+                     &layout.postgres_exporter_service, &layout.prometheus_service,
+                     &layout.alertmanager_service})
+    unit->clear();
+}
+
 }  // namespace
 
 Layout layout_of(const Cluster& cluster, const Node& node) {
@@ -70,6 +79,7 @@ Layout layout_of(const Cluster& cluster, const Node& node) {
   if (const auto stack = traits_of(cluster);
       stack.arbiters.size() < cluster.nodes.size() && node.id >= std::ssize(stack.arbiters))
     layout.arbiter_service.clear();
+  if (node.witness) leave_out_for_witness(layout);
   return layout;
 }
 

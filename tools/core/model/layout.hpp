@@ -9,7 +9,8 @@ namespace pgmahout::model {
 
 /// Paths and unit names on a node, which depend on the packaging. Debian's postgresql-common keeps
 /// the configuration outside the data directory. Elsewhere we do the same with our own directory,
-/// because pg_rewind and pg_basebackup copy everything in the data directory.
+/// because pg_rewind and pg_basebackup copy everything in the data directory. A unit's name is
+/// empty if the node does not run it.
 struct Layout {
   std::string postgresql_bin;      ///< directory of postgres, pg_basebackup, pg_rewind
   std::string postgresql_conf;     ///< directory of postgresql.conf and pg_hba.conf
@@ -27,6 +28,7 @@ struct Layout {
   std::string etc = "/etc/pgmahout";                   ///< our configuration on the node
   std::string tls = "/etc/pgmahout/tls";               ///< directory of the certificates below
   std::string state = "/var/lib/pgmahout";             ///< state that must survive a crash
+  std::string kept_wal = "/var/lib/pgmahout/witness";  ///< the WAL of a witness
   std::string guard_service = "pgmahout-guard";        ///< systemd unit without ".service"
   std::string heal_service = "pgmahout-heal";          ///< unit of automatic repair
   std::string proxy_service = "pgmahout-proxy";        ///< unit of HAProxy

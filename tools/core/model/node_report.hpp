@@ -134,6 +134,7 @@ inline constexpr const char* kDoorTrouble = "door";
 inline constexpr const char* kEntranceTrouble = "entrance";
 inline constexpr const char* kLookupTrouble = "lookup";
 inline constexpr const char* kSlotsTrouble = "slots";
+inline constexpr const char* kWitnessTrouble = "witness";
 
 /// One node's status report. A part that could not be queried holds the error.
 struct NodeReport {

@@ -38,6 +38,9 @@ struct ServerState {
   std::string followed;
   Timeline claimed;      ///< the timeline that the last failover set out to begin; 0: unknown
   std::string claimant;  ///< the node that it was about to promote
+  /// It has an apply delay, and WAL still to replay. It connects to a primary only after that.
+  bool has_backlog = false;
+  bool is_held_back = false;  ///< it has an apply delay, and a person has paused its replay
 
   /// The end of its WAL. After a restart without a primary `receive` falls back to the start of a
   /// segment, behind `replay`, so the greater one counts.
@@ -62,7 +65,8 @@ struct StoppedServer {
   std::string follows;
 };
 
-/// One node as it was observed.
+/// One node as it was observed. A witness appears as a standby for as long as it vouches for its
+/// WAL, and otherwise as a stopped server without data.
 struct NodeState {
   std::string name;
   int id = 0;
@@ -70,13 +74,30 @@ struct NodeState {
   std::optional<Error> silence;          ///< why a question to the node got no answer
   std::optional<StoppedServer> stopped;  ///< only where the node's agent was asked
   bool rejects = false;                  ///< the silence is an error of a server that is alive
+  bool confirms = true;                  ///< Cluster::confirms()
+  bool may_lead = true;                  ///< Node::may_lead()
+  bool is_delayed = false;               ///< Node::is_delayed()
 
   [[nodiscard]] bool accepts_writes() const { return server && !server->in_recovery; }
   [[nodiscard]] bool is_standby() const { return server && server->in_recovery; }
+  [[nodiscard]] bool is_witness() const { return confirms && !may_lead; }
+  /// A standby whose answer counts in the proof of a failover.
+  [[nodiscard]] bool is_confirmer() const { return confirms && is_standby(); }
+  [[nodiscard]] bool is_candidate() const { return may_lead && is_standby(); }
   [[nodiscard]] bool streams_from(const std::string& sender) const {
     return is_standby() && server->receiving && server->sender == sender;
   }
+  /// A delayed standby that will stream from that primary once it has replayed what it has.
+  [[nodiscard]] bool is_on_its_way_to(const NodeState& primary) const;
+  /// A delayed standby that a person has paused, perhaps to rescue data. No repair touches it.
+  [[nodiscard]] bool is_held_back() const { return is_delayed && server && server->is_held_back; }
 };
+
+struct Cluster;
+struct Node;
+
+/// The state of a node before anything is known of its server.
+[[nodiscard]] NodeState unobserved(const Cluster& cluster, const Node& node);
 
 /// All nodes of the cluster at about one moment, by id.
 struct Observation {
@@ -85,6 +106,11 @@ struct Observation {
   [[nodiscard]] const NodeState& at(int id) const { return nodes.at(static_cast<std::size_t>(id)); }
   [[nodiscard]] bool has_writer() const {
     return std::ranges::any_of(nodes, &NodeState::accepts_writes);
+  }
+  /// How many other nodes can confirm the commits of that primary, whether they answered or not.
+  [[nodiscard]] int confirmers_beside(int primary) const {
+    return static_cast<int>(std::ranges::count_if(
+        nodes, [&](const NodeState& node) { return node.id != primary && node.confirms; }));
   }
 };
 

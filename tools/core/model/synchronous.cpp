@@ -20,7 +20,8 @@ std::string synchronous_names(const Cluster& cluster, const Node& primary) {
   if (replication.synchronous == Synchronous::off) return "";
   std::string names;
   for (const auto& node : cluster.nodes)
-    if (node.name != primary.name) names += (names.empty() ? "" : ", ") + quoted(node.name);
+    if (node.name != primary.name && cluster.confirms(node))
+      names += (names.empty() ? "" : ", ") + quoted(node.name);
   const bool quorum = replication.synchronous == Synchronous::quorum;
   return fmt::format("{} {} ({})", quorum ? "ANY" : "FIRST", replication.confirmations, names);
 }

@@ -58,6 +58,8 @@ void each_later_part(Report& report, const Visit& visit) {
     visit("apply_delay_ms", report.server->apply_delay_ms);
     visit("config_errors", report.server->config_errors);
     visit("unconfirmed", report.server->unconfirmed);
+    visit("has_backlog", report.server->state.has_backlog);
+    visit("is_held_back", report.server->state.is_held_back);
   }
   if (report.last_change) {
     visit("last_gap_ms", report.last_change->gap_ms);

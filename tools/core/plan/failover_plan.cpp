@@ -7,7 +7,7 @@ namespace {
 void for_standbys(const model::Observation& observation, int lost, StepKind kind, Weight weight,
                   Plan& plan) {
   for (const auto& node : observation.nodes)
-    if (node.id != lost && node.is_standby()) plan.steps.push_back({kind, node.id, weight});
+    if (node.id != lost && node.is_confirmer()) plan.steps.push_back({kind, node.id, weight});
 }
 
 }  // namespace
@@ -22,6 +22,8 @@ std::string to_string(StepKind kind) {
       return "unfreeze";
     case StepKind::release:
       return "release";
+    case StepKind::catch_up:
+      return "catch_up";
     case StepKind::slots:
       return "slots";
     case StepKind::synchronous:
@@ -55,12 +57,15 @@ Plan secure(int lost, bool lost_answers, const model::Observation& observation) 
   return plan;
 }
 
+Plan catch_up(int winner) { return {{{StepKind::catch_up, winner, Weight::needed}}}; }
+
+// The witness finds the new primary by itself, and so does a standby that never leads.
 Plan promote(int winner, int lost, const model::Observation& frozen) {
   Plan plan{{{StepKind::slots, winner, Weight::helpful},
              {StepKind::synchronous, winner, Weight::needed},
              {StepKind::promote, winner, Weight::needed}}};
   for (const auto& node : frozen.nodes)
-    if (node.id != winner && node.id != lost && node.is_standby())
+    if (node.id != winner && node.id != lost && node.is_candidate())
       plan.steps.push_back({StepKind::repoint, node.id, Weight::helpful});
   plan.steps.push_back({StepKind::settle, winner, Weight::helpful});
   return plan;
@@ -69,7 +74,7 @@ Plan promote(int winner, int lost, const model::Observation& frozen) {
 Plan follow_other(int primary, int lost, const model::Observation& frozen) {
   Plan plan;
   for (const auto& node : frozen.nodes)
-    if (node.id != primary && node.id != lost && node.server && node.server->frozen)
+    if (node.id != primary && node.id != lost && node.is_candidate() && node.server->frozen)
       plan.steps.push_back({StepKind::repoint, node.id, Weight::helpful});
   return plan;
 }

@@ -14,6 +14,7 @@ enum class StepKind : std::uint8_t {
   freeze,       ///< stop receiving WAL
   unfreeze,     ///< stream from the old primary again
   release,      ///< lift its fence; its server starts when its gate allows
+  catch_up,     ///< replay the WAL that only the witness has
   slots,        ///< create a replication slot for every other node
   synchronous,  ///< set the standbys that must confirm its commits
   promote,      ///< leave recovery and accept writes
@@ -52,6 +53,9 @@ struct Plan {
 /// answers, it is stopped first, so that the standbys get its last WAL. Otherwise the standbys are
 /// frozen first, because it may still be writing.
 [[nodiscard]] Plan secure(int lost, bool lost_answers, const model::Observation& observation);
+
+/// Gives the winner what the witness has confirmed in its place.
+[[nodiscard]] Plan catch_up(int winner);
 
 /// Promotes the winner and points the other standbys to it.
 [[nodiscard]] Plan promote(int winner, int lost, const model::Observation& frozen);

@@ -123,6 +123,15 @@ model::Result<void> create_file(const fs::path& path, std::string_view content, 
   return {};
 }
 
+model::Result<void> overwrite(const fs::path& path, std::uint64_t offset, std::string_view bytes) {
+  const FileDescriptor file(open(path.c_str(), O_WRONLY | O_CLOEXEC | O_NOFOLLOW));
+  if (!file.is_open() || lseek(file.get(), static_cast<off_t>(offset), SEEK_SET) < 0)
+    return cannot("open", path, errno);
+  if (auto done = write_all(file, bytes, path); !done) return done;
+  if (fdatasync(file.get()) != 0) return cannot("fsync", path, errno);
+  return {};
+}
+
 model::Result<void> make_directories(const fs::path& path) {
   if (path.empty() || fs::is_directory(path)) return {};
   if (const fs::path above = path.parent_path(); above != path)

@@ -32,6 +32,10 @@ struct FileContent {
 [[nodiscard]] model::Result<void> create_file(const std::filesystem::path& path,
                                               std::string_view content, unsigned int mode);
 
+/// Writes into a file that exists, at that offset. Durable on return.
+[[nodiscard]] model::Result<void> overwrite(const std::filesystem::path& path, std::uint64_t offset,
+                                            std::string_view bytes);
+
 /// Creates the directory and any missing parents, with mode 0700. Durable on return.
 [[nodiscard]] model::Result<void> make_directories(const std::filesystem::path& path);
 

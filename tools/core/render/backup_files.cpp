@@ -130,7 +130,7 @@ model::Result<TemplateData> words_of_host(const Subject& subject, const std::str
                          {"superuser", model::kNodeRole}});
   if (!words) return words;
   TemplateData nodes(TemplateData::type::list);
-  for (const auto& node : subject.cluster.nodes) {
+  for (const auto& node : subject.cluster.servers()) {
     auto row = words_of({{"name", node.name},
                          {"address", node.address},
                          {"ssh_port", std::to_string(node.ssh_port)}});

@@ -143,6 +143,9 @@ json to_json(const model::Cluster& cluster, const std::vector<RenderedHost>& hos
     for (const auto& file : host.files) files.push_back(to_json(file));
     json node = to_json(*host.node);
     node["synchronous_standby_names"] = model::synchronous_names(cluster, *host.node);
+    node["has_server"] = host.node->has_server();
+    node["is_backend"] = host.node->is_backend();
+    node["confirms"] = cluster.confirms(*host.node);
     auto layout = to_json(model::layout_of(cluster, *host.node));
     layout["session_options"] = settings::session_options(cluster);
     layout["node_role"] = model::kNodeRole;

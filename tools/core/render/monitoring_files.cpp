@@ -26,7 +26,8 @@ std::string scrape_configs(const model::Cluster& cluster) {
     row.set("cluster", quote_yaml(cluster.name));
     row.set("name", quote_yaml(node.name));
     row.set("node_exporter", target(cluster.monitoring.node_exporter_port));
-    row.set("postgres_exporter", target(cluster.monitoring.postgres_exporter_port));
+    if (node.has_server())
+      row.set("postgres_exporter", target(cluster.monitoring.postgres_exporter_port));
     row.set("proxy", target(cluster.proxy.statistics_port));
     nodes.push_back(row);
   }
@@ -226,7 +227,7 @@ MonitoringHost monitoring_host_of(const Subject& subject) {
   MonitoringHost host{.address = subject.node.address,
                       .all = {},
                       .seen_at = model::entrance_seen_from(subject.cluster, subject.node)};
-  for (const auto& node : subject.cluster.nodes) host.all.push_back(node.address);
+  for (const auto& node : subject.cluster.servers()) host.all.push_back(node.address);
   return host;
 }
 
@@ -294,7 +295,7 @@ Files monitoring(const Subject& subject) {
                      .hint = "set it to off; pgmahout status --prometheus reports the same"});
   const auto statistics = postgres_exporter(subject);
   if (!statistics) return std::unexpected(statistics.error());
-  if (subject.cluster.monitoring.has_prometheus()) {
+  if (subject.cluster.monitoring.has_prometheus() && subject.node.has_server()) {
     auto files =
         monitoring_host_files(subject.cluster, subject.layout, monitoring_host_of(subject));
     if (!files) return files;
@@ -302,6 +303,7 @@ Files monitoring(const Subject& subject) {
   }
   all.push_back(metrics_unit(subject));
   for (const auto& service : {node_exporter(subject), *statistics}) {
+    if (service.name.empty()) continue;
     auto unit = unit_of(service);
     if (!unit) return std::unexpected(unit.error());
     all.push_back(*std::move(unit));

@@ -76,29 +76,33 @@ json patroni_configuration(const Subject& subject) {
   // A new primary has no standby yet, and must commit. pgmahout-heal turns this on later.
   json first = patroni_settings(cluster);
   first["synchronous_mode_strict"] = false;
-  return {{"scope", cluster.name},
-          {"namespace", kEtcdNamespace},
-          {"name", node.name},
-          {"log",
-           {{"format", "%(levelname)s: %(message)s"},
-            {"traceback_level", "DEBUG"},
-            {"deduplicate_heartbeat_logs", true}}},
-          {"restapi",
-           {{"listen", api},
-            {"connect_address", api},
-            {"certfile", own},
-            {"cafile", authority},
-            {"verify_client", "optional"}}},
-          {"ctl", {{"cacert", authority}, {"certfile", own}}},
-          {"etcd3",
-           {{"hosts", hosts},
-            {"protocol", "https"},
-            {"cacert", authority},
-            {"cert", own},
-            {"key", own}}},
-          {"bootstrap", {{"dcs", first}}},
-          {"watchdog", {{"mode", "off"}}},
-          {"postgresql", patroni_server(subject)}};
+  json configuration{{"scope", cluster.name},
+                     {"namespace", kEtcdNamespace},
+                     {"name", node.name},
+                     {"log",
+                      {{"format", "%(levelname)s: %(message)s"},
+                       {"traceback_level", "DEBUG"},
+                       {"deduplicate_heartbeat_logs", true}}},
+                     {"restapi",
+                      {{"listen", api},
+                       {"connect_address", api},
+                       {"certfile", own},
+                       {"cafile", authority},
+                       {"verify_client", "optional"}}},
+                     {"ctl", {{"cacert", authority}, {"certfile", own}}},
+                     {"etcd3",
+                      {{"hosts", hosts},
+                       {"protocol", "https"},
+                       {"cacert", authority},
+                       {"cert", own},
+                       {"key", own}}},
+                     {"bootstrap", {{"dcs", first}}},
+                     {"watchdog", {{"mode", "off"}}},
+                     {"postgresql", patroni_server(subject)}};
+  // Without nosync the only copy of a commit could be on a node that is never promoted.
+  if (!node.may_lead()) configuration["tags"] = {{"nofailover", true}, {"nosync", true}};
+  if (!node.serves_reads()) configuration["tags"]["noloadbalance"] = true;
+  return configuration;
 }
 
 Files patroni_files(const Subject& subject) {
@@ -205,7 +209,7 @@ Files patroni(const Subject& subject) {
   const auto member =
       model::seeded_member(*authority, settings::derived_member_seed(cluster, &node), names);
   if (!member) return std::unexpected(member.error());
-  auto files = patroni_files(subject);
+  auto files = node.has_server() ? patroni_files(subject) : Files{};
   if (!files) return files;
   const std::string certificate = member->certificate + member->key.reveal();
   files->push_back({.stage = Stage::etcd,

@@ -112,12 +112,13 @@ Section pgpool_backends(const Subject& subject) {
   Section section{.title = "PostgreSQL servers",
                   .note = "Addresses exactly as in primary_conninfo: Pgpool-II compares the texts.",
                   .parameters = {}};
-  for (const auto& node : subject.cluster.nodes) {
+  for (const auto& node : subject.cluster.backends()) {
     const std::string id = std::to_string(node.id);
     append(section.parameters,
            {{"backend_hostname" + id, node.address},
             {"backend_port" + id, std::to_string(subject.cluster.postgresql.port)},
-            {"backend_weight" + id, fmt::format("{:g}", node.backend_weight)},
+            {"backend_weight" + id,
+             fmt::format("{:g}", node.serves_reads() ? node.backend_weight : 0)},
             {"backend_data_directory" + id, subject.cluster.postgresql.data_directory},
             {"backend_flag" + id, "ALLOW_TO_FAILOVER"},
             {"backend_application_name" + id, node.name}});

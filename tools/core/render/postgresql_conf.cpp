@@ -145,6 +145,7 @@ Section logical_slots(const Subject& subject) {
       .title = "Logical slots",
       .note = "The feedback keeps the catalog rows that the standbys' copies of the slots need.",
       .parameters = {}};
+  if (subject.node.is_delayed()) return section;
   const auto copier = model::slot_copier(subject.cluster);
   if (copier != model::SlotCopier::none) section.parameters = {{"hot_standby_feedback", "on"}};
   if (copier == model::SlotCopier::postgresql)
@@ -152,10 +153,20 @@ Section logical_slots(const Subject& subject) {
   return section;
 }
 
+Section delay(const Subject& subject) {
+  Section section{.title = "Delay", .note = "This node is never promoted.", .parameters = {}};
+  if (subject.node.is_delayed())
+    section.parameters = {
+        {"recovery_min_apply_delay", fmt::format("{}s", subject.node.delay_seconds)}};
+  return section;
+}
+
 // Beside the user's own libraries. By default the extension looks for slots once a minute, and
 // drops those that a user has made on a standby.
-model::Parameters with_slot_extension(const model::Cluster& cluster, model::Parameters settings) {
-  if (model::slot_copier(cluster) != model::SlotCopier::extension) return settings;
+model::Parameters with_slot_extension(const Subject& subject, model::Parameters settings) {
+  if (model::slot_copier(subject.cluster) != model::SlotCopier::extension ||
+      subject.node.is_delayed())
+    return settings;
   settings = model::with_lower_case_names(settings);
   auto& libraries = settings["shared_preload_libraries"];
   if (!libraries.contains(model::kSlotExtension))
@@ -223,8 +234,8 @@ Files postgresql_conf(const Subject& subject) {
   const auto& postgresql = subject.cluster.postgresql;
   auto sections = with_settings(
       {files(subject), postgresql_tls(subject), dead_peers(subject), memory(subject),
-       replication(subject), logical_slots(subject), archive(subject), logging()},
-      with_slot_extension(subject.cluster, with_safe_restore_command(postgresql.settings)),
+       replication(subject), delay(subject), logical_slots(subject), archive(subject), logging()},
+      with_slot_extension(subject, with_safe_restore_command(postgresql.settings)),
       {.table = postgresql_parameters(),
        .version = postgresql.version,
        .owned = kPostgresqlOwned,
@@ -233,7 +244,8 @@ Files postgresql_conf(const Subject& subject) {
   if (!sections) return std::unexpected(sections.error());
   auto content = fill_sections("postgresql.conf", *sections, quote_postgresql);
   if (!content) return std::unexpected(content.error());
-  if (const auto copier = model::slot_copier(subject.cluster); copier != model::SlotCopier::none)
+  if (const auto copier = model::slot_copier(subject.cluster);
+      copier != model::SlotCopier::none && !subject.node.is_delayed())
     *content += fill("awaited_standbys.conf",
                      {"file", subject.layout.state + "/" + model::awaited_standbys_record(copier)});
   return std::vector{

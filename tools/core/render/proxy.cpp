@@ -50,7 +50,7 @@ std::string sources(const model::Cluster& cluster) {
 
 TemplateData servers(const Subject& subject) {
   TemplateData list(TemplateData::type::list);
-  for (const auto& node : subject.cluster.nodes) {
+  for (const auto& node : subject.cluster.backends()) {
     TemplateData row;
     row.set("server", fmt::format("{} check port {}", server_line(subject, node),
                                   subject.cluster.proxy.health_port));
@@ -79,8 +79,9 @@ model::Result<std::string> configuration(const Subject& subject) {
   data.set("servers", servers(subject));
   data.set("has_pooler", cluster.pooler.wanted);
   data.set("pooler_port", number(cluster.pooler.port));
-  data.set("own_server",
-           server_line(subject, subject.node) + " track primary/" + subject.node.slot_name);
+  if (subject.node.is_backend())
+    data.set("own_server",
+             server_line(subject, subject.node) + " track primary/" + subject.node.slot_name);
   const auto between = between_checks(*timers);
   const auto slowed = between * cluster.slowness;
   data.set("between_checks", number(slowed.count()));

@@ -12,7 +12,12 @@ namespace {
 struct Builder {
   Files (*build)(const Subject&);
   model::OnlyFor only = std::nullopt;
+  bool needs_server = false;
 };
+
+constexpr Builder of_server(Files (*build)(const Subject&), model::OnlyFor only = std::nullopt) {
+  return {build, only, true};
+}
 
 constexpr auto kBuilders = std::to_array<Builder>({
     {network_conf},
@@ -24,20 +29,20 @@ constexpr auto kBuilders = std::to_array<Builder>({
     {sudoers},
     {drop_ins, model::Stack::pgpool},
     {guard_units},
-    {wal_scripts},
-    {postgresql_service},
-    {postgresql_conf},
-    {pg_hba},
+    of_server(wal_scripts),
+    of_server(postgresql_service),
+    of_server(postgresql_conf),
+    of_server(pg_hba),
     {pcp_conf, model::Stack::pgpool},
     {pgpool_conf, model::Stack::pgpool},
     {pool_hba, model::Stack::pgpool},
     {pool_passwd, model::Stack::pgpool},
-    {recovery_scripts, model::Stack::pgpool},
+    of_server(recovery_scripts, model::Stack::pgpool),
     {patroni, model::Stack::patroni},
     {apt_preferences},
     {proxy},
     {pooler},
-    {backup},
+    of_server(backup),
     {monitoring},
 });
 
@@ -76,8 +81,8 @@ Files render_host(const model::Cluster& cluster, const model::Node& node,
                   const model::Layout& layout) {
   const Subject subject{cluster, node, layout};
   std::vector<RenderedFile> all;
-  for (const auto& [build, only] : kBuilders) {
-    if (!model::applies(only, cluster)) continue;
+  for (const auto& [build, only, needs_server] : kBuilders) {
+    if (!model::applies(only, cluster) || (needs_server && !node.has_server())) continue;
     auto files = build(subject);
     if (!files) {
       if (files.error().node.empty()) files.error().node = node.name;

@@ -40,7 +40,8 @@ void add_vip_commands(const Subject& subject, const std::string& device, std::ve
 std::vector<Words> root_commands(const Subject& subject, const std::string& device) {
   const auto& [cluster, node, layout] = subject;
   std::vector<Words> all;
-  Words services{layout.postgresql_service};
+  Words services;
+  if (node.has_server()) services.push_back(layout.postgresql_service);
   if (layout.arbiter_service == layout.pgpool_service) services.push_back(layout.pgpool_service);
   for (const auto& service : services)
     for (const char* verb : {"start", "stop", "restart", "reload"})

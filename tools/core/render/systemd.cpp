@@ -51,7 +51,8 @@ RenderedFile own_unit(const Subject& subject, const std::string& name,
   data.set("guard", subject.layout.libexec + "/guard");
   data.set("state", subject.layout.state);
   data.set("name", name);
-  data.set("postgresql", subject.layout.postgresql_service + ".service");
+  if (subject.node.has_server())
+    data.set("postgresql", subject.layout.postgresql_service + ".service");
   return {.stage = Stage::node,
           .destination = "/etc/systemd/system/" + name + ".service",
           .content = fill(template_name, data),
@@ -63,6 +64,7 @@ RenderedFile own_unit(const Subject& subject, const std::string& name,
 Files drop_ins(const Subject& subject) {
   const auto pgpool = pgpool_unit(subject);
   if (!pgpool) return std::unexpected(pgpool.error());
+  if (subject.node.witness) return std::vector{drop_in(subject.layout.pgpool_service, *pgpool)};
   const auto postgresql = postgresql_unit(subject);
   if (!postgresql) return std::unexpected(postgresql.error());
   return std::vector{drop_in(subject.layout.postgresql_service, *postgresql),

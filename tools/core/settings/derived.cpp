@@ -40,7 +40,7 @@ std::int64_t pools(const model::Cluster& cluster, std::size_t nodes) {
 std::int64_t pooled_by_memory(const model::Cluster& cluster) {
   constexpr std::int64_t kGibibyte = 1024;
   std::int64_t smallest = 0;
-  for (const auto& node : cluster.nodes)
+  for (const auto& node : cluster.servers())
     if (node.memory_mb > 0 && (smallest == 0 || node.memory_mb < smallest))
       smallest = node.memory_mb;
   if (smallest >= 6 * kGibibyte) return 256;

@@ -11,6 +11,8 @@ namespace {
 
 constexpr std::array<std::string_view, 2> kRoles{"primary", "standby"};
 constexpr std::int64_t kMaximumPort = 65535;
+constexpr std::int64_t kLongestDelay =
+    2'147'483;                         // PostgreSQL counts it in 31 bits of milliseconds
 constexpr int kHighestPriority = 128;  // one more than the highest node number
 
 // PostgreSQL allows lower-case letters, digits and "_" in slot names, at most 63 of them.
@@ -109,6 +111,34 @@ constexpr std::array kNodeRows{
             .doc = "Chooses the primary when the cluster is created. Afterwards it is ignored and "
                    "the running cluster is asked.",
             .derive = [](Target& t) { t.node->initial_primary = false; }},
+    Setting{.key = "pgmahout_witness",
+            .scope = Scope::node,
+            .type = BooleanType{[](Target& t, bool v) { t.node->witness = v; }},
+            .default_text = "false",
+            .doc = "Makes this host the third voter beside two servers. It runs no PostgreSQL "
+                   "server. With the stack pgpool it also stores WAL and confirms commits. See "
+                   "docs/witness.md."},
+    Setting{.key = "pgmahout_never_promote",
+            .scope = Scope::node,
+            .type = BooleanType{[](Target& t, bool v) { t.node->never_promote = v; }},
+            .default_text = "false",
+            .doc = "No failover or switchover makes this node the primary. It then confirms no "
+                   "commits either. See docs/tags.md."},
+    Setting{.key = "pgmahout_no_reads",
+            .scope = Scope::node,
+            .type = BooleanType{[](Target& t, bool v) { t.node->no_reads = v; }},
+            .default_text = "false",
+            .doc = "Neither Pgpool-II nor HAProxy sends reads to this node while it is a standby."},
+    Setting{.key = "pgmahout_delay_seconds",
+            .scope = Scope::node,
+            .type = IntegerType{0, kLongestDelay,
+                                [](Target& t, std::int64_t v) {
+                                  t.node->delay_seconds = static_cast<int>(v);
+                                }},
+            .default_text = "0",
+            .doc = "This standby replays each commit so much later, which leaves time to rescue "
+                   "what was deleted by mistake. It is never promoted and gets no reads. See "
+                   "docs/tags.md."},
     Setting{.key = "pgmahout_address",
             .scope = Scope::node,
             .type = TextType{&form::kAddress,

@@ -164,7 +164,7 @@ bool fence_precedes_promotion(const Timers& timers) {
   return slowest_fence(timers) + kFenceMargin <= timers.promotion_wait;
 }
 
-milliseconds witness_age(const Timers& timers) {
+milliseconds hearing_age(const Timers& timers) {
   constexpr milliseconds kQuestionAndAnswer{300};
   return timers.wal_receiver_timeout / 2 + kQuestionAndAnswer;
 }

@@ -109,7 +109,7 @@ constexpr std::chrono::milliseconds kFenceMargin{500};
 /// The maximum age of the primary's last message for a standby to vouch that the primary is alive:
 /// wal_receiver_timeout / 2 + 300 ms. After half its timeout in silence, a WAL receiver requests a
 /// reply (walreceiver.c), so even an idle primary sends by then. The 300 ms cover the round trip.
-[[nodiscard]] std::chrono::milliseconds witness_age(const Timers& timers);
+[[nodiscard]] std::chrono::milliseconds hearing_age(const Timers& timers);
 
 /// Timeouts with which clients notice a dead host as quickly as the servers notice a dead client.
 /// The login timeout equals the time that a connection may be silent.

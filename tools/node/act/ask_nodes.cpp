@@ -2,11 +2,38 @@
 
 #include "model/json.hpp"
 #include "node/act/network/lost_hosts.hpp"
+#include "node/act/witness/own_word.hpp"
 #include "node/observe/server.hpp"
 #include "observe/report_json.hpp"
 #include "ports/agent/client.hpp"
 
 namespace pgmahout::act {
+
+namespace {
+
+// A login by SSH takes longer than one to a server.
+constexpr ports::Duration kAgentLoginMargin{1000};
+
+model::Result<model::ServerState> ask_witness(const Context& context, const model::Node& node,
+                                              ports::Duration timeout) {
+  if (!context.cluster.keeps_wal(node))
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::refused, .what = "a witness runs no server", .node = node.name});
+  if (node.id == context.self.id) return witness::own_state(context);
+  if (timeout > kLostHostTimeout) timeout += kAgentLoginMargin;
+  return state_of_witness(ask_agent(within(context, timeout), node, {{"operation", "observe"}}));
+}
+
+}  // namespace
+
+model::Result<model::ServerState> state_of_witness(const model::Result<nlohmann::json>& answer) {
+  auto state = answer ? observe::server_from_json(*answer) : std::unexpected(answer.error());
+  if (!state) return std::unexpected(state.error());
+  if (state->server) return std::move(*state->server);
+  return std::unexpected(model::Error{
+      .kind = model::ErrorKind::refused,
+      .what = model::field<std::string>(*answer, "why", "it does not know that it is a witness")});
+}
 
 model::Result<nlohmann::json> ask_agent(const Context& context, const model::Node& node,
                                         nlohmann::json request) {
@@ -16,6 +43,7 @@ model::Result<nlohmann::json> ask_agent(const Context& context, const model::Nod
 
 model::Result<model::ServerState> ask_server(const Context& context, const model::Node& node,
                                              ports::Duration timeout) {
+  if (node.witness) return ask_witness(context, node, timeout);
   return observe::ask_server(context.sql, superuser_at(context, node),
                              context.deadline.within(timeout));
 }
@@ -27,19 +55,20 @@ model::NodeState poll_server(const Context& context, const model::Node& node,
 
 model::Observation poll_servers(const Context& context, ports::Duration patience,
                                 const std::set<int>& silent) {
-  const Context bounded = within(context, patience);
   return {ports::at_once(context.runner, context.cluster.nodes, [&](const model::Node& node) {
-    return poll_server(bounded, node, silent.contains(node.id) ? kLostHostTimeout : patience);
+    return poll_server(context, node,
+                       silent.contains(node.id) ? std::min(kLostHostTimeout, patience) : patience);
   })};
 }
 
 model::NodeState ask_through_agent(const Context& context, const model::Node& node,
                                    ports::Duration patience) {
   const auto answer = ask_agent(within(context, patience), node, {{"operation", "observe"}});
-  auto state =
-      answer ? observe::server_from_json(*answer).value_or(model::NodeState{}) : model::NodeState{};
-  state.name = node.name;
-  state.id = node.id;
+  auto state = model::unobserved(context.cluster, node);
+  if (auto told = answer ? observe::server_from_json(*answer) : std::unexpected(answer.error())) {
+    state.server = std::move(told->server);
+    state.stopped = std::move(told->stopped);
+  }
   if (state.stopped)
     state.stopped->follows = observe::name_at(context.cluster, state.stopped->follows_host);
   return state;

@@ -14,7 +14,12 @@ namespace pgmahout::act {
                                                       const model::Node& node,
                                                       nlohmann::json request);
 
-/// The state of the node's server, over the network. It names other servers by address only.
+/// The state in an answer of a witness's agent. Error refused: it vouches for nothing.
+[[nodiscard]] model::Result<model::ServerState> state_of_witness(
+    const model::Result<nlohmann::json>& answer);
+
+/// The state of the node's server, over the network. It names other servers by address only. A
+/// witness answers through its agent.
 [[nodiscard]] model::Result<model::ServerState> ask_server(const Context& context,
                                                            const model::Node& node,
                                                            ports::Duration timeout);

@@ -24,7 +24,8 @@ Context copy_with(const Context& context, const ServerParts& parts, ports::Sql& 
           .deadline = context.deadline,
           .log = context.log,
           .on_primary = context.on_primary,
-          .http = context.http};
+          .http = context.http,
+          .kept_wal = context.kept_wal};
 }
 
 }  // namespace
@@ -98,6 +99,12 @@ std::vector<const model::Node*> peers(const Context& context) {
   std::vector<const model::Node*> others;
   for (const auto& node : context.cluster.nodes)
     if (node.name != context.self.name) others.push_back(&node);
+  return others;
+}
+
+std::vector<const model::Node*> peers_with_server(const Context& context) {
+  auto others = peers(context);
+  std::erase_if(others, [](const model::Node* node) { return !node->has_server(); });
   return others;
 }
 

@@ -8,6 +8,7 @@
 #include "model/cluster.hpp"
 #include "model/layout.hpp"
 #include "node/ports/http.hpp"
+#include "node/ports/kept_wal.hpp"
 #include "node/ports/local_pgpool.hpp"
 #include "node/ports/local_server.hpp"
 #include "node/ports/store.hpp"
@@ -41,7 +42,8 @@ struct Context {
   /// Called as soon as the cluster has a primary again. The process waiting for this tool may then
   /// continue while the remaining work is finished.
   std::function<void()> on_primary = [] {};
-  ports::Http* http = nullptr;  ///< may be null where the stack is not Patroni
+  ports::Http* http = nullptr;         ///< may be null where the stack is not Patroni
+  ports::KeptWal* kept_wal = nullptr;  ///< may be null where no witness receives WAL
 };
 
 /// A copy of the context whose deadline is at most `cap` from now.
@@ -88,6 +90,9 @@ struct ServerParts {
 
 /// Every node but this one.
 [[nodiscard]] std::vector<const model::Node*> peers(const Context& context);
+
+/// Every node but this one that runs a server.
+[[nodiscard]] std::vector<const model::Node*> peers_with_server(const Context& context);
 
 /// The passfile of the OS user postgres.
 [[nodiscard]] std::string passfile(const Context& context);

@@ -76,6 +76,16 @@ void note_former_primary(const Context& context, const model::ControlData& contr
     context.log.error("cannot record this node as former primary: {}", armed.error().what);
 }
 
+model::Result<FenceOutcome> fence_witness(const Context& context, const Fence& fence) {
+  const auto was_fenced = write_record(context, fence);
+  if (!was_fenced) return std::unexpected(was_fenced.error());
+  const FenceOutcome outcome{.was_running = context.kept_wal->is_receiving(),
+                             .was_fenced = *was_fenced};
+  if (auto done = context.kept_wal->stop(context.deadline); !done)
+    return std::unexpected(done.error());
+  return outcome;
+}
+
 bool accepts_writes(const Context& context, const ports::SqlTarget& target) {
   const auto server =
       observe::ask_server(context.sql, target, context.deadline.within(kWriterQueryTimeout));
@@ -107,6 +117,7 @@ FenceOutcome outcome_from_json(const nlohmann::json& answer) {
 
 model::Result<FenceOutcome> fence(const Context& context, const Fence& fence,
                                   ports::StopMode mode) {
+  if (context.self.witness) return fence_witness(context, fence);
   FenceOutcome outcome{.was_running = context.server.postmaster().has_value()};
   const auto was_fenced = write_record(context, fence);
   if (was_fenced) outcome.was_fenced = *was_fenced;

@@ -277,6 +277,7 @@ model::Result<void> renew_logins(const Context& context, const ports::SqlTarget&
 }
 
 void keep_prerequisites(const Context& context) {
+  if (!context.self.has_server()) return;
   LoginKeeper logins(context);
   StrayFileWatch files{context};
   LookupKeeper lookup(context);
@@ -289,7 +290,7 @@ void keep_prerequisites(const Context& context) {
     tasks.emplace_back([&] { poll_until_stopped(lookup, context.deadline, kLoginsInterval); });
   if (context.cluster.guard_timers.brake_ms > 0)
     tasks.emplace_back([&] { poll_until_stopped(changes, context.deadline, kLoginsInterval); });
-  if (model::decodes_wal(context.cluster))
+  if (model::decodes_wal(context.cluster) && !context.self.is_delayed())
     tasks.emplace_back([&] { poll_until_stopped(slots, context.deadline, kSlotsInterval); });
   context.runner.run(tasks);
 }

@@ -57,6 +57,11 @@ model::Result<Texts> reload(const Context& context) {
   constexpr const char* kUntouched = "nothing was reloaded there; fix the errors, or run site.yml";
   constexpr const char* kAtRestart =
       "the configuration was reloaded, but PostgreSQL would not restart with it";
+  if (context.self.witness) {
+    if (context.layout.manager_service.empty()) return Texts{};
+    if (auto done = context.manager.reload(context); !done) return std::unexpected(done.error());
+    return Texts{};
+  }
   if (auto checked = check_files(context, observe::kErrorsBeforeReload, kUntouched); !checked)
     return std::unexpected(checked.error());
   if (auto done = reload_postgresql(context); !done) return std::unexpected(done.error());

@@ -92,11 +92,12 @@ model::Result<void> check_others_stream(const Context& context, ports::SqlSessio
       primary.run({kStreamingStandbys, {}}, context.deadline.within(kRestartQueryTimeout));
   if (!rows) return std::unexpected(rows.error());
   const auto streams = [&](const model::Node& node) {
-    return std::ranges::any_of(rows->rows,
-                               [&](const auto& row) { return row.front() == node.name; });
+    return context.cluster.confirms(node) && std::ranges::any_of(rows->rows, [&](const auto& row) {
+             return row.front() == node.name;
+           });
   };
   const auto streaming = std::ranges::count_if(context.cluster.nodes, streams);
-  const auto other_standbys = std::ssize(context.cluster.nodes) - 2;
+  const auto other_standbys = context.cluster.confirmers_beside(context.self.id) - 1;
   const auto needed =
       std::min<std::ptrdiff_t>(context.cluster.replication.confirmations, other_standbys);
   if (!streams(context.self) || streaming - 1 >= needed) return {};

@@ -96,7 +96,12 @@ model::Result<const model::Node*> Switchover::replace(const model::Node* to,
 bool Switchover::is_streaming(const model::Node& node, const model::Node& primary,
                               const model::Observation& seen,
                               const model::BackendViews& beliefs) const {
+  // A delayed standby may be paused, and holds up no client.
+  if (node.is_delayed() || !context_.cluster.receives_wal(node)) return true;
   const auto& server = seen.at(node.id).server;
+  if (node.witness)
+    return server && server->receiving &&
+           server->timeline == seen.at(primary.id).server.value_or(model::ServerState{}).timeline;
   const auto backend = std::ranges::find(beliefs, node.id, &model::BackendView::id);
   if (backend == beliefs.end() || !backend->up) return false;
   if (node.id == primary.id) return backend->primary;

@@ -11,7 +11,7 @@ namespace {
 constexpr std::array kTroubleTopics{
     model::kFailoverTrouble, model::kRejoinTrouble, model::kStartTrouble,   model::kDiskTrouble,
     model::kFilesTrouble,    model::kLoginsTrouble, model::kPutBackTrouble, model::kDoorTrouble,
-    model::kEntranceTrouble, model::kLookupTrouble, model::kSlotsTrouble};
+    model::kEntranceTrouble, model::kLookupTrouble, model::kSlotsTrouble,   model::kWitnessTrouble};
 
 std::string trouble_note(const std::string& topic) { return ".pgmahout-trouble-" + topic; }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "node/act/witness/catch_up.hpp"
+#include "node/act/witness/own_word.hpp"
 #include "node/agent/operations/operations.hpp"
 #include "ports/agent/restore_messages.hpp"
 #include "ports/agent/upgrade_request.hpp"
@@ -61,11 +63,12 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 57> kOperations{{
+constexpr std::array<Operation, 60> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
     {"beliefs", Caller::node, {}, kProbeTime, beliefs},
+    {"catch-up", Caller::node, kFieldNames<act::witness::WalWish>, kAttachTime, catch_up},
     {"clone", Caller::node, kCloneFields, kCloneTime, clone},
     {"clusters", Caller::controller, kFieldNames<SourceOptions>, kLeadTime, clusters},
     {"contents", Caller::controller, {}, kBackupsTime, contents},
@@ -126,6 +129,9 @@ constexpr std::array<Operation, 57> kOperations{{
     {"wal-so-far", Caller::node, {}, kLastWalTime, wal_so_far},
     {"watch", Caller::controller, {}, kWatchTime, watch},
     {"ways", Caller::node, {}, kLinksTime, links},
+    {act::witness::FreezeOrder::kOperation, Caller::node, kFieldNames<act::witness::FreezeOrder>,
+     kObserveTime, witness_freeze},
+    {"witness-wal", Caller::node, kFieldNames<act::witness::WalWish>, kFenceTime, witness_wal},
 }};
 
 }  // namespace

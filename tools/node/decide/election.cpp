@@ -19,7 +19,7 @@ using Standbys = std::vector<const NodeState*>;
 Standbys standbys_of(const ElectionQuestion& question) {
   Standbys found;
   for (const auto& node : question.frozen.nodes)
-    if (node.is_standby() && node.id != question.lost_id) found.push_back(&node);
+    if (node.is_confirmer() && node.id != question.lost_id) found.push_back(&node);
   return found;
 }
 
@@ -37,7 +37,7 @@ const NodeState* on_newest_timeline(const Standbys& standbys) {
 const NodeState* rival_of(const NodeState& newest, const ElectionQuestion& question) {
   const auto& nodes = question.frozen.nodes;
   const auto found = std::ranges::find_if(nodes, [&](const NodeState& node) {
-    return node.server && node.id != question.lost_id &&
+    return (node.is_confirmer() || node.accepts_writes()) && node.id != question.lost_id &&
            lineage_to(node, newest) == Lineage::unknown;
   });
   return found == nodes.end() ? nullptr : &*found;
@@ -111,13 +111,34 @@ model::LossVerdict judge_by_confirmations(const ElectionQuestion& question, int 
   if (replication.standbys_lost == model::StandbysLost::degrade)
     return {model::Loss::unknown,
             "a primary that lost its standbys goes on alone (standbys_lost is degrade)"};
-  const int others = static_cast<int>(question.frozen.nodes.size()) - 1;
+  const int others = question.frozen.confirmers_beside(question.lost_id);
   const std::string count = std::to_string(answered) + " of " + std::to_string(others) +
                             " standbys answered and each commit was confirmed by " +
                             std::to_string(replication.confirmations);
   if (answered + replication.confirmations > others)
     return {model::Loss::none, count + ": one that answered has every commit"};
   return {model::Loss::unknown, count + ": the silent standbys may have more"};
+}
+
+Election choose_among(Standbys standbys, int answered, const ElectionQuestion& question,
+                      Election election) {
+  auto best = position_of(question, best_first(standbys, question.proposed_id).front());
+  std::erase_if(standbys, [](const NodeState* node) { return !node->may_lead; });
+  if (standbys.empty())
+    return without_promotion(election, "only the witness is left, and it cannot be promoted");
+  election.candidates = best_first(standbys, question.proposed_id);
+  const auto winner = position_of(question, election.candidates.front());
+  election.lacks_wal = winner.lsn < best.lsn;
+  if (!election.lacks_wal) best = winner;
+  election.verdict = judge_loss(question, best, answered);
+  election.has_all_wal = question.old_primary_end && reaches(best, *question.old_primary_end);
+  if (election.verdict.loss != model::Loss::none &&
+      question.replication.durability == model::Durability::required)
+    return without_promotion(election, "it cannot be proven that nothing acknowledged is lost: " +
+                                           election.verdict.reason);
+  election.promote = true;
+  election.reason = "it has the most WAL of the standbys that answered";
+  return election;
 }
 
 // A stopped server on a newer timeline may start again. The winner would take the same number.
@@ -137,16 +158,17 @@ std::string promoted_before(const VetoQuestion& question) {
 // A majority must store the claim, or the next failover could miss it.
 std::string claim_objection(const VetoQuestion& question) {
   const auto& nodes = question.frozen.nodes;
-  if (!needs_claims(nodes.size(), question.replication)) return "";
+  const int others = question.frozen.confirmers_beside(question.lost_id);
+  if (!needs_claims(others, question.replication)) return "";
   if (const auto* claimant = open_claim(question))
     return "an earlier failover set out to promote " + claimant->name +
            ", and no standby has heard from it since: another would take the same timeline; "
            "start it; if it is gone for good, run on each standby: "
            "ALTER SYSTEM SET pgmahout.claimed = '', then SELECT pg_reload_conf()";
-  const auto standbys = std::ranges::count_if(nodes, &NodeState::is_standby);
+  const auto standbys = std::ranges::count_if(nodes, &NodeState::is_confirmer);
   // Those are most of the standbys, or with the fenced primary most of the nodes.
   const auto lost = question.lost_is_fenced ? 1 : 0;
-  return 2 * standbys + lost >= std::ssize(nodes)
+  return 2 * standbys + lost > others
              ? ""
              : "most nodes take no part in this failover, and could run another";
 }
@@ -163,6 +185,8 @@ std::set<int> uninformed_nodes(const VetoQuestion& question) {
     if (has_left || is_unknown) uninformed.insert(node.id);
   }
   if (question.lost_is_fenced) uninformed.erase(question.lost_id);
+  // The gate does not go by the others.
+  std::erase_if(uninformed, [&](int id) { return !question.before.at(id).confirms; });
   return uninformed;
 }
 
@@ -212,21 +236,11 @@ Election elect(const ElectionQuestion& question) {
   standbys = take_out_diverged(std::move(standbys), newest, election.excluded);
   if (standbys.empty())
     return without_promotion(election, "the standbys on the newest timeline still receive WAL");
-  election.candidates = best_first(standbys, question.proposed_id);
-  const auto best = position_of(question, election.candidates.front());
-  election.verdict = judge_loss(question, best, answered);
-  election.has_all_wal = question.old_primary_end && reaches(best, *question.old_primary_end);
-  if (election.verdict.loss != model::Loss::none &&
-      question.replication.durability == model::Durability::required)
-    return without_promotion(election, "it cannot be proven that nothing acknowledged is lost: " +
-                                           election.verdict.reason);
-  election.promote = true;
-  election.reason = "it has the most WAL of the standbys that answered";
-  return election;
+  return choose_among(standbys, answered, question, std::move(election));
 }
 
-bool needs_claims(std::size_t nodes, const model::Replication& replication) {
-  return nodes > 3 && replication.is_strict();
+bool needs_claims(int standbys, const model::Replication& replication) {
+  return standbys > 2 && replication.is_strict();
 }
 
 const NodeState* open_claim(const VetoQuestion& question) {
@@ -247,8 +261,9 @@ std::string veto(const VetoQuestion& question) {
   if (auto reason = claim_objection(question); !reason.empty()) return reason;
   if (question.election.verdict.loss != model::Loss::none)
     if (auto reason = promoted_before(question); !reason.empty()) return reason;
-  auto reason = too_few_hosts(question.replication, uninformed_nodes(question).size(),
-                              question.before.nodes.size());
+  auto reason = too_few_hosts(
+      question.replication, uninformed_nodes(question).size(),
+      static_cast<std::size_t>(question.before.confirmers_beside(question.lost_id)) + 1);
   if (!reason.empty()) return reason;
   // With proof this does no harm: a successor acknowledges nothing without the standbys seen here.
   const bool another_is_silent =

@@ -38,12 +38,15 @@ struct Election {
   model::LossVerdict verdict;
   bool has_all_wal = false;  ///< the best has the old primary's shutdown checkpoint
 
+  bool lacks_wal =
+      false;  ///< the best must replay the witness's WAL first, for the verdict to hold
   bool operator==(const Election&) const = default;
 };
 
 /// Elects by lineage first and by WAL second.
 /// - A standby whose WAL went past the fork of the newest timeline is out, however much it has.
 /// - A standby that still receives WAL counts as silent.
+/// - The witness counts as a standby, and is no candidate. A node that never leads does not count.
 /// - Two newest timelines without a common history end the election.
 [[nodiscard]] Election elect(const ElectionQuestion& question);
 
@@ -70,8 +73,8 @@ struct VetoQuestion {
 
 /// Whether a proven failover can leave out the winner of the one before. Both would then take the
 /// same timeline, and nothing could tell their WAL apart. So each stores its claim on the standbys
-/// before it promotes. On three nodes the two always share the winner.
-[[nodiscard]] bool needs_claims(std::size_t nodes, const model::Replication& replication);
+/// before it promotes. With two standbys the two always share the winner.
+[[nodiscard]] bool needs_claims(int standbys, const model::Replication& replication);
 
 /// A node that may have begun the timeline which the winner would begin, or null.
 [[nodiscard]] const model::NodeState* open_claim(const VetoQuestion& question);

@@ -31,7 +31,8 @@ std::int64_t grace_of(Fitness holder) {
 std::string fault_of(const Door& holder) {
   if (holder.fitness == Fitness::leaving) return holder.node + " leaves";
   if (holder.fitness == Fitness::closed) return holder.node + " leads no client to the primary";
-  if (holder.fitness == Fitness::partly) return "Pgpool-II does not run on " + holder.node;
+  if (holder.fitness == Fitness::partly)
+    return "Pgpool-II does not run on " + holder.node + ", or that is the witness";
   return holder.node + " is not the primary";
 }
 

@@ -27,7 +27,7 @@ NodeState as_if_running(NodeState node, const model::SystemIdentifier& ours) {
 }
 
 /// The cluster as it would be with this server up as primary. A peer has a `server` if it holds
-/// this cluster's data.
+/// this cluster's data. A node that confirms nothing is no peer: no failover tells it anything.
 class Gate {
  public:
   explicit Gate(const GateQuestion& question)
@@ -38,7 +38,7 @@ class Gate {
               .server = model::ServerState{.timeline = question.history.timeline,
                                            .history = question.history}} {
     for (const auto& node : question.seen.nodes)
-      if (node.id != question.self)
+      if (node.id != question.self && node.confirms)
         peers_.nodes.push_back(as_if_running(node, question.system_identifier));
   }
 

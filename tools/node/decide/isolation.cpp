@@ -26,9 +26,10 @@ bool may_be_replaced(const Contact& contact, const model::Replication& replicati
 }
 
 bool successor_needs_quorum(const model::Observation& seen, const model::Replication& replication) {
-  const auto standbys = std::ranges::count_if(seen.nodes, &model::NodeState::is_standby);
+  const auto standbys = std::ranges::count_if(seen.nodes, &model::NodeState::is_confirmer);
+  const auto confirmers = std::ranges::count_if(seen.nodes, &model::NodeState::confirms);
   return !standbys_suffice({.standbys_heard = static_cast<int>(standbys) - 1,
-                            .other_nodes = static_cast<int>(seen.nodes.size()) - 1},
+                            .other_nodes = static_cast<int>(confirmers) - 1},
                            replication);
 }
 

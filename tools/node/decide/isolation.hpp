@@ -12,7 +12,7 @@ namespace pgmahout::decide {
 struct Contact {
   bool quorum = false;     ///< the watchdog of this node sees a quorum
   int standbys_heard = 0;  ///< standbys that replied to their WAL sender just now
-  int other_nodes = 0;     ///< nodes of the cluster besides this one
+  int other_nodes = 0;     ///< that can confirm its commits
 };
 
 /// Whether the other nodes may promote a standby behind this primary's back. If this side has no

@@ -16,7 +16,7 @@ bool writes(const OwnServer& server, std::int64_t /*most_behind*/) {
 }
 
 bool reads_only(const OwnServer& server, std::int64_t most_behind) {
-  return !server.is_primary && server.behind <= most_behind &&
+  return !server.is_primary && server.serves_reads && server.behind <= most_behind &&
          server.without_primary_ms <= kServesAlone;
 }
 

@@ -14,6 +14,7 @@ struct OwnServer {
   bool is_accepted = false;             ///< a failover promoted it, or standbys confirm its commits
   std::int64_t behind = 0;              ///< bytes of WAL that a standby has and has not applied
   std::int64_t without_primary_ms = 0;  ///< since a standby last heard its primary
+  bool serves_reads = true;             ///< as a standby, by the inventory
 };
 
 enum class Offer : std::uint8_t {

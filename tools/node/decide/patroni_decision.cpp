@@ -53,8 +53,8 @@ bool knows_its_end(const PromotionQuestion& question, const model::NodeState& no
          (earlier != nullptr && earlier->position() == node.server->position());
 }
 
-bool is_witness(const PromotionQuestion& question, const model::NodeState& node,
-                const model::NodeState& self) {
+bool vouches(const PromotionQuestion& question, const model::NodeState& node,
+             const model::NodeState& self) {
   if (std::ranges::count(question.voters->names, node.name) == 0) return false;
   if (node.id == self.id) return true;
   return node.is_standby() && node.server->system_identifier == self.server->system_identifier &&
@@ -66,7 +66,7 @@ bool is_witness(const PromotionQuestion& question, const model::NodeState& node,
 bool stays_ahead(const PromotionQuestion& question, const model::NodeState& node,
                  const model::NodeState& self) {
   const auto* earlier = earlier_state(question, node.id);
-  return node.id != self.id && node.is_standby() && earlier != nullptr &&
+  return node.id != self.id && node.is_candidate() && earlier != nullptr &&
          earlier->system_identifier == self.server->system_identifier &&
          knows_its_end(question, self) && has_more_wal(question, *earlier, *self.server);
 }
@@ -81,7 +81,7 @@ bool lease_ends_early(const LeaseQuestion& question) {
   if (question.paused || question.host_answers || question.renewed) return false;
   return std::ranges::none_of(question.seen.nodes, [&](const model::NodeState& node) {
     return node.streams_from(question.leader) &&
-           node.server->heard_ms_ago.value_or(0) < question.witness_ms;
+           node.server->heard_ms_ago.value_or(0) < question.hearing_ms;
   });
 }
 
@@ -103,12 +103,12 @@ PromotionDecision decide_promotion(const PromotionQuestion& question) {
   const bool stands_still = has_left_for(*self.server, self.name);
   std::string proof = "replication is asynchronous";
   if (question.voters) {
-    const auto witnesses = std::ranges::count_if(
-        nodes, [&](const auto& node) { return is_witness(question, node, self); });
-    proof = std::to_string(witnesses) +
+    const auto vouching = std::ranges::count_if(
+        nodes, [&](const auto& node) { return vouches(question, node, self); });
+    proof = std::to_string(vouching) +
             " voters have left the old primary and have no more WAL than " + self.name + "; " +
             std::to_string(question.voters->needed) + " are needed";
-    if (stands_still && witnesses >= question.voters->needed)
+    if (stands_still && vouching >= question.voters->needed)
       return {Promotion::open, {model::Loss::none, proof}};
   }
   for (const auto& node : nodes)

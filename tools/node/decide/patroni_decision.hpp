@@ -18,7 +18,7 @@ struct LeaseQuestion {
   bool host_answers = false;  ///< a connection was accepted or refused there
   bool paused = false;
   bool renewed = false;         ///< the leader has renewed its lease in its last loop
-  std::int64_t witness_ms = 0;  ///< a living primary is heard at least this often
+  std::int64_t hearing_ms = 0;  ///< a living primary is heard at least this often
 };
 
 /// Whether the leader's lease ends before its time. A mistake costs nothing: a living leader takes

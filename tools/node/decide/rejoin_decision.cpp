@@ -112,6 +112,22 @@ std::string no_way_to_rewind(const RejoinFacts& facts) {
   return "";
 }
 
+// A rewind would bring a delayed standby up to date.
+bool can_be_trimmed(const RejoinFacts& facts) {
+  const auto fork = fork_of(history_of(facts), facts.primary.history);
+  if (!facts.is_delayed || !facts.control->was_standby || facts.rewind_cut_off || !fork)
+    return false;
+  const auto written = std::max(facts.control->min_recovery.lsn, facts.control->checkpoint.lsn);
+  return written <= fork->lsn && position_of(facts).lsn > fork->lsn;
+}
+
+// A delayed standby that has restarted since it last streamed tells only how far it has replayed.
+bool may_hide_diverged_wal(const RejoinFacts& facts) {
+  return facts.is_delayed && !on_its_timeline(facts) &&
+         facts.server->receive < facts.server->replay &&
+         facts.server->follows_host != facts.primary_host;
+}
+
 // A crashed primary may have ended exactly at the fork. Only pg_rewind can tell.
 Decision about_diverged(const RejoinFacts& facts) {
   const std::string what = "it came to " + where(position_of(facts)) +
@@ -127,6 +143,7 @@ Decision about_diverged(const RejoinFacts& facts) {
                       " only to " + to_string(facts.primary.write) +
                       ": the primary went back in time",
                   "its guard stops it; if it has not, find out which has the right data");
+  if (can_be_trimmed(facts)) return decision(RejoinAction::trim, what);
   const std::string obstacle = no_way_to_rewind(facts);
   if (!obstacle.empty()) return copy(facts, obstacle);
   return decision(RejoinAction::rewind, what);
@@ -153,6 +170,8 @@ Decision about_running(const RejoinFacts& facts) {
                   "find out who ordered that, and wait until it is done");
   if (streams_from_it(facts))
     return decision(RejoinAction::nothing, "it streams from " + facts.primary_name);
+  if (may_hide_diverged_wal(facts))
+    return decision(RejoinAction::start, "the end of its WAL shows only while it is stopped");
   if (can_follow(facts))
     return follow(facts, RejoinAction::repoint,
                   "all that it has (" + where(position_of(facts)) + ") the primary has too");
@@ -223,6 +242,8 @@ std::string to_string(RejoinAction action) {
       return "start";
     case RejoinAction::fence:
       return "fence";
+    case RejoinAction::trim:
+      return "trim";
     case RejoinAction::rewind:
       return "rewind";
     case RejoinAction::clone:

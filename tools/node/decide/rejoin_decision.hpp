@@ -21,6 +21,7 @@ struct RejoinFacts {
   bool failed_after_restore = false;  ///< it gave way to a restore, and has not managed to follow
   bool wal_is_gone = false;           ///< the primary lacks the WAL that this node needs
   bool went_back = false;             ///< as a primary it lost WAL that it had sent
+  bool is_delayed = false;            ///< by the inventory
   std::optional<model::ControlData> control;  ///< nothing: there is no database cluster
   std::optional<model::ServerState> server;   ///< the running server's answer
   model::WalPosition end;                     ///< the end of the WAL in the data directory
@@ -40,6 +41,7 @@ enum class RejoinAction : std::uint8_t {
   repoint,  ///< point the running standby at the primary
   start,    ///< point the stopped standby at the primary, and start it
   fence,    ///< stop it, because it accepts writes; then decide again
+  trim,     ///< remove the diverged WAL that a delayed standby has not replayed yet
   rewind,   ///< undo its diverged WAL with pg_rewind
   clone,    ///< copy it afresh
 };

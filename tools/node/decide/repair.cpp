@@ -66,7 +66,9 @@ RepairDecision decide_running(const model::ServerState& self, const model::NodeS
 
 // A primary that was put back to a snapshot from its time as a standby starts as one. Its standbys
 // go on following it, and no failover has a lost node to replace.
-bool is_followed_in_vain(const model::NodeState& self, const model::Observation& seen) {
+bool is_followed_in_vain(const model::NodeState& self, model::Observation seen) {
+  std::erase_if(seen.nodes, [](const model::NodeState& node) { return !node.confirms; });
+  if (!self.confirms) return false;
   const auto is_idle = [](const model::NodeState& node) {
     return node.is_standby() && !node.server->promoting && !node.server->in_turn;
   };
@@ -115,6 +117,10 @@ RepairDecision decide_place(const RepairQuestion& question) {
             -1};
   if (primary->id == question.self)
     return {RepairAction::lead, "it is the present primary", primary->id};
+  if (self->is_on_its_way_to(*primary))
+    return {RepairAction::follow, "it follows " + primary->name + " with its delay", primary->id};
+  if (self->is_held_back())
+    return {RepairAction::nothing, "its replay is paused, perhaps for a rescue", primary->id};
   if (self->server) return decide_running(*self->server, *primary, question);
   if (question.held)
     return {RepairAction::nothing, "it is held down by hand: pgmahout unfence lets it go",

@@ -50,6 +50,8 @@ struct NodeMetrics {
   Result<Vitals> vitals = std::unexpected(not_asked());
   std::optional<FailoverNow> failover;  ///< only a primary knows
   std::vector<DiskSpace> disks;
+  bool has_server = true;
+  bool receives_wal = true;
   bool may_hold_vip = true;          ///< false: the cluster has no address that moves
   std::optional<PoolerLoad> pooler;  ///< none: the cluster has no PgBouncer
   std::optional<ClusterStatus> all;  ///< the whole cluster; only the leader reports it

@@ -29,6 +29,7 @@ WITH last AS (
          4294967296 / pg_size_bytes(current_setting('wal_segment_size')) AS in_a_log),
 state AS (
   SELECT pg_is_in_recovery() AS in_recovery,
+         pg_is_in_recovery() AND current_setting('recovery_min_apply_delay') <> '0' AS is_delayed,
          CASE WHEN pg_is_in_recovery()
               THEN greatest(c.timeline_id, r.min_recovery_end_timeline, w.received_tli,
                             (SELECT max(('x' || substr(name, 1, 8))::bit(32)::int)
@@ -69,7 +70,12 @@ SELECT in_recovery,
        EXISTS (SELECT FROM pg_locks
                 WHERE locktype = 'advisory' AND objsubid = 1 AND classid = x'70676d61'::int::oid
                   AND objid = x'686f7574'::int::oid) AS in_turn,
-         current_setting('pgmahout.claimed', true) AS claimed
+       current_setting('pgmahout.claimed', true) AS claimed,
+       CASE WHEN is_delayed THEN EXISTS (
+         SELECT FROM pg_stat_activity WHERE backend_type = 'startup' AND coalesce(wait_event, '')
+                NOT IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream', 'RecoveryWalAll'))
+       END AS has_backlog,
+       CASE WHEN is_delayed THEN pg_is_wal_replay_paused() END AS is_held_back
   FROM state)";
 
 // Also parses LSNs and similar values, and remembers the first malformed cell.
@@ -149,6 +155,8 @@ model::Result<model::ServerState> parse_server_state(const ports::Rows& rows) {
   const std::string claim = row.text();  // "TIMELINE NODE"
   state.claimed = {model::leading_number<std::uint32_t>(claim).value_or(0)};
   state.claimant = claim.substr(claim.find(' ') + 1);
+  state.has_backlog = row.flag();
+  state.is_held_back = row.flag();
   if (row.failure()) return std::unexpected(*row.failure());
   return state;
 }
@@ -192,10 +200,10 @@ std::string name_at(const model::Cluster& cluster, const std::string& address) {
 
 model::NodeState node_state(const model::Cluster& cluster, const model::Node& node,
                             const model::Result<model::ServerState>& answer) {
-  model::NodeState seen{.name = node.name, .id = node.id};
+  auto seen = model::unobserved(cluster, node);
   if (!answer) {
     seen.silence = answer.error();
-    seen.rejects = rejects(answer.error());
+    seen.rejects = node.has_server() && rejects(answer.error());
     return seen;
   }
   seen.server = *answer;
@@ -207,7 +215,7 @@ model::NodeState node_state(const model::Cluster& cluster, const model::Node& no
 
 std::string out_of_reach(const model::Observation& seen) {
   const auto found = std::ranges::find_if(seen.nodes, [](const model::NodeState& node) {
-    return node.silence && is_out_of_reach(*node.silence);
+    return node.confirms && node.silence && is_out_of_reach(*node.silence);
   });
   return found == seen.nodes.end() ? "" : found->name;
 }

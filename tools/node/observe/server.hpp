@@ -42,7 +42,7 @@ namespace pgmahout::observe {
 [[nodiscard]] model::NodeState node_state(const model::Cluster& cluster, const model::Node& node,
                                           const model::Result<model::ServerState>& answer);
 
-/// The name of the first node whose host is unreachable; empty if all hosts responded.
+/// The name of the first node that confirms commits and whose host is unreachable, or empty.
 [[nodiscard]] std::string out_of_reach(const model::Observation& seen);
 
 /// One line for the log.

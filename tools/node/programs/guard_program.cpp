@@ -6,6 +6,7 @@
 #include "model/entrance.hpp"
 #include "node/act/entrance/entrance_keeper.hpp"
 #include "node/act/entrance/own_door.hpp"
+#include "node/act/guard/delay_marks.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/login_keeper.hpp"
 #include "node/act/manager.hpp"
@@ -62,11 +63,12 @@ model::Result<void> leave(const act::Context& context, bool is_planned) {
 
 model::Result<void> heal(const act::Context& context) {
   model::Result<void> ended;
-  context.runner.run({[&] {
-                        ended = context.manager.heal(
-                            context, [] { return std::make_unique<ports::MachineShell>(); });
-                      },
-                      [&] { act::keep_prerequisites(context); }});
+  context.runner.run(
+      {[&] {
+         ended =
+             context.manager.heal(context, [] { return std::make_unique<ports::MachineShell>(); });
+       },
+       [&] { act::keep_prerequisites(context); }, [&] { act::mark_time_for_delay(context); }});
   return ended;
 }
 

@@ -37,15 +37,16 @@ void add_state(const NodeMetrics& values, NodeMetricsWriter& writer) {
   const auto& report = values.report;
   const auto* server = report.server ? &report.server->state : nullptr;
   writer.of_node("node_primary", server != nullptr && !server->in_recovery);
-  writer.of_node("node_streaming",
-                 server != nullptr && server->in_recovery && server->receiving && !server->frozen);
+  if (values.receives_wal)
+    writer.of_node("node_streaming", server != nullptr && server->in_recovery &&
+                                         server->receiving && !server->frozen);
   writer.of_node("node_fenced", report.fence.has_value());
   writer.of_node("node_guarded", values.guarded);
   writer.of_node("node_paused", report.pause.has_value());
   if (values.may_hold_vip) writer.of_node("node_vip", report.holds_vip);
   if (server != nullptr && server->timeline.number != 0)
     writer.of_node("node_timeline", static_cast<std::int64_t>(server->timeline.number));
-  writer.of_node("server_answers", server != nullptr);
+  if (values.has_server) writer.of_node("server_answers", server != nullptr);
   writer.of_node("quorum", report.watchdog && report.watchdog->quorum);
   writer.of_node("watchdog_leader", report.watchdog && report.watchdog->leader);
   writer.metrics().one("info",

@@ -87,7 +87,7 @@ int Scene::id_of(const std::string& name) const {
 }
 
 Scene read_scene(Fields fields) {
-  constexpr std::int64_t kWitnessAge = 1000;
+  constexpr std::int64_t kHearingAge = 1000;
   Scene scene{.nodes = fields.list("nodes")};
   auto& promise = scene.replication;
   promise.synchronous = fields.one_of("synchronous", promise.synchronous);
@@ -95,7 +95,7 @@ Scene read_scene(Fields fields) {
   promise.durability = fields.one_of("durability", promise.durability);
   promise.standbys_lost = fields.one_of("standbys_lost", promise.standbys_lost);
   scene.rejoin = fields.one_of("rejoin", scene.rejoin);
-  scene.witness_age = fields.number("witness_age", kWitnessAge);
+  scene.hearing_age = fields.number("hearing_age", kHearingAge);
   fields.done();
   if (scene.nodes.empty()) throw fields.here("\"nodes\" is missing");
   return scene;

@@ -145,7 +145,7 @@ void Race::watch_lease() {
   if (key_ == kNobody || (at(key_).up && !at(key_).cut_off)) return;
   model::Observation seen;
   for (const auto& each : members_) seen.nodes.push_back(answer_of(each));
-  if (!decide::lease_ends_early({.seen = seen, .leader = member_name(key_), .witness_ms = 1}))
+  if (!decide::lease_ends_early({.seen = seen, .leader = member_name(key_), .hearing_ms = 1}))
     return;
   ++tally_.leases_ended;
   give_key(kNobody);

@@ -8,11 +8,11 @@ using decide::Promotion;
 
 TEST_CASE("any sign of life keeps the leader's lease") {
   const model::Observation seen{{observed::silent(0), observed::hearing(1, 100, 0, 2500)}};
-  decide::LeaseQuestion question{.seen = seen, .leader = "n0", .witness_ms = 2300};
+  decide::LeaseQuestion question{.seen = seen, .leader = "n0", .hearing_ms = 2300};
   CHECK(decide::lease_ends_early(question));
   SUBCASE("its host answers") { question.host_answers = true; }
   SUBCASE("it has renewed the lease") { question.renewed = true; }
-  SUBCASE("a standby hears it") { question.witness_ms = 2600; }
+  SUBCASE("a standby hears it") { question.hearing_ms = 2600; }
   SUBCASE("failover is paused") { question.paused = true; }
   CHECK_FALSE(decide::lease_ends_early(question));
 }

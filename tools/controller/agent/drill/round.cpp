@@ -48,7 +48,10 @@ class Round {
 
   [[nodiscard]] model::Result<model::DrillRound> play() {
     record_.broken = plan_.node->id;
-    for (const auto& node : context_.cluster.nodes) record_.nodes.push_back(node.name);
+    for (const auto& node : context_.cluster.nodes) {
+      record_.nodes.push_back(node.name);
+      if (!node.is_backend()) record_.without_rows.push_back(node.name);
+    }
     if (const auto seen = break_and_watch(); !seen) return std::unexpected(seen.error());
     auto round = decide::judge_round(record_, audit_);
     round.broke_at = broke_at_;
@@ -183,8 +186,10 @@ class Round {
 
 decide::Audit audit(const DrillContext& context, const std::vector<model::LedgerEntry>& ledger) {
   const auto answers =
-      ports::at_once(context.runner, context.cluster.nodes,
-                     [&](const model::Node& node) { return rows_on(context, node, ledger); });
+      ports::at_once(context.runner, context.cluster.nodes, [&](const model::Node& node) {
+        return node.is_backend() ? rows_on(context, node, ledger)
+                                 : std::unexpected(model::not_asked());
+      });
   decide::Audit found;
   for (std::size_t id = 0; id < answers.size(); ++id)
     if (answers[id]) found.emplace(context.cluster.nodes[id].name, *answers[id]);

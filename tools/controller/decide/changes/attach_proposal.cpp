@@ -33,6 +33,7 @@ model::Proposal propose_attach(const model::Cluster& cluster, const model::Repor
   model::Proposal proposal{.command = "attach", .cluster = cluster.name, .to = name};
   proposal.preconditions = {node_answers(evidence, name, node)};
   if (node == nullptr) return proposal;
+  require_kind("node.is_backend", node, &model::Node::is_backend, proposal);
   proposal.preconditions.push_back(is_primary_or_streams(evidence, *node));
   proposal.preconditions.push_back(leader_has_quorum(evidence));
   if (is_up(evidence, *node)) proposal.nothing_to_do = name + " is attached already";

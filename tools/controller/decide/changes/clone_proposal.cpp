@@ -36,6 +36,10 @@ model::Proposal propose_clone(const model::Cluster& cluster,
   proposal.preconditions = {holds_if("clone.source", primary)};
   if (!primary) return proposal;
   for (const auto& forecast : forecasts)
+    require_kind("node.has_server", cluster.find(forecast.node), &model::Node::has_server,
+                 proposal);
+  if (!proposal.allowed()) return proposal;
+  for (const auto& forecast : forecasts)
     proposal.preconditions.push_back(
         holds_if("clone.possible", forecast.decision, {.node = forecast.node, .other = *primary}));
   if (!proposal.allowed()) return proposal;

@@ -27,7 +27,7 @@ Precondition lost_primary_is_known(const model::Node* lost) {
 
 Precondition candidate_answers(const FailoverRequest& request, const Evidence& evidence) {
   const bool answers = std::ranges::any_of(evidence.seen.nodes, [&](const auto& node) {
-    return node.is_standby() && (request.to.empty() || node.name == request.to);
+    return node.is_candidate() && (request.to.empty() || node.name == request.to);
   });
   if (request.to.empty())
     return holds_unless("failover.standby", answers ? "" : "no standby answers");
@@ -75,6 +75,7 @@ model::Proposal propose_failover(const FailoverRequest& request) {
       .command = "failover", .cluster = request.cluster.name, .to = request.to};
   if (lost != nullptr) proposal.from = lost->name;
   proposal.preconditions = {no_node_is_primary(evidence), candidate_answers(request, evidence)};
+  require_kind("node.may_lead", request.cluster.find(request.to), &model::Node::may_lead, proposal);
   if (!proposal.preconditions.front().holds) return proposal;
   proposal.preconditions.push_back(lost_primary_is_known(lost));
   proposal.preconditions.push_back(no_other_failover(evidence));

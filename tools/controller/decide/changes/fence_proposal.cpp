@@ -82,7 +82,9 @@ std::string loss_step(const Evidence& evidence, const model::NodeState& node,
 std::vector<std::string> steps_of(const Evidence& evidence, const model::Node& node) {
   const auto& itself = seen_of(evidence, node);
   const auto* other = itself.accepts_writes() ? primary_without(evidence, node) : nullptr;
-  std::vector<std::string> steps{"stop PostgreSQL and keep it down, over reboots: " + node.name};
+  std::vector<std::string> steps{
+      std::string(node.witness ? "stop the witness" : "stop PostgreSQL") +
+      " and keep it down, over reboots: " + node.name};
   if (other != nullptr) steps.push_back(loss_step(evidence, itself, seen_of(evidence, *other)));
   return steps;
 }

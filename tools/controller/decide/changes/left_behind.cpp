@@ -10,7 +10,7 @@ namespace {
 // The primary's, or without one any standby's: they share the catalogs.
 const model::ServerReport* any_server(const Evidence& evidence) {
   if (evidence.primary != nullptr) return evidence.server(*evidence.primary);
-  for (const model::Node& node : evidence.cluster.nodes)
+  for (const model::Node& node : evidence.cluster.backends())
     if (const auto* server = evidence.server(node)) return server;
   return nullptr;
 }

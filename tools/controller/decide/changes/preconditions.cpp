@@ -26,6 +26,7 @@ Precondition holds_when_empty(PreconditionId rule, const Names& offenders,
 Names wrongly_viewed(const Evidence& evidence, const model::BackendViews& views) {
   return evidence.nodes_where([&](const Evidence&, const model::Node& node) {
     const auto found = std::ranges::find(views, node.id, &model::BackendView::id);
+    if (!node.is_backend()) return false;
     return found == views.end() || !found->up || found->primary != (evidence.primary == &node);
   });
 }
@@ -51,10 +52,20 @@ Precondition node_answers(const Evidence& evidence, const std::string& name,
                       {.node = name});
 }
 
+void require_kind(PreconditionId rule, const model::Node* node,
+                  bool (model::Node::*is_of_kind)() const, model::Proposal& proposal) {
+  if (node == nullptr || (node->*is_of_kind)()) return;
+  std::string kind = "pgmahout_never_promote is set there";
+  if (node->is_delayed()) kind = "it is a delayed standby";
+  if (node->witness) kind = "it is the witness";
+  proposal.preconditions.push_back(holds_unless(rule, kind, {.node = node->name}));
+}
+
 Precondition commits_go_on_without(const Evidence& evidence, const model::Node& node) {
   const auto& replication = evidence.cluster.replication;
   const auto left = std::ranges::count_if(evidence.cluster.nodes, [&](const model::Node& other) {
-    return &other != &node && evidence.primary != &other && evidence.streams(other);
+    return &other != &node && evidence.primary != &other && evidence.cluster.confirms(other) &&
+           evidence.streams(other);
   });
   const bool waits = replication.synchronous != model::Synchronous::off &&
                      replication.standbys_lost == model::StandbysLost::block;
@@ -84,7 +95,7 @@ Precondition one_primary(const Evidence& evidence) {
 Precondition others_stream(const Evidence& evidence,
                            const std::function<bool(const model::Node&)>& is_excused) {
   const auto missing = evidence.nodes_where([&](const Evidence&, const model::Node& node) {
-    return evidence.primary != &node && !evidence.streams(node) &&
+    return evidence.primary != &node && !evidence.is_in_place(node) &&
            !(is_excused && is_excused(node));
   });
   return holds_when_empty("standbys.stream", missing, "does not stream", "do not stream");

@@ -30,12 +30,15 @@ template <typename T>
 /// The named node exists (`node` is not null) and answers.
 [[nodiscard]] model::Precondition node_answers(const Evidence& evidence, const std::string& name,
                                                const model::Node* node);
+/// Adds the failed rule if the node exists and is not of that kind. Plain clusters never show it.
+void require_kind(PreconditionId rule, const model::Node* node,
+                  bool (model::Node::*is_of_kind)() const, model::Proposal& proposal);
 /// Enough other standbys stream to confirm commits without this node.
 [[nodiscard]] model::Precondition commits_go_on_without(const Evidence& evidence,
                                                         const model::Node& node);
 [[nodiscard]] model::Precondition every_node_answers(const Evidence& evidence);
 [[nodiscard]] model::Precondition one_primary(const Evidence& evidence);
-/// Every node but the primary streams, unless `is_excused` is given and true for it.
+/// Every node but the primary is in its place, unless `is_excused` is given and true for it.
 [[nodiscard]] model::Precondition others_stream(
     const Evidence& evidence, const std::function<bool(const model::Node&)>& is_excused = {});
 [[nodiscard]] model::Precondition candidate_exists(const model::Node* candidate);

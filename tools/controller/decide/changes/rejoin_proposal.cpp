@@ -13,6 +13,8 @@ model::Proposal propose_rejoin(const model::Cluster& cluster, const model::Repor
   if (node == nullptr) return proposal;
   if (node == evidence.primary)
     proposal.nothing_to_do = name + " is the primary";
+  else if (!cluster.receives_wal(*node))
+    proposal.nothing_to_do = name + " only votes";
   else if (evidence.streams(*node))
     proposal.nothing_to_do = name + " streams from " + evidence.primary->name + " already";
   return proposal;

@@ -25,7 +25,7 @@ model::Proposal propose_reload(const model::Cluster& cluster, const model::Repor
   for (const std::string& name : wanted) {
     const model::Node* node = cluster.find(name);
     proposal.preconditions.push_back(node_answers(evidence, name, node));
-    if (node != nullptr && evidence.report(*node) != nullptr)
+    if (node != nullptr && node->has_server() && evidence.report(*node) != nullptr)
       proposal.preconditions.push_back(runs(evidence, *node));
   }
   proposal.steps = {"read the files of PostgreSQL and " + model::traits_of(cluster).manager +

@@ -17,7 +17,7 @@ bool is_wanted(const RestartRequest& request, const model::Node& node) {
 
 bool is_stopped(const Evidence& evidence, const model::Node& node) {
   const auto* report = evidence.report(node);
-  return report != nullptr && !report->postmaster;
+  return node.has_server() && report != nullptr && !report->postmaster;
 }
 
 // Restarting such a node takes no working standby away.
@@ -27,7 +27,7 @@ bool is_away(const Evidence& evidence, const model::Node& node) {
 
 RestartOrder order_of(const RestartRequest& request, const Evidence& evidence) {
   RestartOrder order;
-  for (const model::Node& node : request.cluster.nodes) {
+  for (const model::Node& node : request.cluster.servers()) {
     if (!is_wanted(request, node)) continue;
     if (evidence.primary == &node)
       order.primary = &node;
@@ -91,6 +91,9 @@ model::Proposal propose_restart(const RestartRequest& request) {
          {candidate_exists(order.successor), leader_has_quorum(evidence), not_paused(evidence)})
       proposal.preconditions.push_back(condition);
   }
+  if (request.names.size() == 1)
+    require_kind("node.has_server", request.cluster.find(request.names.front()),
+                 &model::Node::has_server, proposal);
   proposal.steps = steps_of(order, model::traits_of(request.cluster).manager);
   if (order.primary != nullptr && request.in_place)
     proposal.steps.push_back("pause automatic failover, restart " + order.primary->name +

@@ -15,8 +15,12 @@ const model::Node* choose(const Evidence& evidence, const std::string& named) {
   if (!named.empty()) return evidence.cluster.find(named);
   if (const auto* begun = node_with_pending_restore(evidence.cluster, evidence.reports))
     return begun;
-  const auto pair = choose_for_backup(evidence.seen, evidence.cluster.replication);
-  return pair ? evidence.cluster.find(pair->maker) : &evidence.cluster.nodes.back();
+  // The restored node becomes the primary.
+  auto seen = evidence.seen;
+  for (auto& node : seen.nodes)
+    if (!node.may_lead) node.server.reset();
+  const auto pair = choose_for_backup(seen, evidence.cluster.replication);
+  return pair ? evidence.cluster.find(pair->maker) : &evidence.cluster.last_successor();
 }
 
 model::Precondition has_backups(const Evidence& evidence) {
@@ -96,6 +100,7 @@ model::Proposal propose_restore(const model::Cluster& cluster, const model::Repo
                            .to = node == nullptr ? named : node->name};
   proposal.preconditions = {has_backups(evidence), node_answers(evidence, proposal.to, node),
                             enough_answer(evidence), no_other_restore(evidence, node)};
+  require_kind("node.may_lead", node, &model::Node::may_lead, proposal);
   if (node != nullptr && leaves_primary_short(evidence, *node))
     proposal.preconditions.push_back(leader_has_quorum(evidence));
   if (remaining_stage(cluster, reports, moment) == RestoreStage::tidy_up)

@@ -51,7 +51,7 @@ const model::Node* best_candidate(const Evidence& evidence) {
   };
   const model::Node* best = nullptr;
   for (const model::Node& node : evidence.cluster.nodes) {
-    if (evidence.primary == &node || !evidence.streams(node)) continue;
+    if (evidence.primary == &node || !node.may_lead() || !evidence.streams(node)) continue;
     if (best == nullptr || rank(node) < rank(*best)) best = &node;
   }
   return best;
@@ -77,7 +77,8 @@ model::Proposal propose_switchover(const SwitchoverRequest& request) {
                             no_failover_at_work(evidence)};
   if (request.agreed != nullptr)
     proposal.preconditions.push_back(is_as_agreed(proposal, *request.agreed));
-  if (candidate != nullptr && candidate != evidence.primary)
+  require_kind("node.may_lead", candidate, &model::Node::may_lead, proposal);
+  if (candidate != nullptr && candidate->may_lead() && candidate != evidence.primary)
     proposal.preconditions.push_back(
         candidate_is_near(evidence, *candidate, request.limits.lag_bytes));
   return proposal;

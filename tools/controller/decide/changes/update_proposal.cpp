@@ -80,7 +80,7 @@ struct UpdateSituation {
            package_version(*mine, server_package()) != package_version(*primarys, server_package());
   }
   [[nodiscard]] bool is_there(const Node& node) const {
-    return evidence.primary == &node || evidence.streams(node);
+    return evidence.primary == &node || evidence.is_in_place(node);
   }
 };
 
@@ -97,7 +97,7 @@ NodeUpdate node_update(const UpdateSituation& situation, const Node& node) {
   if (packages == nullptr) return update;
   update.packages = packages->changes;
   update.completes = packages->interrupted;
-  const bool is_away = !situation.is_there(node) && situation.was_begun(node);
+  const bool is_away = node.has_server() && !situation.is_there(node) && situation.was_begun(node);
   update.postgresql = restarts_for(packages->postgresql, packages->changes) || is_away;
   update.arbiter = restarts_for(packages->arbiter, packages->changes);
   update.pgmahout = packages->pgmahout.outdated;
@@ -266,7 +266,7 @@ Precondition standbys_stream(const UpdateSituation& situation) {
 
 Precondition no_standby_lags(const UpdateSituation& situation) {
   const auto& evidence = situation.evidence;
-  for (const Node& node : situation.request.cluster.nodes) {
+  for (const Node& node : situation.request.cluster.backends()) {
     if (evidence.primary == &node || !evidence.streams(node)) continue;
     if (auto near = candidate_is_near(evidence, node, kUpdateLagBytes); !near.holds) return near;
   }

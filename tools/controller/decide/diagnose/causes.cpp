@@ -251,6 +251,7 @@ std::optional<Sighting> failed_last_try(const Case& seen, const model::Node& nod
 }
 
 void find_failed_start(const Case& seen, const model::Node& node, Sightings& found) {
+  if (node.witness) return;
   const auto* server = seen.seen.server(node);
   if (server != nullptr && server->state.in_recovery && server->replay_paused) {
     // A running standby pauses its replay when its settings are lower than the primary's.

@@ -48,6 +48,8 @@ constexpr std::array kExplanations{
     Explanation{"primary.cut_off", "primary.none", kAny},
     Explanation{"primary.cut_off", "slot.", kSame}, Explanation{"node.fenced", "slot.", kSame},
     Explanation{"node.fenced", "commits.too_few_standbys", kAny},
+    Explanation{"witness.", "slot.", kSame}, Explanation{"witness.", "replication.", kSame},
+    Explanation{"witness.", "commits.too_few_standbys", kAny},
     // No primary.
     Explanation{"primary.unreachable", "primary.none", kAny},
     Explanation{"primary.stopped", "primary.none", kAny},

@@ -43,12 +43,16 @@ std::string primary_at_the_end(const DrillRecord& record) {
   return record.nodes.at(static_cast<std::size_t>(last->node));
 }
 
+bool is_audited(const DrillRecord& record, const Audit& audit, const std::string& node) {
+  return audit.contains(node) || std::ranges::count(record.without_rows, node) > 0;
+}
+
 std::vector<std::string> remarks_of(const DrillRecord& record, const Audit& audit) {
   std::vector<std::string> remarks;
   for (std::size_t id = 0; id < record.nodes.size(); ++id) {
     const auto& name = record.nodes[id];
     const auto is_its = [&](const auto& each) { return each.node == static_cast<int>(id); };
-    if (!audit.contains(name)) remarks.push_back(name + ": its rows could not be read");
+    if (!is_audited(record, audit, name)) remarks.push_back(name + ": its rows could not be read");
     if (std::ranges::none_of(record.samples, is_its)) remarks.push_back(name + " was never seen");
   }
   if (std::ranges::none_of(record.commits,
@@ -133,7 +137,7 @@ DrillRound judge_round(const DrillRecord& record, const Audit& audit) {
   const auto name_of = [&](int id) { return record.nodes.at(static_cast<std::size_t>(id)); };
   // Without a node's rows, its losses are unknown.
   const bool audited = std::ranges::all_of(
-      record.nodes, [&](const std::string& node) { return audit.contains(node); });
+      record.nodes, [&](const std::string& node) { return is_audited(record, audit, node); });
   return {.broken = name_of(record.broken),
           .primary_before = name_of(record.primary),
           .primary_after = primary_at_the_end(record),

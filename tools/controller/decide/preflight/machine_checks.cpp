@@ -145,11 +145,15 @@ Outcome judge_address(const PreflightSituation& situation) {
 }
 
 Outcome judge_memory(const PreflightSituation& situation) {
-  return each_machine(situation, [&](const Node& /*node*/, const MachineProbe& probe) {
+  // The kernel keeps a part of a machine's 512 MB for itself.
+  constexpr std::int64_t kForWitness = 420;
+  return each_machine(situation, [&](const Node& node, const MachineProbe& probe) {
     Outcome outcome;
-    if (probe.memory_mb < situation.limits.memory_mb)
+    const auto limit = situation.limits.memory_mb;
+    const auto needed = node.witness ? std::min(limit, kForWitness) : limit;
+    if (probe.memory_mb < needed)
       outcome.fail("it has " + std::to_string(probe.memory_mb) + " MiB of memory, " +
-                   std::to_string(situation.limits.memory_mb) + " are needed");
+                   std::to_string(needed) + " are needed");
     return outcome;
   });
 }

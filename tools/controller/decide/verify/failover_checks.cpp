@@ -45,6 +45,22 @@ Outcome judge_unconfirmed(const Situation& situation) {
   });
 }
 
+Outcome judge_witness(const Situation& situation) {
+  const auto* witness = situation.cluster.witness();
+  if (witness == nullptr || !situation.cluster.keeps_wal(*witness))
+    return {model::Verdict::ok, {"no witness receives WAL"}};
+  return each_node(situation, [](const Answered& answered) {
+    const auto& word = answered.state.report.server;
+    Outcome outcome;
+    if (!answered.node.witness) return outcome;
+    if (word)
+      outcome.note("its WAL ends at " + to_string(word->state.position().lsn));
+    else
+      outcome.fail(word.error().what);
+    return outcome;
+  });
+}
+
 // The worst case over all nodes: any may be the isolated primary, and any may be promoted.
 struct Race {
   double end = 0;  // of the primary, in seconds after it was heard last
@@ -106,6 +122,9 @@ constexpr auto kFailoverChecks = std::to_array<Rule>({
      "a failover may lose their last commits; if that is not meant: ALTER ROLE or ALTER DATABASE "
      "... RESET synchronous_commit",
      judge_unconfirmed, InDiagnose::covered},
+    {"failover.witness", "a witness vouches for the WAL that it has confirmed",
+     "pgmahout status says why it does not", judge_witness, InDiagnose::covered,
+     model::Stack::pgpool},
     {"failover.timers", "a primary that is cut off stops before a standby is promoted",
      "run site.yml, which renders matching timers and restarts the services that use others",
      judge_timers, InDiagnose::inventory_differs, model::Stack::pgpool},

@@ -65,7 +65,7 @@ bool has_gate(const model::UnitState& unit, const model::Layout& layout) {
 }
 
 Outcome judge_gate(const Situation& situation) {
-  return each_node(situation, [](const Answered& answered) {
+  return each_server_node(situation, [](const Answered& answered) {
     Outcome outcome;
     const auto& layout = answered.expected.layout;
     const auto* unit = find_unit(answered.state, layout.postgresql_service);
@@ -295,8 +295,8 @@ Outcome judge_equipment(const Situation& situation) {
   std::map<std::string, std::set<std::string>> anywhere;
   for (const Answered& answered : answered_nodes(situation))
     for (const auto& [kind, names] : answered.state.equipment)
-      anywhere[kind].insert(names.begin(), names.end());
-  return each_node(situation, [&](const Answered& answered) {
+      if (answered.node.has_server()) anywhere[kind].insert(names.begin(), names.end());
+  return each_server_node(situation, [&](const Answered& answered) {
     Outcome outcome;
     for (const std::string kind : {model::kExtension, model::kLocale, model::kEmptyDirectory}) {
       const auto listed = answered.state.equipment.find(kind);
@@ -323,7 +323,8 @@ Outcome judge_known_holes(const Situation& situation) {
       for (auto& hole : open_holes(program, version, state.repaired))
         of_node.add(model::Verdict::warn, std::move(hole));
     };
-    if (state.report.server) add_holes(Program::postgresql, state.report.server->version);
+    if (state.report.server && answered.node.has_server())
+      add_holes(Program::postgresql, state.report.server->version);
     if (state.pgpool) add_holes(Program::pgpool, state.pgpool->version);
     return of_node;
   });

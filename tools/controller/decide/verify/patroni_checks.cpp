@@ -12,7 +12,7 @@ constexpr std::string_view kReadPatroniJournal =
     "journalctl -u pgmahout-patroni -u pgmahout-guard on that node";
 
 Outcome judge_patroni_answers(const Situation& situation) {
-  return each_node(situation, [](const Answered& answered) {
+  return each_server_node(situation, [](const Answered& answered) {
     const auto& patroni = answered.state.patroni;
     if (!patroni) return failed_request(patroni.error());
     Outcome outcome;
@@ -27,7 +27,7 @@ Outcome judge_patroni_answers(const Situation& situation) {
 Outcome each_patroni(
     const Situation& situation,
     const std::function<void(const Answered&, const model::PatroniState&, Outcome&)>& judge) {
-  return each_node(situation, [&](const Answered& answered) {
+  return each_server_node(situation, [&](const Answered& answered) {
     Outcome outcome;
     if (answered.state.patroni)
       judge(answered, *answered.state.patroni, outcome);
@@ -39,7 +39,7 @@ Outcome each_patroni(
 
 Outcome judge_patroni_members(const Situation& situation) {
   return each_patroni(situation, [&](const Answered&, const auto& state, Outcome& outcome) {
-    for (const auto& node : situation.cluster.nodes)
+    for (const auto& node : situation.cluster.backends())
       if (std::ranges::count(state.members, node.name) == 0)
         outcome.fail(node.name + " neither leads nor streams");
   });

@@ -128,14 +128,15 @@ std::string true_role(const Situation& situation, const std::string& address) {
 
 Outcome judge_rows(const Situation& situation, const PgpoolState& state) {
   Outcome outcome;
-  for (const model::Node& node : situation.cluster.nodes) {
+  auto backends = situation.cluster.backends();
+  for (const model::Node& node : backends) {
     const auto row = std::ranges::find(state.backends, node.id, &model::BackendRow::id);
     if (row == state.backends.end() || row->host != node.address)
       outcome.fail("backend " + std::to_string(node.id) + " is not " + node.address);
     else
       judge_backend(*row, true_role(situation, node.address), outcome);
   }
-  if (state.backends.size() > situation.cluster.nodes.size())
+  if (std::ssize(state.backends) > std::ranges::distance(backends))
     outcome.fail("more backends than nodes: " + std::to_string(state.backends.size()));
   return outcome;
 }

@@ -18,7 +18,7 @@ using model::Verdict;
 constexpr std::string_view kReclone = "run pgmahout clone for that node";
 
 Outcome judge_postgresql_answers(const Situation& situation) {
-  return each_node(situation, [](const Answered& answered) {
+  return each_server_node(situation, [](const Answered& answered) {
     const auto& node = answered.state;
     if (!node.report.server) return failed_request(node.report.server.error());
     return node.server_settings ? Outcome{} : failed_request(node.server_settings.error());
@@ -56,13 +56,24 @@ const model::StandbyRow* row_of(const ServerReport& primary, const std::string& 
   return row == primary.standbys.end() ? nullptr : &*row;
 }
 
-bool has_rightful_primary(const Situation& situation) {
+model::Observation observation_in(const Situation& situation) {
   model::Observation seen;
+  for (const model::Node& node : situation.cluster.nodes)
+    seen.nodes.push_back(model::unobserved(situation.cluster, node));
   for (const Answered& answered : answered_nodes(situation))
     if (const auto& server = answered.state.report.server)
-      seen.nodes.push_back(
-          {.name = answered.node.name, .id = answered.node.id, .server = server->state});
-  return present_primary(seen, situation.cluster.replication) != nullptr;
+      seen.nodes.at(static_cast<std::size_t>(answered.node.id)).server = server->state;
+  return seen;
+}
+
+bool has_rightful_primary(const Situation& situation) {
+  return present_primary(observation_in(situation), situation.cluster.replication) != nullptr;
+}
+
+// Such a delayed standby streams again once it has replayed what it has.
+bool has_backlog(const Situation& situation, const model::Node& node, const model::Node& primary) {
+  const auto seen = observation_in(situation);
+  return seen.at(node.id).is_held_back() || seen.at(node.id).is_on_its_way_to(seen.at(primary.id));
 }
 
 Outcome judge_one_primary(const Situation& situation) {
@@ -94,10 +105,12 @@ Outcome judge_timeline(const Situation& situation) {
   const std::vector<Answered> found = primaries(situation);
   if (found.size() != 1) return without_primary(situation);
   const std::uint32_t wanted = found.front().state.report.server->state.timeline.number;
-  return each_server(situation, [&](const Answered&, const ServerReport& server) {
+  return each_server(situation, [&](const Answered& answered, const ServerReport& server) {
     Outcome outcome;
     const std::uint32_t timeline = server.state.timeline.number;
-    if (server.state.in_recovery && !server.state.receiving)
+    if (answered.node.is_delayed() && timeline <= wanted)
+      outcome.note("timeline " + std::to_string(timeline) + ", delayed");
+    else if (server.state.in_recovery && !server.state.receiving)
       outcome.add(Verdict::skipped, "receives no WAL");
     else if (timeline != wanted)
       outcome.fail("timeline " + std::to_string(timeline) + ", the primary has " +
@@ -111,7 +124,7 @@ Outcome judge_timeline(const Situation& situation) {
 std::vector<const model::Node*> others(const Situation& situation, const model::Node& primary) {
   std::vector<const model::Node*> found;
   for (const model::Node& node : situation.cluster.nodes)
-    if (node.name != primary.name) found.push_back(&node);
+    if (node.name != primary.name && situation.cluster.receives_wal(node)) found.push_back(&node);
   return found;
 }
 
@@ -120,7 +133,9 @@ Outcome judge_streaming(const Situation& situation) {
     Outcome outcome;
     for (const model::Node* standby : others(situation, primary.node)) {
       const model::StandbyRow* row = row_of(server, standby->name);
-      if (row == nullptr)
+      if (row == nullptr && has_backlog(situation, *standby, primary.node))
+        outcome.note(standby->name + " replays with its delay, and streams after that");
+      else if (row == nullptr)
         outcome.fail(standby->name + " does not stream");
       else if (row->state != "streaming")
         outcome.fail(standby->name + " is in state " + row->state + ", not streaming");
@@ -135,7 +150,8 @@ void judge_slot(const ServerReport& primary, const model::Node& standby, Outcome
   const auto slot = std::ranges::find(primary.slots, standby.slot_name, &model::SlotUse::name);
   if (slot == primary.slots.end())
     return outcome.fail("slot " + standby.slot_name + " of " + standby.name + " is missing");
-  if (!slot->active) outcome.fail("slot " + slot->name + " of " + standby.name + " is not in use");
+  if (!slot->active && !standby.is_delayed())
+    outcome.fail("slot " + slot->name + " of " + standby.name + " is not in use");
   if (slot->wal_status == "lost" || slot->wal_status == "unreserved")
     outcome.fail("slot " + slot->name + " has wal_status " + slot->wal_status);
 }
@@ -180,12 +196,16 @@ Outcome judge_lag(const Situation& situation) {
     Outcome outcome;
     for (const model::Node* standby : others(situation, primary.node)) {
       const model::StandbyRow* row = row_of(server, standby->name);
-      if (row == nullptr || !row->lag_bytes) {
+      if (standby->is_delayed()) continue;
+      const auto bytes = row == nullptr     ? std::nullopt
+                         : standby->witness ? row->flush_lag_bytes
+                                            : row->lag_bytes;
+      if (!bytes) {
         outcome.add(Verdict::skipped, standby->name + " does not stream");
         continue;
       }
-      const std::string lag = std::to_string(*row->lag_bytes) + " bytes behind";
-      if (*row->lag_bytes > situation.limits.lag_bytes)
+      const std::string lag = std::to_string(*bytes) + " bytes behind";
+      if (*bytes > situation.limits.lag_bytes)
         outcome.fail(standby->name + " is " + lag + ", the limit is " +
                      std::to_string(situation.limits.lag_bytes));
       else

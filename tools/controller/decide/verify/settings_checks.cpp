@@ -147,7 +147,7 @@ Outcome judge_replication_logins(const Situation& situation) {
   const std::string& user = situation.cluster.postgresql.replication_user;
   return each_node(situation, [&](const Answered& answered) {
     Outcome outcome;
-    for (const model::Node& target : situation.cluster.nodes)
+    for (const model::Node& target : situation.cluster.servers())
       judge_login(find_login(answered.state, LoginKind::replication, user, target.address),
                   user + " to " + target.name, outcome);
     return outcome;

@@ -48,14 +48,21 @@ Outcome each_node(const Situation& situation,
   return all;
 }
 
-Outcome each_server(const Situation& situation, const ServerJudge& judge) {
+Outcome each_server_node(const Situation& situation,
+                         const std::function<Outcome(const Answered&)>& judge) {
   return each_node(situation, [&](const Answered& answered) {
+    return answered.node.has_server() ? judge(answered) : Outcome{};
+  });
+}
+
+Outcome each_server(const Situation& situation, const ServerJudge& judge) {
+  return each_server_node(situation, [&](const Answered& answered) {
     return judge_part(answered, answered.state.report.server, "PostgreSQL", judge);
   });
 }
 
 Outcome each_server_settings(const Situation& situation, const SettingsJudge& judge) {
-  return each_node(situation, [&](const Answered& answered) {
+  return each_server_node(situation, [&](const Answered& answered) {
     return judge_part(answered, answered.state.server_settings, "PostgreSQL", judge);
   });
 }

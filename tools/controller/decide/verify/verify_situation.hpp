@@ -57,6 +57,10 @@ struct Answered {
 [[nodiscard]] Outcome each_node(const Situation& situation,
                                 const std::function<Outcome(const Answered&)>& judge);
 
+/// The same without the witness.
+[[nodiscard]] Outcome each_server_node(const Situation& situation,
+                                       const std::function<Outcome(const Answered&)>& judge);
+
 using ServerJudge = std::function<Outcome(const Answered&, const model::ServerReport&)>;
 using SettingsJudge = std::function<Outcome(const Answered&, const model::ServerSettings&)>;
 

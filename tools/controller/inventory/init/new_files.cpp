@@ -59,6 +59,7 @@ std::string hosts_text(const model::NewInventory& inventory) {
     text += fmt::format("    {}:\n      ansible_host: {}\n      pgmahout_node_id: {}\n",
                         yaml_text(node.name), yaml_text(node.address), id);
     if (is_first_primary(inventory, node)) text += "      pgmahout_role: primary\n";
+    if (node.witness) text += "      pgmahout_witness: true # it votes, and runs no PostgreSQL\n";
     ++id;
   }
   return text;

@@ -103,6 +103,14 @@ std::vector<model::NewNode> nodes_of(const InitInput& input) {
   return parse_nodes(input.nodes).value_or(std::vector<model::NewNode>{});
 }
 
+// Pgpool-II needs the first ids for the servers.
+std::vector<model::NewNode> with_witness_last(const InitInput& input) {
+  auto nodes = nodes_of(input);
+  for (auto& node : nodes) node.witness = node.name == input.witness;
+  std::ranges::stable_sort(nodes, {}, &model::NewNode::witness);
+  return nodes;
+}
+
 std::string objection_to_cluster_name(const InitInput& input) {
   return objection_of_table("pgmahout_cluster_name", input.cluster_name);
 }
@@ -278,10 +286,18 @@ std::vector<Question> questions(const InitInput& input) {
   return all;
 }
 
+model::Result<void> check_witness(const InitInput& input) {
+  if (input.witness.empty() || with_witness_last(input).back().witness) return {};
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::invalid,
+                   .what = "--witness: " + input.witness + " is not one of the nodes",
+                   .hint = "give its name as it appears in --nodes"});
+}
+
 model::NewInventory new_inventory(const InitInput& input) {
   const auto chosen = combination_for(input);
   return {.cluster_name = input.cluster_name,
-          .nodes = nodes_of(input),
+          .nodes = with_witness_last(input),
           .vip = input.vip == kNoVip ? "" : input.vip,
           .entry_address = input.entry_address,
           .entry_hook = input.entry_hook,
@@ -304,6 +320,7 @@ model::Error with_option_names(model::Error error) {
     for (const auto& question : questions({.proxmox = true}))
       replace_name(*text, question.key, question.option);
     replace_name(*text, "ansible_host", "--nodes");
+    replace_name(*text, "pgmahout_witness", "--witness");
     replace_name(*text, "pgmahout_entry_address", "--entry-address");
     replace_name(*text, "pgmahout_entry_hook", "--entry-hook");
   }

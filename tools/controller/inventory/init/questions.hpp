@@ -16,8 +16,9 @@ inline constexpr const char* kNoVip = "none";
 /// The user's input for a new inventory, from options or prompts; empty: not given.
 struct InitInput {
   std::string cluster_name;
-  std::string nodes;  ///< NAME=ADDRESS,...
-  std::string vip;    ///< or kNoVip
+  std::string nodes;    ///< NAME=ADDRESS,...
+  std::string witness;  ///< the name of one of the nodes
+  std::string vip;      ///< or kNoVip
   std::string entry_address;
   std::string entry_hook;
   std::string network;
@@ -60,6 +61,9 @@ struct Question {
 /// Parses "NAME=ADDRESS,NAME=ADDRESS". The error is a message for the user.
 [[nodiscard]] std::expected<std::vector<model::NewNode>, std::string> parse_nodes(
     const std::string& text);
+
+/// Whether --witness names a node. Every question must have a valid answer.
+[[nodiscard]] model::Result<void> check_witness(const InitInput& input);
 
 /// Converts the answers. Every question must have a valid answer.
 [[nodiscard]] model::NewInventory new_inventory(const InitInput& input);

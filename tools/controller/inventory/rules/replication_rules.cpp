@@ -40,8 +40,11 @@ bool acknowledges_too_early(std::string_view value) {
 
 void enough_confirmers(const RuleContext& context) {
   const auto& replication = context.cluster().replication;
-  const auto others = static_cast<int>(context.cluster().nodes.size()) - 1;
-  // The rule node-count reports a single node.
+  const auto& cluster = context.cluster();
+  const auto others = std::ranges::count_if(
+                          cluster.nodes, [&](const auto& node) { return cluster.confirms(node); }) -
+                      1;
+  // The rules node-count and successor-exists report a single node.
   if (replication.synchronous == Synchronous::off || others < 1) return;
   if (replication.confirmations > others)
     context.refuse(fmt::format("{} other nodes cannot confirm a commit: there are {}",

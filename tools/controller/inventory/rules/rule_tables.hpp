@@ -8,6 +8,7 @@ namespace pgmahout::inventory::rules {
 
 /// The rules, by topic.
 [[nodiscard]] std::span<const Rule> node_rules();
+[[nodiscard]] std::span<const Rule> tag_rules();
 [[nodiscard]] std::span<const Rule> network_rules();
 [[nodiscard]] std::span<const Rule> version_rules();
 [[nodiscard]] std::span<const Rule> capacity_rules();

@@ -17,7 +17,7 @@ model::Result<BackupPair> choose_for_backup(const model::Observation& seen,
   if (!agreed) return std::unexpected(agreed.error());
   const model::NodeState* maker = &*primary;
   for (const model::NodeState& node : seen.nodes)
-    if (node.is_standby() && node.server->receiving &&
+    if (node.is_standby() && !node.is_witness() && !node.is_delayed && node.server->receiving &&
         node.server->system_identifier == primary->server->system_identifier)
       maker = &node;  // nodes are sorted by id
   return BackupPair{.maker = maker->name, .primary = primary->name};

@@ -9,8 +9,8 @@ namespace pgmahout::decide {
 
 namespace {
 
-model::NodeState state_of(const model::Node& node, const model::Result<model::NodeReport>& report) {
-  model::NodeState state{.name = node.name, .id = node.id};
+model::NodeState with_report(model::NodeState state,
+                             const model::Result<model::NodeReport>& report) {
   if (!report)
     state.silence = report.error();
   else if (!report->server)
@@ -68,9 +68,17 @@ bool Evidence::streams(const model::Node& node) const {
   return own == nullptr || (own->state.in_recovery && own->state.receiving);
 }
 
+bool Evidence::is_in_place(const model::Node& node) const {
+  if (!cluster.receives_wal(node)) return !is_silent(node);
+  const auto& state = seen.at(node.id);
+  if (node.witness && !state.server) return false;
+  return streams(node) || state.is_held_back() ||
+         (primary != nullptr && state.is_on_its_way_to(seen.at(primary->id)));
+}
+
 bool Evidence::is_idle_standby(const model::Node& node) const {
   const auto* own = server(node);
-  return own != nullptr && own->state.in_recovery && !streams(node);
+  return own != nullptr && own->state.in_recovery && !is_in_place(node);
 }
 
 bool Evidence::any_node_answers() const {
@@ -115,7 +123,8 @@ Evidence gather(const model::Cluster& cluster, const model::Reports& reports) {
                     .primary = nullptr,
                     .leader = find_leader(cluster, reports)};
   for (const model::Node& node : cluster.nodes)
-    evidence.seen.nodes.push_back(state_of(node, reports.at(node.id)));
+    evidence.seen.nodes.push_back(
+        with_report(model::unobserved(cluster, node), reports.at(node.id)));
   if (const auto* primary = present_primary(evidence.seen, cluster.replication))
     evidence.primary = cluster.find(primary->name);
   return evidence;

@@ -29,7 +29,10 @@ struct Evidence {
   [[nodiscard]] const model::SlotUse* slot(const model::Node& standby) const;
   /// Whether it streams from the primary, as both servers report.
   [[nodiscard]] bool streams(const model::Node& node) const;
-  /// Whether it is a standby that answers but does not stream.
+  /// Whether a node other than the primary does what it should. Most stream. A witness must also
+  /// vouch for its WAL, or only answer if it has none. A delayed standby may have a backlog.
+  [[nodiscard]] bool is_in_place(const model::Node& node) const;
+  /// Whether it is a standby that answers but is not in its place.
   [[nodiscard]] bool is_idle_standby(const model::Node& node) const;
   [[nodiscard]] bool is_silent(const model::Node& node) const { return report(node) == nullptr; }
   [[nodiscard]] bool any_node_answers() const;

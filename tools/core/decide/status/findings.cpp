@@ -136,6 +136,21 @@ void add_stopped(const model::Node& node, const model::NodeReport& report, Findi
   }
 }
 
+void add_witness(const Evidence& evidence, const model::Node& node, const model::NodeReport& report,
+                 Findings& findings) {
+  if (report.fence && report.fence->held) return add_stopped(node, report, findings);
+  if (!evidence.cluster.keeps_wal(node)) return;
+  if (!report.server) {
+    auto& finding = findings.add("witness.not_vouching", node.name, report.server.error().what);
+    explain(finding, report, model::kWitnessTrouble, "");
+    finding.hinders = Hinders::failover;
+  } else if (const auto* trouble = trouble_of(report, model::kWitnessTrouble)) {
+    auto& finding = findings.add("witness.stuck", node.name, trouble->what);
+    if (!trouble->next.empty()) finding.next = trouble->next;
+    finding.hinders = Hinders::failover;
+  }
+}
+
 void add_troubles(const model::Node& node, const model::NodeReport& report, Findings& findings) {
   if (const auto* disk = trouble_of(report, model::kDiskTrouble))
     findings.add("disk.hangs", node.name, disk->what + ", since " + disk->since).hinders =
@@ -166,7 +181,10 @@ void find_in_servers(const Evidence& evidence, Findings& findings) {
   if (evidence.any_node_answers()) add_primaries(evidence, findings);
   for (const model::Node& node : evidence.cluster.nodes)
     if (const auto* report = evidence.report(node)) {
-      add_stopped(node, *report, findings);
+      if (node.witness)
+        add_witness(evidence, node, *report, findings);
+      else
+        add_stopped(node, *report, findings);
       add_troubles(node, *report, findings);
     }
 }
@@ -205,7 +223,7 @@ void add_standby(const Evidence& evidence, const model::Node& node, const Status
                          "it does not stream from " + evidence.primary->name + ": " +
                              not_streaming_reason(evidence, node)),
             *evidence.report(node), model::kRejoinTrouble, "it cannot rejoin: ");
-  if (server != nullptr && server->apply_delay_ms > 0)
+  if (server != nullptr && server->apply_delay_ms > 0 && !node.is_delayed())
     findings.add(
         "standby.delayed", node.name,
         "it replays " + std::to_string(server->apply_delay_ms / 1000) +
@@ -213,9 +231,10 @@ void add_standby(const Evidence& evidence, const model::Node& node, const Status
             whole_mebibytes(row == nullptr ? 0 : row->lag_bytes.value_or(0)));
   if (server != nullptr && server->replay_paused)
     findings.add("standby.replay_paused", node.name, "its replay is paused");
-  if (row != nullptr && row->lag_bytes.value_or(0) > limits.lag_bytes)
-    findings.add("standby.behind", node.name,
-                 "it is " + whole_mebibytes(*row->lag_bytes) + " behind");
+  if (row == nullptr || node.is_delayed()) return;
+  if (const auto lag = (node.witness ? row->flush_lag_bytes : row->lag_bytes).value_or(0);
+      lag > limits.lag_bytes)
+    findings.add("standby.behind", node.name, "it is " + whole_mebibytes(lag) + " behind");
 }
 
 void add_slot(const Evidence& evidence, const model::Node& node, Findings& findings) {
@@ -225,7 +244,7 @@ void add_slot(const Evidence& evidence, const model::Node& node, Findings& findi
     findings.add("slot.missing", node.name, its_slot + " is missing");
   } else if (slot->wal_status == "lost") {
     findings.add("slot.lost", node.name, its_slot + " has lost WAL that it needs");
-  } else if (!slot->active) {
+  } else if (!slot->active && !(node.is_delayed() && evidence.is_in_place(node))) {
     auto& finding =
         findings.add("slot.inactive", node.name,
                      its_slot + " keeps " + whole_mebibytes(slot->retained_bytes.value_or(0)) +
@@ -294,7 +313,7 @@ void find_in_replication(const Evidence& evidence, const StatusLimits& limits, F
   if (const auto* primary = evidence.server(*evidence.primary))
     add_confirmations(evidence, *primary, findings);
   for (const model::Node& node : evidence.cluster.nodes) {
-    if (&node == evidence.primary) continue;
+    if (&node == evidence.primary || !evidence.cluster.receives_wal(node)) continue;
     add_standby(evidence, node, limits, findings);
     add_slot(evidence, node, findings);
   }
@@ -372,7 +391,8 @@ void find_in_pgpool(const Evidence& evidence, Findings& findings) {
     if (const auto* report = evidence.report(node); report != nullptr && report->pool_free == 0)
       findings.add("pgpool.full", node.name,
                    "its Pgpool-II accepts no more clients: all sessions are in use");
-  for (const model::Node& node : evidence.cluster.nodes) add_wrong_views(evidence, node, findings);
+  for (const model::Node& node : evidence.cluster.backends())
+    add_wrong_views(evidence, node, findings);
 }
 
 void find_in_patroni(const Evidence& evidence, Findings& findings) {
@@ -464,7 +484,8 @@ void add_versions(const Evidence& evidence, Findings& findings) {
   for (const model::Node& node : evidence.cluster.nodes) {
     if (const auto* report = evidence.report(node))
       agents[report->agent_version].push_back(node.name);
-    if (const auto* server = evidence.server(node)) servers[server->version].push_back(node.name);
+    if (const auto* server = evidence.server(node); server != nullptr && node.has_server())
+      servers[server->version].push_back(node.name);
   }
   if (agents.size() > 1)
     findings.add("node.versions", "",
@@ -558,6 +579,10 @@ void find_in_links(const Evidence& evidence, Findings& findings) {
       finding.next = ssh_remedy(evidence, node, ssh.link);
       // A failover does without SSH, but a rejoin needs sudo and room for its records.
       if (!ssh.link.turned_away && !ssh.link.silent) finding.hinders = Hinders::rejoin;
+      // A witness is frozen through its agent, and its WAL goes through the standby's.
+      if (const auto* witness = evidence.cluster.witness();
+          witness != nullptr && evidence.cluster.keeps_wal(*witness) && &node != evidence.primary)
+        finding.hinders = Hinders::failover;
     }
     if (const auto sql = closed_to(evidence, node, "sql"); !sql.from.empty()) {
       auto& finding = findings.add("way.questions", node.name,

@@ -23,25 +23,32 @@ std::string state_without_server(const model::NodeReport& report) {
 std::string state_of(const Evidence& evidence, const model::Node& node) {
   const auto& report = evidence.reports.at(node.id);
   if (!report) return report.error().kind == model::ErrorKind::no_answer ? "silent" : "not asked";
+  if (!evidence.cluster.receives_wal(node)) return "voting";
+  if (!report->server && node.witness && !report->fence) return "not vouching";
   if (!report->server) return state_without_server(*report);
   const auto& server = report->server->state;
+  if (!server.receiving && evidence.is_in_place(node)) return "replaying";
   return server.in_recovery ? state_of_standby(server, evidence.row(node)) : "writable";
 }
 
 Role observed_role(const Evidence& evidence, const model::Node& node) {
   const auto* report = evidence.report(node);
   if (report == nullptr) return Role::unknown;
+  if (node.witness) return Role::witness;
   if (!report->server) return Role::none;
   return report->server->state.in_recovery ? Role::standby : Role::primary;
 }
 
 Role expected_role(const Evidence& evidence, const model::Node& node) {
+  if (node.witness) return Role::witness;
   if (evidence.primary == nullptr) return Role::unknown;
   return evidence.primary == &node ? Role::primary : Role::standby;
 }
 
 std::string slot_word(const Evidence& evidence, const model::Node& node) {
-  if (evidence.primary == nullptr || evidence.primary == &node) return "";
+  if (evidence.primary == nullptr || evidence.primary == &node ||
+      !evidence.cluster.receives_wal(node))
+    return "";
   const auto* slot = evidence.slot(node);
   if (slot == nullptr) return "missing";
   if (slot->wal_status == "lost") return "lost";
@@ -50,10 +57,18 @@ std::string slot_word(const Evidence& evidence, const model::Node& node) {
 
 std::string pgpool_word(const Evidence& evidence, const model::Node& node) {
   const auto* beliefs = leading_views(evidence);
-  if (beliefs == nullptr) return "";
+  if (beliefs == nullptr || !node.is_backend()) return "";
   const auto found = std::ranges::find(*beliefs, node.id, &model::BackendView::id);
   if (found == beliefs->end()) return "";
   return std::string(found->up ? "up " : "down ") + (found->primary ? "primary" : "standby");
+}
+
+std::vector<std::string> tags_of(const model::Node& node) {
+  if (node.is_delayed()) return {"delayed " + std::to_string(node.delay_seconds) + " s"};
+  std::vector<std::string> tags;
+  if (node.never_promote) tags.emplace_back("never promote");
+  if (node.no_reads) tags.emplace_back("no reads");
+  return tags;
 }
 
 std::string watchdog_word(const model::NodeReport& report) {
@@ -83,7 +98,7 @@ void add_lag(const Evidence& evidence, const model::Node& node, model::NodeStatu
   const bool is_standby = own != nullptr && own->state.in_recovery;
   if (const auto* row = evidence.row(node)) {
     status.sync = row->sync_state;
-    status.lag_bytes = row->lag_bytes;
+    status.lag_bytes = node.witness ? row->flush_lag_bytes : row->lag_bytes;
     status.sent_lag_bytes = row->sent_lag_bytes;
     status.write_lag_bytes = row->write_lag_bytes;
     status.flush_lag_bytes = row->flush_lag_bytes;
@@ -110,6 +125,7 @@ model::NodeStatus node_status(const Evidence& evidence, const model::Node& node)
                            .slot = slot_word(evidence, node),
                            .pgpool = pgpool_word(evidence, node),
                            .guarded = !evidence.is_silent(node) && !evidence.is_unguarded(node)};
+  status.tags = tags_of(node);
   add_lag(evidence, node, status);
   const auto* report = evidence.report(node);
   if (report == nullptr) return status;

@@ -58,13 +58,16 @@ std::string no_failover(const Evidence& evidence, const std::vector<Finding>& fi
       !cause.empty())
     return cause;
   std::vector<std::string> obstacles;
-  for (const model::Node& node : evidence.cluster.nodes)
-    if (auto cause = standby_obstacle(evidence, findings, node);
-        &node != evidence.primary && !cause.empty())
-      obstacles.push_back(std::move(cause));
-  const auto others = static_cast<int>(evidence.cluster.nodes.size()) - 1;
-  if (too_few_standbys(others - static_cast<int>(obstacles.size()), others,
-                       evidence.cluster.replication))
+  bool has_candidate = false;
+  for (const model::Node& node : evidence.cluster.nodes) {
+    if (&node == evidence.primary || !evidence.cluster.confirms(node)) continue;
+    auto cause = standby_obstacle(evidence, findings, node);
+    has_candidate = has_candidate || (cause.empty() && node.may_lead());
+    if (!cause.empty()) obstacles.push_back(std::move(cause));
+  }
+  const int others = evidence.cluster.confirmers_beside(evidence.primary->id);
+  if (!has_candidate || too_few_standbys(others - static_cast<int>(obstacles.size()), others,
+                                         evidence.cluster.replication))
     return obstacles.empty() ? "there is no standby" : obstacles.front();
   return missing_votes(evidence);
 }

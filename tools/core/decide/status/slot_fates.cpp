@@ -34,7 +34,7 @@ std::string obstacle_for(const Evidence& evidence, const model::SlotUse& slot,
   if (copier == SlotCopier::none) return without_copier(evidence.cluster);
   if (copier == SlotCopier::postgresql && !slot.failover) return "it was made without failover";
   const auto standbys = evidence.nodes_where([&](const Evidence&, const model::Node& node) {
-    return &node != evidence.primary && evidence.server(node) != nullptr &&
+    return &node != evidence.primary && node.may_lead() && evidence.server(node) != nullptr &&
            (successor == nullptr || &node == successor);
   });
   if (standbys.empty()) return "no standby that may have a copy answers";

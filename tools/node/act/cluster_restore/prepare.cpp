@@ -158,7 +158,7 @@ model::Result<std::string> replace_data(const Context& context, ports::Backups& 
 
 // Checkpoints the other servers, so that they stop quickly later, while clients wait.
 void checkpoint_peers(const Context& context, const Order& order) {
-  auto nodes = peers(context);
+  auto nodes = peers_with_server(context);
   // A standby's restartpoint only reaches the primary's last checkpoint.
   std::ranges::stable_partition(nodes,
                                 [&](const model::Node* node) { return node == order.primary; });

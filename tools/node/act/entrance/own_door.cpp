@@ -32,7 +32,7 @@ Fitness fitness_with(const Context& context, Route route) {
   if (is_leaving(context)) return Fitness::leaving;
   if (route != Route::open) return Fitness::closed;
   const bool lacks_pgpool = model::traits_of(context.cluster).has_pools && !context.pgpool.runs();
-  return lacks_pgpool ? Fitness::partly : Fitness::whole;
+  return lacks_pgpool || context.self.witness ? Fitness::partly : Fitness::whole;
 }
 
 }  // namespace

@@ -21,6 +21,7 @@
 #include "node/act/replication/slots.hpp"
 #include "node/act/replication/synchronous_standbys.hpp"
 #include "node/act/self_check/report_self.hpp"
+#include "node/act/witness/catch_up.hpp"
 #include "node/decide/election.hpp"
 #include "node/observe/server.hpp"
 #include "plan/failover_plan.hpp"
@@ -50,6 +51,7 @@ class FailoverRun {
  private:
   [[nodiscard]] model::Observation poll() const;
   [[nodiscard]] model::Observation observe_locked() const;
+  [[nodiscard]] model::NodeState observe_witness(const model::Node& witness) const;
   void poll_and_decide();
   void wait_for_starting_servers();
   [[nodiscard]] bool is_waited_for(const model::NodeState& each) const;
@@ -59,6 +61,7 @@ class FailoverRun {
   [[nodiscard]] model::Error refusal(const std::string& reason) const;
   [[nodiscard]] model::Result<void> replace();
   [[nodiscard]] model::Result<void> elect_and_promote();
+  [[nodiscard]] model::Result<void> catch_up();
   void drop(const model::Error& error);
   [[nodiscard]] decide::Election elect(const model::Observation& frozen) const;
   [[nodiscard]] std::string veto_reason(const decide::Election& election,
@@ -120,9 +123,18 @@ model::NodeState FailoverRun::with_former_primary(model::NodeState state) const 
   return state;
 }
 
+model::NodeState FailoverRun::observe_witness(const model::Node& witness) const {
+  if (!secured_) return seen_.at(witness.id);
+  model::Result<model::ServerState> answer =
+      std::unexpected(model::Error{.what = "it is not frozen", .node = witness.name});
+  if (const auto frozen = standbys_.frozen_witness()) answer = *frozen;
+  return with_former_primary(observe::node_state(context_.cluster, witness, answer));
+}
+
 // Observes the nodes for the election.
 // - A locked standby is asked over the session that holds its lock.
-// - Any other standby counts as silent: another failover may promote it.
+// - Any other standby that may lead counts as silent: another failover may promote it.
+// - The witness counts with its answer to the freeze.
 // - A writer is asked again: no standby may be promoted beside it.
 // - After a long wait, all other nodes are asked whether they accept writes by now.
 model::Observation FailoverRun::observe_locked() const {
@@ -130,6 +142,9 @@ model::Observation FailoverRun::observe_locked() const {
   const auto ask = [&](const model::Node& node) {
     model::Result<model::ServerState> answer = std::unexpected(
         model::Error{.what = "this failover holds no lock on it", .node = node.name});
+    if (node.witness) return observe_witness(node);
+    if (const auto& before = seen_.at(node.id); before.is_standby() && !node.may_lead())
+      answer = *before.server;
     ports::SqlSession* session = standbys_.session(node.id);
     const bool wrote = seen_.at(node.id).accepts_writes();
     if (wrote || (is_old && session == nullptr && node.id != call_.node_id)) {
@@ -150,8 +165,9 @@ model::Observation FailoverRun::observe_locked() const {
 model::Result<void> FailoverRun::run(const MayReplace& may_replace) {
   poll_and_decide();
   if (decision_.action == decide::FailoverAction::replace) wait_for_starting_servers();
-  // A witness counts only while it hears new messages. Those from before the fault expire.
-  const auto patience = context_.deadline.within(settings::witness_age(timers_) + poll_timeout_);
+  // A standby speaks for the primary only while it hears new messages. Those from before the fault
+  // expire.
+  const auto patience = context_.deadline.within(settings::hearing_age(timers_) + poll_timeout_);
   const auto decided = [&] {
     if (decision_.action == decide::FailoverAction::wait) poll_and_decide();
     return decision_.action != decide::FailoverAction::wait;
@@ -168,7 +184,7 @@ model::Result<void> FailoverRun::run(const MayReplace& may_replace) {
 // A starting server may have been promoted earlier, and be primary in a moment. A crashed standby
 // is restarted in place, and the proof may need it. Waiting costs less than a refusal.
 bool FailoverRun::is_waited_for(const model::NodeState& each) const {
-  if (each.id == call_.node_id || !each.silence) return false;
+  if (each.id == call_.node_id || !each.silence || !each.may_lead) return false;
   if (ports::is_starting(*each.silence)) return true;
   return observe::is_refused(*each.silence) &&
          decide::too_few_standbys(seen_, call_.node_id, context_.cluster.replication);
@@ -196,7 +212,7 @@ void FailoverRun::poll_and_decide() {
 
 decide::FailoverDecision FailoverRun::decide(const model::Observation& seen) const {
   return decide::decide_failover(call_, seen, context_.cluster.replication,
-                                 settings::witness_age(timers_).count());
+                                 settings::hearing_age(timers_).count());
 }
 
 // The previous holder of the failover lock may have finished the job.
@@ -230,8 +246,10 @@ model::Result<void> FailoverRun::replace() {
   if (!objection.empty()) return refuse(objection);
   // All may only be busy. A fence would then stop the one server that can go on.
   const auto& silence = seen_.at(call_.node_id).silence;
-  if (silence && silence->kind == model::ErrorKind::no_answer &&
-      std::ranges::none_of(seen_.nodes, &model::NodeState::is_standby))
+  const bool has_no_candidate = std::ranges::none_of(seen_.nodes, &model::NodeState::is_candidate);
+  // Nor is a witness frozen without the lock on a standby.
+  if (has_no_candidate && ((silence && silence->kind == model::ErrorKind::no_answer) ||
+                           context_.cluster.witness() != nullptr))
     return refuse("no standby answers");
   if (auto locked = standbys_.lock(); !locked) return locked;
   const auto done = is_done_already();
@@ -266,7 +284,8 @@ std::string FailoverRun::veto_reason(const decide::Election& election,
                                 .lost_was_fenced_before = old_primary_.was_fenced_before()};
   for (auto& each : question.before.nodes) {
     if (election.verdict.loss == model::Loss::none) break;
-    if (each.id == call_.node_id || !each.silence || observe::is_out_of_reach(*each.silence))
+    if (each.id == call_.node_id || !each.may_lead || !each.silence ||
+        observe::is_out_of_reach(*each.silence))
       continue;
     each.stopped = ask_stopped_server(context_, node(each.id), kStoppedServerTimeout);
     if (!each.stopped && came_up(context_, node(each.id))) question.just_started = each.name;
@@ -286,6 +305,17 @@ void FailoverRun::drop(const model::Error& error) {
   standbys_.drop(left == nullptr ? winner_ : left->id);
 }
 
+// If a person allows a loss, the election goes on without the witness.
+model::Result<void> FailoverRun::catch_up() {
+  const auto done = carry_out(plan::catch_up(winner_));
+  if (done) return {};
+  if (context_.cluster.replication.durability == model::Durability::required)
+    return refuse(node(winner_).name + " lacks WAL that the witness has confirmed, and cannot " +
+                  "catch up: " + done.error().what);
+  standbys_.drop(context_.cluster.witness()->id);
+  return {};
+}
+
 // A candidate that fails before its promotion begins is dropped. The election is then repeated,
 // because the proof held for that candidate only.
 model::Result<void> FailoverRun::elect_and_promote() {
@@ -297,6 +327,10 @@ model::Result<void> FailoverRun::elect_and_promote() {
     const auto election = elect(frozen);
     if (const auto reason = veto_reason(election, frozen); !reason.empty()) return refuse(reason);
     winner_ = election.candidates.front();
+    if (election.lacks_wal) {
+      if (auto done = catch_up(); !done) return done;
+      continue;
+    }
     claim_ = {frozen.at(winner_).server->timeline.number + 1};
     new_history_.reset();
     context_.log.info("node={} is elected: {}", node(winner_).name, election.reason);
@@ -393,6 +427,9 @@ model::Result<void> FailoverRun::perform(const plan::Step& step) {
       return standbys_.unfreeze(step.node);
     case plan::StepKind::release:
       return old_primary_.release();
+    case plan::StepKind::catch_up:
+      return witness::catch_up(context_, *standbys_.session(step.node), node(step.node),
+                               standbys_.frozen_witness().value_or(model::ServerState{}).receive);
     case plan::StepKind::slots:
       return make_peer_slots(context_, *standbys_.session(step.node), node(step.node));
     case plan::StepKind::synchronous:

@@ -34,7 +34,7 @@ model::Result<FailoverLock> FailoverLock::take(const Context& context,
                                                const model::Observation& observation, int lost_id) {
   std::vector<const model::Node*> standbys;
   for (const auto& state : observation.nodes)
-    if (state.id != lost_id && state.is_standby())
+    if (state.id != lost_id && state.is_candidate())
       standbys.push_back(&context.cluster.at(state.id));
   auto sessions = ports::at_once(context.runner, standbys, [&](const model::Node* node) {
     return context.sql.connect(superuser_at(context, *node), context.deadline);

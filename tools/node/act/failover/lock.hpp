@@ -9,9 +9,9 @@
 
 namespace pgmahout::act {
 
-/// The failover lock: an advisory lock on every standby that answers, each held by an open session.
-/// Two failovers that share a standby exclude each other, wherever they run. The lock ends with the
-/// process, because a server drops the locks of a broken connection.
+/// The failover lock: an advisory lock on every standby that answers and may lead, each held by an
+/// open session. Two failovers that share a standby exclude each other, wherever they run. The lock
+/// ends with the process, because a server drops the locks of a broken connection.
 class FailoverLock {
  public:
   /// Locks in the order of node ids, to avoid a deadlock. Refused if another failover holds a lock.

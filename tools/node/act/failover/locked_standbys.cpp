@@ -4,9 +4,11 @@
 #include <vector>
 
 #include "decide/present_primary.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/failover/freeze.hpp"
 #include "node/act/failover/promote.hpp"
 #include "node/act/replication/repoint.hpp"
+#include "node/act/witness/own_word.hpp"
 #include "node/decide/election.hpp"
 
 namespace pgmahout::act {
@@ -35,7 +37,9 @@ void LockedStandbys::note_freeze(int id, const model::Result<void>& result) {
   if (!result && result.error().kind == model::ErrorKind::failed) unfrozen_.insert(id);
 }
 
+// The witness thaws by itself when it finds the standby unlocked.
 model::Result<void> LockedStandbys::unfreeze(int id) const {
+  if (node(id).witness) return {};
   return repoint_locked(context_, id, followed_by(id));
 }
 
@@ -46,7 +50,25 @@ const model::Node& LockedStandbys::followed_by(int standby) const {
   return followed == nullptr ? node(lost_id_) : *followed;
 }
 
-model::Result<void> LockedStandbys::freeze_one(int id) const {
+std::optional<model::ServerState> LockedStandbys::frozen_witness() const {
+  return witness_ && !dropped_.contains(context_.cluster.witness()->id) ? witness_ : std::nullopt;
+}
+
+model::Result<void> LockedStandbys::freeze_witness(const model::Node& witness) {
+  model::Timeline newest;
+  for (const auto& each : seen_.nodes)
+    if (each.server && each.confirms) newest = std::max(newest, each.server->timeline);
+  const Context bounded = within(context_, kFreezeTimeout);
+  const witness::FreezeOrder order{node(lost_id_).name, newest.number};
+  auto state = witness.id == context_.self.id
+                   ? witness::freeze(bounded, node(lost_id_), newest)
+                   : state_of_witness(ask_agent(bounded, witness, agent::to_wire(order)));
+  if (state) witness_ = *state;
+  return model::without_value(state);
+}
+
+model::Result<void> LockedStandbys::freeze_one(int id) {
+  if (node(id).witness) return freeze_witness(node(id));
   ports::SqlSession* session = lock_.at(id);
   const auto& seen = seen_.at(id).server;
   if (session != nullptr)
@@ -70,7 +92,8 @@ model::Result<void> LockedStandbys::repoint_locked(const Context& context, int i
 model::Result<void> LockedStandbys::promote_winner(int id, model::Timeline claim) {
   if (auto done = lock_.renew(id, dropped_, context_.deadline.within(kFreezeTimeout)); !done)
     return done;
-  if (!decide::needs_claims(context_.cluster.nodes.size(), context_.cluster.replication))
+  if (!decide::needs_claims(context_.cluster.confirmers_beside(lost_id_),
+                            context_.cluster.replication))
     return promote(context_, *lock_.at(id), node(id), [&] { let_others_follow(id); });
   const auto claimed =
       lock_.claim(claim, node(id), dropped_, context_.deadline.within(kFreezeTimeout));

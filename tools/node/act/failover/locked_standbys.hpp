@@ -8,7 +8,8 @@
 
 namespace pgmahout::act {
 
-/// The standbys that one failover has locked, and what it has done to each.
+/// The standbys that one failover has locked, and what it has done to each. A witness has no lock
+/// of its own: it stays frozen for as long as the one standby beside it is locked.
 class LockedStandbys {
  public:
   /// `seen` is the failover's latest observation, and must outlive this object.
@@ -22,8 +23,11 @@ class LockedStandbys {
   /// Whether it is locked, and has failed neither its freeze nor a promotion.
   [[nodiscard]] bool takes_part(int id) const;
 
+  /// The witness's answer to its freeze; nothing before that, or if it takes no part.
+  [[nodiscard]] std::optional<model::ServerState> frozen_witness() const;
+
   /// Several standbys are frozen at once. So note_freeze() takes each result afterwards.
-  [[nodiscard]] model::Result<void> freeze_one(int id) const;
+  [[nodiscard]] model::Result<void> freeze_one(int id);
   void note_freeze(int id, const model::Result<void>& result);
   [[nodiscard]] model::Result<void> unfreeze(int id) const;
 
@@ -42,12 +46,14 @@ class LockedStandbys {
   [[nodiscard]] const model::Node& followed_by(int standby) const;
   [[nodiscard]] model::Result<void> repoint_locked(const Context& context, int id,
                                                    const model::Node& primary) const;
+  [[nodiscard]] model::Result<void> freeze_witness(const model::Node& witness);
   void let_others_follow(int winner);
 
   const Context& context_;
   int lost_id_;
   const model::Observation& seen_;
   FailoverLock lock_;
+  std::optional<model::ServerState> witness_;
   std::set<int> frozen_;
   std::set<int> unfrozen_;   ///< could not be frozen
   std::set<int> dropped_;    ///< could not be promoted

@@ -80,7 +80,7 @@ OldPrimary::OldPrimary(const Context& context, int lost_id, const model::Observa
 model::Result<void> OldPrimary::fence(const Circumstances& now) {
   const bool answers = now.answers;
   const bool is_powerless =
-      decide::is_powerless(now.frozen_standbys, static_cast<int>(context_.cluster.nodes.size()) - 1,
+      decide::is_powerless(now.frozen_standbys, context_.cluster.confirmers_beside(lost_id_),
                            context_.cluster.replication);
   if (is_powerless && is_host_gone()) {
     context_.log.info("node={} is out of reach, and no commit of it is confirmed", lost().name);

@@ -20,7 +20,7 @@ void Silence::add_observation(const model::Observation& seen, ports::TimePoint a
   asked_ = at;
   heard_.clear();
   for (const auto& node : seen.nodes) {
-    if (!node.is_standby()) continue;
+    if (!node.is_confirmer()) continue;
     const auto silence = silence_at(*node.server, longest_);
     heard_[node.id] = silence ? std::optional(at - *silence) : std::nullopt;
   }

@@ -176,7 +176,7 @@ bool CrashWatch::may_be_replaced() const {
 // Judged by the standbys' replies up to the moment the server exited.
 bool CrashWatch::was_replaceable() const {
   const auto last = last_observation_.get();
-  const auto others = static_cast<int>(context_.cluster.nodes.size()) - 1;
+  const int others = context_.cluster.confirmers_beside(context_.self.id);
   return last.is_primary && now() - last.when < kLastObservationLifetime &&
          !decide::too_few_standbys(last.standbys_heard, others, context_.cluster.replication) &&
          may_be_replaced();

@@ -1,6 +1,7 @@
 #include "node/act/guard/disk_watch.hpp"
 
 #include "decide/failover_decision.hpp"
+#include "node/act/ask_nodes.hpp"
 #include "node/act/guard/confirmed.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/journal.hpp"
@@ -16,6 +17,7 @@ constexpr ports::Duration kDiskJudgeInterval{500};
 constexpr ports::Duration kPeerDiskTimeout{1000};
 constexpr ports::Duration kKillTimeout{500};
 
+constexpr const char* kDiskProbeRecord = "disk-probe";
 constexpr const char* kDiskAnswers = "SELECT coalesce((pg_stat_file($1, true)).size, 0) = 0";
 
 }  // namespace
@@ -38,11 +40,14 @@ void DiskWatch::run() {
 
 // Without a server, a copy or a rewind may be at work in the directory.
 void DiskWatch::probe() {
-  if (!context_.server.postmaster()) return;
+  if (!context_.server.postmaster() && !context_.self.witness) return;
   begun_ = context_.deadline.clock().now();
   is_writing_ = true;
   is_paused_ = is_paused(context_);
-  context_.server.write_to_disks();
+  if (context_.self.witness)
+    std::ignore = context_.store.write(kDiskProbeRecord, "");
+  else
+    context_.server.write_to_disks();
   is_writing_ = false;
   const auto confirmed = last_observation_.get().confirmed;
   const bool is_further =
@@ -79,6 +84,10 @@ bool DiskWatch::is_time_to_give_up(ports::Duration waited) {
 }
 
 bool DiskWatch::is_fit(const model::Node& node) const {
+  if (node.witness) {
+    const auto told = ask_through_agent(context_, node, 2 * kPeerDiskTimeout);
+    return told.server || (told.stopped && !told.confirms);
+  }
   const auto rows = ports::query(context_.sql, superuser_at(context_, node),
                                  {kDiskAnswers, {trouble_path(context_, model::kDiskTrouble)}},
                                  context_.deadline.within(kPeerDiskTimeout));
@@ -87,14 +96,17 @@ bool DiskWatch::is_fit(const model::Node& node) const {
 
 // They need a quorum without this node, and in place of a primary the proof.
 bool DiskWatch::others_can_go_on() const {
-  const auto answers =
-      ports::at_once(context_.runner, peers(context_),
-                     [&](const model::Node* node) { return is_fit(*node) ? 1 : 0; });
-  const auto fit = static_cast<int>(std::ranges::count(answers, 1));
-  const auto others = static_cast<int>(answers.size());
-  if (2 * fit <= others + 1) return false;
-  return !last_observation_.get().is_primary ||
-         !decide::too_few_standbys(fit, others, context_.cluster.replication);
+  const auto& cluster = context_.cluster;
+  auto fit = ports::at_once(context_.runner, peers(context_), [&](const model::Node* node) {
+    return is_fit(*node) ? node : nullptr;
+  });
+  std::erase(fit, nullptr);
+  if (2 * fit.size() <= cluster.nodes.size()) return false;
+  if (!last_observation_.get().is_primary) return true;
+  std::erase_if(fit, [&](const model::Node* node) { return !cluster.confirms(*node); });
+  return !decide::too_few_standbys(static_cast<int>(fit.size()),
+                                   cluster.confirmers_beside(context_.self.id),
+                                   cluster.replication);
 }
 
 // The log comes second: it may be on that disk too.

@@ -16,9 +16,9 @@ constexpr ports::Duration kFreezeWatchInterval{250};
 constexpr ports::Duration kFreezePollTimeout{400};
 constexpr ports::Duration kFreezeFenceTimeout{3000};
 
-bool can_commit_alone(const model::Cluster& cluster) {
-  const auto others = static_cast<int>(cluster.nodes.size()) - 1;
-  return !decide::is_powerless(others, others, cluster.replication);
+bool can_commit_alone(const Context& context) {
+  const int others = context.cluster.confirmers_beside(context.self.id);
+  return !decide::is_powerless(others, others, context.cluster.replication);
 }
 
 }  // namespace
@@ -27,7 +27,7 @@ FreezeWatch::FreezeWatch(const Context& context, const LastObservation& last_obs
     : context_(context), last_observation_(last_observation), poller_(context) {}
 
 void FreezeWatch::run() {
-  if (can_commit_alone(context_.cluster))
+  if (can_commit_alone(context_))
     poll_until_stopped(*this, context_.deadline, kFreezeWatchInterval);
 }
 

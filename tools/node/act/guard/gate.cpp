@@ -60,11 +60,11 @@ void ask_peers(const Context& context, decide::GateQuestion& question) {
       answering.push_back(context.cluster.find(peer.name));
   question.seen = {};
   for (const auto& node : context.cluster.nodes)
-    question.seen.nodes.push_back({.name = node.name, .id = node.id});
+    question.seen.nodes.push_back(model::unobserved(context.cluster, node));
   question.starting.clear();
   for (const auto& peer : ask_all(answering)) {
     question.seen.nodes.at(static_cast<std::size_t>(peer.id)) = peer;
-    if (is_starting(peer)) question.starting = peer.name;
+    if (is_starting(peer) && peer.confirms) question.starting = peer.name;
   }
 }
 
@@ -73,7 +73,7 @@ void ask_slow_starters(const Context& context, decide::GateQuestion& question) {
   question.starting.clear();
   question.still_starting.clear();
   for (const auto& peer : question.seen.nodes)
-    if (is_starting(peer))
+    if (is_starting(peer) && peer.confirms)
       question.still_starting[peer.name] =
           ask_timeline(context, *context.cluster.find(peer.name), 2 * kPeerQueryTimeout);
 }

@@ -20,7 +20,8 @@ std::optional<decide::Offer> answer_health_check(const Context& context,
                         .is_primary = observed.is_primary,
                         .is_accepted = observed.is_accepted,
                         .behind = observed.behind,
-                        .without_primary_ms = observed.without_primary_ms},
+                        .without_primary_ms = observed.without_primary_ms,
+                        .serves_reads = context.self.serves_reads()},
                        most_behind);
 }
 

@@ -59,7 +59,8 @@ bool was_fenced_by_restore(const Context& context) {
 
 int streaming_nodes(const model::Cluster& cluster, const ports::Rows& rows) {
   return static_cast<int>(std::ranges::count_if(rows.rows, [&](const ports::Row& row) {
-    return cluster.find(row.at(0).value_or("")) != nullptr;
+    const auto* node = cluster.find(row.at(0).value_or(""));
+    return node != nullptr && cluster.confirms(*node);
   }));
 }
 
@@ -70,8 +71,9 @@ std::string UnheardNodeTracker::poll(const model::Observation& seen, int self,
   auto silent = observe::out_of_reach(seen);
   const auto answered_for = all_hosts_answer_.poll(silent.empty(), now);
   if (!silent.empty() || answered_for >= kServerBootGrace) return silent;
-  const auto starting = std::ranges::find_if(
-      seen.nodes, [&](const model::NodeState& node) { return !node.server && node.id != self; });
+  const auto starting = std::ranges::find_if(seen.nodes, [&](const model::NodeState& node) {
+    return node.confirms && !node.server && node.id != self;
+  });
   return starting == seen.nodes.end() ? "" : starting->name;
 }
 

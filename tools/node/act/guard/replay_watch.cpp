@@ -36,7 +36,11 @@ constexpr const char* kEndObstacles = R"(
 
 }  // namespace
 
-void ReplayWatch::run() { poll_until_stopped(*this, context_.deadline, kReplayWatchInterval); }
+// No client waits for a delayed standby.
+void ReplayWatch::run() {
+  if (!context_.self.is_delayed())
+    poll_until_stopped(*this, context_.deadline, kReplayWatchInterval);
+}
 
 void ReplayWatch::poll() {
   const auto observed = last_observation_.get();

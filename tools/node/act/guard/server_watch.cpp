@@ -158,10 +158,11 @@ std::optional<ServerWatch::Answer> ServerWatch::ask(const Context& bounded) {
     const std::string name = row.text();
     answer.replies[name] = row.text();
     const auto flushed = model::parse_lsn(row.text());
-    if (!flushed || context_.cluster.find(name) == nullptr) continue;
+    const auto* standby = context_.cluster.find(name);
+    if (!flushed || standby == nullptr) continue;
     if (row.flag())
       answer.is_overtaken = true;
-    else
+    else if (context_.cluster.confirms(*standby))
       answer.flushed.push_back(*flushed);
   }
   return answer;
@@ -256,7 +257,8 @@ void ServerWatch::record_replies(const Answer& answer) {
 int ServerWatch::standbys_heard() const {
   return static_cast<int>(std::ranges::count_if(peers(context_), [&](const model::Node* node) {
     const auto reply = replies_.find(node->name);
-    return reply != replies_.end() && since(reply->second.heard, now()) < kStandbyReplyLifetime;
+    return context_.cluster.confirms(*node) && reply != replies_.end() &&
+           since(reply->second.heard, now()) < kStandbyReplyLifetime;
   }));
 }
 
@@ -264,7 +266,7 @@ int ServerWatch::standbys_heard() const {
 // time.
 decide::Contact ServerWatch::contact(const Context& bounded) const {
   decide::Contact contact{.standbys_heard = standbys_heard(),
-                          .other_nodes = static_cast<int>(peers(bounded).size())};
+                          .other_nodes = bounded.cluster.confirmers_beside(bounded.self.id)};
   if (!decide::standbys_suffice(contact, context_.cluster.replication))
     contact.quorum = has_quorum_(within(context_, kServerAnswerTimeout));
   return contact;

@@ -79,7 +79,8 @@ model::Result<void> await_standbys(const Context& context, const std::vector<std
 
 std::vector<std::string> slots_of_peers(const Context& context) {
   std::vector<std::string> slots;
-  for (const auto* node : peers(context)) slots.push_back(node->slot_name);
+  for (const auto* node : peers(context))
+    if (context.cluster.confirms(*node)) slots.push_back(node->slot_name);
   return slots;
 }
 

@@ -2,6 +2,7 @@
 
 #include "model/byte_text.hpp"
 #include "model/json.hpp"
+#include "model/node_report.hpp"
 #include "model/parse.hpp"
 #include "model/stack.hpp"
 #include "render/patroni_files.hpp"
@@ -156,6 +157,7 @@ model::Result<model::WatchdogView> ask_leadership(const Context& context) {
 }
 
 model::Result<model::BackendViews> ask_members(const Context& context) {
+  if (!context.self.has_server()) return std::unexpected(model::not_asked());
   const auto cluster = ask_patroni(context, "GET", "/cluster");
   if (!cluster) return std::unexpected(cluster.error());
   model::BackendViews views;

@@ -47,18 +47,27 @@ class Upkeep {
     if (const auto config = read_key(bounded, "config"); config && !config->value.empty()) {
       const auto settings = model::parse_json(config->value);
       report(mirror_pause(model::field(settings, "pause", false)));
+      if (context_.self.witness) return;
       const bool strict = model::field(settings, kStrictSetting, false);
       const auto named = name_standbys(strict);
       is_as_strict_as_wanted_ =
           named && render::patroni_settings(context_.cluster).at(kStrictSetting) == strict;
       report(named);
     }
-    const auto* leader = context_.cluster.find(key->value);
+    if (context_.self.has_server()) look_after_server(bounded, context_.cluster.find(key->value));
+  }
+
+ private:
+  void look_after_server(const Context& bounded, const model::Node* leader) {
     const auto seen = poll_servers(with_sql_port(bounded, sessions_), kUpkeepInterval);
     stop_if_gone_back(with_sql_port(bounded, sessions_), seen);
     if (leader == nullptr || !seen.at(leader->id).accepts_writes()) return not_streaming_.restart();
     const auto streams = [&](const model::NodeState& node) {
-      return node.streams_from(leader->name);
+      return node.streams_from(leader->name) || node.is_on_its_way_to(seen.at(leader->id)) ||
+             node.is_held_back();
+    };
+    const auto confirms = [&](const model::NodeState& node) {
+      return node.confirms && streams(node);
     };
     const auto& self = seen.at(context_.self.id);
     const bool leads = leader->id == self.id;
@@ -75,14 +84,13 @@ class Upkeep {
       report(record_promotion(bounded));
       report(keeps_removed
                  ? expire_absent_members(bounded)
-                 : write_settings_to_etcd(bounded, std::ranges::count_if(seen.nodes, streams) >=
+                 : write_settings_to_etcd(bounded, std::ranges::count_if(seen.nodes, confirms) >=
                                                        context_.cluster.replication.confirmations));
     } else if (needs_rejoin(self, not_streaming)) {
       rejoin(*leader);
     }
   }
 
- private:
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
   template <typename Value>

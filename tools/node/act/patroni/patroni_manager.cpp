@@ -52,7 +52,7 @@ model::Result<void> order_switchover(const Context& context, const model::Node& 
 const model::Node* candidate_for(const Context& context, const ManualFailover& wanted) {
   const auto holder = patroni::read_key(context, "leader").value_or(patroni::Key{}).value;
   auto nodes = poll_servers(context).nodes;
-  std::erase_if(nodes, [](const auto& node) { return !node.is_standby(); });
+  std::erase_if(nodes, [](const auto& node) { return !node.is_candidate(); });
   const auto best = std::ranges::max_element(nodes, {}, [&](const model::NodeState& node) {
     const auto position = node.server->position();
     return std::tuple(node.name == holder, position.timeline, position.lsn,
@@ -105,6 +105,7 @@ model::Result<ManualFailoverOutcome> order_failover(const Context& context,
 
 // Only waits: Patroni and HAProxy add a node by themselves.
 model::Result<void> await_member(const Context& context, const model::Node& node) {
+  if (!node.is_backend()) return {};
   const auto is_member = [&] {
     const auto members = patroni::ask_members(context);
     return members && members->at(static_cast<std::size_t>(node.id)).up;

@@ -44,9 +44,10 @@ std::optional<decide::Voters> voters_of(const Context& context, const nlohmann::
   std::istringstream names(model::field<std::string>(sync, "sync_standby", ""));
   for (std::string name; std::getline(names, name, ',');) voters.names.push_back(name);
   if (!voters.names.front().empty()) return voters;
-  for (const auto& node : context.cluster.nodes) voters.names.push_back(node.name);
+  for (const auto& node : context.cluster.nodes)
+    if (node.may_lead()) voters.names.push_back(node.name);
   const bool always_confirmed = replication.standbys_lost == model::StandbysLost::block;
-  voters.needed = static_cast<int>(context.cluster.nodes.size()) -
+  voters.needed = context.cluster.confirmers_beside(context.self.id) + 1 -
                   (always_confirmed ? replication.confirmations : 0);
   return voters;
 }
@@ -129,7 +130,7 @@ class PromotionGate {
 
   [[nodiscard]] decide::PromotionDecision decide_now() const {
     const auto is_known = [](const model::NodeState& node) {
-      return node.server || (node.silence && observe::is_refused(*node.silence));
+      return !node.may_lead || node.server || (node.silence && observe::is_refused(*node.silence));
     };
     return decide::decide_promotion({.seen = seen_,
                                      .before = before_,
@@ -147,7 +148,7 @@ class PromotionGate {
     if (seen_.has_writer()) return;
     for (const auto* node : peers(context_)) {
       const auto& server = seen_.at(node->id).server;
-      if (!server || server->follows == context_.self.name) continue;
+      if (!server || node->is_delayed() || server->follows == context_.self.name) continue;
       if (const auto done = repoint(within(context_, kRoundTimeout), *node, context_.self); !done)
         context_.log.warn("{} does not follow yet: {}", node->name, done.error().what);
     }

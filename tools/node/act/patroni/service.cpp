@@ -78,7 +78,7 @@ std::string sign_of_outdated_primary(const Context& context, const model::Contro
   if (control.was_standby || context.server.postmaster() || context.server.is_fresh_copy())
     return "";
   const model::Observation others{
-      ports::at_once(context.runner, peers(context), [&](const model::Node* node) {
+      ports::at_once(context.runner, peers_with_server(context), [&](const model::Node* node) {
         const auto state = poll_server(context, *node, kQueryTimeout / 3);
         return state.server || observe::is_out_of_reach(*state.silence)
                    ? state
@@ -225,7 +225,7 @@ model::Result<void> forget_leaders(const Context& context) {
 }
 
 void inspect(const Context& context, model::NodeInspection& node) {
-  node.patroni = inspect_patroni(within(context, kQueryTimeout));
+  if (context.self.has_server()) node.patroni = inspect_patroni(within(context, kQueryTimeout));
   if (!context.layout.arbiter_service.empty())
     node.etcd = inspect_etcd(within(context, kQueryTimeout));
 }

@@ -172,7 +172,7 @@ class LeaseWatch {
          .host_answers = !silence || !observe::is_out_of_reach(*silence),
          .paused = is_paused(context_),
          .renewed = renewed,
-         .witness_ms = settings::witness_age(timers_).count()});
+         .hearing_ms = settings::hearing_age(timers_).count()});
   }
 
   // Revokes the lease by its id and never deletes the key: a leader whose lease is alive would not

@@ -25,7 +25,7 @@ void HealthCheckTrigger::poll() {
   const auto now = context_.deadline.clock().now();
   const ports::Duration check = timers_.checked_after + settings::tolerated_pause(timers_);
   for (const auto& node : poll.seen.nodes) {
-    if (node.server) {
+    if (node.server || !context_.cluster.at(node.id).is_backend()) {
       silent_.erase(node.id);
       continue;
     }

@@ -151,6 +151,10 @@ void LostHostDetacher::poll(const std::set<int>& silent) {
 }
 
 void LostHostDetacher::detach(int node) {
+  if (!context_.cluster.at(node).is_backend()) {
+    detached_.insert(node);
+    return;
+  }
   const auto& name = context_.cluster.at(node).name;
   context_.log.warn("the host of {} is unreachable: detaching it from Pgpool-II now", name);
   const auto sent =

@@ -107,20 +107,21 @@ void LeaderRepair::poll() {
 bool LeaderRepair::answers_pcp() {
   if (!context_.pgpool.runs()) return true;
   const auto ask = [&] {
-    return ask_backend_view(within(context_, kPgpoolQueryTimeout), context_.self);
+    const auto& backend = context_.self.is_backend() ? context_.self : context_.cluster.at(0);
+    return ask_backend_view(within(context_, kPgpoolQueryTimeout), backend);
   };
   return own_view_.get(context_.pgpool, now(), kStableCacheLifetime, ask).has_value();
 }
 
-// No standby is promoted while a witness hears the primary, and clients connect to this host, so
+// No standby is promoted while one of them hears the primary, and clients connect to this host, so
 // only another leader helps them. Pgpool-II elects it by its own rules.
 void LeaderRepair::yield(const model::Observation& seen) {
   const auto timers = settings::effective_timers(context_.cluster);
   if (!timers) return;
-  const auto heard = decide::heard_elsewhere(seen, settings::witness_age(*timers).count());
+  const auto heard = decide::heard_elsewhere(seen, settings::hearing_age(*timers).count());
   const auto since = cut_off_.poll(heard.has_value(), now());
   if (!heard || since < kYieldDelay || !yield_.is_due(now())) return;
-  const auto reason = heard->silent->name + " does not answer here, and " + heard->witness->name +
+  const auto reason = heard->silent->name + " does not answer here, and " + heard->standby->name +
                       " hears it: this host must give up leadership";
   if (kill_and_restart_pgpool(context_, reason)) yield_.failed(now());
 }

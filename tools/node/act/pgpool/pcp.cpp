@@ -82,7 +82,7 @@ model::Result<model::BackendView> ask_backend_view(const Context& context,
 
 model::Result<model::BackendViews> ask_pgpool_view(const Context& context) {
   model::BackendViews views;
-  for (const auto& node : context.cluster.nodes) {
+  for (const auto& node : context.cluster.backends()) {
     const auto view = ask_backend_view(context, node);
     if (!view) return std::unexpected(view.error());
     views.push_back(*view);
@@ -99,6 +99,7 @@ model::Result<model::BackendViews> ask_pgpool_view_of(const Context& context,
 
 model::Result<void> attach(const Context& context, const model::Node& node,
                            const std::function<bool()>& may_be) {
+  if (!node.is_backend()) return {};
   model::Error last{.what = "Pgpool-II does not show the node as up", .node = node.name};
   const auto attached = [&] {
     if (is_up(context, node)) return true;

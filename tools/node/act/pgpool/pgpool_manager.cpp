@@ -24,6 +24,7 @@
 #include "node/act/pgpool/vip_watch.hpp"
 #include "node/act/pgpool/watchdog_view.hpp"
 #include "node/act/restart.hpp"
+#include "node/act/witness/wal_keeper.hpp"
 #include "node/ports/echo.hpp"
 
 namespace pgmahout::act {
@@ -75,30 +76,36 @@ void end_pgpool(const Context& context) {
 // - stops a server that is cut off or hangs, or whose disk does;
 // - clears the way for the replay of a standby that does not stream;
 // - pings the other hosts and reports unreachable ones to the local watchdog.
+// On a witness it runs the WAL receiver in place of a server.
 // `last_observation` always holds its latest observation of the server.
 // One thread per task: a query to a hung server must not delay noticing its exit.
 model::Result<void> watch(const Context& context, ports::Echo& echo,
                           LastObservation& last_observation) {
   const auto timers = settings::effective_timers(context.cluster);
   if (!timers) return std::unexpected(timers.error());
+  VipWatch vip(context);
+  DiskWatch disk(context, *timers, last_observation, end_pgpool);
+  const auto watch_vip = [&] {
+    if (model::pgpool_moves_vip(context.cluster))
+      poll_until_stopped(vip, context.deadline, kVipWatchInterval);
+  };
+  const auto watch_hosts = [&] {
+    if (numbers_nodes(context.cluster)) watch_others(context, *timers, echo);
+  };
+  if (context.self.witness) {
+    context.runner.run(
+        {[&] { witness::WalKeeper(context).run(); }, [&] { disk.run(); }, watch_vip, watch_hosts});
+    return {};
+  }
   CrashWatch crash_watch(context, last_observation);
   ServerWatch server_watch(context, *timers, last_observation);
   FreezeWatch freeze(context, last_observation);
-  VipWatch vip(context);
-  DiskWatch disk(context, *timers, last_observation, end_pgpool);
   ReplayWatch replay(context, last_observation);
   context.log.info("watching {}", context.layout.postgresql_service);
   context.runner.run(
       {[&] { poll_until_stopped(crash_watch, context.deadline, kCrashWatchInterval); },
        [&] { server_watch.run(); }, [&] { freeze.run(); }, [&] { disk.run(); },
-       [&] { replay.run(); },
-       [&] {
-         if (model::pgpool_moves_vip(context.cluster))
-           poll_until_stopped(vip, context.deadline, kVipWatchInterval);
-       },
-       [&] {
-         if (numbers_nodes(context.cluster)) watch_others(context, *timers, echo);
-       }});
+       [&] { replay.run(); }, watch_vip, watch_hosts});
   return {};
 }
 
@@ -114,7 +121,7 @@ model::Result<void> heal(const Context& context, const NewShell& new_shell) {
   ClusterPoller poller(context);
   SelfAttach self_attach(context);
   NodeRoleRepair node_role_repair(context, poller, [&](ports::Duration settled, int primary) {
-    self_attach.poll(settled, primary);
+    if (context.self.is_backend()) self_attach.poll(settled, primary);
   });
   LeaderRepair leader_repair(context, poller);
   PgpoolViewRepair view_repair(context);
@@ -123,7 +130,10 @@ model::Result<void> heal(const Context& context, const NewShell& new_shell) {
   HealthCheckTrigger health(context, poller, *timers);
   context.log.info("looking after {}", context.self.name);
   context.runner.run(
-      {[&] { poll_until_stopped(node_role_repair, context.deadline, kRepairInterval); },
+      {[&] {
+         if (context.self.has_server())
+           poll_until_stopped(node_role_repair, context.deadline, kRepairInterval);
+       },
        [&] { poll_until_stopped(leader_repair, context.deadline, kRepairInterval); },
        [&] { poll_until_stopped(view_repair, context.deadline, kViewRepairInterval); },
        [&] { poll_until_stopped(sessions, context.deadline, kSessionWatchInterval); },
@@ -135,9 +145,11 @@ model::Result<void> heal(const Context& context, const NewShell& new_shell) {
 
 // One PCP session per node, all in parallel.
 model::Result<model::BackendViews> ask_all_views(const Context& context) {
-  const auto answers =
-      ports::at_once(context.runner, context.cluster.nodes,
-                     [&](const model::Node& node) { return ask_backend_view(context, node); });
+  std::vector<const model::Node*> backends;
+  for (const auto& node : context.cluster.backends()) backends.push_back(&node);
+  const auto answers = ports::at_once(context.runner, backends, [&](const model::Node* node) {
+    return ask_backend_view(context, *node);
+  });
   model::BackendViews views;
   for (const auto& answer : answers) {
     if (!answer) return std::unexpected(answer.error());

@@ -81,7 +81,8 @@ LocalNode::LocalNode(model::Cluster cluster, std::size_t self, spdlog::logger& l
       watchdog_(layout_, cluster_.pgpool.watchdog_port),
       store_(layout_.state),
       http_(layout_.tls + model::kMembersAuthorityFile,
-            layout_.tls + model::kMemberCertificateFile) {}
+            layout_.tls + model::kMemberCertificateFile),
+      kept_wal_(layout_, cluster_.postgresql.data_directory + "/pg_wal") {}
 
 model::Result<std::unique_ptr<LocalNode>> LocalNode::open(const LocalNodeOptions& options,
                                                           spdlog::logger& log) {
@@ -114,7 +115,8 @@ Context LocalNode::context(const ports::Deadline& deadline) {
           .manager = manager_of(cluster_),
           .deadline = deadline,
           .log = log_,
-          .http = &http_};
+          .http = &http_,
+          .kept_wal = &kept_wal_};
 }
 
 }  // namespace pgmahout::act

@@ -9,6 +9,7 @@
 #include "node/act/context.hpp"
 #include "node/ports/local/curl_http.hpp"
 #include "node/ports/local/pgpool_process.hpp"
+#include "node/ports/local/received_wal.hpp"
 #include "node/ports/local/systemd_server.hpp"
 #include "node/ports/local/watchdog_socket.hpp"
 #include "ports/local/network_devices.hpp"
@@ -68,6 +69,7 @@ class LocalNode {
   ports::local::NetworkDevices addresses_;
   ports::FileStore store_;
   ports::local::CurlHttp http_;
+  ports::local::ReceivedWal kept_wal_;
   ports::ThreadRunner runner_;
 };
 

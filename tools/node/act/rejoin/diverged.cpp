@@ -278,4 +278,22 @@ model::Result<std::string> keep(const Context& context, const Diverged& diverged
   return std::unexpected(done.error());
 }
 
+model::Result<void> trim(const Context& context, const Diverged& diverged,
+                         const model::TimelineHistory& own, std::uint64_t segment_bytes) {
+  auto files = find_files(context, diverged, own, segment_bytes);
+  if (!files) return std::unexpected(files.error());
+  std::ranges::sort(*files, std::greater{});
+  const auto& fork = diverged.fork;
+  const auto last = model::wal_name({fork.timeline, fork.lsn.bytes / segment_bytes}, segment_bytes);
+  const auto offset = fork.lsn.bytes % segment_bytes;
+  for (const auto& file : *files) {
+    if (file.filename() == history_file_name(fork.timeline)) continue;
+    auto done = file.filename() == last
+                    ? ports::overwrite(file, offset, std::string(segment_bytes - offset, '\0'))
+                    : ports::remove_tree(file);
+    if (!done) return done;
+  }
+  return ports::sync_directory(fs::path(context.cluster.postgresql.data_directory) / "pg_wal");
+}
+
 }  // namespace pgmahout::act::rejoin

@@ -60,4 +60,10 @@ struct TimelineRange {
                                               const model::TimelineHistory& own,
                                               std::uint64_t segment_bytes);
 
+/// Removes that WAL from a stopped standby that has not replayed it. The last file goes first, so
+/// that an interrupted call leaves WAL without a hole.
+[[nodiscard]] model::Result<void> trim(const Context& context, const Diverged& diverged,
+                                       const model::TimelineHistory& own,
+                                       std::uint64_t segment_bytes);
+
 }  // namespace pgmahout::act::rejoin

@@ -37,7 +37,8 @@ Context not_cut_off(const Context& context) {
 }
 
 bool undoes_something(RejoinAction action) {
-  return action == RejoinAction::rewind || action == RejoinAction::clone;
+  return action == RejoinAction::trim || action == RejoinAction::rewind ||
+         action == RejoinAction::clone;
 }
 
 // These work in the data directory, or replace it.
@@ -96,6 +97,7 @@ class Run {
   [[nodiscard]] model::Result<void> undo_branch(const RejoinState& observed) const;
   [[nodiscard]] model::Result<void> repoint_node(const RejoinState& observed);
   [[nodiscard]] model::Result<void> start_node(const RejoinState& observed);
+  [[nodiscard]] model::Result<void> trim_node(const RejoinState& observed);
   [[nodiscard]] model::Result<void> rewind_node(const RejoinState& observed);
   [[nodiscard]] model::Result<void> clone_node();
   [[nodiscard]] model::Result<void> write_files() const;
@@ -208,6 +210,8 @@ model::Result<void> Run::perform(const RejoinState& observed) {
       return repoint_node(observed);
     case RejoinAction::start:
       return start_node(observed);
+    case RejoinAction::trim:
+      return trim_node(observed);
     case RejoinAction::rewind:
       return rewind_node(observed);
     case RejoinAction::clone:
@@ -275,6 +279,15 @@ model::Result<void> Run::start_node(const RejoinState& observed) {
   if (auto done = write_files(); !done) return done;
   fetch_wal_to_follow(context_, request_.primary, observed.facts);
   return release_and_start();
+}
+
+model::Result<void> Run::trim_node(const RejoinState& observed) {
+  if (auto done = stop(); !done) return done;
+  const auto& facts = observed.facts;
+  if (auto done = trim(steady_, observed.diverged, facts.history, facts.control->wal_segment_bytes);
+      !done)
+    return done;
+  return start_node(observed);
 }
 
 // Keeps an existing fence and creates one otherwise: an unfenced server could be started at any

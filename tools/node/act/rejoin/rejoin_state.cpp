@@ -149,6 +149,7 @@ model::Result<RejoinState> gather_facts(const Context& context, const model::Nod
   RejoinState observed;
   auto& facts = observed.facts;
   facts.policy = context.cluster.rejoin;
+  facts.is_delayed = context.self.is_delayed();
   if (auto done = add_node_facts(context, observed); !done) return std::unexpected(done.error());
   if (auto done = add_primary_facts(context, primary, facts); !done)
     return std::unexpected(done.error());

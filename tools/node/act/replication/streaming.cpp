@@ -15,6 +15,13 @@ model::Lsn reached(const Context& context, const model::Node& standby) {
   return state ? state->position().lsn : model::Lsn{};
 }
 
+bool replays_its_backlog(const Context& context, const model::Node& standby,
+                         const model::Node& primary) {
+  constexpr ports::Duration kPatience{2000};
+  return standby.is_delayed() && poll_server(context, standby, kPatience)
+                                     .is_on_its_way_to(poll_server(context, primary, kPatience));
+}
+
 model::Error not_streaming(const model::Node& standby, const model::Node& primary) {
   return {.kind = model::ErrorKind::failed,
           .what = fmt::format("the standby does not stream from {}", primary.name),
@@ -44,7 +51,8 @@ model::Result<void> wait_until_streaming(const Context& context, const model::No
   auto moved = context.deadline.clock().now();
   bool streams = false;
   const auto settled = [&] {
-    streams = streams_to(context, standby, primary);
+    streams =
+        streams_to(context, standby, primary) || replays_its_backlog(context, standby, primary);
     if (streams) return true;
     const auto now = context.deadline.clock().now();
     if (const auto lsn = reached(context, standby); lsn != last) {

@@ -8,7 +8,8 @@ namespace pgmahout::act {
 [[nodiscard]] bool streams_to(const Context& context, const model::Node& standby,
                               const model::Node& primary);
 
-/// Waits until the standby streams. Gives up early, with error failed, if it makes no progress.
+/// Waits until the standby streams, or until a delayed one replays what it has. Gives up early,
+/// with error failed, if it makes no progress.
 [[nodiscard]] model::Result<void> wait_until_streaming(const Context& context,
                                                        const model::Node& standby,
                                                        const model::Node& primary);

@@ -34,7 +34,7 @@ model::Result<model::LogTail> postgresql_tail(const Context& context) {
 
 // With -C, postgres only parses its configuration and prints one parameter; no server starts.
 std::vector<std::string> config_errors(const Context& context) {
-  if (context.server.postmaster()) return {};
+  if (context.server.postmaster() || context.self.witness) return {};
   const ports::Command command{
       .argv = {context.layout.postgresql_bin + "/postgres", "-D",
                context.cluster.postgresql.data_directory, "-c",
@@ -48,7 +48,7 @@ std::vector<std::string> config_errors(const Context& context) {
 }
 
 std::string control_words(const Context& context) {
-  if (context.server.postmaster()) return "";
+  if (context.server.postmaster() || context.self.witness) return "";
   const auto control =
       context.server.control_data(within(context, kEvidenceCommandTimeout).deadline);
   if (!control) return control.error().what;
@@ -72,6 +72,10 @@ std::string last_refusal(const Context& context) {
 
 std::vector<std::pair<std::string, std::string>> directories(const Context& context) {
   const auto& postgresql = context.cluster.postgresql;
+  if (context.self.witness)
+    return {{"state", context.layout.state},
+            {"pg_wal", context.layout.kept_wal},
+            {"log", context.layout.pgpool_log}};
   return {{"data", postgresql.data_directory},
           {"pg_wal", postgresql.data_directory + "/pg_wal"},
           {"archive", postgresql.archive_directory},

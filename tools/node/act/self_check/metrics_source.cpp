@@ -30,6 +30,16 @@ bool is_running(const model::NodeReport& report, const std::string& name) {
   return found != report.units.end() && found->active == "active";
 }
 
+// A delay that the inventory wants is no lag, and raises no alert.
+void discount_delays(const Context& context, model::ServerReport& server) {
+  for (auto& row : server.standbys)
+    if (const auto* node = context.cluster.find(row.name); node != nullptr && !node->is_backend())
+      row.lag_bytes = row.flush_lag_bytes;
+  if (!context.self.is_delayed()) return;
+  server.state.receiving = server.state.receiving || server.state.has_backlog;
+  if (auto& age = server.replay_age_ms) *age -= std::min(*age, server.apply_delay_ms);
+}
+
 model::Result<model::NodeReport> ask_report(const Context& context, const model::Node& node) {
   if (node.id == context.self.id) return report_self(context);
   const auto answer = ask_agent(context, node, {{"operation", "status"}});
@@ -64,7 +74,10 @@ model::NodeMetrics MetricsSource::gather() {
                             .may_hold_vip = model::entrance_moves(cluster)};
   if (cluster.pooler.wanted) values.pooler = pooler_load(within(context, kPoolerLoadTimeout));
   values.obstacles = decide::obstacles_seen_by(cluster, context.self, report_);
-  if (report_.server) {
+  values.has_server = context.self.has_server();
+  values.receives_wal = cluster.receives_wal(context.self);
+  if (values.report.server) discount_delays(context, *values.report.server);
+  if (report_.server && context.self.has_server()) {
     values.vitals = observe::ask_vitals(context.sql, local_superuser(context), context.deadline);
     if (!report_.server->state.in_recovery)
       values.failover = decide::failover_now(cluster, *report_.server);

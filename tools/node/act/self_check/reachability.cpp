@@ -63,6 +63,7 @@ model::Link try_agent_login(const Context& context, ports::Shell& shell, const m
 
 // The logins of our tools, of a standby and of Pgpool-II's checks, up to the first that fails.
 model::Result<void> try_logins(const Context& context, const model::Node& node) {
+  if (!node.has_server()) return {};
   std::vector targets{superuser_at(context, node),
                       role_at(context, node, context.cluster.postgresql.replication_user)};
   targets.front().options.clear();  // Patroni and pgBackRest send none

@@ -20,6 +20,7 @@
 #include "node/act/self_check/reachability.hpp"
 #include "node/act/troubles.hpp"
 #include "node/act/upgrade/upgrade_record.hpp"
+#include "node/act/witness/own_word.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/server_report.hpp"
 #include "node/observe/sshd_config.hpp"
@@ -33,6 +34,11 @@ namespace {
 constexpr const char* kSshdConfig = "/etc/ssh/sshd_config";
 
 model::Result<model::ServerReport> report_server(const Context& context) {
+  if (context.self.witness) {
+    auto state = witness::own_state(context);
+    if (!state) return std::unexpected(state.error());
+    return model::ServerReport{.state = *std::move(state)};
+  }
   auto report = observe::ask_server_report(context.sql, local_superuser(context), context.deadline);
   if (!report) return report;
   report->state =
@@ -69,7 +75,7 @@ std::optional<int> sessions_left(const Context& context) {
 std::vector<model::Trouble> troubles_of(const Context& context, const model::NodeReport& report) {
   auto troubles = noted_troubles(context);
   if (auto open = upgrade::as_trouble(context)) troubles.push_back(std::move(*open));
-  if (report.postmaster || report.fence ||
+  if (report.postmaster || report.fence || context.self.witness ||
       std::ranges::count(troubles, model::kStartTrouble, &model::Trouble::topic) > 0)
     return troubles;
   if (auto fatal = last_fatal(context); !fatal.empty())
@@ -78,7 +84,7 @@ std::vector<model::Trouble> troubles_of(const Context& context, const model::Nod
 }
 
 std::optional<model::BackupNote> backup_if_wanted(const Context& context) {
-  if (!context.cluster.backup.wanted()) return std::nullopt;
+  if (!context.cluster.backup.wanted() || context.self.witness) return std::nullopt;
   return noted_backups(context);
 }
 

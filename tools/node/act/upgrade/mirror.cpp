@@ -236,7 +236,8 @@ Done await_standbys(const Context& context, ports::SqlSession& session) {
   const auto marker = write_marker(context, session);
   if (!marker) return std::unexpected(marker.error());
   std::vector<std::string> names;
-  for (const auto* node : peers(context)) names.push_back(node->name);
+  for (const auto* node : peers(context))
+    if (node->is_backend()) names.push_back(node->name);
   return await_none(
       context, session,
       {"SELECT unnest(string_to_array($1, ',')) EXCEPT"

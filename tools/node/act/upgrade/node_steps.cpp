@@ -223,14 +223,25 @@ Done remove_other(const Step& step) {
               : done;
 }
 
+Done pause_witness(const Step& step) {
+  return model::without_value(pause(step.serving(), kSwitchReason));
+}
+
+// Its guard starts again with the new files, and begins anew once the standby streams.
+Done serve_witness(const Step& step) {
+  return run_files_script(step.serving(), {"serve", std::to_string(step.record.serving)});
+}
+
+Done settle_witness(const Step& step) { return run_files_script(step.serving(), {"settle"}); }
+
 // The preparation may have been cut off before the node had any files.
 Done end_upgrade(const Context& base, const Record& record) {
   auto done = check_other_is_idle(base, record);
-  if (done && has_both_versions(base, record)) {
+  if (done && base.self.has_server() && has_both_versions(base, record)) {
     const auto both = BothVersions::open(base, record);
     done = both ? remove_other({base, record, *both}) : model::without_value(both);
   }
-  if (done && record.online) {
+  if (done && base.self.has_server() && record.online) {
     const auto standby = ask_column(base, {.text = "SELECT pg_is_in_recovery()"});
     if (!standby) return std::unexpected(standby.error());
     done = standby->at(0) == "f" ? remove_mirror(base) : drop_slots(base);
@@ -245,16 +256,17 @@ Done end_upgrade(const Context& base, const Record& record) {
 struct NamedStep {
   std::string_view name;
   Done (*take)(const Step&);
+  Done (*on_witness)(const Step&) = nullptr;
 };
 
 constexpr auto kNodeSteps = std::to_array<NamedStep>({{"clear", clear},
                                                       {"copy", copy},
-                                                      {"ready", ready},
+                                                      {"ready", ready, pause_witness},
                                                       {"still", still},
                                                       {"halt", halt},
-                                                      {"serve", serve},
-                                                      {"settle", settle},
-                                                      {"resume", end_pause},
+                                                      {"serve", serve, serve_witness},
+                                                      {"settle", settle, settle_witness},
+                                                      {"resume", end_pause, end_pause},
                                                       {"follow", follow}});
 
 }  // namespace
@@ -273,7 +285,8 @@ Done take_step(const Context& context, std::string_view step, const Record& reco
   const auto both = BothVersions::open(context, record);
   if (!both) return std::unexpected(both.error());
   if (auto done = write_record(context, record); !done) return done;
-  return found->take({context, record, *both});
+  const auto take = context.self.witness ? found->on_witness : found->take;
+  return take == nullptr ? Done{} : take({context, record, *both});
 }
 
 std::vector<const model::Node*> Crew::members() const {

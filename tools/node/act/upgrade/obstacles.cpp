@@ -114,6 +114,7 @@ class Survey {
       : context_(context), wanted_(wanted), facts_(std::move(facts)) {}
 
   [[nodiscard]] model::Result<model::UpgradeFacts> run() {
+    if (context_.self.witness) return facts_;
     const auto standby = ask_column(context_, {.text = "SELECT pg_is_in_recovery()"});
     if (!standby) return std::unexpected(standby.error());
     const bool is_primary = standby->at(0) == "f";

@@ -228,7 +228,7 @@ class VersionSwitch {
           !attached)
         here.log.warn("{}", to_string(attached.error()));
     for (const auto* node : crew_.members())
-      if (done) done = wait_until_streaming(here, *node, here.self);
+      if (done && node->has_server()) done = wait_until_streaming(here, *node, here.self);
     if (done && record_.online) done = unsubscribe(here);
     return done ? note_transaction(here) : done;
   }

@@ -50,6 +50,10 @@ class DrillObserver {
 
   // A server that does not answer within a second is reported as down.
   void poll(Connection& connection) {
+    if (const auto& context = session_.context; context.self.witness)
+      return send_sample({{"role", "standby"},
+                          {"streams", context.kept_wal->is_receiving()},
+                          {"vip", holds_vip()}});
     const auto answer = ask(connection, kAskRole, session_.context.deadline.within(kSampleTimeout));
     const bool known = answer && !answer->rows.empty();
     const bool standby = known && answer->rows.front().at(0) == "true";
@@ -60,6 +64,7 @@ class DrillObserver {
   }
 
   void commit(Connection& connection) {
+    if (session_.context.self.witness) return;
     const auto& deadline = session_.context.deadline;
     const auto begun = deadline.clock().now();
     const auto answer = ask(connection, kCommit, deadline);

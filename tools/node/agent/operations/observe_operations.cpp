@@ -6,6 +6,7 @@
 #include "node/act/self_check/reachability.hpp"
 #include "node/act/self_check/rehearse.hpp"
 #include "node/act/self_check/report_self.hpp"
+#include "node/act/witness/own_word.hpp"
 #include "node/agent/operations/operations.hpp"
 #include "node/observe/config_text.hpp"
 #include "node/observe/data_directory.hpp"
@@ -45,6 +46,14 @@ nlohmann::json server_of(const act::Context& context) {
           {"elected", state->elected}};
 }
 
+nlohmann::json word_of_witness(const act::Context& context) {
+  const auto state = act::witness::own_state(context);
+  if (state) return observe::server_to_json(*state);
+  auto answer = observe::server_to_json(model::StoppedServer{});
+  answer["why"] = state.error().what;
+  return answer;
+}
+
 nlohmann::json files_of(const model::Postgresql& postgresql) {
   nlohmann::json files = nlohmann::json::array();
   for (const auto& file :
@@ -61,6 +70,7 @@ nlohmann::json files_of(const model::Postgresql& postgresql) {
 
 model::Result<nlohmann::json> observe_node(const Request& /*request*/, const Session& session) {
   const auto& context = session.context;
+  if (context.self.witness) return word_of_witness(context);
   const auto& directory = context.cluster.postgresql.data_directory;
   const auto state =
       observe::ask_server(context.sql, act::local_superuser(context), context.deadline);

@@ -231,4 +231,16 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> restart_primary(const Request& request,
                                                             const Session& session);
 
+/// {"lost":NAME,"timeline":NUMBER} -> as "observe": the witness confirms no more of that node
+[[nodiscard]] model::Result<nlohmann::json> witness_freeze(const Request& request,
+                                                           const Session& session);
+
+/// {"from":BYTES,"timeline":NUMBER} -> a piece of the witness's WAL, see act/witness/catch_up.hpp
+[[nodiscard]] model::Result<nlohmann::json> witness_wal(const Request& request,
+                                                        const Session& session);
+
+/// The same request -> {"reached":BYTES}: this standby copies WAL from the witness
+[[nodiscard]] model::Result<nlohmann::json> catch_up(const Request& request,
+                                                     const Session& session);
+
 }  // namespace pgmahout::agent

@@ -8,6 +8,7 @@ namespace pgmahout::agent {
 
 model::Result<nlohmann::json> start(const Request& /*request*/, const Session& session) {
   const auto& context = session.context;
+  if (!context.self.has_server()) return nlohmann::json{{"changed", false}};
   const bool before = context.server.postmaster().has_value();
   if (auto done = context.server.start(context.deadline); !done)
     return std::unexpected(done.error());
@@ -17,6 +18,7 @@ model::Result<nlohmann::json> start(const Request& /*request*/, const Session& s
 // Stops the service even if no server runs, because systemd may be about to start it.
 model::Result<nlohmann::json> stop(const Request& /*request*/, const Session& session) {
   const auto& context = session.context;
+  if (!context.self.has_server()) return nlohmann::json{{"changed", false}};
   const bool before = context.server.postmaster().has_value();
   if (auto done = context.server.stop(ports::StopMode::orderly, context.deadline); !done)
     return std::unexpected(done.error());

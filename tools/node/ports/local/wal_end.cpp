@@ -1,9 +1,11 @@
 #include "node/ports/local/wal_end.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 #include <fstream>
 #include <optional>
+#include <ranges>
 #include <string>
 
 #include "model/wal_file.hpp"
@@ -27,6 +29,30 @@ Number number_at(const std::string& bytes, std::size_t offset) {
 
 std::uint64_t aligned(std::uint64_t position) { return (position + 7) / 8 * 8; }
 
+// CRC-32C, before its final inversion.
+std::uint32_t add_to_checksum(std::uint32_t sum, std::string_view bytes) {
+  static constexpr auto kTable = [] {
+    std::array<std::uint32_t, 256> table{};
+    for (std::uint32_t index = 0; index < table.size(); ++index) {
+      auto value = index;
+      for (int bit = 0; bit < 8; ++bit) value = (value >> 1U) ^ ((value & 1U) * 0x82F63B78U);
+      table.at(index) = value;
+    }
+    return table;
+  }();
+  for (const char byte : bytes)
+    sum = kTable.at((sum ^ static_cast<unsigned char>(byte)) & 0xFFU) ^ (sum >> 8U);
+  return sum;
+}
+
+// The sum covers the data, and then the header up to the sum itself.
+bool has_right_checksum(const std::string& record) {
+  constexpr std::size_t kSumAt = 20;
+  const std::string_view bytes = record;
+  const auto sum = add_to_checksum(~0U, bytes.substr(kRecordHeader));
+  return ~add_to_checksum(sum, bytes.substr(0, kSumAt)) == number_at<std::uint32_t>(record, kSumAt);
+}
+
 class WalPages {
  public:
   WalPages(std::filesystem::path directory, model::Timeline timeline, std::uint64_t segment_bytes)
@@ -39,16 +65,56 @@ class WalPages {
     return end_of_records(late_record(from, limit - kWalPage), limit);
   }
 
+  // Goes back page by page, until a whole record begins on one.
+  [[nodiscard]] std::optional<std::uint64_t> end_of_whole_records(SegmentRange range) const {
+    for (auto number = range.last + 1; number-- > range.first;)
+      for (auto index = pages_in(number); index-- > 0;) {
+        const auto position = number * segment_bytes_ + index * kWalPage;
+        const auto offset =
+            aligned(header_at(position) + number_at<std::uint32_t>(page(position), 16));
+        auto end = offset < kWalPage ? end_of_record(position + offset) : std::nullopt;
+        for (auto next = end; next; next = end_of_record(*next)) end = next;
+        if (end) return end;
+      }
+    return std::nullopt;
+  }
+
  private:
+  // pg_receivewal writes a file from its beginning, over zeros.
+  [[nodiscard]] std::uint64_t pages_in(std::uint64_t segment) const {
+    const auto indexes =
+        std::views::iota(std::uint32_t{0}, static_cast<std::uint32_t>(segment_bytes_ / kWalPage));
+    const auto is_written = [&](std::uint64_t index) {
+      return !page(segment * segment_bytes_ + index * kWalPage).empty();
+    };
+    return static_cast<std::uint64_t>(std::ranges::partition_point(indexes, is_written) -
+                                      indexes.begin());
+  }
+
+  [[nodiscard]] std::optional<std::uint64_t> end_of_record(std::uint64_t position) const {
+    const auto begin = position + header_at(position);
+    const std::uint64_t length = number_at<std::uint32_t>(record_header(begin), 0);
+    if (length < kRecordHeader) return std::nullopt;
+    std::string record;
+    for (position = begin; record.size() < length;) {
+      position += header_at(position);
+      const auto offset = position % kWalPage;
+      const auto bytes = page(position - offset);
+      if (bytes.empty()) return std::nullopt;
+      const auto here = std::min(length - record.size(), kWalPage - offset);
+      record.append(bytes, offset, here);
+      position += here;
+    }
+    if (!has_right_checksum(record)) return std::nullopt;
+    return is_switch(record) ? (position + segment_bytes_ - 1) / segment_bytes_ * segment_bytes_
+                             : aligned(position);
+  }
+
   // Empty unless the page names this position: a recycled file has the pages of an earlier one.
   [[nodiscard]] std::string page(std::uint64_t position) const {
-    std::ifstream file(
-        directory_ / model::wal_name({timeline_, position / segment_bytes_}, segment_bytes_),
-        std::ios::binary);
-    std::string bytes(kWalPage, '\0');
-    file.seekg(static_cast<std::streamoff>(position % segment_bytes_));
-    file.read(bytes.data(), kWalPage);
-    return file && number_at<std::uint64_t>(bytes, 8) == position ? bytes : "";
+    const auto name = model::wal_name({timeline_, position / segment_bytes_}, segment_bytes_);
+    const auto bytes = read_segment(directory_ / name, position % segment_bytes_, kWalPage);
+    return number_at<std::uint64_t>(bytes, 8) == position ? bytes : "";
   }
 
   [[nodiscard]] std::uint64_t header_at(std::uint64_t position) const {
@@ -127,6 +193,27 @@ class WalPages {
 };
 
 }  // namespace
+
+// The third attempt finds a file that pg_receivewal has just renamed.
+std::string read_segment(const std::filesystem::path& file, std::uint64_t offset,
+                         std::uint64_t length) {
+  for (const auto& path : {file.string(), file.string() + ".partial", file.string()}) {
+    std::ifstream stream(path, std::ios::binary);
+    if (!stream) continue;
+    std::string bytes(length, '\0');
+    stream.seekg(static_cast<std::streamoff>(offset));
+    stream.read(bytes.data(), static_cast<std::streamsize>(length));
+    return stream ? bytes : "";
+  }
+  return "";
+}
+
+std::optional<model::Lsn> last_record_end(const std::filesystem::path& directory,
+                                          model::Timeline timeline, SegmentRange range,
+                                          std::uint64_t segment_bytes) {
+  const auto end = WalPages(directory, timeline, segment_bytes).end_of_whole_records(range);
+  return end ? std::optional(model::Lsn{*end}) : std::nullopt;
+}
 
 model::Lsn wal_end(const std::filesystem::path& pg_wal, const model::WalPosition& from,
                    std::uint64_t segment_bytes) {

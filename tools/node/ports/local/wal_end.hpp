@@ -2,6 +2,8 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <optional>
+#include <string>
 
 #include "model/wal_position.hpp"
 
@@ -12,5 +14,20 @@ namespace pgmahout::ports::local {
 /// pages only: pg_waldump would read all WAL since the checkpoint while clients wait.
 [[nodiscard]] model::Lsn wal_end(const std::filesystem::path& pg_wal,
                                  const model::WalPosition& from, std::uint64_t segment_bytes);
+
+struct SegmentRange {
+  std::uint64_t first = 0;
+  std::uint64_t last = 0;
+};
+
+/// The end of the last record with a right checksum in those files of pg_receivewal.
+[[nodiscard]] std::optional<model::Lsn> last_record_end(const std::filesystem::path& directory,
+                                                        model::Timeline timeline,
+                                                        SegmentRange range,
+                                                        std::uint64_t segment_bytes);
+
+/// So many bytes of that WAL file, or of its unfinished form. Empty if they are not there.
+[[nodiscard]] std::string read_segment(const std::filesystem::path& file, std::uint64_t offset,
+                                       std::uint64_t length);
 
 }  // namespace pgmahout::ports::local

@@ -1,3 +1,3 @@
 ---
 nodes: [postgres1, postgres2, postgres3]
-witness_age: 3000
+hearing_age: 3000

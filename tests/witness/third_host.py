@@ -1,0 +1,83 @@
+"""A cluster whose third host is a witness with 512 MB, a tagged standby, or a plain one."""
+
+import re
+from contextlib import contextmanager
+
+from backuplib.places import Place
+from failoverlib import stacks, watch
+from failoverlib.cluster import Cluster
+from failoverlib.initial import InitialCluster
+from failoverlib.operations import pgmahout
+from lablib import cgroups, hosts
+from lablib.lab import Lab, need
+from steps import REUSES, standing
+
+THIRD = "postgres3"
+KEPT_WAL = "/var/lib/pgmahout/witness"
+SETTINGS = """pgmahout_repository: none
+pgmahout_postgresql_version: {}
+pgmahout_backup_target: /srv/shared/backups
+"""
+KINDS = r"      pgmahout_(witness|never_promote|no_reads|delay_seconds):.*\n"
+
+
+class ThirdHostCluster(InitialCluster):
+    def __init__(self, *options):
+        super().__init__("initial", ("--vip", Cluster.vip, *options), reuse=REUSES)
+        self.configure(SETTINGS.format(15))
+        self.hosts = self.inventory / "hosts.yml"
+        self.read_kind()
+
+    def read_kind(self):
+        text = self.hosts.read_text()
+        self.witness = THIRD if "pgmahout_witness" in text else ""
+        self.delayed = THIRD if "pgmahout_delay_seconds" in text else ""
+        self.never_promoted = (THIRD,) if self.delayed or "pgmahout_never_promote" in text else ()
+
+    def make_third(self, *lines):
+        """In the inventory, whose last host it is."""
+        self.hosts.write_text(re.sub(KINDS, "", self.hosts.read_text()) + "".join(f"      {line}\n" for line in lines))
+        self.read_kind()
+        self.limit_memory()
+
+    def limit_memory(self):
+        """Returns the directory of the third host's limit."""
+        lab = Lab(self.name)
+        name = hosts.group_name(lab, need(lab).plan.host(THIRD))
+        trees = cgroups.limited(name, 512 << 20 if self.witness else cgroups.MEMORY_MAX)
+        return trees[-1] if trees else cgroups.group(name)
+
+    def lab(self, verb, *words, seconds=300):
+        said = super().lab(verb, *words, seconds=seconds)
+        if verb in ("up", "boot", "renew"):
+            self.limit_memory()
+        return said
+
+
+@contextmanager
+def built(*options):
+    """As init writes it, with backups."""
+    cluster = ThirdHostCluster(*options)
+    with standing(cluster, before_site=lambda: Place(cluster).make()):
+        yield cluster
+
+
+def succeeds(cluster, *words, seconds=600):
+    ended = pgmahout(cluster, *words, seconds=seconds)
+    assert ended.code == 0, ended.said
+    return ended
+
+
+def third_in_status(cluster):
+    return pgmahout(cluster, "status", "--json").document()["nodes"][-1]
+
+
+def join(trial):
+    """The third host joins as what the inventory says now."""
+    trial.fault("add_node.yml", lambda: stacks.playbook(trial.cluster, "playbooks/add_node.yml", "-e", f"node={THIRD}"))
+    watch.refresh(trial.cluster)
+
+
+def witness_gives_way(trial):
+    trial.cluster.make_third()
+    join(trial)

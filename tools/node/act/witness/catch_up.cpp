@@ -1,0 +1,139 @@
+#include "node/act/witness/catch_up.hpp"
+
+#include <algorithm>
+
+#include "model/byte_text.hpp"
+#include "model/parse.hpp"
+#include "node/act/ask_nodes.hpp"
+#include "node/act/witness/own_word.hpp"
+#include "node/observe/server.hpp"
+
+namespace pgmahout::act::witness {
+
+namespace {
+
+// In Base64 it still fits into the output that is kept of an agent.
+constexpr std::uint64_t kLongestPiece = std::uint64_t{2} << 20U;
+// The standby replays meanwhile, and the failover sees that it still holds its lock.
+constexpr ports::Duration kFetchSlice{1000};
+constexpr ports::Duration kPieceTimeout{10000};
+constexpr ports::Duration kReplayStallLimit{10000};
+constexpr ports::Duration kReplayPoll{10};
+
+std::unexpected<model::Error> cannot_catch_up(const std::string& what) {
+  return std::unexpected(model::Error{.what = what});
+}
+
+model::Result<model::Lsn> take(const Context& context, const nlohmann::json& answer) {
+  auto bytes = model::from_base64(model::field<std::string>(answer, "bytes", "?"));
+  const ports::WalPiece piece{
+      .timeline = {model::field<std::uint32_t>(answer, "timeline", 0)},
+      .from = {model::field<std::uint64_t>(answer, "from", 0)},
+      .segment_bytes = model::field<std::uint32_t>(answer, "segment_bytes", 0),
+      .bytes = std::move(bytes).value_or("")};
+  if (piece.bytes.empty() || piece.timeline.number == 0 || piece.segment_bytes == 0)
+    return cannot_catch_up("the witness has sent no WAL");
+  const auto histories = answer.value("histories", nlohmann::json::object());
+  for (const auto& [timeline, text] : histories.items())
+    if (const auto number = model::parse_timeline(timeline); number && text.is_string())
+      if (auto done = context.kept_wal->give_history(*number, text); !done)
+        return std::unexpected(done.error());
+  if (auto done = context.kept_wal->give_to_server(piece); !done)
+    return std::unexpected(done.error());
+  return model::Lsn{model::field<std::uint64_t>(answer, "to", 0)};
+}
+
+model::Result<model::Lsn> order_fetch(const Context& context, const model::Node& standby,
+                                      const WalWish& wish) {
+  if (standby.id == context.self.id) return fetch(context, wish);
+  auto request = agent::to_wire(wish);
+  request["operation"] = "catch-up";
+  const auto answer = ask_agent(within(context, kFetchSlice + kPieceTimeout), standby, request);
+  if (!answer) return std::unexpected(answer.error());
+  return model::Lsn{model::field<std::uint64_t>(*answer, "reached", 0)};
+}
+
+// A standby without a primary looks for new WAL once a second, and at a reload.
+model::Result<model::ServerState> wake(const Context& context, ports::SqlSession& session) {
+  const auto deadline = context.deadline.within(kPieceTimeout);
+  const auto woken = session.run({.text = "SELECT pg_reload_conf()"}, deadline);
+  if (!woken) return std::unexpected(woken.error());
+  return observe::ask_server(session, deadline);
+}
+
+model::Result<void> await_replay(const Context& context, ports::SqlSession& session,
+                                 model::Lsn end) {
+  model::Lsn replayed;
+  auto& clock = context.deadline.clock();
+  for (auto moved = clock.now(); clock.since(moved) < kReplayStallLimit && !context.deadline.over();
+       context.deadline.sleep(kReplayPoll)) {
+    const auto state = observe::ask_server(session, context.deadline.within(kPieceTimeout));
+    if (!state) return std::unexpected(state.error());
+    if (state->replay >= end) return {};
+    if (std::exchange(replayed, state->replay) != state->replay) moved = clock.now();
+  }
+  return cannot_catch_up("it has replayed up to " + to_string(replayed) + " only");
+}
+
+}  // namespace
+
+// The file of a segment with a fork is another than the one that the standby has begun.
+model::Result<nlohmann::json> hand_out(const Context& context, const WalWish& wish) {
+  const auto stored = read_record(context);
+  if (!stored) return std::unexpected(stored.error());
+  const auto stock = stock_of(context, stored->record);
+  if (!stock.end || wish.from >= stock.end->lsn.bytes)
+    return cannot_catch_up("the witness has no WAL after " + to_string(model::Lsn{wish.from}));
+  const auto size = stored->record.segment_bytes;
+  const auto file = model::file_on(stock.history, wish.from / size, size);
+  const auto begin = file.number * size;
+  const bool has_fork = model::timeline_at(stock.history, {begin}) != file.timeline;
+  const model::Lsn from{wish.timeline && has_fork ? begin : wish.from};
+  const model::Lsn to{std::min({stock.end->lsn.bytes, begin + size, from.bytes + kLongestPiece})};
+  const auto bytes = context.kept_wal->read({file.timeline, from}, to, size);
+  if (!bytes) return std::unexpected(bytes.error());
+  auto histories = nlohmann::json::object();
+  for (auto number = stock.end->timeline.number; wish.timeline && number > *wish.timeline; --number)
+    if (auto text = context.kept_wal->history_text({number}); !text.empty())
+      histories[std::to_string(number)] = std::move(text);
+  return nlohmann::json{{"timeline", file.timeline.number},
+                        {"from", from.bytes},
+                        {"to", to.bytes},
+                        {"is_last", to == stock.end->lsn},
+                        {"segment_bytes", size},
+                        {"bytes", model::to_base64(*bytes)},
+                        {"histories", histories}};
+}
+
+// The pieces are the lost primary's own bytes, in their own places. So a fetch that comes late does
+// no harm to a standby that streams from that primary again.
+model::Result<model::Lsn> fetch(const Context& context, WalWish wish) {
+  const auto* witness = context.cluster.witness();
+  if (witness == nullptr || !context.server.has_standby_signal())
+    return cannot_catch_up("only a standby beside a witness can catch up");
+  for (const auto slice = context.deadline.within(kFetchSlice);; wish.timeline.reset()) {
+    auto request = agent::to_wire(wish);
+    request["operation"] = "witness-wal";
+    const auto answer = ask_agent(within(context, kPieceTimeout), *witness, request);
+    const auto reached = answer ? take(context, *answer) : std::unexpected(answer.error());
+    if (!reached || slice.over() || model::field(*answer, "is_last", true)) return reached;
+    wish.from = reached->bytes;
+  }
+}
+
+model::Result<void> catch_up(const Context& context, ports::SqlSession& session,
+                             const model::Node& standby, model::Lsn end) {
+  const auto state = observe::ask_server(session, context.deadline.within(kPieceTimeout));
+  if (!state) return std::unexpected(state.error());
+  WalWish wish{.from = state->position().lsn.bytes, .timeline = state->timeline.number};
+  while (wish.from < end.bytes) {
+    const auto reached = order_fetch(context, standby, wish);
+    if (!reached) return std::unexpected(reached.error());
+    if (const auto woken = wake(context, session); !woken) return std::unexpected(woken.error());
+    if (context.deadline.over()) return cannot_catch_up("the time is up");
+    wish = {.from = reached->bytes};
+  }
+  return await_replay(context, session, end);
+}
+
+}  // namespace pgmahout::act::witness
