@@ -220,9 +220,11 @@ constexpr std::array kKinds{
               [](World& world, int host, const Fault& fault) {
                 const bool waits = world.cluster.replication.synchronous != model::Synchronous::off;
                 auto& standby = server_of(world, other_of(world, host, fault));
+                if (!standby.branch) return;
                 const auto next = standby.branch->number().number + 1;
                 const auto takes_it = [&](const auto& server) {
-                  return server->promoting || server->branch->number().number == next;
+                  return server->promoting ||
+                         (server->branch && server->branch->number().number == next);
                 };
                 bool failing_over = false;
                 for (int each = 0; each < world.size(); ++each)

@@ -22,7 +22,7 @@ SERVER = f"""SELECT json_build_object(
 # One line each; the third asks how many watchdogs the one here sees, and who leads.
 SCRIPT = f"""
 export PCPPASSFILE=/var/lib/postgresql/.pcppass
-timeout 10 psql -XAtq -d postgres -c "{' '.join(SERVER.split())}" || echo
+timeout 10 psql -XAtq -d postgres -c "{' '.join(SERVER.split())}" || echo -
 timeout 10 psql -XAtq -h 127.0.0.1 -p 9999 -U pgpool -d postgres -c 'show pool_nodes' | tr '\\n' ';'
 echo
 timeout 10 pcp_watchdog_info -h 127.0.0.1 -w -U pgpool | tr '\\n' ';'
@@ -32,7 +32,7 @@ systemctl is-active "postgresql@$(psql -XAtq -d postgres -c "SELECT current_sett
 """
 # The third line counts standbys that are no voters yet, the last one is "active" when all three services are.
 PATRONI_SCRIPT = f"""
-timeout 10 psql -XAtq -d postgres -c "{' '.join(SERVER.split())}" || echo
+timeout 10 psql -XAtq -d postgres -c "{' '.join(SERVER.split())}" || echo -
 echo
 timeout 10 psql -XAtq -d postgres -c "SELECT count(*) FROM {STANDBYS} AND sync_state = 'async'
   AND current_setting('synchronous_standby_names') <> ''" || echo

@@ -82,7 +82,7 @@ act::Silence after(std::vector<model::NodeState> nodes) {
 TEST_CASE("the old primary's silence counts from when any standby last heard it") {
   CHECK(after({hearing(0, 1200), noted(1, 2500)}).since() == kObservedAt - Duration{1200});
   CHECK(after({noted(1, 2500)}).since() == kObservedAt - Duration{2500});
-  // A primary is no witness of itself; without a witness nothing is known.
+  // A primary does not speak for itself; without a standby nothing is known.
   model::NodeState primary{.id = 0};
   primary.server = model::ServerState{};
   CHECK(after({primary, noted(1, 2500)}).since() == kObservedAt - Duration{2500});

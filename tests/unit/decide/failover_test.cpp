@@ -32,16 +32,16 @@ TEST_CASE("the detached primary still accepts writes: it is replaced in good ord
   CHECK(decision.old_primary_answers);
 }
 
-TEST_CASE("a standby that still hears the primary is a witness that it lives") {
+TEST_CASE("a standby that still hears the primary shows that it lives") {
   const auto with = [](std::int64_t ms_ago) {
     return decided(kZeroLost, {silent(0), hearing(1, 100, 0, ms_ago), standby(2, 1)}).action;
   };
   CHECK(with(999) == FailoverAction::wait);
   CHECK(with(1000) == FailoverAction::replace);
-  // A standby that hears another node is not a witness.
+  // A standby that hears another node shows nothing.
   CHECK(decided(kZeroLost, {silent(0), hearing(1, 100, 2, 0), standby(2, 1)}).action ==
         FailoverAction::replace);
-  // A primary that answers needs no witness: it was detached on purpose.
+  // A primary that answers needs no standby's word: it was detached on purpose.
   CHECK(decided(kZeroLost, {primary(0), hearing(1, 100, 0, 0), standby(2, 1)}).action ==
         FailoverAction::replace);
 }

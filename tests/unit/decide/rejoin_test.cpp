@@ -219,3 +219,13 @@ TEST_CASE("a misstated fork in the common past does not keep a node from being r
   facts.primary.timeline = facts.primary.history.timeline;
   CHECK(action_for(facts) == RejoinAction::rewind);
 }
+
+TEST_CASE("a delayed standby keeps its past if it has not replayed what diverged") {
+  auto facts = stopped(true, 600);
+  facts.control->min_recovery = {{1}, {500}};
+  CHECK(action_for(facts) == RejoinAction::rewind);
+  facts.is_delayed = true;
+  CHECK(action_for(facts) == RejoinAction::trim);
+  facts.control->min_recovery = {{1}, {501}};
+  CHECK(action_for(facts) == RejoinAction::rewind);
+}

@@ -213,3 +213,18 @@ TEST_CASE("standbys restart first, unless the primary lowers a limit that theirs
   CHECK(order({"max_connections", 200, 100}, true) == SiteNames{"p2", "p1", "p3"});
   CHECK(order({"max_connections", 200, 100}, false).empty());
 }
+
+TEST_CASE("a new tag is refused on the primary, and waits for the other standbys elsewhere") {
+  auto run = site_run({running_primary({"p2", "p3"}), running_standby(), running_standby()});
+  for (const auto& [name, id] : run.ids) run.cluster.nodes.push_back({.name = name, .id = id});
+  run.nodes[0].deployed = model::DeployedCluster{.ids = run.ids};
+  CHECK_FALSE(decide::plan_site(run).value().narrows);
+  run.cluster.nodes[2].never_promote = true;
+  CHECK(decide::plan_site(run).value().narrows);
+  run.nodes[0].deployed->bystanders = {"p3"};
+  CHECK_FALSE(decide::plan_site(run).value().narrows);
+  run.cluster.nodes[0].never_promote = true;
+  site_refuses(run, "pgmahout switchover first");
+  run.cluster.nodes[2].witness = true;
+  site_refuses(run, "cannot become a witness");
+}

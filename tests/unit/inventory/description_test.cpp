@@ -134,3 +134,18 @@ TEST_CASE("the controller's port is included if it differs from the nodes'") {
   CHECK(from_json(json)->nodes.at(0).ssh_port == 22);
   CHECK(from_json(json)->nodes.at(1).controller_port == 22);
 }
+
+TEST_CASE("only a description with a witness or a tag has the second format") {
+  using pgmahout::model::Node;
+  const auto plain = pgmahout::inventory::test::load_sample({}).value().cluster;
+  CHECK(to_json(plain)["format"] == 1);
+  for (const auto tag : {&Node::witness, &Node::never_promote, &Node::no_reads}) {
+    auto cluster = plain;
+    cluster.nodes[2].*tag = true;
+    auto described = to_json(cluster);
+    CHECK(described["format"] == 2);
+    CHECK(pgmahout::model::from_json(described).value().nodes[2].*tag);
+    described["format"] = 3;
+    CHECK_FALSE(pgmahout::model::from_json(described).has_value());
+  }
+}

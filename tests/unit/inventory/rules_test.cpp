@@ -76,6 +76,38 @@ std::vector<Violation> about_nodes() {
   };
 }
 
+std::vector<Violation> about_tags() {
+  const auto host = [](int number, const std::string& tags) {
+    const auto id = std::to_string(number);
+    return "    n" + id + ": {ansible_host: 10.0.0." + id + ", " + tags + "}\n";
+  };
+  const std::string witness = "pgmahout_witness: true";
+  const auto beside_witness = [&](const std::string& variables) {
+    return Sample{.hosts = kTwo + host(3, witness), .variables = variables};
+  };
+  return {
+      {"one-witness", with_hosts(kTwo + host(3, witness) + host(4, witness)), "a witness too"},
+      {"one-witness", with_hosts(kTwo + host(3, witness + ", pgmahout_no_reads: true")),
+       "a tag means nothing"},
+      {"successor-exists",
+       with_hosts(hosts(1) + host(2, "pgmahout_never_promote: true") +
+                  host(3, "pgmahout_delay_seconds: 60")),
+       "could have no successor"},
+      {"first-primary-may-lead", with_hosts(kTwo + host(3, witness + ", pgmahout_role: primary")),
+       "cannot begin as primary"},
+      {"witness-can-vouch", with_hosts(hosts(3) + host(4, witness)), "a witness serves two"},
+      {"witness-can-vouch", beside_witness("    pgmahout_durability: preferred\n"),
+       "exactly one other node"},
+      {"witness-can-vouch",
+       beside_witness("    pgmahout_postgresql_settings: {synchronous_commit: remote_apply}\n"),
+       "applies no WAL"},
+      {"backends-come-first", with_hosts(host(3, witness) + kTwo), "needs the ids 0 to 1"},
+      {"witness-is-member",
+       {.hosts = hosts(3) + host(4, witness), .variables = kPatroni},
+       "would not vote"},
+  };
+}
+
 std::vector<Violation> about_entrance() {
   const std::string proxy = "    pgmahout_haproxy: true\n";
   const std::string no_vip = "    pgmahout_vip: ''\n";
@@ -479,10 +511,10 @@ std::vector<Violation> about_proxmox() {
 std::vector<Violation> violations() {
   std::vector<Violation> all;
   for (const auto& part :
-       {about_nodes(), about_network(), about_entrance(), about_versions_and_capacity(),
-        about_replication(), about_durability(), about_timers(), about_paths(), about_names(),
-        about_secrets(), about_access(), about_tls(), about_backups(), about_monitoring(),
-        about_proxmox()})
+       {about_nodes(), about_tags(), about_network(), about_entrance(),
+        about_versions_and_capacity(), about_replication(), about_durability(), about_timers(),
+        about_paths(), about_names(), about_secrets(), about_access(), about_tls(), about_backups(),
+        about_monitoring(), about_proxmox()})
     all.insert(all.end(), part.begin(), part.end());
   return all;
 }

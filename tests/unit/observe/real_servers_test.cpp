@@ -5,6 +5,7 @@
 #include <random>
 
 #include "../act/fake_node.hpp"
+#include "model/wal_file.hpp"
 #include "node/act/guard/replay_watch.hpp"
 #include "node/act/login_keeper.hpp"
 #include "node/observe/server.hpp"
@@ -268,6 +269,36 @@ TEST_SUITE("real servers" * doctest::skip()) {
           ports::local::wal_end(servers.home() + "/primary/pg_wal", {{1}, from}, kSegment);
       CHECK(end.bytes >= before.bytes);
       CHECK(end.bytes <= position("SELECT pg_current_wal_lsn()").bytes);
+    }
+  }
+
+  TEST_CASE("a witness's WAL ends with its last whole record, wherever it was cut off") {
+    constexpr std::uint64_t kSegment = 1U << 20U;
+    RealServers servers;
+    std::mt19937 random(1);  // NOLINT(cert-msc32-c,cert-msc51-cpp): the same on every run
+    const auto write = [&](std::uint64_t bytes) {
+      const auto text =
+          fmt::format("SELECT pg_logical_emit_message(false, '', repeat('x', {}))", bytes);
+      return (model::parse_lsn(servers.ask(text)).value().bytes + 7) / 8 * 8;
+    };
+    for (int round = 0; round < 60; ++round) {
+      const auto whole = write(100);
+      const auto torn = write(100 + random() % (std::uint64_t{2} << (random() % 22)));
+      servers.ask("SELECT pg_logical_emit_message(true, '', '')");
+      const auto cut = torn - 16 - random() % 64;
+      const test::TemporaryDirectory kept;
+      const ports::local::SegmentRange range{(whole - 200) / kSegment, cut / kSegment};
+      for (auto number = range.first; number <= range.last; ++number) {
+        const auto name = model::wal_name({{1}, number}, kSegment);
+        auto bytes = ports::local::read_segment(servers.home() + "/primary/pg_wal/" + name, 0,
+                                                std::min(kSegment, cut - number * kSegment));
+        bytes.resize(kSegment);
+        kept.write(number == range.last ? name + ".partial" : name, bytes);
+      }
+      // The server may write a record of its own in between.
+      const auto end = ports::local::last_record_end(kept.path(), {1}, range, kSegment);
+      CHECK(end.value_or(model::Lsn{}).bytes >= whole);
+      CHECK(end.value_or(model::Lsn{}).bytes < std::min(whole + 200, cut));
     }
   }
 }

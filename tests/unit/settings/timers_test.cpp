@@ -65,7 +65,7 @@ TEST_CASE("the fence needs half a second to spare, not a millisecond less") {
   CHECK_FALSE(settings::fence_precedes_promotion(t));
 }
 
-TEST_CASE("a witness has heard the primary within half of wal_receiver_timeout and a little") {
+TEST_CASE("a standby has heard the primary within half of wal_receiver_timeout and a little") {
   CHECK(settings::hearing_age(timers_of(FailoverProfile::fast)) == milliseconds{2300});
   CHECK(settings::hearing_age(timers_of(FailoverProfile::balanced)) == milliseconds{4300});
   CHECK(settings::hearing_age(timers_of(FailoverProfile::safe)) == milliseconds{10300});
@@ -73,7 +73,7 @@ TEST_CASE("a witness has heard the primary within half of wal_receiver_timeout a
     CHECK(settings::hearing_age(timers_of(profile)) < timers_of(profile).wal_receiver_timeout);
 }
 
-TEST_CASE("a vanished primary has no witness left by the time of the first vote") {
+TEST_CASE("a vanished primary is heard by no standby by the time of the first vote") {
   for (const auto profile : kEveryProfile) {
     const auto t = timers_of(profile);
     const auto attempt = std::min<milliseconds>(t.health_check_timeout, t.connect_timeout);

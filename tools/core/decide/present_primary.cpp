@@ -87,7 +87,7 @@ bool is_left_behind(const NodeState& node, const model::Observation& observation
 
 bool is_present_primary(const NodeState& node, const model::Observation& observation,
                         const model::Replication& replication) {
-  if (!node.accepts_writes()) return false;
+  if (!node.accepts_writes() || !node.may_lead) return false;
   const auto keeps = [&](const NodeState& primary) {
     return keeps_its_standbys(primary, observation, replication);
   };

@@ -43,6 +43,9 @@ class Gate {
   }
 
   [[nodiscard]] GateDecision decide() const {
+    if (needs_word_of_witness())
+      return {GateAction::wait,
+              "the other server is fenced, and only the witness knows whether it has led"};
     if (auto reason = replaced_by(); !reason.empty()) return {GateAction::fence, std::move(reason)};
     if (auto reason = may_be_replaced(); !reason.empty())
       return {GateAction::wait, std::move(reason)};
@@ -62,6 +65,10 @@ class Gate {
   }
   [[nodiscard]] int others() const { return static_cast<int>(peers_.nodes.size()); }
 
+  [[nodiscard]] int wordless_witnesses() const {
+    return count([](const NodeState& peer) { return peer.is_witness() && !peer.server; });
+  }
+
   // A node without data knows of no promotion, not even its own. It counts only in a new cluster.
   [[nodiscard]] int answers() const {
     return count([&](const NodeState& peer) {
@@ -75,7 +82,9 @@ class Gate {
     int informed = answers();
     if (informed < others() && !replication_.is_strict())
       informed -= count([](const NodeState& peer) { return peer.server && peer.stopped; });
-    if (question_.released) return informed == others();
+    // No witness can be the successor, so an empty one must not keep the primary down.
+    if (question_.released)
+      return informed + (question_.has_led ? wordless_witnesses() : 0) == others();
     const bool is_synchronous = replication_.synchronous != model::Synchronous::off;
     return 2 * (informed + 1) > others() + 1 &&
            (!is_synchronous || informed >= replication_.confirmations);
@@ -90,6 +99,15 @@ class Gate {
                             return peer.server && peer.server->timeline < newer.server->timeline;
                           });
     return others() - elsewhere >= replication_.confirmations;
+  }
+
+  // If this node were fenced as well, no server would be left to promote.
+  [[nodiscard]] bool needs_word_of_witness() const {
+    return wordless_witnesses() > 0 && count([&](const NodeState& peer) {
+                                         return peer.server && peer.stopped &&
+                                                peer.stopped->fenced &&
+                                                peer.server->timeline > self_.server->timeline;
+                                       }) > 0;
   }
 
   // The evidence that another node has replaced this one, or empty.

@@ -98,6 +98,11 @@ RepairDecision decide_leaderless(const model::NodeState& self, const RepairQuest
             "it was promoted by hand, and lacks what standbys have confirmed: their primary is "
             "waited for",
             -1};
+  // If no other server is left, its data may be all that a person has.
+  if (self.accepts_writes() && !self.may_lead &&
+      std::ranges::any_of(question.seen.nodes, &model::NodeState::is_candidate))
+    return {RepairAction::fence, "it was promoted by hand, and its tags say that it never leads",
+            -1};
   // This node acknowledges commits alone, and its successor is only out of sight.
   if (self.accepts_writes() && is_left_behind(self, question.seen, question.replication))
     return {RepairAction::fence, "it was left behind: another node is on a newer timeline", -1};

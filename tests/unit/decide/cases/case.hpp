@@ -20,7 +20,7 @@ struct Scene {
   std::vector<std::string> nodes;  ///< by id
   model::Replication replication;
   model::Rejoin rejoin = model::Rejoin::clone;
-  std::int64_t hearing_age = 0;  ///< how old a witness's word may be, in milliseconds
+  std::int64_t hearing_age = 0;  ///< how old a standby's word may be, in milliseconds
 
   [[nodiscard]] int id_of(const std::string& name) const;  ///< -1: none of them
 };

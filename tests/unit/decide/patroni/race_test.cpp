@@ -34,7 +34,7 @@ TEST_CASE("race: behind the gate nothing acknowledged is lost, and writes come b
 }
 
 TEST_CASE(
-    "race: commits are lost without the gate, with a witness too few, and when any timeline "
+    "race: commits are lost without the gate, with an answer too few, and when any timeline "
     "counts") {
   CHECK(some_race_loses(
       [](const auto&) { return decide::PromotionDecision{decide::Promotion::open}; }));

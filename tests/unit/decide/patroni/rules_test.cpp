@@ -29,18 +29,18 @@ TEST_CASE("the gate before Patroni's promotion") {
   CHECK(decide::decide_promotion(question).action == Promotion::open);
   CHECK(decide::decide_promotion(question).verdict.loss == model::Loss::none);
   auto expected = Promotion::wait;
-  SUBCASE("the witness may return to the old primary") { other->follows = "n0"; }
+  SUBCASE("the other standby may return to the old primary") { other->follows = "n0"; }
   SUBCASE("its WAL receiver is connecting to a node") { other->heard_ms_ago = 0; }
   SUBCASE("the candidate may take more WAL") { own->frozen = false; }
   SUBCASE("the candidate's WAL receiver has not ended") { own->heard_ms_ago = 0; }
   SUBCASE("it has no vote") { question.voters->names.pop_back(); }
   SUBCASE("it is of another cluster") { other->system_identifier = {7}; }
   SUBCASE("the old primary answers") { seen.nodes[0] = observed::primary(0); }
-  SUBCASE("the witness has more WAL") {
+  SUBCASE("the other standby has more WAL") {
     other->receive = {101};
     expected = Promotion::give_way;
   }
-  SUBCASE("no witness answers") {
+  SUBCASE("no other standby answers") {
     other.reset();
     SUBCASE("for long") { question.waited = true; }
     SUBCASE("and the old primary may still write") { question.may_lose = true; }

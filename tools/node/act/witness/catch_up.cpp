@@ -12,8 +12,8 @@ namespace pgmahout::act::witness {
 
 namespace {
 
-// In Base64 it still fits into the output that is kept of an agent.
-constexpr std::uint64_t kLongestPiece = std::uint64_t{2} << 20U;
+// In Base64 it still fits into the one mebibyte that a line of an agent may have.
+constexpr std::uint64_t kLongestPiece = std::uint64_t{704} << 10U;
 // The standby replays meanwhile, and the failover sees that it still holds its lock.
 constexpr ports::Duration kFetchSlice{1000};
 constexpr ports::Duration kPieceTimeout{10000};
