@@ -9,8 +9,9 @@ from failoverlib.cluster import HANGS, STACK, run, wait_for
 from failoverlib.newer_packages import CLIENT, SERVER, Releases
 from failoverlib.operations import REFUSED, invalid, pgmahout
 from steps import changed, is_healthy, played
-from third_host import SETTINGS, THIRD, built, succeeds, third_in_status
+from third_host import KEPT_WAL, SETTINGS, THIRD, built, succeeds, third_in_status
 
+NO_FAULT = {"PrimaryChanged", "Heartbeat"}
 with_wal = pytest.mark.skipif(STACK != "pgpool", reason="with Patroni the witness only votes")
 
 
@@ -27,12 +28,12 @@ def test_status_verify_and_diagnose_find_no_fault(cluster):
     assert not invalid(status, "status.json")
     third = status.document()["nodes"][-1]
     assert (third["role"], third["state"]) == ("witness", "streaming" if STACK == "pgpool" else "voting")
-    succeeds(cluster, "diagnose")
+    succeeds(cluster, "diagnose", "--all")
     assert not cluster.try_on(THIRD, "pgrep", "-x", "postgres")
 
 
 @pytest.mark.parametrize("words", (("switchover", "--to", THIRD), ("failover", "--to", THIRD), ("clone", THIRD),
-                                   ("attach", THIRD), ("restart", THIRD), ("restore", "--latest", "--node", THIRD)))
+                                   ("attach", THIRD), ("restart", THIRD), ("restore", "--latest", "--on", THIRD)))
 def test_a_command_for_servers_refuses_the_witness(cluster, words):
     ended = pgmahout(cluster, *words, "--yes")
     assert ended.code == REFUSED and "it is the witness" in " ".join(ended.said.split()), ended.said
@@ -63,16 +64,20 @@ def alerts(cluster):
 
 
 @with_wal
-def test_a_fenced_witness_raises_an_alert(cluster, tmp_path):
-    def fenced(trial):
-        assert wait_for(lambda: "FailoverNotReady" not in alerts(cluster), HANGS, 3)
-        trial.fault("fence", lambda: changed(cluster, "fence", THIRD))
+def test_clients_write_beside_a_full_or_fenced_witness_and_are_warned(cluster, tmp_path):
+    def harmed(trial):
+        assert wait_for(lambda: alerts(cluster) <= NO_FAULT, HANGS, 3), alerts(cluster)
+        trial.fault("its disk is full", lambda: cluster.lab("diskfull", THIRD, KEPT_WAL, "--for-good"))
+        try:
+            assert wait_for(lambda: "FailoverNotReady" in alerts(cluster), 2 * told.WITHIN_A_MINUTE, 3), alerts(cluster)
+            assert "witness.not_vouching" in pgmahout(cluster, "diagnose", "--all", "--json").said
+        finally:
+            cluster.lab("diskfree", THIRD)
+        changed(cluster, "fence", THIRD)
         told.expect_not_ready(trial, "failover", THIRD)
-        assert wait_for(lambda: "FailoverNotReady" in alerts(cluster), HANGS, 3)
         changed(cluster, "unfence", THIRD)
         told.expect_ready(trial)
-    played(cluster, fenced, tmp_path)
-    assert wait_for(lambda: alerts(cluster) <= {"PrimaryChanged", "Watchdog"}, HANGS, 3), alerts(cluster)
+    played(cluster, harmed, tmp_path)
 
 
 def test_a_drill(cluster):

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 from backuplib.places import Place
 from failoverlib import stacks, watch
-from failoverlib.cluster import Cluster
+from failoverlib.cluster import ROOT, Cluster
 from failoverlib.initial import InitialCluster
 from failoverlib.operations import pgmahout
 from lablib import cgroups, hosts
@@ -17,14 +17,20 @@ KEPT_WAL = "/var/lib/pgmahout/witness"
 SETTINGS = """pgmahout_repository: none
 pgmahout_postgresql_version: {}
 pgmahout_backup_target: /srv/shared/backups
+pgmahout_superuser_from_network: true
 """
 KINDS = r"      pgmahout_(witness|never_promote|no_reads|delay_seconds):.*\n"
 
 
 class ThirdHostCluster(InitialCluster):
     def __init__(self, *options):
+        kept = ROOT / "build/inventories/initial/group_vars/postgres/zz_lab.yml"
+        settings = kept.read_text() if REUSES else ""
         super().__init__("initial", ("--vip", Cluster.vip, *options), reuse=REUSES)
-        self.configure(SETTINGS.format(15))
+        if settings:
+            kept.write_text(settings)
+        else:
+            self.configure(SETTINGS.format(15))
         self.hosts = self.inventory / "hosts.yml"
         self.read_kind()
 

@@ -134,16 +134,10 @@ TEST_CASE("a witness does not follow a primary that went back in time") {
   CHECK(witness.action(observed::primary(0), observed::silent(1)) == WitnessAction::wait);
 }
 
-TEST_CASE("a witness keeps what the standby lacks, as far as its disk and the limit allow") {
-  decide::StockQuestion question{.end = {9950},
-                                 .standby_needs = model::Lsn{1010},
-                                 .segment_bytes = kWitnessSegment,
-                                 .room = 1000 * kWitnessSegment};
+TEST_CASE("a witness keeps what the standby lacks, or else the last segment") {
+  decide::StockQuestion question{
+      .end = {9950}, .standby_needs = model::Lsn{1010}, .segment_bytes = kWitnessSegment};
   CHECK(decide::first_to_keep(question) == 10);
-  question.limit = 5000;
-  CHECK(decide::first_to_keep(question) == 49);
-  question.room = 20 * kWitnessSegment;
-  CHECK(decide::first_to_keep(question) == 95);
   question.standby_needs.reset();
   CHECK(decide::first_to_keep(question) == 99);
 }

@@ -17,6 +17,7 @@
 #include "node/observe/write_probe.hpp"
 #include "node/ports/local/wal_end.hpp"
 #include "ports/postgres/libpq_sql.hpp"
+#include "temporary_directory.hpp"
 
 using namespace pgmahout;
 

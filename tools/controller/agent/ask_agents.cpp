@@ -29,9 +29,12 @@ model::Observation ask_servers(const Reach& reach, ports::TaskRunner& runner,
   return {ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
     const auto answer = ask_and_decode(reach, node, {{"operation", "observe"}}, deadline,
                                        observe::server_from_json);
-    auto state = answer ? *answer : model::NodeState{.silence = answer.error()};
-    state.name = node.name;
-    state.id = node.id;
+    auto state = model::unobserved(cluster, node);
+    if (answer)
+      std::tie(state.server, state.stopped, state.silence) =
+          std::tie(answer->server, answer->stopped, answer->silence);
+    else
+      state.silence = answer.error();
     return state;
   })};
 }

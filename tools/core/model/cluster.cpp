@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "model/stack.hpp"
+
 namespace pgmahout::model {
 
 const Node* Cluster::find(const std::string& node_name) const {
@@ -22,6 +24,11 @@ const Node* Cluster::witness() const {
 
 const Node& Cluster::last_successor() const {
   return *std::ranges::find_if(nodes.rbegin(), nodes.rend(), &Node::may_lead);
+}
+
+bool Cluster::confirms(const Node& node) const {
+  constexpr PerStack kWitnessConfirms{true, false};
+  return node.witness ? kWitnessConfirms.of(stack) : node.may_lead();
 }
 
 int Cluster::confirmers_beside(int primary) const {

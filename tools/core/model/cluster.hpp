@@ -334,9 +334,7 @@ struct Cluster {
 
   /// Whether that node's word can acknowledge a commit. A node that never leads confirms nothing,
   /// or it could hold the only copy. Patroni admits no witness as a synchronous standby.
-  [[nodiscard]] bool confirms(const Node& node) const {
-    return node.witness ? stack == Stack::pgpool : node.may_lead();
-  }
+  [[nodiscard]] bool confirms(const Node& node) const;
   /// Whether that node is a witness that receives WAL.
   [[nodiscard]] bool keeps_wal(const Node& node) const { return node.witness && confirms(node); }
   /// Whether that node gets the primary's WAL, into a server or not.

@@ -131,7 +131,7 @@ Section pgpool_pools(const Subject& subject) {
   return {.title = "Pools and load balancing",
           .note = "",
           .parameters = {
-              {"num_init_children", std::to_string(settings::num_init_children(subject.cluster))},
+              {"num_init_children", std::to_string(settings::num_init_children(subject.cluster, subject.node))},
               {"max_pool", std::to_string(pgpool.max_pool)},
               // With a lifetime every child would wake once a second to count it. Pooled
               // connections still close after five minutes.

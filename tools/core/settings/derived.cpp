@@ -100,6 +100,17 @@ int max_connections(const model::Cluster& cluster) {
   return given > 0 ? given : derived_max_connections(cluster);
 }
 
+// Each child takes 2 MB.
+int num_init_children(const model::Cluster& cluster, const model::Node& node) {
+  constexpr int kOnWitness = 32;
+  const int children = num_init_children(cluster);
+  return node.witness ? std::min(children, kOnWitness) : children;
+}
+
+std::int64_t pool_size(const model::Cluster& cluster, const model::Node& node) {
+  return number_of(cluster.pgpool, "num_init_children", num_init_children(cluster, node));
+}
+
 std::int64_t pool_size(const model::Cluster& cluster) {
   return number_of(cluster.pgpool, "num_init_children", num_init_children(cluster));
 }

@@ -8,6 +8,10 @@ namespace pgmahout::settings {
 /// the smallest node carries and a given max_connections allows, at least 32.
 [[nodiscard]] int num_init_children(const model::Cluster& cluster);
 
+/// That number and pool_size() on one node. A witness has memory for few children.
+[[nodiscard]] int num_init_children(const model::Cluster& cluster, const model::Node& node);
+[[nodiscard]] std::int64_t pool_size(const model::Cluster& cluster, const model::Node& node);
+
 /// PostgreSQL's max_connections: what the inventory says, or what is derived when that is 0.
 [[nodiscard]] int max_connections(const model::Cluster& cluster);
 

@@ -120,14 +120,9 @@ WitnessDecision decide_witness(const WitnessQuestion& question) {
 }
 
 std::uint64_t first_to_keep(const StockQuestion& question) {
-  // For the WAL that arrives between two rounds, and for the host's other needs.
-  constexpr std::uint64_t kSpareSegments = 16;
-  const auto size = question.segment_bytes;
-  const auto last = (std::max<std::uint64_t>(question.end.bytes, 1) - 1) / size;
-  auto most = question.room / size - std::min(question.room / size, kSpareSegments);
-  if (question.limit >= 0) most = std::min(most, static_cast<std::uint64_t>(question.limit) / size);
-  const auto needed = question.standby_needs ? question.standby_needs->bytes / size : last;
-  return std::clamp(needed, last - std::min(last, std::max<std::uint64_t>(most, 1)), last);
+  const auto last = std::max<std::uint64_t>(question.end.bytes, 1) - 1;
+  return std::min(question.standby_needs.value_or(model::Lsn{last}).bytes, last) /
+         question.segment_bytes;
 }
 
 }  // namespace pgmahout::decide

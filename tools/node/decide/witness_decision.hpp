@@ -57,11 +57,10 @@ struct StockQuestion {
   model::Lsn end;                           ///< of the primary's WAL
   std::optional<model::Lsn> standby_needs;  ///< by its slot; nothing: it needs a new copy anyway
   std::uint64_t segment_bytes = 0;
-  std::uint64_t room = 0;   ///< the free space, and that of the WAL kept now
-  std::int64_t limit = -1;  ///< max_slot_wal_keep_size in bytes; negative: none
 };
 
-/// The oldest segment to keep: the one that the standby needs next, as far as the room allows.
+/// The oldest segment to keep: the one that the standby needs next. A full disk changes nothing
+/// about that, because the witness may have the only other copy of those commits.
 [[nodiscard]] std::uint64_t first_to_keep(const StockQuestion& question);
 
 }  // namespace pgmahout::decide

@@ -169,6 +169,16 @@ std::vector<Broken> broken_in_use() {
       troubled("data.stray_files", model::kFilesTrouble),
       {"server.config_errors", "n1",
        [](Diagnosed& reported) { reported.server(1).config_errors = {"a.conf:3: syntax error"}; }},
+      {"witness.not_vouching", "n2",
+       [](Diagnosed& reported) {
+         reported.cluster.nodes[2].witness = true;
+         reported.stop(2);
+       }},
+      {"witness.stuck", "n2",
+       [](Diagnosed& reported) {
+         reported.cluster.nodes[2].witness = true;
+         reported.node(2).troubles = {{.topic = model::kWitnessTrouble, .what = "that"}};
+       }},
       {"replication.delayed", "n1",
        [](Diagnosed& reported) { reported.server(1).apply_delay_ms = 1000; }},
       {"commits.unconfirmed", "",

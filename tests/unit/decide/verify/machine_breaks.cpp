@@ -71,6 +71,13 @@ std::vector<Break> node_breaks() {
       {"a Pgpool-II that notices late that it is cut off",
        [](World& w) { w.pgpool(1).parameters["wd_interval"] = "3s"; },
        {"failover.timers fail"}},
+      {"a witness without WAL",
+       [](World& w) {
+         w.cluster.nodes[2].witness = true;
+         w.report(2).server = std::unexpected(refused());
+         for (int id = 0; id < 3; ++id) w.pgpool(id).backends.pop_back();
+       },
+       {"failover.witness fail"}},
       {"a role that waits for no standby",
        [](World& w) { w.server(0).unconfirmed = {"role app"}; },
        {"failover.unconfirmed warn"}},

@@ -69,7 +69,7 @@ model::NodeMetrics MetricsSource::gather() {
                             .guarded = is_running(report_, layout.guard_service) &&
                                        is_running(report_, layout.heal_service),
                             .synchronous_needed = confirms ? cluster.replication.confirmations : 0,
-                            .pool_size = settings::pool_size(cluster),
+                            .pool_size = settings::pool_size(cluster, context.self),
                             .disks = disks_of(context),
                             .may_hold_vip = model::entrance_moves(cluster)};
   if (cluster.pooler.wanted) values.pooler = pooler_load(within(context, kPoolerLoadTimeout));

@@ -147,7 +147,7 @@ model::Result<void> WalKeeper::follow(Own& own, const model::NodeState& primary,
   // The next round decides by the final end of its WAL.
   if (own.receiving && !goes_on)
     return context_.kept_wal->stop(context_.deadline.within(kReceiverStopTimeout));
-  auto supply = ask_supply(own, node);
+  auto supply = ask_supply(node);
   if (!supply) return std::unexpected(supply.error());
   if (own.receiving) {
     restart_.reset();
@@ -162,7 +162,7 @@ model::Result<void> WalKeeper::follow(Own& own, const model::NodeState& primary,
     if (auto done = start(own, primary, *supply); !done) return done;
   } else {
     if (auto done = begin_anew(own, node, decision); !done) return done;
-    supply = ask_supply(own, node);
+    supply = ask_supply(node);
     if (!supply) return std::unexpected(supply.error());
     if (auto done = start(own, primary, *supply); !done) return done;
   }
@@ -201,8 +201,9 @@ model::Result<void> WalKeeper::start(Own& own, const model::NodeState& primary,
   record.due = end ? std::min(record.due, supply.facts.end) : supply.facts.end;
   const auto next =
       model::file_on(primary.server->history, end ? end->lsn.bytes / size : supply.first, size);
-  auto done = store(own, record);
-  if (done) done = context_.kept_wal->remove_before(std::min(supply.first, next.number - 1), size);
+  // This comes first, because it may make room for the record.
+  auto done = context_.kept_wal->remove_before(std::min(supply.first, next.number - 1), size);
+  if (done) done = store(own, record);
   if (done) done = context_.kept_wal->resume_at(next, end ? end->timeline : next.timeline, size);
   if (done && own.fence) done = model::without_value(unfence_after(context_, own.fence->operation));
   if (done) done = make_peer_slots(within(context_, kKeeperQueryTimeout), node);
@@ -227,14 +228,11 @@ model::Result<void> WalKeeper::prune(const Own& own, const Supply& supply) const
   if (auto done = context_.kept_wal->remove_before(first, size); !done) return done;
   const auto& needed = supply.facts.standby_needs;
   if (!needed || needed->bytes / size >= std::max(first, own.stock.first.value_or(0))) return {};
-  return std::unexpected(
-      model::Error{.what = "it does not have all the WAL that the standby lacks",
-                   .hint = "bring the standby back; the witness keeps as much as its disk and "
-                           "pgmahout_max_slot_wal_keep_size allow"});
+  return std::unexpected(model::Error{.what = "it does not have all the WAL that the standby lacks",
+                                      .hint = "bring the standby back"});
 }
 
-model::Result<WalKeeper::Supply> WalKeeper::ask_supply(const Own& own,
-                                                       const model::Node& primary) const {
+model::Result<WalKeeper::Supply> WalKeeper::ask_supply(const model::Node& primary) const {
   const auto rows = ports::query(asking_.sql, superuser_at(context_, primary),
                                  {kAskSupply, {slots_of_successors(context_, primary)}},
                                  context_.deadline.within(kKeeperQueryTimeout));
@@ -243,14 +241,8 @@ model::Result<WalKeeper::Supply> WalKeeper::ask_supply(const Own& own,
   const auto end = model::parse_lsn(row.text());
   if (!end) return std::unexpected(end.error());
   decide::StockQuestion facts{.end = *end,
-                              .segment_bytes = static_cast<std::uint64_t>(row.number()),
-                              .room = context_.kept_wal->free_bytes()};
+                              .segment_bytes = static_cast<std::uint64_t>(row.number())};
   if (const auto needed = model::parse_lsn(row.text())) facts.standby_needs = *needed;
-  if (const auto& stock = own.stock; stock.end && stock.first)
-    facts.room += stock.end->lsn.bytes - *stock.first * own.stored.record.segment_bytes;
-  constexpr std::int64_t kKilobyte = 1024;
-  facts.limit =
-      model::wal_kilobytes(context_.cluster.postgresql.max_slot_wal_keep_size) * kKilobyte;
   return Supply{facts, decide::first_to_keep(facts)};
 }
 

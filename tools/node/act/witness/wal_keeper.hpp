@@ -43,7 +43,7 @@ class WalKeeper {
   [[nodiscard]] model::Result<void> start(Own& own, const model::NodeState& primary,
                                           const Supply& supply);
   [[nodiscard]] model::Result<void> prune(const Own& own, const Supply& supply) const;
-  [[nodiscard]] model::Result<Supply> ask_supply(const Own& own, const model::Node& primary) const;
+  [[nodiscard]] model::Result<Supply> ask_supply(const model::Node& primary) const;
   [[nodiscard]] model::Result<void> store(Own& own, const model::WitnessRecord& record) const;
   void report(const model::Result<void>& outcome);
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
