@@ -179,6 +179,16 @@ def test_patroni(place):
     expect("patroni" in cluster, f"{sorted(cluster)}")
 
 
+def test_witness(place):
+    """It comes last, wherever it was named, so the first server is the primary."""
+    place.init("mine", *NEEDED, "--witness", "postgres1")
+    nodes = json.loads(place.run(place.pgmahout, "inventory", "-i", "mine").stdout)["nodes"]
+    found = [(node["name"], node["initial_primary"], node.get("witness", False)) for node in nodes]
+    expect(found == [("postgres2", True, False), ("postgres3", False, False), ("postgres1", False, True)], f"{found}")
+    said = place.init("other", *NEEDED, "--witness", "small", code=INVALID).stderr
+    expect("--witness: small is not one of the nodes" in said, said)
+
+
 def test_ansible_vault(place):
     """The real ansible-vault opens it with the right password, and with no other."""
     place.init("mine", *NEEDED)

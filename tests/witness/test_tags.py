@@ -33,7 +33,7 @@ def readers(cluster):
     def server(address):
         return run(*cluster.argv("run", "--", "env", f"PGPASSWORD={LEDGER_PASSWORD}", "psql", "-XAtqw",
                                  f"host={address} port=5001 user=ledger dbname=ledger", "-c",
-                                 "SELECT host(inet_server_addr())")).stdout.strip()
+                                 "SHOW cluster_name")).stdout.strip()
     return {server(node.address) for node in cluster.nodes for _ in range(3)}
 
 
@@ -46,6 +46,7 @@ def primary_lost(trial):
 
 
 def test_the_primary_cannot_get_a_tag_that_contradicts_it(cluster):
+    is_healthy(cluster)
     if cluster.primary() != THIRD:
         changed(cluster, "switchover", "--to", THIRD)
     cluster.make_third("pgmahout_never_promote: true")
@@ -57,10 +58,10 @@ def test_the_primary_cannot_get_a_tag_that_contradicts_it(cluster):
 
 def test_a_standby_that_is_never_promoted_and_gets_no_reads(cluster, tmp_path):
     is_healthy(cluster)
-    assert cluster.node(THIRD).address in readers(cluster)
+    assert THIRD in readers(cluster)
     tagged(cluster, tmp_path, "pgmahout_never_promote: true", "pgmahout_no_reads: true")
     assert third_in_status(cluster)["tags"] == ["never promote", "no reads"]
-    assert readers(cluster) == {cluster.node(cluster.others(cluster.primary(), THIRD)[0]).address}
+    assert readers(cluster) == set(cluster.others(cluster.primary(), THIRD))
     assert pgmahout(cluster, "switchover", "--to", THIRD, "--yes").code == REFUSED
     cluster.forget_changes()
     played(cluster, primary_lost, tmp_path)
@@ -72,7 +73,7 @@ def has_table(cluster, name):
 
 def test_a_delayed_standby_stays_delayed_through_a_failover(cluster, tmp_path):
     tagged(cluster, tmp_path, f"pgmahout_delay_seconds: {DELAY}")
-    assert readers(cluster) == {cluster.node(cluster.others(cluster.primary(), THIRD)[0]).address}
+    assert readers(cluster) == set(cluster.others(cluster.primary(), THIRD))
     cluster.forget_changes()
 
     def failed_over(trial):

@@ -168,5 +168,5 @@
       {{ (['haproxy'] if cluster_facts_result.msg.cluster.proxy is defined else [])
       + (['pgbouncer'] if cluster_facts_result.msg.cluster.pooler is defined else [])
       + (['prometheus-node-exporter'] if __cluster_facts_monitoring.kind is defined else [])
-      + ([] if cluster_facts_result.msg.hosts[inventory_hostname].node.witness is defined
-      else __cluster_facts_server_packages) }}
+      + (__cluster_facts_server_packages
+      if cluster_facts_result.msg.hosts[inventory_hostname].node.has_server | default(true) else []) }}

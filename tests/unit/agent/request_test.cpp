@@ -143,9 +143,9 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
                                                   {"wal-so-far", Caller::node},
                                                   {"watch", Caller::controller},
                                                   {"ways", Caller::node},
-{"catch-up", Caller::node},
-{"witness-freeze", Caller::node},
-{"witness-wal", Caller::node}};
+                                                  {"catch-up", Caller::node},
+                                                  {"witness-freeze", Caller::node},
+                                                  {"witness-wal", Caller::node}};
   for (const auto& operation : agent::operations()) {
     CAPTURE(operation.name);
     REQUIRE(askers.contains(operation.name));

@@ -130,15 +130,15 @@ Section pgpool_pools(const Subject& subject) {
   const auto& pgpool = subject.cluster.pgpool;
   return {.title = "Pools and load balancing",
           .note = "",
-          .parameters = {
-              {"num_init_children", std::to_string(settings::num_init_children(subject.cluster, subject.node))},
-              {"max_pool", std::to_string(pgpool.max_pool)},
-              // With a lifetime every child would wake once a second to count it. Pooled
-              // connections still close after five minutes.
-              {"child_life_time", "0"},
-              {"connection_life_time", "300"},
-              {"load_balance_mode", pgpool.balance_reads ? "on" : "off"},
-              {"delay_threshold", "10000000"}}};
+          .parameters = {{"num_init_children", std::to_string(settings::num_init_children(
+                                                   subject.cluster, subject.node))},
+                         {"max_pool", std::to_string(pgpool.max_pool)},
+                         // With a lifetime every child would wake once a second to count it. Pooled
+                         // connections still close after five minutes.
+                         {"child_life_time", "0"},
+                         {"connection_life_time", "300"},
+                         {"load_balance_mode", pgpool.balance_reads ? "on" : "off"},
+                         {"delay_threshold", "10000000"}}};
 }
 
 model::Result<Section> pgpool_checks(const Subject& subject) {

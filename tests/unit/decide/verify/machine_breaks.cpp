@@ -74,6 +74,7 @@ std::vector<Break> node_breaks() {
       {"a witness without WAL",
        [](World& w) {
          w.cluster.nodes[2].witness = true;
+         w.server(0).standbys.back().flush_lag_bytes = 0;
          w.report(2).server = std::unexpected(refused());
          for (int id = 0; id < 3; ++id) w.pgpool(id).backends.pop_back();
        },
