@@ -11,6 +11,9 @@
 - name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
 
+- name: Check the tags
+  ansible.builtin.import_playbook: parts/same_tags.yml
+
 - name: Check that the node can join
   hosts: postgres
   gather_facts: false

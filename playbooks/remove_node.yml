@@ -27,6 +27,9 @@
   vars:
     pgmahout_leaving: "{{ node }}"
 
+- name: Check the tags
+  ansible.builtin.import_playbook: parts/same_tags.yml
+
 - name: Check that nothing depends on the node
   hosts: postgres
   gather_facts: false

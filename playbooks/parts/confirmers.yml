@@ -25,3 +25,12 @@
         - cluster_state_seen.narrows
         - inventory_hostname == cluster_state_primary
         - not ansible_check_mode
+
+    - name: Say what a real run would do
+      ansible.builtin.debug:
+        msg: Would let only the other standbys confirm commits, and wait until they have all that was confirmed.
+      changed_when: true
+      when:
+        - cluster_state_seen.narrows
+        - inventory_hostname == cluster_state_primary
+        - ansible_check_mode

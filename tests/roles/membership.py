@@ -91,5 +91,7 @@ MEMBERSHIP = (
     forgets(HELD, False, ALL, "+Would drop the replication slot p3", ("--check",)),
     *(forgets(*case) for case in FORGETTING),
     *(joins(*case) for case in JOINING),
+    Row("playbooks/parts/same_tags.yml", "+", {"cluster_state_seen": {"narrows": False}}),
+    Row("playbooks/parts/same_tags.yml", "apply it with site.yml afterwards", {"cluster_state_seen": {"narrows": True}}),
     *(names(*case) for case in NAMES),
 )

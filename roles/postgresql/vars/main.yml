@@ -126,7 +126,8 @@ __postgresql_is_run_by_manager: >-
 # A delayed standby streams again only when it has replayed what it has.
 __postgresql_back_query: >-
   select not pg_is_in_recovery() or exists (select from pg_stat_wal_receiver where status = 'streaming')
-  or current_setting('recovery_min_apply_delay') <> '0'
+  or {{ inventory_hostname in postgresql_cluster.nodes | default([]) | selectattr('delay_seconds', 'defined')
+  | map(attribute='name') }}
 # This reason lets a run tell a pause left by an earlier run from any other pause.
 __postgresql_pause_reason: site.yml restarts the primary for its new parameters
 __postgresql_was_left_paused: "{{ postgresql_pauses | unique | list == [__postgresql_pause_reason] }}"
