@@ -1,6 +1,7 @@
 """A witness is replaced, gives way to a server, and joins two nodes, while clients write. The tests are one story."""
 
 import re
+import time
 
 import pytest
 from failoverlib import scenarios, site, stacks, watch
@@ -26,6 +27,9 @@ def test_a_new_machine_replaces_the_witness(cluster, tmp_path):
     def replaced(trial):
         trial.power_off(THIRD)
         renew(cluster)
+        # The servers ask it every second meanwhile, and distrust its key.
+        time.sleep(10)
+        assert len(cluster.on(THIRD, "ss", "-Htn", "state", "established", "sport = :22").splitlines()) < 6
         stacks.playbook(cluster, "playbooks/replace_node.yml", "-e", f"node={THIRD}")
         watch.refresh(cluster)
     played(cluster, replaced, tmp_path)

@@ -131,6 +131,9 @@ model::Error too_late(const Target& target, const Deadline& deadline, const std:
 }
 
 void Session::Free::operator()(ssh_session session) const {
+  // From 0.11 on, libssh leaves a socket open while this option names it. sshd would count it as a
+  // login that never ends, and lock this host out.
+  ssh_options_set(session, SSH_OPTIONS_FD, nullptr);
   // Not ssh_disconnect, which may wait for a peer that is gone. Closing the socket is enough.
   ssh_silent_disconnect(session);
   ssh_free(session);
