@@ -55,6 +55,9 @@ def test_with_patroni_the_witness_votes_and_confirms_nothing(cluster, tmp_path):
         trial.boot(trial.primary)
     played(cluster, lambda trial: scenarios.power_loss(trial, THIRD), tmp_path)
     played(cluster, primary_lost, tmp_path)
+    for command in ("fence", "unfence"):
+        changed(cluster, command, THIRD)
+    assert wait_for(lambda: third_in_status(cluster)["state"] == "voting", HANGS)
 
 
 def alerts(cluster):

@@ -47,7 +47,8 @@ class Upkeep {
     if (const auto config = read_key(bounded, "config"); config && !config->value.empty()) {
       const auto settings = model::parse_json(config->value);
       report(mirror_pause(model::field(settings, "pause", false)));
-      if (context_.self.witness) return;
+      // No rejoin would lift the fence of a restore, or one that the user has let go.
+      if (context_.self.witness) return report(unfence_after(context_, ""));
       const bool strict = model::field(settings, kStrictSetting, false);
       const auto named = name_standbys(strict);
       is_as_strict_as_wanted_ =
