@@ -173,6 +173,10 @@ Done build_offline(const Context& context, Crew& crew, const Beginnings& beginni
   on_step("converting the data with pg_upgrade");
   // The fence keeps the unit from starting it.
   auto done = old.server.set_standby_signal(false);
+  // A postmaster that was killed after its last checkpoint leaves this file. pg_upgrade would then
+  // start the server, and look for it at another socket.
+  if (done && !old.server.postmaster())
+    done = ports::remove_tree(old.cluster.postgresql.data_directory + "/postmaster.pid");
   if (done)
     done = run_pg_upgrade({old, next, beginnings, old.cluster.postgresql.data_directory,
                            record.data_directory, Transfer::copy});
