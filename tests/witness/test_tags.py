@@ -5,7 +5,7 @@ import time
 
 import pytest
 from failoverlib import site, stacks, told
-from failoverlib.cluster import HANGS, LEDGER_PASSWORD, ROOT, run, wait_for
+from failoverlib.cluster import HANGS, LEDGER_PASSWORD, ROOT, STACK, run, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import REFUSED, pgmahout
 from steps import changed, is_healthy, played
@@ -29,12 +29,15 @@ def tagged(cluster, directory, *lines):
 
 
 def readers(cluster):
-    """The servers behind the read port of every node."""
+    """The servers behind the read port of every node. With Patroni all have the same cluster_name."""
+    started = "SELECT extract(epoch FROM pg_postmaster_start_time())"
+    names = {cluster.sql(name, started): name for name in cluster.names}
+
     def server(address):
         return run(*cluster.argv("run", "--", "env", f"PGPASSWORD={LEDGER_PASSWORD}", "psql", "-XAtqw",
                                  f"host={address} port=5001 user=ledger dbname=ledger", "-c",
-                                 "SHOW cluster_name")).stdout.strip()
-    return {server(node.address) for node in cluster.nodes for _ in range(3)}
+                                 started)).stdout.strip()
+    return {names.get(server(node.address)) for node in cluster.nodes for _ in range(3)}
 
 
 def primary_lost(trial):
@@ -106,9 +109,14 @@ def test_the_manual_rescues_a_dropped_table(cluster):
     assert wait_for(lambda: has_table(cluster, "orders"), HANGS, 1)
     cluster.psql(primary, "ledger", "DROP TABLE orders")
     assert len(commands) == 3
+    before, after = re.findall(r"`pgmahout (\w+)`", page)
+    if STACK == "patroni":
+        changed(cluster, before)
     for command in commands:
         cluster.on(THIRD, "sh", "-ec", "cd /; " + command.replace("shop", "ledger").replace("postgres1", cluster.node(primary).address))
         if "pause" in command:
             time.sleep(DELAY + 5)
+    if STACK == "patroni":
+        changed(cluster, after)
     assert cluster.psql(primary, "ledger", "SELECT count(*) FROM orders") == "1000"
     assert cluster.sql(THIRD, "SELECT pg_is_wal_replay_paused()") == "f"
