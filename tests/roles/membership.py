@@ -14,7 +14,7 @@ FORGET = {
     "membership_node": "p3",
     "membership_cluster": {"postgresql": {"port": 5432, "superuser": "postgres"}},
     "membership_layout": {"postgresql_bin": "{{ here }}", "postgresql_socket": "/nowhere",
-                          "pgpool_service": "none"},
+                          "pgpool_service": "none", "postgresql_service": "db"},
     "membership_primary": "p1",
     "membership_slot": "p3",
     "membership_wait_seconds": 1,
@@ -81,7 +81,8 @@ def retires(nodes: int, wanted: str) -> Row:
     """With a manager that needs three nodes. The command refuses too, so the play ends in either case."""
     return Row("membership/detach", wanted, {
         "membership_node": "p2", "membership_command": "{{ here }}/pgmahout", "membership_fewest_nodes": 3,
-        "membership_cluster": {"nodes": [{}] * nodes}, "membership_layout": {}, "membership_number": 1,
+        "membership_cluster": {"nodes": [{"name": f"p{number}"} for number in range(nodes)]},
+        "membership_layout": {}, "membership_number": 1,
         "membership_units": {}}, programs={"pgmahout": "echo the command was asked; exit 4"}, hosts=("p2",))
 
 

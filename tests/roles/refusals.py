@@ -164,7 +164,8 @@ def asks(wanted: str, role: str, given: dict, programs: dict, hosts: tuple[str, 
 
 def pools(wanted: str, *servers: str) -> Row:
     return asks(wanted, "pgpool/settle", {
-        "pgpool_cluster": CLUSTER, "pgpool_layout": LAYOUT, "pgpool_address": "10.0.0.1", "pgpool_wait_seconds": 1,
+        "pgpool_cluster": dict(CLUSTER, nodes=[{"name": "p1"}, {"name": "p2", "witness": True}]),
+        "pgpool_layout": LAYOUT, "pgpool_address": "10.0.0.1", "pgpool_wait_seconds": 1,
         "pgpool_attach_seconds": 1}, {
             "psql": "; ".join(f"echo {server}" for server in servers), "pcp_attach_node": "exit 0",
             "pcp_watchdog_info": "echo p1 4 LEADER"}, pgpool_was_running=True)
