@@ -42,7 +42,7 @@ void check(const settings::Value& file) {
     for (const auto& [name, variable] : host.variables) (void)inventory::to_json(*variable.value);
   if (hosts.empty()) return;
   const auto bound = inventory::bind(inventory::resolve(hosts, vault, diagnostics), diagnostics);
-  inventory::check_rules(bound, diagnostics);
+  inventory::check_rules(inventory::all_rules(), bound, diagnostics);
   for (const auto& error : diagnostics.errors) (void)to_string(error);
 }
 

@@ -1,4 +1,6 @@
 """Role firewall writes rules that nft takes, and opens the internal ports again where it had closed them."""
+from dataclasses import replace
+
 from stage import Row
 
 RULES, UNIT = "{{ here }}/rules.nft", "{{ here }}/pgmahout-internal-ports.service"
@@ -49,6 +51,8 @@ def writes_rules(wanted: str, done: str, rules: str = INPUT, **given: object) ->
 NFTABLES = (
     writes_rules("+", "loaded", firewall_udp_ports=[9694], firewall_nodes=["10.0.0.1"]),
     writes_rules("+", "loaded", firewall_client_tcp_ports=[5000], firewall_client_networks=["fd00::/64"]),
+    replace(writes_rules("+ip saddr 10.42.0.0/16 tcp dport 5433", "loaded", firewall_replica_port=5433,
+                         firewall_replica_networks=["10.42.0.0/16"]), words=("--diff",)),
     # A first run includes a file that a later role writes.
     writes_rules("+", "loaded", firewall_nftables_includes=["{{ here }}/later*.nft"]),
     writes_rules("Incoming traffic passes: ip wall input.", "", INPUT.replace("inet filter", "ip wall")),

@@ -5,6 +5,8 @@ firewall_tcp_ports: []
 firewall_udp_ports: []
 firewall_client_tcp_ports: []
 firewall_client_networks: []
+firewall_replica_port: 5432
+firewall_replica_networks: []
 firewall_nodes: []
 firewall_ssh_port: 22
 firewall_keeps_former: false

@@ -47,6 +47,15 @@ argument_specs:
         elements: str
         default: []
         description: Networks (CIDR) of clients outside the cluster's network.
+      firewall_replica_port:
+        type: int
+        default: 5432
+        description: PostgreSQL's port, for a replica outside the cluster.
+      firewall_replica_networks:
+        type: list
+        elements: str
+        default: []
+        description: Networks (CIDR) of such a replica.
       firewall_nodes:
         type: list
         elements: str

@@ -11,6 +11,7 @@ __firewall_wanted: >-
   {{ ((['tcp'] | product(firewall_tcp_ports, __firewall_networks) | list
   + ['udp'] | product(firewall_udp_ports, __firewall_networks) | list
   + ['tcp'] | product(firewall_client_tcp_ports, firewall_client_networks) | list
+  + ['tcp'] | product([firewall_replica_port], firewall_replica_networks) | list
   + ['tcp'] | product(firewall_watched_tcp_ports, __firewall_watching) | list)
   | map('join', ' ') | list + __firewall_ssh_rules) | unique | sort }}
 __firewall_record: /etc/pgmahout/firewall_rules

@@ -9,7 +9,8 @@ from dataclasses import dataclass, field
 from failoverlib.cluster import Cluster, Failed
 
 # Subscribers are senders too.
-STANDBYS = "pg_stat_replication WHERE pid NOT IN (SELECT pid FROM pg_stat_activity WHERE datid IS NOT NULL)"
+STANDBYS = ("pg_stat_replication WHERE pid NOT IN (SELECT pid FROM pg_stat_activity WHERE datid IS NOT NULL)"
+            " AND usename <> 'streaming_replica'")
 SERVER = f"""SELECT json_build_object(
   'standby', pg_is_in_recovery(),
   'receiver', (SELECT json_build_object('timeline', received_tli, 'from', sender_host)

@@ -107,6 +107,7 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
                                                   {"let-go", Caller::node},
                                                   {"mark", Caller::node},
                                                   {"marks", Caller::node},
+                                                  {"move", Caller::controller},
                                                   {"note-mark", Caller::controller},
                                                   {"given-up", Caller::controller},
                                                   {"observe", Caller::node},

@@ -365,12 +365,13 @@ TEST_CASE("a node that was fenced by hand is not brought back") {
 }
 
 TEST_CASE("a primary that bypassed the gate is restarted once no operation is running") {
-  const auto decided = [](bool led, bool frozen, std::int64_t leaderless_ms) {
+  const auto decided = [](bool led, bool frozen, std::int64_t leaderless_ms, bool held = false) {
     auto self = observed::standby(0, 0x6000);
     self.server->frozen = frozen;
     return decide::decide_repair(
                {.seen = {{self, observed::standby(1, 0x6000), observed::standby(2, 0x6000)}},
                 .self = 0,
+                .held = held,
                 .leaderless_ms = leaderless_ms,
                 .led = led})
         .action;
@@ -379,6 +380,7 @@ TEST_CASE("a primary that bypassed the gate is restarted once no operation is ru
   CHECK(decided(true, true, 9000) == RepairAction::nothing);
   CHECK(decided(false, true, 10000) == RepairAction::nothing);
   CHECK(decided(true, false, 10000) == RepairAction::nothing);
+  CHECK(decided(true, true, 10000, true) == RepairAction::nothing);
 }
 
 TEST_CASE(

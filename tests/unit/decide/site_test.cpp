@@ -228,3 +228,8 @@ TEST_CASE("a new tag is refused on the primary, and waits for the other standbys
   run.cluster.nodes[2].witness = true;
   site_refuses(run, "cannot become a witness");
 }
+
+TEST_CASE("nodes that a move to Kubernetes has fenced are left alone") {
+  const auto fenced = probed_with(stopped_standby(), &Probed::fence, model::kMoving);
+  site_refuses(site_run({fenced, stopped_standby(), stopped_standby()}), "pgmahout move --undo");
+}

@@ -5,7 +5,9 @@
 #include "observe/inspection_json.hpp"
 #include "observe/json_codec.hpp"
 #include "observe/links_json.hpp"
+#include "observe/move_json.hpp"
 #include "observe/report_json.hpp"
+#include "ports/agent/move_request.hpp"
 
 namespace pgmahout::agent {
 
@@ -97,6 +99,12 @@ model::Result<std::vector<std::string>> ask_unlogged(const Reach& reach, const m
     return observe::read_part<std::vector<std::string>>(answer->value("tables", nlohmann::json()));
   if (is_unknown_operation(answer.error())) return {};
   return std::unexpected(answer.error());
+}
+
+model::Result<model::MoveSource> ask_source(const Reach& reach, const model::Node& primary,
+                                            const ports::Deadline& deadline) {
+  return observe::source_from_json(
+      call(reach, primary, to_wire(MoveRequest{.step = "look"}), deadline));
 }
 
 }  // namespace pgmahout::agent

@@ -53,4 +53,9 @@ namespace pgmahout::agent {
                                                                    const model::Node& node,
                                                                    const ports::Deadline& deadline);
 
+/// What a replica in Kubernetes needs to know of that primary.
+[[nodiscard]] model::Result<model::MoveSource> ask_source(const Reach& reach,
+                                                          const model::Node& primary,
+                                                          const ports::Deadline& deadline);
+
 }  // namespace pgmahout::agent

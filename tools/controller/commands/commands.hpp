@@ -45,6 +45,7 @@ void add_restore(CLI::App& app, Action& action);
 void add_resume(CLI::App& app, Action& action);
 void add_settings(CLI::App& app, Action& action);
 void add_status(CLI::App& app, Action& action);
+void add_move(CLI::App& app, Action& action);
 void add_switchover(CLI::App& app, Action& action);
 void add_unfence(CLI::App& app, Action& action);
 void add_update(CLI::App& app, Action& action);

@@ -34,6 +34,7 @@ int run(int argc, char** argv) {
   cli::add_machines(app, action);
   cli::add_manual(app, action);
   cli::add_monitoring(app, action);
+  cli::add_move(app, action);
   cli::add_pause(app, action);
   cli::add_preflight(app, action);
   cli::add_rejoin(app, action);

@@ -8,6 +8,7 @@
 #include "controller/inventory/load.hpp"
 #include "inventory_options.hpp"
 #include "render/manifest.hpp"
+#include "render_manifests.hpp"
 
 namespace pgmahout::cli {
 
@@ -21,6 +22,8 @@ struct RenderOptions {
   std::string out;
   bool json = false;
   bool diff = false;
+  std::string target = "nodes";
+  ManifestOptions manifests;
 };
 
 ExitCode print(const std::string& text, ExitCode code) {
@@ -71,7 +74,24 @@ void mark_unknown(model::Cluster& cluster) {
                "the facts; pass them with --facts\n";
 }
 
+ExitCode render_for_kubernetes(const RenderOptions& options) {
+  if (options.out.empty() || options.json || !options.host.empty())
+    return refuse({{.kind = model::ErrorKind::usage,
+                    .what = "the manifests go into a directory, and are for no host",
+                    .hint = "--out DIR, without --json and --host"}});
+  const auto manifests = render_manifests(options.load, options.manifests);
+  if (!manifests) return refuse(manifests.error());
+  if (options.diff) return compare(options, manifests->files);
+  const auto code = write(options, manifests->files);
+  return code == ExitCode::ok ? print(manifests->remarks, code) : code;
+}
+
 ExitCode render_cluster(const RenderOptions& options) {
+  if (options.target == "cnpg") return render_for_kubernetes(options);
+  if (options.manifests.replica || options.manifests.secrets)
+    return refuse({{.kind = model::ErrorKind::usage,
+                    .what = "--replica and --secrets are for Kubernetes",
+                    .hint = "add --target cnpg"}});
   if (options.json == !options.out.empty() || (options.diff && options.json))
     return refuse({{.kind = model::ErrorKind::usage,
                     .what = "specify what to do with the files",
@@ -107,6 +127,15 @@ void add_render(CLI::App& app, Action& action) {
       "--diff", options->diff,
       "Show what --out would change, without writing; exit code 1 if anything differs");
   command->add_flag("--json", options->json, "Print all files as JSON, including passwords");
+  command
+      ->add_option("--target", options->target,
+                   "What to render: the nodes' files, or manifests for CloudNativePG")
+      ->check(CLI::IsMember({"nodes", "cnpg"}))
+      ->capture_default_str();
+  command->add_flag("--replica", options->manifests.replica,
+                    "The manifests start as a replica of the running cluster");
+  command->add_flag("--secrets", options->manifests.secrets,
+                    "Write the manifests' passwords and keys too, into secrets.yaml");
   command->callback(
       [options, &action] { action = [options] { return render_cluster(*options); }; });
 }

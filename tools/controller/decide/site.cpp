@@ -58,6 +58,15 @@ model::Result<void> check_obstacles(const model::SiteRun& run) {
   return refuse(fmt::format("{}", fmt::join(found, " ")), "");
 }
 
+// The usual advice for a cluster without a primary would make a second writer.
+model::Result<void> check_not_moved(const model::SiteRun& run) {
+  for (const ProbedNode& node : run.nodes)
+    if (node.fence == model::kMoving || node.fence.starts_with(model::kMovedAt))
+      return refuse(node.name + " is fenced: " + node.fence,
+                    "pgmahout move --undo starts the nodes, unless the replica was promoted");
+  return {};
+}
+
 model::Result<void> check_patroni(const model::Cluster& cluster, const ProbedNode& node) {
   if (node.adopting)
     return refuse("the stack patroni cannot adopt the server on " + node.name,
@@ -244,7 +253,7 @@ model::Result<std::string> primary_of_run(const model::SiteRun& run, const SiteP
 }  // namespace
 
 model::Result<SitePlan> plan_site(const model::SiteRun& run) {
-  for (const auto check : {check_obstacles, check_stack, check_data})
+  for (const auto check : {check_obstacles, check_not_moved, check_stack, check_data})
     if (const auto fits = check(run); !fits) return std::unexpected(fits.error());
   SitePlan plan{
       .primary = {},

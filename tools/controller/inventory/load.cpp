@@ -11,6 +11,7 @@
 #include "controller/inventory/host_facts.hpp"
 #include "controller/inventory/node_settings.hpp"
 #include "controller/inventory/rules.hpp"
+#include "controller/inventory/rules/rule_tables.hpp"
 #include "model/description.hpp"
 #include "model/json.hpp"
 #include "model/scrub.hpp"
@@ -98,7 +99,11 @@ std::expected<Loaded, model::Errors> checked_cluster(const LoadOptions& options,
   look_up_names(options, bound.cluster);
   if (facts) add_facts(*facts, bound.cluster, diagnostics);
   complete(bound);
-  if (!hosts.empty()) check_rules(bound, diagnostics);
+  if (!hosts.empty()) {
+    check_rules(all_rules(), bound, diagnostics);
+    if (options.for_manifests) check_rules(rules::manifest_rules(), bound, diagnostics);
+    if (options.for_replica) check_rules(rules::replica_rules(), bound, diagnostics);
+  }
   // A reference may have put a secret where a name or an address belongs.
   for (const auto& secret : model::secrets_of(bound.cluster))
     diagnostics.concealed.add_secret(secret.reveal());

@@ -28,6 +28,8 @@ struct LoadOptions {
   /// With Ansible's settings among the facts, the files add only positions and some warnings.
   /// False: they are read only to place an error.
   bool needs_positions = true;
+  bool for_manifests = false;  ///< the rules of CloudNativePG hold too
+  bool for_replica = false;    ///< and those of a replica there
   /// Gives the IP addresses of a host name; empty: names are not looked up.
   std::function<std::vector<std::string>(const std::string&)> addresses_of;
 };

@@ -58,8 +58,8 @@ std::vector<Rule> all_rules() {
   return rules;
 }
 
-void check_rules(const BoundCluster& bound, Diagnostics& diagnostics) {
-  for (const Rule& rule : all_rules()) {
+void check_rules(std::span<const Rule> rules, const BoundCluster& bound, Diagnostics& diagnostics) {
+  for (const Rule& rule : rules) {
     const bool readable = std::ranges::none_of(rule.reads, [&bound](std::string_view key) {
       return bound.broken.contains(std::string(key));
     });

@@ -39,7 +39,7 @@ struct Rule {
 /// Every rule, in the order in which they are checked.
 [[nodiscard]] std::vector<Rule> all_rules();
 
-/// Checks every rule against the cluster.
-void check_rules(const BoundCluster& bound, Diagnostics& diagnostics);
+/// Checks these rules against the cluster.
+void check_rules(std::span<const Rule> rules, const BoundCluster& bound, Diagnostics& diagnostics);
 
 }  // namespace pgmahout::inventory

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "model/kubernetes.hpp"
 #include "model/proxmox.hpp"
 #include "model/replication.hpp"
 #include "model/schedule.hpp"
@@ -320,6 +321,7 @@ struct Cluster {
   Monitoring monitoring;
   Backup backup;
   Proxmox proxmox;
+  Kubernetes kubernetes;
   std::vector<Node> nodes;  ///< by id
 
   [[nodiscard]] const Node& at(int id) const { return nodes.at(static_cast<std::size_t>(id)); }

@@ -234,6 +234,8 @@ void stored_fields(Cluster& cluster, auto& visit) {
   cluster.pooler.wanted = visit.optional("pooler", cluster.pooler, cluster.pooler.wanted);
   entrance_fields(cluster, visit);
   visit.optional("other_networks", cluster.other_networks, !cluster.other_networks.empty());
+  visit.optional("kubernetes_networks", cluster.kubernetes.networks,
+                 !cluster.kubernetes.networks.empty());
   visit.optional("backup", cluster.backup, cluster.backup.wanted());
   visit.optional("monitoring", cluster.monitoring, cluster.monitoring.wanted());
 }

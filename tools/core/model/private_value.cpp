@@ -6,6 +6,8 @@
 #include <sstream>
 #include <utility>
 
+#include "model/scrub.hpp"
+
 namespace pgmahout::model {
 
 namespace {
@@ -72,6 +74,11 @@ std::string shown_value(const std::string& parameter, const std::string& value) 
   if (value.empty()) return value;
   const std::string line = parameter + " = " + value;
   return begin_of_private(kPrivateParameter, line) < line.size() ? std::string(kNotShown) : value;
+}
+
+bool is_secret_parameter(const std::string& name, const std::string& value) {
+  const std::string line = name + " = " + value;
+  return shown_value(name, value) != value && without_secret_shapes(line) != line;
 }
 
 std::string shown_options(const std::string& options) {

@@ -34,6 +34,9 @@ struct ShownTexts {
 /// The value of a parameter as it may be printed.
 [[nodiscard]] std::string shown_value(const std::string& parameter, const std::string& value);
 
+/// Whether that parameter's value has the shape of a secret.
+[[nodiscard]] bool is_secret_parameter(const std::string& name, const std::string& value);
+
 /// The options of an access rule as they may be printed.
 [[nodiscard]] std::string shown_options(const std::string& options);
 

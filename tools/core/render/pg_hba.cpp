@@ -54,17 +54,6 @@ Result<HbaLine> quoted(const model::HbaRule& rule) {
   return HbaLine{*fields[0], *fields[1], *fields[2], *fields[3], *fields[4], *fields[5]};
 }
 
-std::string text_of(const HbaLine& line) {
-  const auto padded = [](std::string text, std::size_t width) {
-    text.resize(std::max(text.size(), width), ' ');
-    return text;
-  };
-  std::string text = padded(line.type, 9) + " " + padded(line.database, 15) + " " +
-                     padded(line.user, 15) + " " + padded(line.address, 23) + " " + line.method;
-  if (!line.options.empty()) text += " " + line.options;
-  return text;
-}
-
 constexpr const char* kScram = "scram-sha-256";
 
 struct Roles {
@@ -158,6 +147,15 @@ HbaBlock kept_from_proxy(const model::Cluster& cluster, const Roles& role) {
   return block;
 }
 
+HbaBlock replica_in_kubernetes(const model::Cluster& cluster) {
+  HbaBlock block{.title = "A replica in Kubernetes", .lines = {}};
+  for (const auto& each : cluster.kubernetes.networks)
+    block.lines.push_back({"host", "replication", model::kReplicaRole, each, kScram, ""});
+  if (!block.lines.empty())
+    block.lines.push_back({"host", "all", model::kReplicaRole, "all", "reject", ""});
+  return block;
+}
+
 // An adopted server admits no client that it did not admit before. The exception is Pgpool-II: its
 // clients all come from the nodes' addresses, whatever the old rules say about those.
 Result<std::vector<HbaBlock>> of_users(const model::Cluster& cluster, const Roles& role) {
@@ -195,6 +193,17 @@ Result<std::string> ident(const model::Cluster& cluster, const Roles& role) {
 }
 
 }  // namespace
+
+std::string text_of(const HbaLine& line) {
+  const auto padded = [](std::string text, std::size_t width) {
+    text.resize(std::max(text.size(), width), ' ');
+    return text;
+  };
+  std::string text = padded(line.type, 9) + " " + padded(line.database, 15) + " " +
+                     padded(line.user, 15) + " " + padded(line.address, 23) + " " + line.method;
+  if (!line.options.empty()) text += " " + line.options;
+  return text;
+}
 
 Result<HbaBlock> user_rules(const std::vector<model::HbaRule>& rules,
                             const std::string& settings_key) {
@@ -286,7 +295,8 @@ Files pg_hba(const Subject& subject) {
   auto blocks = of_users(cluster, *role);
   if (!blocks) return std::unexpected(blocks.error());
   blocks->insert(blocks->begin(),
-                 {local(cluster, *role), nodes(cluster, *role), kept_from_proxy(cluster, *role)});
+                 {local(cluster, *role), nodes(cluster, *role), kept_from_proxy(cluster, *role),
+                  replica_in_kubernetes(cluster)});
   const auto data = hba_data(encrypted(*std::move(blocks), cluster));
   const auto map = ident(cluster, *role);
   if (!map) return std::unexpected(map.error());

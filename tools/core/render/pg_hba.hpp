@@ -19,6 +19,9 @@ struct HbaLine {
   std::string options;
 };
 
+/// The rule as a line of the file.
+[[nodiscard]] std::string text_of(const HbaLine& line);
+
 /// Rules under one comment.
 struct HbaBlock {
   std::string title;

@@ -6,7 +6,6 @@
 #include "model/logical_slots.hpp"
 #include "model/lower_case.hpp"
 #include "model/private_value.hpp"
-#include "model/scrub.hpp"
 #include "render/memory.hpp"
 #include "render/parameters.hpp"
 #include "render/postgresql_parameters.hpp"
@@ -153,6 +152,13 @@ Section logical_slots(const Subject& subject) {
   return section;
 }
 
+Section kubernetes_replica(const Subject& subject) {
+  Section section{.title = "A replica in Kubernetes", .note = "It uses no slot.", .parameters = {}};
+  if (!subject.cluster.kubernetes.networks.empty())
+    section.parameters = {{"wal_keep_size", settings::wal_kept_for_replica(subject.cluster)}};
+  return section;
+}
+
 Section delay(const Subject& subject) {
   Section section{.title = "Delay", .note = "This node is never promoted.", .parameters = {}};
   if (subject.node.is_delayed())
@@ -222,9 +228,7 @@ model::Parameters with_safe_restore_command(model::Parameters settings) {
 // Debian's tools read postgresql.conf as any user, so restrict it only if it contains a secret.
 bool holds_secret(const model::Parameters& settings) {
   return std::ranges::any_of(settings, [](const auto& parameter) {
-    const auto& [name, value] = parameter;
-    const std::string line = name + " = " + value;
-    return model::shown_value(name, value) != value && model::without_secret_shapes(line) != line;
+    return model::is_secret_parameter(parameter.first, parameter.second);
   });
 }
 
@@ -232,15 +236,16 @@ bool holds_secret(const model::Parameters& settings) {
 
 Files postgresql_conf(const Subject& subject) {
   const auto& postgresql = subject.cluster.postgresql;
-  auto sections = with_settings(
-      {files(subject), postgresql_tls(subject), dead_peers(subject), memory(subject),
-       replication(subject), delay(subject), logical_slots(subject), archive(subject), logging()},
-      with_slot_extension(subject, with_safe_restore_command(postgresql.settings)),
-      {.table = postgresql_parameters(),
-       .version = postgresql.version,
-       .owned = kPostgresqlOwned,
-       .settings_key = "pgmahout_postgresql_settings",
-       .dotted_names = true});
+  auto sections =
+      with_settings({files(subject), postgresql_tls(subject), dead_peers(subject), memory(subject),
+                     replication(subject), kubernetes_replica(subject), delay(subject),
+                     logical_slots(subject), archive(subject), logging()},
+                    with_slot_extension(subject, with_safe_restore_command(postgresql.settings)),
+                    {.table = postgresql_parameters(),
+                     .version = postgresql.version,
+                     .owned = kPostgresqlOwned,
+                     .settings_key = "pgmahout_postgresql_settings",
+                     .dotted_names = true});
   if (!sections) return std::unexpected(sections.error());
   auto content = fill_sections("postgresql.conf", *sections, quote_postgresql);
   if (!content) return std::unexpected(content.error());

@@ -14,6 +14,9 @@ std::vector<model::DatabaseUser> roles_of(const model::Cluster& cluster) {
       // pg_monitor: without it pg_stat_replication shows Pgpool-II no state and no lag.
       {cluster.pgpool.user, cluster.pgpool.password, {}, {"pg_monitor"}},
       {model::kNodeRole, settings::derived_node_password(cluster), {"SUPERUSER"}, {}}};
+  if (!cluster.kubernetes.networks.empty())
+    roles.push_back(
+        {model::kReplicaRole, settings::derived_replica_password(cluster), {"REPLICATION"}, {}});
   roles.insert(roles.end(), postgresql.users.begin(), postgresql.users.end());
   return roles;
 }

@@ -167,6 +167,15 @@ model::Secret derived_pooler_password(const model::Cluster& cluster) {
   return derived_secret(cluster, "pgmahout: the password of PgBouncer");
 }
 
+model::Secret derived_replica_password(const model::Cluster& cluster) {
+  return derived_secret(cluster, "pgmahout: the password of the replica in Kubernetes");
+}
+
+std::string wal_kept_for_replica(const model::Cluster& cluster) {
+  const auto& for_slots = cluster.postgresql.max_slot_wal_keep_size;
+  return for_slots == "-1" ? model::Postgresql{}.max_slot_wal_keep_size : for_slots;
+}
+
 model::Secret derived_node_password(const model::Cluster& cluster) {
   return derived_secret(cluster, "pgmahout: the password of the nodes beside " +
                                      cluster.postgresql.superuser_password.reveal());

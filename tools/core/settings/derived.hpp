@@ -55,6 +55,12 @@ inline constexpr std::int64_t kLookupSessions = 2;
 /// The password of model::kPoolerRole.
 [[nodiscard]] model::Secret derived_pooler_password(const model::Cluster& cluster);
 
+/// The password of model::kReplicaRole.
+[[nodiscard]] model::Secret derived_replica_password(const model::Cluster& cluster);
+
+/// PostgreSQL's wal_keep_size while a replica in Kubernetes is admitted, which uses no slot.
+[[nodiscard]] std::string wal_kept_for_replica(const model::Cluster& cluster);
+
 /// The password of model::kNodeRole. It changes whenever the inventory's superuser password does.
 [[nodiscard]] model::Secret derived_node_password(const model::Cluster& cluster);
 

@@ -10,11 +10,11 @@ namespace {
 
 std::vector<Setting> all_rows() {
   std::vector<Setting> rows;
-  for (const auto part :
-       {cluster_rows(), tls_rows(), failover_rows(), postgresql_server_rows(),
-        postgresql_limit_rows(), postgresql_content_rows(), pgpool_server_rows(),
-        pgpool_pool_rows(), patroni_rows(), proxy_rows(), entrance_rows(), monitoring_rows(),
-        backup_rows(), ansible_rows(), node_rows(), proxmox_rows(), playbook_rows()})
+  for (const auto part : {cluster_rows(), tls_rows(), failover_rows(), postgresql_server_rows(),
+                          postgresql_limit_rows(), postgresql_content_rows(), pgpool_server_rows(),
+                          pgpool_pool_rows(), patroni_rows(), proxy_rows(), entrance_rows(),
+                          monitoring_rows(), backup_rows(), ansible_rows(), node_rows(),
+                          proxmox_rows(), kubernetes_rows(), playbook_rows()})
     rows.insert(rows.end(), part.begin(), part.end());
   return rows;
 }

@@ -6,6 +6,7 @@
 #include "node/act/witness/catch_up.hpp"
 #include "node/act/witness/own_word.hpp"
 #include "node/agent/operations/operations.hpp"
+#include "ports/agent/move_request.hpp"
 #include "ports/agent/restore_messages.hpp"
 #include "ports/agent/upgrade_request.hpp"
 
@@ -42,6 +43,7 @@ constexpr std::chrono::hours kBackupTime{24};
 constexpr std::chrono::seconds kBackupsTime{60};
 constexpr std::chrono::seconds kLastWalTime{120};
 constexpr std::chrono::seconds kLeadTime{600};
+constexpr std::chrono::seconds kMoveTime{900};
 constexpr std::chrono::hours kCloneTime{24};
 constexpr std::chrono::hours kRejoinTime{24};  // it may end in a clone
 constexpr std::chrono::seconds kServiceTime{120};
@@ -63,7 +65,7 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 60> kOperations{{
+constexpr std::array<Operation, 61> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
@@ -85,6 +87,7 @@ constexpr std::array<Operation, 60> kOperations{{
     {"let-go", Caller::node, {}, kProbeTime, let_go},
     {"mark", Caller::node, kMarkFields, kProbeTime, mark},
     {"marks", Caller::node, {}, kProbeTime, marks},
+    {MoveRequest::kOperation, Caller::controller, kFieldNames<MoveRequest>, kMoveTime, move_step},
     {"note-mark", Caller::controller, kNoteMarkFields, kProbeTime, note_mark},
     {"observe", Caller::node, {}, kObserveTime, observe_node},
     {"pause", Caller::node, kPauseFields, kProbeTime, pause},

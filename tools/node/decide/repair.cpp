@@ -84,10 +84,12 @@ bool is_followed_in_vain(const model::NodeState& self, model::Observation seen) 
 }
 
 // A primary that is started outside systemd comes up in recovery, because the guard keeps a
-// standby.signal in its directory. Only its own guard can notice that.
+// standby.signal in its directory. Only its own guard can notice that. A move to Kubernetes starts
+// a held primary so on purpose.
 RepairDecision decide_leaderless(const model::NodeState& self, const RepairQuestion& question) {
   const bool follows_no_node = self.server && self.server->frozen && !self.server->promoting;
-  if (follows_no_node && question.led && question.leaderless_ms >= kReplacementWaitMs)
+  if (follows_no_node && question.led && !question.held &&
+      question.leaderless_ms >= kReplacementWaitMs)
     return {RepairAction::restart,
             "it was primary, runs in recovery and follows nobody, and no node is primary", -1};
   if (question.leaderless_ms >= kReplacementWaitMs && is_followed_in_vain(self, question.seen))

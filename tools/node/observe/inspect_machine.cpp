@@ -12,6 +12,7 @@
 #include "model/parse.hpp"
 #include "model/services.hpp"
 #include "node/observe/inspect_parts.hpp"
+#include "node/observe/os_release.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::observe {
@@ -45,18 +46,6 @@ std::vector<HeldAddress> held_addresses() {
       held.push_back({entry->ifa_name, to_text(entry->ifa_addr)});
   }
   return held;
-}
-
-// NAME=value or NAME="value" of /etc/os-release.
-std::string os_release(const std::string& text, const std::string& name) {
-  std::istringstream lines(text);
-  for (std::string line; std::getline(lines, line);) {
-    if (!line.starts_with(name + "=")) continue;
-    std::string value = line.substr(name.size() + 1);
-    std::erase(value, '"');
-    return value;
-  }
-  return {};
 }
 
 // MiB in steps of 64, as the roles count them. A new kernel or a balloon driver shifts the total by

@@ -217,6 +217,12 @@ inline constexpr auto kPreconditionRules = std::to_array<PreconditionRule>({
     {"upgrade.primary", "{node} is primary", "it has the primary of the other version",
      "pgmahout switchover --to {node}"},
 
+    // move.
+    {"move.replica", "one replica in Kubernetes streams from {node}", "it needs every commit",
+     "see its pods; if it follows another node, make that one primary with pgmahout switchover"},
+    {"move.slots", "no logical slot is lost, or its loss is allowed", "a replica has no slots",
+     "give them up with --allow-slot-loss; afterwards their subscribers must copy all data again"},
+
     // drill.
     {"drill.three_nodes", "the cluster has three nodes or more",
      "a smaller cluster loses its quorum when a node is down",

@@ -69,6 +69,10 @@ void usable_role_names(const RuleContext& context) {
       about(context, role.key)
           .refuse(fmt::format("the nodes' own programs use the role {}", role.name),
                   "choose another name");
+    if (role.name == model::kReplicaRole && !context.cluster().kubernetes.networks.empty())
+      about(context, role.key)
+          .refuse(fmt::format("the replica in Kubernetes uses the role {}", role.name),
+                  "choose another name");
     if (role.name.starts_with("pg_") || role.name == "public" || role.name == "none")
       about(context, role.key)
           .refuse(fmt::format("PostgreSQL reserves the role name {}", role.name),

@@ -26,4 +26,8 @@ namespace pgmahout::inventory::rules {
 [[nodiscard]] std::span<const Rule> stack_rules();
 [[nodiscard]] std::span<const Rule> proxmox_rules();
 
+/// These hold only for CloudNativePG's manifests, and for those of a replica.
+[[nodiscard]] std::span<const Rule> manifest_rules();
+[[nodiscard]] std::span<const Rule> replica_rules();
+
 }  // namespace pgmahout::inventory::rules

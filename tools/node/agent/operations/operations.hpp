@@ -243,4 +243,8 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> catch_up(const Request& request,
                                                      const Session& session);
 
+/// See MoveRequest.
+[[nodiscard]] model::Result<nlohmann::json> move_step(const Request& request,
+                                                      const Session& session);
+
 }  // namespace pgmahout::agent

@@ -1,0 +1,83 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "controller/render/cnpg_subject.hpp"
+#include "model/private_value.hpp"
+#include "model/stack.hpp"
+
+namespace pgmahout::render::cnpg {
+
+namespace {
+
+class Omissions {
+ public:
+  void add(bool applies, std::string line) {
+    if (applies) lines_.push_back(std::move(line));
+  }
+  [[nodiscard]] std::vector<std::string> lines() const { return lines_; }
+
+ private:
+  std::vector<std::string> lines_;
+};
+
+void omit_services(const Subject& subject, Omissions& out) {
+  const auto& cluster = subject.cluster;
+  const auto traits = model::traits_of(cluster);
+  out.add(true, traits.manager + " and our guard: the operator fails over and fences");
+  out.add(true, fmt::format("our addresses and ports: clients use the services {} and {}",
+                            subject.name("rw"), subject.name("ro")));
+  out.add(traits.has_pools, "Pgpool-II's pools, its access rules, and its splitting of reads");
+  out.add(cluster.tls.mode != model::TlsMode::off,
+          "the certificates: the operator has an authority of its own");
+  out.add(cluster.monitoring.wanted(), "Prometheus, the alerts and the status page");
+  out.add(cluster.postgresql.logical_slots, "logical slots that outlast a change of primary");
+  for (const auto& node : cluster.nodes) {
+    out.add(node.witness, "the witness " + node.name + ": it becomes an instance");
+    out.add(node.is_delayed(), "the delayed standby " + node.name);
+    out.add(node.never_promote || node.no_reads, "the tags of " + node.name);
+  }
+}
+
+void omit_backups(const Subject& subject, Omissions& out) {
+  if (!subject.cluster.backup.wanted()) return;
+  out.add(!subject.has_object_store(), "ALL BACKUPS: the operator needs an object store");
+  out.add(subject.has_object_store(),
+          "the backups made so far, their encryption, differential backups and test restores");
+}
+
+void omit_content(const Subject& subject, Omissions& out) {
+  const auto& postgresql = subject.cluster.postgresql;
+  for (const auto& [name, value] : postgresql.settings)
+    out.add(model::is_secret_parameter(name, value),
+            "the parameter " + name + ", which holds a secret");
+  out.add(std::ranges::count(postgresql.hba_rules, "local", &model::HbaRule::type) > 0,
+          "access rules of the type local");
+  out.add(subject.cluster.kubernetes.networks.empty(),
+          "the limit on clients' addresses: set pgmahout_kubernetes_networks for it");
+  if (subject.origin) {
+    auto extensions = subject.origin->source.extensions;
+    for (const char* known : {"plpgsql", "pgpool_recovery"}) std::erase(extensions, known);
+    out.add(!postgresql.users.empty(), "pgmahout_users: the roles come with the data");
+    out.add(!extensions.empty(), fmt::format("the extensions' files: check that the image has {}",
+                                             fmt::join(extensions, ", ")));
+    return;
+  }
+  out.add(true, "the data, and tablespaces: with --replica the data come along");
+  out.add(postgresql.superuser != "postgres", "the superuser's name: it is postgres there");
+  for (const auto& [name, database] : postgresql.extensions)
+    out.add(database == "postgres" || database == "template1",
+            fmt::format("the extension {} in {}", name, database));
+}
+
+}  // namespace
+
+std::vector<std::string> left_out(const Subject& subject) {
+  Omissions out;
+  omit_services(subject, out);
+  omit_backups(subject, out);
+  omit_content(subject, out);
+  return out.lines();
+}
+
+}  // namespace pgmahout::render::cnpg

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/cluster.hpp"
+#include "model/error.hpp"
+
+// The builders of CloudNativePG's objects, and what they share.
+namespace pgmahout::render::cnpg {
+
+using Object = nlohmann::ordered_json;
+
+/// The running primary, of which the manifests make a replica.
+struct Origin {
+  std::string address;
+  model::MoveSource source;
+};
+
+/// The cluster that manifests are rendered for.
+struct Subject {
+  const model::Cluster& cluster;
+  std::optional<Origin> origin;
+
+  /// The name of one of the cluster's objects: "shop-backups".
+  [[nodiscard]] std::string name(const std::string& part) const {
+    return cluster.kubernetes.name + "-" + part;
+  }
+  /// The same for a role or database, whose name may be any text.
+  [[nodiscard]] std::string name(const std::string& kind, const std::string& text) const;
+  [[nodiscard]] bool has_object_store() const;
+  [[nodiscard]] bool lists_user(const std::string& role) const;
+};
+
+inline constexpr const char* kBackupPlugin = "barman-cloud.cloudnative-pg.io";
+
+/// An object of the operator's own group.
+[[nodiscard]] Object object_of(const std::string& kind, const std::string& name, Object spec);
+
+/// Errors of kind invalid: an unknown parameter, or an access rule that cannot be written.
+[[nodiscard]] model::Result<Object> cluster_object(const Subject& subject);
+
+/// What the inventory has and the manifests lack, a line each.
+[[nodiscard]] std::vector<std::string> left_out(const Subject& subject);
+
+}  // namespace pgmahout::render::cnpg
