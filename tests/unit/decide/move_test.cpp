@@ -90,3 +90,13 @@ TEST_CASE("move: the step that promotes is named only while all nodes are held d
   moving.hold(0, model::kMoving);
   CHECK(moving.away().nothing_to_do.empty());
 }
+
+TEST_CASE("move: no undo starts the standbys if nobody can ask the replica") {
+  Moving moving;
+  for (const int id : {1, 2}) moving.hold(id, model::kMoving);
+  CHECK(moving.back().allowed());
+  moving.stop(0);
+  CHECK_FALSE(moving.back().allowed());
+  CHECK(
+      decide::propose_undoing_move(decide::gather(moving.cluster, moving.reports), true).allowed());
+}

@@ -53,7 +53,7 @@ namespace pgmahout::agent {
                                                                    const model::Node& node,
                                                                    const ports::Deadline& deadline);
 
-/// What a replica in Kubernetes needs to know of that primary.
+/// Asks that primary for the facts that a replica in Kubernetes depends on.
 [[nodiscard]] model::Result<model::MoveSource> ask_source(const Reach& reach,
                                                           const model::Node& primary,
                                                           const ports::Deadline& deadline);

@@ -42,7 +42,7 @@ inline constexpr const char* kBackupPlugin = "barman-cloud.cloudnative-pg.io";
 /// Errors of kind invalid: an unknown parameter, or an access rule that cannot be written.
 [[nodiscard]] model::Result<Object> cluster_object(const Subject& subject);
 
-/// What the inventory has and the manifests lack, a line each.
+/// Lists the parts of the inventory that the manifests lack, a line each.
 [[nodiscard]] std::vector<std::string> left_out(const Subject& subject);
 
 }  // namespace pgmahout::render::cnpg

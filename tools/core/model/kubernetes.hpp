@@ -11,7 +11,7 @@ namespace pgmahout::model {
 /// CloudNativePG's pods replicate as this role. The operator cannot make it on a replica.
 inline constexpr const char* kReplicaRole = "streaming_replica";
 
-/// What CloudNativePG's manifests need beyond the other settings.
+/// The settings for CloudNativePG's manifests, and for the move.
 struct Kubernetes {
   std::vector<std::string> networks;  ///< of the pods; if there are any, the nodes admit a replica
   std::string name;
@@ -26,7 +26,7 @@ inline constexpr const char* kMoveOperation = "move";
 /// The reason of the primary's fence in the end. The position of the last WAL follows.
 inline constexpr std::string_view kMovedAt = "the cluster has moved to Kubernetes at ";
 
-/// What a physical copy of the primary depends on, as the primary tells it.
+/// The primary reports these facts, and a physical copy of it depends on them.
 struct MoveSource {
   std::string version;       ///< "15.8"
   std::string system;        ///< "debian"

@@ -82,6 +82,9 @@ model::Proposal propose_undoing_move(const Evidence& evidence, bool replica_is_g
   const auto* stopped = stopped_by_move(evidence);
   if (stopped == nullptr && proposal.allowed() && evidence.nodes_where(has_traces_of_move).empty())
     proposal.nothing_to_do = "no move has begun";
+  // Only the stopped primary can ask the replica. Without it a failover would promote a standby.
+  if (stopped == nullptr && proposal.nothing_to_do.empty() && !replica_is_gone)
+    proposal.preconditions.push_back(one_primary(evidence));
   if (stopped != nullptr) {
     proposal.to = stopped->name;
     proposal.steps = {replica_is_gone ? "take your word that the replica will never accept writes"
