@@ -9,12 +9,12 @@ from failoverlib import health, initial, lab, trial
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run
 from failoverlib.operations import once_allowed, pgmahout
 
+KEEPS = bool(os.environ.get("PGMAHOUT_LAB_KEEP"))
 REUSES = bool(os.environ.get("PGMAHOUT_LAB_REUSE"))
 
 
 def standing(cluster, before_site=lambda: None):
-    return initial.standing(cluster, keep=bool(os.environ.get("PGMAHOUT_LAB_KEEP")), reuse=REUSES,
-                            before_site=before_site)
+    return initial.standing(cluster, keep=KEEPS, reuse=REUSES, before_site=before_site)
 
 
 def is_healthy(cluster):

@@ -31,10 +31,11 @@ def options() -> argparse.ArgumentParser:
 
 
 def listed(suites: table.Table, records: Records) -> None:
+    width = max(map(len, suites)) + 2
     for suite in suites.values():
         last = records.of(suite)
         when = f"{last.date[:10]} {last.commit} {last.seconds:5d}s" if last else ""
-        print(f"{suite.name:22}{records.state(suite):21}{when:28}{suite.about}")
+        print(f"{suite.name:{width}}{records.state(suite):21}{when:28}{suite.about}")
 
 
 def staleness(suites: table.Table, records: Records) -> str:

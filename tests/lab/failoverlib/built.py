@@ -16,17 +16,21 @@ KEYS = ("id_ed25519", "id_ed25519.pub")
 
 
 def place_of(cluster: Cluster) -> Path:
-    """Named by all that the disks depend on."""
-    files = [file for folder in (cluster.inventory, *(ROOT / name for name in BUILT_FROM))
+    return images.CACHE_ROOT / f"built-{CHOSEN}-{cluster.stack}" / fingerprint(cluster.inventory)
+
+
+def fingerprint(own: Path) -> str:
+    """Of that folder, and of all else that the disks depend on."""
+    files = [file for folder in (own, *(ROOT / name for name in BUILT_FROM))
              for file in sorted([folder, *folder.rglob("*")]) if file.is_file() and file.suffix != ".pyc"]
     digest = hashlib.sha256(repr(images.ready(CHOSEN)).encode())
     for file in (*files, *sorted(ROOT.glob("build/release/pgmahout-node*.deb"))):
         digest.update(file.read_bytes())
-    return images.CACHE_ROOT / f"built-{CHOSEN}-{cluster.stack}" / digest.hexdigest()[:12]
+    return digest.hexdigest()[:12]
 
 
-def keep(cluster: Cluster, place: Path) -> None:
-    """Takes the place of the older cluster of that system and stack."""
+def keep(cluster: Cluster, place: Path, *folders: Path) -> None:
+    """Takes the place of an older cluster beside it. The folders are kept with the disks."""
     root = Lab(cluster.name).root
     shutil.rmtree(place.parent, ignore_errors=True)
     partial = place.with_name("partial")
@@ -34,6 +38,8 @@ def keep(cluster: Cluster, place: Path) -> None:
     _copy(root / "snapshots" / cluster.snapshot, partial / "disks")
     for name in KEYS:
         shutil.copy2(root / name, partial)
+    for folder in folders:
+        run("cp", "--archive", folder, partial).check_returncode()
     partial.rename(place)
 
 

@@ -2,7 +2,7 @@
 
 import subprocess
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -21,12 +21,18 @@ def checkout(commit: str) -> Iterator[Path]:
         yield Path(directory)
 
 
-def deploy(source: Path, cluster: Cluster) -> None:
-    """Builds the package in that checkout, and runs its site.yml on new, bare hosts."""
+def build(source: Path) -> None:
+    """The programs and the package, in that checkout."""
     done = run("bash", "-c", f'root={source} && . "$root/tests/support.sh" && build_package', seconds=3600)
     if done.returncode != 0:
         raise Failed(f"the release was not built: {done.stdout}")
+
+
+def deploy(source: Path, cluster: Cluster, before_site: Callable[[], object] = lambda: None) -> None:
+    """Builds that checkout, and runs its site.yml on new, bare hosts."""
+    build(source)
     cluster.lab("up", "-i", cluster.inventory)
+    before_site()
     done = run(*cluster.argv("run", "--", "env", "-C", source, "ansible-playbook", "-i", cluster.inventory, "site.yml"),
                seconds=1800)
     print(done.stdout, flush=True)
