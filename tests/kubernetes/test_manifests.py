@@ -81,6 +81,21 @@ def test_backups_in_a_directory_are_said_to_stay_behind(rendered):
     assert "ALL BACKUPS" in said and not specs(objects, "ObjectStore") and "plugins" not in specs(objects, "Cluster")[0]
 
 
+def test_the_slots_library_and_our_own_roles_are_said_to_stay_behind(rendered):
+    objects, said = rendered({
+        "pgmahout_postgresql_settings": {"PG_Failover_Slots.worker_nap_time": "5s", "shared_preload_libraries": "pg_failover_slots, auto_explain"},
+        "pgmahout_users": [{"name": "app", "password": "Pass-word-of-app", "groups": ["repl", "pgpool", "postgres", "pg_monitor"]}],
+        "pgmahout_databases": [{"name": "shop", "owner": "repl"}, {"name": "till"}]})
+    (cluster,) = specs(objects, "Cluster")
+    assert "pg_failover_slots" not in str(cluster)
+    assert cluster["managed"]["roles"][0]["inRoles"] == ["postgres", "pg_monitor"]
+    assert [each["owner"] for each in specs(objects, "Database")] == ["postgres", "postgres"]
+    lines = [line.strip() for line in said.partition("not carried over:")[2].splitlines()]
+    assert [line for line in lines if line.startswith(("the parameter", "the library", "the membership", "the owner"))] == [
+        "the parameter PG_Failover_Slots.worker_nap_time", "the library pg_failover_slots", "the membership of app in the role repl",
+        "the membership of app in the role pgpool", "the owner repl of the database shop: it is postgres there"]
+
+
 PARAMETERS = "pgmahout_postgresql_settings"
 LDAP = {"type": "host", "database": "all", "user": "all", "address": "10.9.0.0/16", "method": "ldap",
         "options": "ldapserver=far ldapbasedn=o ldapbindpasswd=Pass-word-far"}

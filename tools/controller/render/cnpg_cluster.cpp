@@ -77,8 +77,7 @@ model::Result<model::Parameters> pod_parameters(const Subject& subject) {
   if (!sections) return std::unexpected(sections.error());
   auto parameters = values_of(*sections);
   std::erase_if(parameters, [](const auto& each) {
-    return model::is_secret_parameter(each.first, each.second) ||
-           each.first.starts_with("pg_failover_slots.");
+    return model::is_secret_parameter(each.first, each.second) || is_of_slot_library(each.first);
   });
   spell_sizes_out(parameters, postgresql.version.major_number);
   if (subject.origin) raise_limits(parameters, subject.origin->source);
@@ -120,7 +119,7 @@ model::Result<Object> postgresql_section(const Subject& subject) {
   if (!rules) return std::unexpected(rules.error());
   auto libraries = settings::words_between_commas((*parameters)[kLibraries]);
   for (auto& library : libraries) std::erase(library, '"');
-  std::erase(libraries, "pg_failover_slots");
+  std::erase(libraries, kSlotLibrary);
   parameters->erase(kLibraries);
   Object section{{"parameters", *parameters}, {"pg_hba", *rules}};
   if (!libraries.empty()) section[kLibraries] = libraries;
@@ -145,10 +144,9 @@ Object managed_role(const Subject& subject, const model::DatabaseUser& user) {
     const bool is_denied = attribute.starts_with("NO");
     role[model::lower_case(attribute.substr(is_denied ? 2 : 0))] = !is_denied;
   }
-  for (const auto& group : user.groups) {
-    if (group == subject.cluster.postgresql.superuser) role["inRoles"].push_back("postgres");
-    if (group.starts_with("pg_") || subject.lists_user(group)) role["inRoles"].push_back(group);
-  }
+  for (const auto& group : user.groups)
+    if (const auto there = subject.role_in_pods(group); !there.empty())
+      role["inRoles"].push_back(there);
   return role;
 }
 

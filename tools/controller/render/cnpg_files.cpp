@@ -22,10 +22,10 @@ Object of_cluster(const Subject& subject) { return {{"name", subject.cluster.kub
 Objects database_objects(const Subject& subject) {
   Objects objects;
   for (const auto& database : databases_of(subject.cluster)) {
-    const bool has_owner = subject.origin || subject.lists_user(database.owner);
+    const auto owner = subject.origin ? database.owner : subject.role_in_pods(database.owner);
     Object spec{{"cluster", of_cluster(subject)},
                 {"name", database.name},
-                {"owner", has_owner ? database.owner : "postgres"}};
+                {"owner", owner.empty() ? "postgres" : owner}};
     if (!database.locale.empty()) spec["locale"] = database.locale;
     if (!database.encoding.empty()) spec["encoding"] = database.encoding;
     if (spec.contains("locale") || spec.contains("encoding")) spec["template"] = "template0";

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "controller/render/cnpg_subject.hpp"
+#include "model/lower_case.hpp"
 #include "model/private_value.hpp"
 #include "model/stack.hpp"
+#include "render/roles.hpp"
 
 namespace pgmahout::render::cnpg {
 
@@ -46,11 +48,30 @@ void omit_backups(const Subject& subject, Omissions& out) {
           "the backups made so far, their encryption, differential backups and test restores");
 }
 
+void omit_parameters(const Subject& subject, Omissions& out) {
+  for (const auto& [name, value] : subject.cluster.postgresql.settings) {
+    const bool is_secret = model::is_secret_parameter(name, value);
+    out.add(is_secret || is_of_slot_library(name),
+            "the parameter " + name + (is_secret ? ", which holds a secret" : ""));
+    out.add(model::lower_case(name) == "shared_preload_libraries" && value.contains(kSlotLibrary),
+            fmt::format("the library {}", kSlotLibrary));
+  }
+}
+
+// The pods have neither our replication role nor that of the cluster manager.
+void omit_own_roles(const Subject& subject, Omissions& out) {
+  for (const auto& user : subject.cluster.postgresql.users)
+    for (const auto& group : user.groups)
+      out.add(subject.role_in_pods(group).empty(),
+              fmt::format("the membership of {} in the role {}", user.name, group));
+  for (const auto& database : databases_of(subject.cluster))
+    out.add(subject.role_in_pods(database.owner).empty(),
+            fmt::format("the owner {} of the database {}: it is postgres there", database.owner,
+                        database.name));
+}
+
 void omit_content(const Subject& subject, Omissions& out) {
   const auto& postgresql = subject.cluster.postgresql;
-  for (const auto& [name, value] : postgresql.settings)
-    out.add(model::is_secret_parameter(name, value),
-            "the parameter " + name + ", which holds a secret");
   out.add(std::ranges::count(postgresql.hba_rules, "local", &model::HbaRule::type) > 0,
           "access rules of the type local");
   out.add(subject.cluster.kubernetes.networks.empty(),
@@ -65,6 +86,7 @@ void omit_content(const Subject& subject, Omissions& out) {
   }
   out.add(true, "the data, and tablespaces: with --replica the data come along");
   out.add(postgresql.superuser != "postgres", "the superuser's name: it is postgres there");
+  omit_own_roles(subject, out);
   for (const auto& [name, database] : postgresql.extensions)
     out.add(database == "postgres" || database == "template1",
             fmt::format("the extension {} in {}", name, database));
@@ -76,6 +98,7 @@ std::vector<std::string> left_out(const Subject& subject) {
   Omissions out;
   omit_services(subject, out);
   omit_backups(subject, out);
+  omit_parameters(subject, out);
   omit_content(subject, out);
   return out.lines();
 }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "model/lower_case.hpp"
 #include "settings/backup_target.hpp"
 
 namespace pgmahout::render::cnpg {
@@ -23,8 +24,15 @@ bool Subject::has_object_store() const {
   return settings::parse_object_store(cluster.backup.target).has_value();
 }
 
-bool Subject::lists_user(const std::string& role) const {
-  return std::ranges::count(cluster.postgresql.users, role, &model::DatabaseUser::name) > 0;
+std::string Subject::role_in_pods(const std::string& role) const {
+  if (role == cluster.postgresql.superuser) return "postgres";
+  const bool is_listed =
+      std::ranges::count(cluster.postgresql.users, role, &model::DatabaseUser::name) > 0;
+  return is_listed || role.starts_with("pg_") ? role : "";
+}
+
+bool is_of_slot_library(const std::string& parameter) {
+  return model::lower_case(parameter).starts_with(std::string(kSlotLibrary) + ".");
 }
 
 Object object_of(const std::string& kind, const std::string& name, Object spec) {

@@ -31,8 +31,13 @@ struct Subject {
   /// The same for a role or database, whose name may be any text.
   [[nodiscard]] std::string name(const std::string& kind, const std::string& text) const;
   [[nodiscard]] bool has_object_store() const;
-  [[nodiscard]] bool lists_user(const std::string& role) const;
+  /// The name of that role in a cluster that begins empty; empty: it has no such role.
+  [[nodiscard]] std::string role_in_pods(const std::string& role) const;
 };
+
+/// This library and its parameters stay behind, as the logical slots do.
+inline constexpr const char* kSlotLibrary = "pg_failover_slots";
+[[nodiscard]] bool is_of_slot_library(const std::string& parameter);
 
 inline constexpr const char* kBackupPlugin = "barman-cloud.cloudnative-pg.io";
 
