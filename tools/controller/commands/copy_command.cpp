@@ -25,7 +25,8 @@ std::expected<inventory::Loaded, model::Errors> load_original(const CopyOptions&
                               .vault_ids = own.vault_ids,
                               .playbook_directory = own.playbook_directory,
                               .ask = own.ask,
-                              .needs_positions = false};
+                              .needs_positions = false,
+                              .addresses_of = own.addresses_of};
   if (!options.vault_password_file.empty()) load.vault_password_file = options.vault_password_file;
   return inventory::load(load);
 }
