@@ -2,6 +2,7 @@
 
 #include <cstdio>
 #include <cstdlib>
+#include <span>
 
 #include "commands.hpp"
 #include "controller/agent/ask_agents.hpp"
@@ -9,6 +10,7 @@
 #include "controller/report/plain_stream.hpp"
 #include "decide/backup/backup_node.hpp"
 #include "ports/agent/wire.hpp"
+#include "ports/shell.hpp"
 #include "ports/signal_stop.hpp"
 #include "restore_command.hpp"
 
@@ -122,8 +124,8 @@ model::ExitCode restore_aside(const RestoreOptions& options, Access& access) {
   const auto answer = agent::from_wire<agent::AsideAnswer>(
       beside.order(agent::AsideRequest{{}, options.directory}));
   if (!answer) return refuse({answer.error()});
-  std::cout << report::aside_text(beside.node(), answer->directory, answer->last_commit,
-                                  answer->pg_ctl);
+  std::cout << report::aside_text(beside.node(), ports::quote(std::span(&answer->directory, 1)),
+                                  answer->last_commit, answer->pg_ctl);
   return model::ExitCode::ok;
 }
 

@@ -23,7 +23,8 @@ namespace pgmahout::report {
 [[nodiscard]] std::string clusters_text(const std::vector<model::StoredCluster>& clusters,
                                         const std::string& present);
 
-/// How to use and remove the server that `restore --aside` has started on that node.
+/// How to use and remove the server that `restore --aside` has started on that node. The
+/// directory is quoted for a shell already.
 [[nodiscard]] std::string aside_text(const std::string& node, const std::string& directory,
                                      const std::string& last_commit, const std::string& pg_ctl);
 
