@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <cmath>
 
+#include "controller/model/safe_text.hpp"
 #include "model/byte_text.hpp"
 #include "model/lower_case.hpp"
 #include "model/parse.hpp"
@@ -25,15 +25,6 @@ bool is_disk(const std::string& key, const std::string& value) {
 bool has_note(const ProxmoxVm& vm, std::string_view wanted) {
   return std::ranges::any_of(split_at(vm.setting("description"), '\n'),
                              [&](const std::string& line) { return trimmed(line) == wanted; });
-}
-
-// FNV-1a. It only keeps two images of one name apart.
-std::uint32_t short_hash(std::string_view text) {
-  constexpr std::uint32_t kBasis = 2166136261U;
-  constexpr std::uint32_t kPrime = 16777619U;
-  std::uint32_t hash = kBasis;
-  for (const char byte : text) hash = (hash ^ static_cast<unsigned char>(byte)) * kPrime;
-  return hash;
 }
 
 }  // namespace
@@ -120,23 +111,13 @@ std::string field_of(std::string_view value, std::string_view key) {
   return {};
 }
 
-std::string percent_encoded(std::string_view text) {
-  std::string encoded;
-  for (const char character : text) {
-    const auto byte = static_cast<unsigned char>(character);
-    const bool plain = std::isalnum(byte) != 0 || std::string_view("-._~").contains(character);
-    encoded += plain ? std::string(1, character) : fmt::format("%{:02X}", byte);
-  }
-  return encoded;
-}
-
 std::string image_file(const Proxmox& proxmox) {
   std::string stem = proxmox.image.substr(0, proxmox.image.find('?'));
   stem = stem.substr(stem.rfind('/') + 1);
   stem = stem.substr(0, stem.rfind('.'));
   std::erase_if(stem, [](char c) { return percent_encoded({&c, 1}).size() > 1 || c == '~'; });
   // Proxmox refuses other endings, such as Ubuntu's .img.
-  return fmt::format("pgmahout-{}-{:08x}.qcow2", stem,
+  return fmt::format("pgmahout-{}-{}.qcow2", stem,
                      short_hash(proxmox.image + lower_case(proxmox.image_checksum)));
 }
 

@@ -76,8 +76,6 @@ struct NeededRights {
 /// A field of a value like "local:vm-1-disk-0,cache=none"; empty if it has none.
 [[nodiscard]] std::string field_of(std::string_view value, std::string_view key);
 [[nodiscard]] std::vector<std::string> split_at(std::string_view text, char separator);
-/// Leaves only letters, digits and "-._~" as they are.
-[[nodiscard]] std::string percent_encoded(std::string_view text);
 
 /// The image's name on the storage. It changes with its URL or checksum.
 [[nodiscard]] std::string image_file(const Proxmox& proxmox);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "controller/model/safe_text.hpp"
 #include "model/json.hpp"
 #include "model/parse.hpp"
 #include "settings/address.hpp"

@@ -1,9 +1,9 @@
 #include "controller/render/cnpg_files.hpp"
 
 #include <fmt/format.h>
-#include <yaml-cpp/binary.h>
 
 #include "controller/render/yaml_text.hpp"
+#include "model/byte_text.hpp"
 #include "render/quote.hpp"
 #include "render/roles.hpp"
 #include "render/subject.hpp"
@@ -102,10 +102,8 @@ Object secret_object(const std::string& name, const model::Parameters& values) {
                 {"kind", "Secret"},
                 {"metadata", {{"name", name}, {"labels", {{"cnpg.io/reload", "true"}}}}},
                 {"type", values.contains("username") ? "kubernetes.io/basic-auth" : "Opaque"}};
-  for (const auto& [key, value] : values) {
-    const std::vector<unsigned char> bytes(value.begin(), value.end());
-    if (!value.empty()) secret["data"][key] = YAML::EncodeBase64(bytes.data(), bytes.size());
-  }
+  for (const auto& [key, value] : values)
+    if (!value.empty()) secret["data"][key] = model::to_base64(value);
   return secret;
 }
 

@@ -1,23 +1,19 @@
 #include "controller/render/cnpg_subject.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
+#include "controller/model/safe_text.hpp"
 #include "model/lower_case.hpp"
 #include "settings/backup_target.hpp"
 
 namespace pgmahout::render::cnpg {
 
-// Different texts may have the same letters and digits. Their FNV-1a hash keeps them apart.
+// Different texts may have the same letters and digits. Their hash keeps them apart.
 std::string Subject::name(const std::string& kind, const std::string& text) const {
   std::string plain;
-  std::uint32_t hash = 2166136261U;
-  for (const char c : text) {
+  for (const char c : text)
     if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) plain += c;
-    hash = (hash ^ static_cast<unsigned char>(c)) * 16777619U;
-  }
-  return name(kind + "-" + (plain == text ? plain : fmt::format("{}-{:08x}", plain, hash)));
+  return name(kind + "-" + (plain == text ? plain : plain + "-" + model::short_hash(text)));
 }
 
 bool Subject::has_object_store() const {

@@ -6,25 +6,12 @@
 #include <algorithm>
 #include <string_view>
 
+#include "controller/model/safe_text.hpp"
 #include "model/entrance.hpp"
 
 namespace pgmahout::report {
 
 namespace {
-
-bool stays_in_uri(unsigned char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-         std::string_view("-._~").contains(static_cast<char>(c));
-}
-
-std::string uri_part(const std::string& text) {
-  std::string result;
-  for (const char each : text) {
-    const auto byte = static_cast<unsigned char>(each);
-    result += stays_in_uri(byte) ? std::string(1, each) : fmt::format("%{:02X}", byte);
-  }
-  return result;
-}
 
 // A value in a libpq connection string, single-quoted if necessary.
 std::string keyword_value(const std::string& text) {
@@ -96,7 +83,7 @@ ClientEndpoint endpoint_of(const model::Cluster& cluster) {
   for (const auto& host : model::entrance_hosts(cluster))
     endpoint.place += fmt::format("{}{}:{}", endpoint.place.empty() ? "" : ",",
                                   host.contains(':') ? "[" + host + "]" : host, endpoint.port);
-  endpoint.place += "/" + uri_part(endpoint.database);
+  endpoint.place += "/" + model::percent_encoded(endpoint.database);
   return endpoint;
 }
 
@@ -104,12 +91,13 @@ void add_drivers_without_libpq(const model::Cluster& cluster, const ClientEndpoi
                                std::int64_t connect_seconds, model::ConnectionText& text) {
   const bool proxied = cluster.proxy.wanted;
   const std::string verified = encryption_words(cluster, '&');
-  const std::string url = fmt::format("postgres://{}@{}", uri_part(endpoint.user), endpoint.place);
+  const std::string url =
+      fmt::format("postgres://{}@{}", model::percent_encoded(endpoint.user), endpoint.place);
   text.jdbc = fmt::format(
       "jdbc:postgresql://{}?user={}&password=********&connectTimeout={}&socketTimeout={}&"
       "tcpKeepAlive=true{}{}",
-      endpoint.place, uri_part(endpoint.user), connect_seconds, kStatementSeconds, verified,
-      proxied ? "&targetServerType=primary" : "");
+      endpoint.place, model::percent_encoded(endpoint.user), connect_seconds, kStatementSeconds,
+      verified, proxied ? "&targetServerType=primary" : "");
   text.npgsql = fmt::format(
       "Host={};Port={};Database={};Username={};Timeout={};Command Timeout={};Keepalive=5{}",
       endpoint.hosts, endpoint.port, npgsql_value(endpoint.database), npgsql_value(endpoint.user),
@@ -159,7 +147,7 @@ model::ConnectionText connection_text(const model::Cluster& cluster,
   const std::string writer = " target_session_attrs=read-write";
   model::ConnectionText text{
       .psql = psql(endpoint.hosts, endpoint.port, who + (proxied ? writer : "")),
-      .uri = fmt::format("postgresql://{}:********@{}?{}{}", uri_part(endpoint.user),
+      .uri = fmt::format("postgresql://{}:********@{}?{}{}", model::percent_encoded(endpoint.user),
                          endpoint.place, timer_words(timers, '&') + encryption_words(cluster, '&'),
                          proxied ? "&target_session_attrs=read-write" : ""),
       .reads = proxied ? psql(endpoint.hosts, cluster.proxy.read_port, who) : "",

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "controller/model/safe_text.hpp"
 #include "model/byte_text.hpp"
 #include "model/lower_case.hpp"
 #include "model/parse.hpp"

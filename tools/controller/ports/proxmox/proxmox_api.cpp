@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "controller/model/proxmox_state.hpp"
+#include "controller/model/safe_text.hpp"
 #include "model/json.hpp"
 #include "model/parse.hpp"
 
