@@ -78,21 +78,11 @@ bool ask_to_begin(BootstrapWork& work) {
 
 // Step 4.
 bool play(BootstrapWork& work, const std::filesystem::path& playbook) {
-  PlaybookDisplay display(work.options.json);
-  const auto& inventory = work.options.load.inventory;
-  const act::PlaybookTask task{
-      .playbook = playbook,
-      .inventory = inventory,
-      .state = act::state_folder(inventory),
-      .vault_password_file = inventory::vault_password_file(work.options.load),
-      .known_hosts_file = work.cluster.known_hosts_file,
-      .check = work.options.check,
-      .may_restart_adopted = !work.cluster.adopt.empty(),
-      .words = ansible_arguments(work.options.load)};
-  const auto run = act::run_playbook(
-      work.shell, task, ports::Deadline(work.clock, kPlaybookTimeout, work.stop),
-      [&](const auto& progress, auto took, auto left) { display.show(progress, took, left); });
-  display.finish();
+  auto task = playbook_task(playbook, work.options.load, work.cluster);
+  task.check = work.options.check;
+  task.may_restart_adopted = !work.cluster.adopt.empty();
+  const ports::Deadline deadline(work.clock, kPlaybookTimeout, work.stop);
+  const auto run = run_with_progress(work.shell, task, deadline, work.options.json);
   if (!run) return work.give_up({run.error()});
   work.result.playbook = *run;
   if (!work.options.json)

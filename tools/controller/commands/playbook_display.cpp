@@ -4,6 +4,7 @@
 
 #include "controller/report/plain_stream.hpp"
 #include "controller/report/playbook_progress.hpp"
+#include "inventory_options.hpp"
 #include "status_line.hpp"
 
 namespace pgmahout::cli {
@@ -18,25 +19,37 @@ int changes_of(const model::PlaybookRun& run) {
 
 }  // namespace
 
-PlaybookDisplay::PlaybookDisplay(bool quiet) : quiet_(quiet), terminal_(can_rewrite_lines()) {}
-
-void PlaybookDisplay::show(const model::PlaybookProgress& progress, std::int64_t took_ms,
-                           std::optional<std::int64_t> left_ms) {
-  if (quiet_ || progress.begun == 0) return;
-  if (terminal_) {
-    const int width = static_cast<int>(stderr_width()) - 1;
-    std::cerr << report::kClearLine << report::progress_line(progress, took_ms, left_ms, width)
-              << std::flush;
-    drawn_ = true;
-  } else if (progress.begun != plays_printed_) {
-    std::cerr << report::play_line(progress, took_ms, left_ms) << "\n" << std::flush;
-  }
-  plays_printed_ = progress.begun;
+act::PlaybookTask playbook_task(const std::filesystem::path& site,
+                                const inventory::LoadOptions& load, const model::Cluster& cluster) {
+  return {.playbook = site,
+          .inventory = load.inventory,
+          .state = act::state_folder(load.inventory),
+          .vault_password_file = inventory::vault_password_file(load),
+          .known_hosts_file = cluster.known_hosts_file,
+          .words = ansible_arguments(load)};
 }
 
-void PlaybookDisplay::finish() {
-  if (drawn_) std::cerr << report::kClearLine << std::flush;
-  drawn_ = false;
+model::Result<model::PlaybookRun> run_with_progress(ports::Shell& shell,
+                                                    const act::PlaybookTask& task,
+                                                    const ports::Deadline& deadline, bool quiet) {
+  const bool redraws = can_rewrite_lines();
+  std::size_t plays_shown = 0;
+  const auto show = [&](const model::PlaybookProgress& progress, std::int64_t took_ms,
+                        std::optional<std::int64_t> left_ms) {
+    if (quiet || progress.begun == 0) return;
+    if (redraws) {
+      const int width = static_cast<int>(stderr_width()) - 1;
+      std::cerr << report::kClearLine << report::progress_line(progress, took_ms, left_ms, width)
+                << std::flush;
+    } else if (progress.begun != plays_shown) {
+      std::cerr << report::play_line(progress, took_ms, left_ms) << "\n" << std::flush;
+    }
+    plays_shown = progress.begun;
+  };
+  auto run = act::run_playbook(shell, task, deadline, show);
+  // Later output starts in the first column.
+  if (redraws && plays_shown > 0) std::cerr << report::kClearLine << std::flush;
+  return run;
 }
 
 model::Error exit_reason(const std::string& playbook, const model::PlaybookRun& run, bool check) {

@@ -1,31 +1,26 @@
 #pragma once
 
-#include <cstdint>
-#include <optional>
+#include <filesystem>
 #include <string>
 
+#include "controller/act/bootstrap/playbook.hpp"
+#include "controller/inventory/load.hpp"
 #include "model/bootstrap.hpp"
 #include "model/error.hpp"
 
 namespace pgmahout::cli {
 
-/// Shows a playbook's progress on standard error: one redrawn line on a terminal, otherwise one
-/// line per play.
-class PlaybookDisplay {
- public:
-  explicit PlaybookDisplay(bool quiet);
+/// The task that runs site.yml on the inventory of a command.
+[[nodiscard]] act::PlaybookTask playbook_task(const std::filesystem::path& site,
+                                              const inventory::LoadOptions& load,
+                                              const model::Cluster& cluster);
 
-  void show(const model::PlaybookProgress& progress, std::int64_t took_ms,
-            std::optional<std::int64_t> left_ms);
-  /// Erases the line, so that later output starts in the first column.
-  void finish();
-
- private:
-  bool quiet_;
-  bool terminal_;
-  bool drawn_ = false;
-  std::size_t plays_printed_ = 0;
-};
+/// Runs the playbook and, unless `quiet`, shows its progress on standard error: one redrawn line on
+/// a terminal, otherwise one line per play. Errors: those of act::run_playbook().
+[[nodiscard]] model::Result<model::PlaybookRun> run_with_progress(ports::Shell& shell,
+                                                                  const act::PlaybookTask& task,
+                                                                  const ports::Deadline& deadline,
+                                                                  bool quiet);
 
 /// The error for a failed or interrupted playbook run. With `check` the run has changed nothing.
 [[nodiscard]] model::Error exit_reason(const std::string& playbook, const model::PlaybookRun& run,

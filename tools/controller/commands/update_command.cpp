@@ -7,7 +7,6 @@
 #include "controller/agent/ask_machines.hpp"
 #include "controller/decide/changes/update_proposal.hpp"
 #include "decide/status/evidence.hpp"
-#include "inventory_options.hpp"
 #include "playbook_display.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/signal_stop.hpp"
@@ -32,14 +31,12 @@ struct UpdateOptions {
 };
 
 // The command-line options to pass on to ansible-playbook.
-std::vector<std::string> words_of(const UpdateOptions& options) {
-  auto words = ansible_arguments(options.change.access.load);
+void add_variables(const UpdateOptions& options, std::vector<std::string>& words) {
   if (!options.package.empty())
     words.insert(words.end(),
                  {"-e", "pgmahout_package=" + std::filesystem::absolute(options.package).string()});
   if (options.allow_slot_loss) words.insert(words.end(), {"-e", "allow_slot_loss=true"});
   if (options.end_transactions) words.insert(words.end(), {"-e", "end_transactions=true"});
-  return words;
 }
 
 /// Shows the available updates, then runs Ansible to install them.
@@ -72,19 +69,11 @@ class UpdateCommand {
   }
 
   [[nodiscard]] model::Result<model::ChangeResult> make() {
-    const auto& load = options_.change.access.load;
-    const act::PlaybookTask task{.playbook = site_,
-                                 .instead = kUpdatePlaybook,
-                                 .inventory = load.inventory,
-                                 .state = act::state_folder(load.inventory),
-                                 .vault_password_file = inventory::vault_password_file(load),
-                                 .known_hosts_file = access_.cluster().known_hosts_file,
-                                 .words = words_of(options_)};
-    PlaybookDisplay display(options_.change.json);
-    const auto run = act::run_playbook(
-        shell_, task, ports::Deadline(access_.clock(), kUpdateTimeout, stop_.token()),
-        [&](const auto& progress, auto took, auto left) { display.show(progress, took, left); });
-    display.finish();
+    auto task = playbook_task(site_, options_.change.access.load, access_.cluster());
+    task.instead = kUpdatePlaybook;
+    add_variables(options_, task.words);
+    const ports::Deadline deadline(access_.clock(), kUpdateTimeout, stop_.token());
+    const auto run = run_with_progress(shell_, task, deadline, options_.change.json);
     if (!run) return std::unexpected(run.error());
     if (run->exit_status != 0 || run->interrupted)
       return std::unexpected(exit_reason("the update", *run, false));

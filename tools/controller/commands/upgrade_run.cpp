@@ -4,8 +4,6 @@
 #include <fmt/ranges.h>
 
 #include "commands.hpp"
-#include "controller/act/bootstrap/playbook.hpp"
-#include "inventory_options.hpp"
 #include "model/json.hpp"
 #include "playbook_display.hpp"
 #include "ports/agent/upgrade_request.hpp"
@@ -131,21 +129,11 @@ class UpgradeRun {
   }
 
   [[nodiscard]] Done play(const std::string& playbook, const nlohmann::json& variables) {
-    const auto& load = options_.change.access.load;
-    auto words = ansible_arguments(load);
-    words.insert(words.end(), {"-e", model::to_line(variables)});
-    const act::PlaybookTask task{.playbook = options_.playbook,
-                                 .instead = playbook,
-                                 .inventory = load.inventory,
-                                 .state = act::state_folder(load.inventory),
-                                 .vault_password_file = inventory::vault_password_file(load),
-                                 .known_hosts_file = access_.cluster().known_hosts_file,
-                                 .words = words};
-    PlaybookDisplay display(options_.change.json);
-    const auto run = act::run_playbook(
-        shell_, task, within(kUpgradePhaseTimeout),
-        [&](const auto& progress, auto took, auto left) { display.show(progress, took, left); });
-    display.finish();
+    auto task = playbook_task(options_.playbook, options_.change.access.load, access_.cluster());
+    task.instead = playbook;
+    task.words.insert(task.words.end(), {"-e", model::to_line(variables)});
+    const auto run =
+        run_with_progress(shell_, task, within(kUpgradePhaseTimeout), options_.change.json);
     if (!run || (run->exit_status == 0 && !run->interrupted)) return model::without_value(run);
     return std::unexpected(
         exit_reason(playbook.empty() ? "site.yml" : "the preparation", *run, false));
