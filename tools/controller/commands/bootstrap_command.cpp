@@ -72,7 +72,7 @@ bool ask_to_begin(BootstrapWork& work) {
   const auto answer = work.terminal.ask("Set up the cluster " + work.cluster.name + " on " + names +
                                         "?" + about_restart(work.cluster) + " [y/N] ");
   if (!answer) return work.give_up({answer.error()});
-  if (*answer == "y" || *answer == "Y" || *answer == "yes") return true;
+  if (ports::means_yes(*answer)) return true;
   return work.give_up({{.kind = ErrorKind::refused, .what = "cancelled; no cluster was set up"}});
 }
 

@@ -14,8 +14,8 @@ std::string names_of(const std::vector<model::HostKey>& keys) {
   return names;
 }
 
-model::Error unknown_keys(const std::vector<model::HostKey>& keys, model::ErrorKind kind) {
-  return {.kind = kind,
+model::Error unknown_keys(const std::vector<model::HostKey>& keys) {
+  return {.kind = model::ErrorKind::refused,
           .what = "the host keys of " + names_of(keys) + " are not pinned",
           .hint =
               "compare each fingerprint shown with the machine's own (at its console: ssh-keygen "
@@ -38,8 +38,7 @@ model::Result<void> ask_about(BootstrapWork& work, const std::vector<model::Host
   std::cerr << "These host keys are not known yet. Compare each with the machine's own, at its "
                "console:\n  ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\n"
             << report::host_keys_text(keys) << std::flush;
-  if (!work.terminal.is_terminal())
-    return std::unexpected(unknown_keys(keys, model::ErrorKind::refused));
+  if (!work.terminal.is_terminal()) return std::unexpected(unknown_keys(keys));
   const auto answer = work.terminal.ask("Do the fingerprints match? Type yes to pin them: ");
   if (!answer) return std::unexpected(answer.error());
   if (*answer == "yes") return {};
@@ -50,7 +49,7 @@ model::Result<void> ask_about(BootstrapWork& work, const std::vector<model::Host
 // With --check unknown keys are only listed, so the machines cannot be checked any further.
 bool show_unknown(BootstrapWork& work, const std::vector<model::HostKey>& unknown) {
   std::cerr << "Not pinned yet:\n" << report::host_keys_text(unknown) << std::flush;
-  work.give_up({unknown_keys(unknown, model::ErrorKind::refused)});
+  work.give_up({unknown_keys(unknown)});
   work.result.exit_code = model::ExitCode::not_as_it_should_be;
   return false;
 }

@@ -57,8 +57,7 @@ model::Result<void> ask(const std::string& question, const std::stop_token& stop
         .hint = "add --yes to skip the question, or --dry-run to see what would be done"});
   const auto answer = terminal.ask(question + (word.empty() ? " [y/N] " : " Type " + word + ": "));
   if (!answer) return std::unexpected(answer.error());
-  if (word.empty() ? *answer == "y" || *answer == "Y" || *answer == "yes" : *answer == word)
-    return {};
+  if (word.empty() ? ports::means_yes(*answer) : *answer == word) return {};
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::refused, .what = "cancelled, nothing was done"});
 }

@@ -41,8 +41,7 @@ model::Result<void> ask_about_machines(const MachinesOptions& options, const std
     answer = terminal.ask(destroys ? "All data on these VMs will be lost. Type the cluster's name: "
                                    : "Go ahead? [y/N] ");
   if (!answer) return std::unexpected(answer.error());
-  if (destroys ? *answer == cluster : *answer == "y" || *answer == "Y" || *answer == "yes")
-    return {};
+  if (destroys ? *answer == cluster : ports::means_yes(*answer)) return {};
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::refused,
                    .what = destroys ? "that is not the cluster's name; nothing was destroyed"

@@ -75,10 +75,8 @@ model::Result<std::string> cluster_of(const RestoreOptions& options, Access& acc
                           ports::Deadline(access.clock(), kClusterListTimeout, stop));
   if (!clusters) return std::unexpected(clusters.error());
   // A private server can be of any version that the node has installed.
-  const bool is_private = !options.directory.empty() || !options.database.empty();
-  auto chosen =
-      decide::choose_cluster(*clusters, options.lost, present,
-                             is_private ? 0 : access.cluster().postgresql.version.major_number);
+  const int major = options.is_whole() ? access.cluster().postgresql.version.major_number : 0;
+  auto chosen = decide::choose_cluster(*clusters, options.lost, present, major);
   if (!chosen) std::cerr << report::clusters_text(*clusters, present);
   return chosen;
 }

@@ -17,7 +17,7 @@ model::Result<void> check_way(const RestoreOptions& options) {
   if (options.undo && options.cancel)
     return std::unexpected(wrong_target("--undo and --cancel cannot be combined"));
   const bool has_no_moment = options.undo || options.cancel;
-  const bool is_whole = options.directory.empty() && options.database.empty();
+  const bool is_whole = options.is_whole();
   if (has_no_moment && (names_moment(options) || !is_whole))
     return std::unexpected(
         wrong_target("--undo and --cancel take no recovery target, --aside or --database"));

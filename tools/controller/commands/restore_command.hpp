@@ -36,6 +36,9 @@ struct RestoreOptions {
   std::string out;                  ///< file for the dump; "-": standard output
   bool undo = false;
   bool cancel = false;
+
+  /// Whether the cluster itself is restored, and not a private server.
+  [[nodiscard]] bool is_whole() const { return directory.empty() && database.empty(); }
 };
 
 [[nodiscard]] model::Error wrong_target(std::string what, std::string hint = "");

@@ -21,4 +21,9 @@ class Terminal {
   [[nodiscard]] virtual model::Result<model::Secret> ask_secret(const std::string& question) = 0;
 };
 
+/// For the answer to a question that ends in [y/N].
+[[nodiscard]] inline bool means_yes(const std::string& answer) {
+  return answer == "y" || answer == "Y" || answer == "yes";
+}
+
 }  // namespace pgmahout::ports
