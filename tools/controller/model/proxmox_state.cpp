@@ -15,6 +15,8 @@ namespace pgmahout::model {
 
 namespace {
 
+constexpr std::string_view kMarkBegins = "pgmahout-mark: ";
+
 bool is_disk(const std::string& key, const std::string& value) {
   constexpr std::array<std::string_view, 4> kBuses{"scsi", "virtio", "sata", "ide"};
   const std::size_t digit = key.find_first_of("0123456789");
@@ -64,11 +66,13 @@ const ProxmoxVm* ProxmoxState::find(int id) const {
   return found == vms.end() ? nullptr : &*found;
 }
 
+std::string pool_path(const Proxmox& proxmox) { return "/pool/" + proxmox.pool; }
+
 std::vector<NeededRights> needed_rights(const Cluster& cluster,
                                         const std::vector<ProxmoxHost>& hosts) {
   const Proxmox& proxmox = cluster.proxmox;
   std::vector<NeededRights> needed{
-      {"/pool/" + proxmox.pool,
+      {pool_path(proxmox),
        "pgmahout-pool",
        {"Pool.Audit", "VM.Allocate", "VM.Audit", "VM.PowerMgmt", "VM.Config.CDROM", "VM.Config.CPU",
         "VM.Config.Cloudinit", "VM.Config.Disk", "VM.Config.HWType", "VM.Config.Memory",
@@ -130,8 +134,12 @@ std::string mark_line(const Proxmox& proxmox, const std::string& name, int id) {
 }
 
 bool is_ours(const Proxmox& proxmox, const ProxmoxVm& vm) {
-  return vm.in_pool && vm.setting("template") != "1" &&
+  return vm.in_pool && !vm.is_template() &&
          has_note(vm, mark_line(proxmox, vm.setting("name"), vm.id));
+}
+
+bool is_unmarked_namesake(const ProxmoxVm& vm, const std::string& node) {
+  return vm.name == node && !vm.setting("description").contains(kMarkBegins);
 }
 
 bool is_unfinished(const ProxmoxVm& vm) { return has_note(vm, kUnfinishedLine); }

@@ -30,6 +30,7 @@ struct ProxmoxVm {
 
   /// One entry of the configuration; empty if it is not set.
   [[nodiscard]] std::string setting(const std::string& key) const;
+  [[nodiscard]] bool is_template() const { return setting("template") == "1"; }
   /// The keys of its disks, such as "scsi0". The one that it boots from comes first.
   [[nodiscard]] std::vector<std::string> disks() const;
   /// The size of that first disk; 0: unknown.
@@ -70,6 +71,8 @@ struct NeededRights {
   std::vector<std::string> rights;
 };
 
+/// The path on which the token has its rights to the VMs.
+[[nodiscard]] std::string pool_path(const Proxmox& proxmox);
 [[nodiscard]] std::vector<NeededRights> needed_rights(const Cluster& cluster,
                                                       const std::vector<ProxmoxHost>& hosts);
 
@@ -81,7 +84,6 @@ struct NeededRights {
 [[nodiscard]] std::string image_file(const Proxmox& proxmox);
 [[nodiscard]] std::string image_volume(const Proxmox& proxmox);
 
-inline constexpr std::string_view kMarkBegins = "pgmahout-mark: ";
 /// A line of a VM's notes, from its creation until its host key is pinned.
 inline constexpr std::string_view kUnfinishedLine = "pgmahout has not finished this VM.";
 
@@ -89,6 +91,8 @@ inline constexpr std::string_view kUnfinishedLine = "pgmahout has not finished t
 [[nodiscard]] std::string mark_line(const Proxmox& proxmox, const std::string& name, int id);
 /// Whether its pool, name, ID and mark all agree.
 [[nodiscard]] bool is_ours(const Proxmox& proxmox, const ProxmoxVm& vm);
+/// Whether it has that name, and the mark of no cluster.
+[[nodiscard]] bool is_unmarked_namesake(const ProxmoxVm& vm, const std::string& node);
 [[nodiscard]] bool is_unfinished(const ProxmoxVm& vm);
 /// Our VM for that node, or null.
 [[nodiscard]] const ProxmoxVm* own_vm(const Proxmox& proxmox, const ProxmoxState& state,

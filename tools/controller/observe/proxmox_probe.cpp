@@ -122,7 +122,7 @@ class ProxmoxProbe {
   }
 
   void read_pool() {
-    if (!state_.may("/pool/" + proxmox_.pool, "Pool.Audit")) return;
+    if (!state_.may(model::pool_path(proxmox_), "Pool.Audit")) return;
     for (const auto& pool : ask("/pools", {{"poolid", proxmox_.pool}})) {
       if (!pool.contains("members")) continue;
       for (const auto& member : pool["members"]) {
@@ -139,7 +139,7 @@ class ProxmoxProbe {
   [[nodiscard]] bool matters(const ProxmoxVm& vm) const {
     const auto host = std::ranges::find(state_.hosts, vm.host, &ProxmoxHost::name);
     return host != state_.hosts.end() && host->online &&
-           state_.may("/pool/" + proxmox_.pool, "VM.Audit") &&
+           state_.may(model::pool_path(proxmox_), "VM.Audit") &&
            (vm.in_pool || cluster_.find(vm.name) != nullptr);
   }
 

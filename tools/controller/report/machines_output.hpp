@@ -9,7 +9,7 @@ namespace pgmahout::report {
 
 [[nodiscard]] std::string machine_plan_text(const model::MachinePlan& plan);
 
-/// The steps of a dry run or the number of those that were done, and the notes.
+/// The steps of a dry run or that all are done, and the notes; empty after an error.
 [[nodiscard]] std::string machines_text(const model::MachinesOutcome& outcome, bool dry_run);
 
 /// As docs/schemas/machines.json says.

@@ -10,7 +10,7 @@
 namespace pgmahout::decide {
 
 bool sees_pool(const model::Cluster& cluster, const model::ProxmoxState& state) {
-  const std::string pool = "/pool/" + cluster.proxmox.pool;
+  const std::string pool = model::pool_path(cluster.proxmox);
   return state.may(pool, "Pool.Audit") && state.may(pool, "VM.Audit");
 }
 

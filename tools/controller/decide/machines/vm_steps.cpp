@@ -39,9 +39,8 @@ auto out_of_reach(const ProxmoxVm& vm) {
 model::Result<void> check_no_rival(const model::ProxmoxState& state, const model::Node& node) {
   for (const ProxmoxVm& vm : state.vms) {
     if (may_be_out_of_reach(vm, node.name)) return out_of_reach(vm);
-    const bool namesake =
-        vm.name == node.name && !vm.setting("description").contains(model::kMarkBegins);
-    if (vm.setting("template") == "1" || (!namesake && !vm_has_address(vm, node.address))) continue;
+    const bool namesake = is_unmarked_namesake(vm, node.name);
+    if (vm.is_template() || (!namesake && !vm_has_address(vm, node.address))) continue;
     return refuse(fmt::format("{} has the {} of {}, but not this cluster's mark", vm_in_words(vm),
                               namesake ? "name" : "address", node.name),
                   "pgmahout leaves it alone. If it is this node, start it and pin its host key; "

@@ -16,8 +16,7 @@ const model::ProxmoxVm* vm_of(const model::Cluster& cluster, const model::Proxmo
                               const model::Node& node) {
   if (const auto* own = own_vm(cluster.proxmox, state, node.name)) return own;
   const auto found = std::ranges::find_if(state.vms, [&](const model::ProxmoxVm& vm) {
-    return vm.name == node.name && !vm.config.empty() &&
-           !vm.setting("description").contains(model::kMarkBegins);
+    return !vm.config.empty() && is_unmarked_namesake(vm, node.name);
   });
   return found == state.vms.end() ? nullptr : &*found;
 }
