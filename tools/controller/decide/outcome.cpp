@@ -19,6 +19,8 @@ void Outcome::add(model::Verdict at_least, std::string text) {
   evidence.push_back(std::move(text));
 }
 
+Outcome ok_because(const std::string& reason) { return {model::Verdict::ok, {reason}}; }
+
 Outcome failed_request(const model::Error& error) {
   const bool silent = error.kind == model::ErrorKind::no_answer;
   return {silent ? model::Verdict::no_answer : model::Verdict::fail, {error.what}};

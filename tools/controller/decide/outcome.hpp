@@ -30,6 +30,9 @@ struct Outcome {
   void note(std::string text) { add(model::Verdict::ok, std::move(text)); }
 };
 
+/// A check that passes, with a line of evidence.
+[[nodiscard]] Outcome ok_because(const std::string& reason);
+
 /// The outcome of a request that returned an error: "no answer" if none came, else "fail".
 [[nodiscard]] Outcome failed_request(const model::Error& error);
 

@@ -9,8 +9,6 @@ namespace pgmahout::decide {
 
 namespace {
 
-Outcome ok_because(const std::string& reason) { return {model::Verdict::ok, {reason}}; }
-
 // The note whose `when` is the latest among the nodes' reports, or null.
 template <typename Note>
 const Note* last_of(const Situation& situation, std::optional<Note> model::NodeReport::*part,

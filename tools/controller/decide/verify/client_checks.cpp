@@ -22,15 +22,9 @@ bool holds(const Answered& answered, const model::Cluster& cluster) {
   return std::ranges::count(answered.state.addresses, cluster.vip) > 0;
 }
 
-Outcome only_noted(const std::string& why) {
-  Outcome outcome;
-  outcome.note(why);
-  return outcome;
-}
-
 Outcome judge_vip(const Situation& situation) {
   const model::Cluster& cluster = situation.cluster;
-  if (!model::entrance_moves(cluster)) return only_noted("no address moves between the nodes");
+  if (!model::entrance_moves(cluster)) return ok_because("no address moves between the nodes");
   Outcome outcome = each_node(situation, [](const Answered&) { return Outcome{}; });
   const std::string& vip = model::entrance_address(cluster);
   std::vector<std::string> holders;
@@ -65,10 +59,10 @@ Outcome judge_vip_login(const Situation& situation, const Answered& answered) {
 Outcome judge_entry_address(const Situation& situation) {
   const model::Cluster& cluster = situation.cluster;
   const std::string& address = cluster.entrance.address;
-  if (address.empty()) return only_noted("pgmahout_entry_address is not set");
+  if (address.empty()) return ok_because("pgmahout_entry_address is not set");
   return each_node(situation, [&](const Answered& answered) {
     const auto* login = find_login(answered.state, LoginKind::vip, cluster.pgpool.user, address);
-    if (login != nullptr && login->accepted) return only_noted(address + " leads to the cluster");
+    if (login != nullptr && login->accepted) return ok_because(address + " leads to the cluster");
     Outcome outcome;
     outcome.add(Verdict::warn, "no login at " + address + ": " +
                                    (login == nullptr ? "no answer" : login->failure));
@@ -103,7 +97,7 @@ std::string port_route(const model::PortState& state) {
 }
 
 Outcome judge_port(const Situation& situation, std::uint16_t port, bool must_write) {
-  if (!situation.cluster.proxy.wanted) return only_noted("pgmahout_haproxy is false");
+  if (!situation.cluster.proxy.wanted) return ok_because("pgmahout_haproxy is false");
   return each_node(situation, [&](const Answered& answered) {
     Outcome outcome;
     const auto& ports = answered.state.ports;
@@ -130,7 +124,7 @@ Outcome judge_read_port(const Situation& situation) {
 }
 
 Outcome judge_pooler_port(const Situation& situation) {
-  if (!situation.cluster.pooler.wanted) return only_noted("pgmahout_pgbouncer is false");
+  if (!situation.cluster.pooler.wanted) return ok_because("pgmahout_pgbouncer is false");
   return judge_port(situation, situation.cluster.pooler.port, true);
 }
 

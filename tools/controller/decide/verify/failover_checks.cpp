@@ -48,7 +48,7 @@ Outcome judge_unconfirmed(const Situation& situation) {
 Outcome judge_witness(const Situation& situation) {
   const auto* witness = situation.cluster.witness();
   if (witness == nullptr || !situation.cluster.keeps_wal(*witness))
-    return {model::Verdict::ok, {"no witness receives WAL"}};
+    return ok_because("no witness receives WAL");
   return each_node(situation, [](const Answered& answered) {
     const auto& word = answered.state.report.server;
     Outcome outcome;
