@@ -101,9 +101,7 @@ void add_end_transactions_option(CLI::App& command, bool& allowed) {
 void ask_what_stays(Access& access, const decide::Evidence& evidence, const PrimaryChange& change,
                     const std::stop_token& stop, model::Proposal& proposal) {
   if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;
-  const auto* asked = evidence.primary;
-  for (const auto& node : evidence.cluster.backends())
-    if (asked == nullptr && evidence.server(node) != nullptr) asked = &node;
+  const auto* asked = decide::node_with_catalogs(evidence);
   if (asked == nullptr) return;
   const ports::Deadline deadline(access.clock(), 2 * kRehearsalTimeout, stop);
   decide::name_what_stays({.evidence = evidence,

@@ -103,8 +103,8 @@ Json connection_or_null(const std::optional<model::ConnectionText>& connection) 
           {"go", connection->go},
           {"node", connection->node},
           {"asyncpg", connection->asyncpg},
-          {"reads", connection->reads.empty() ? Json() : Json(connection->reads)},
-          {"pooled", connection->pooled.empty() ? Json() : Json(connection->pooled)},
+          {"reads", or_null(connection->reads)},
+          {"pooled", or_null(connection->pooled)},
           {"servers", connection->servers}};
 }
 

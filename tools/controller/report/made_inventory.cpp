@@ -81,8 +81,7 @@ namespace {
 
 const char* first_role(const model::NewInventory& asked, const model::NewNode& node) {
   if (node.witness) return "witness";
-  const auto& primary = asked.adopted ? asked.adopted->node : asked.nodes.front().name;
-  return node.name == primary ? "primary" : "standby";
+  return asked.is_first_primary(node) ? "primary" : "standby";
 }
 
 }  // namespace

@@ -64,8 +64,7 @@ ordered_json change_of(const std::optional<model::ChangeNote>& change) {
           {"from", change->from},
           {"to", change->to},
           {"loss", change->loss},
-          {"restored_to",
-           change->restored_to.empty() ? ordered_json() : ordered_json(change->restored_to)}};
+          {"restored_to", or_null(change->restored_to)}};
 }
 
 }  // namespace

@@ -5,21 +5,17 @@
 
 namespace pgmahout::decide {
 
-namespace {
-
-// The primary's, or without one any standby's: they share the catalogs.
-const model::ServerReport* any_server(const Evidence& evidence) {
-  if (evidence.primary != nullptr) return evidence.server(*evidence.primary);
+const model::Node* node_with_catalogs(const Evidence& evidence) {
+  if (evidence.primary != nullptr) return evidence.primary;
   for (const model::Node& node : evidence.cluster.backends())
-    if (const auto* server = evidence.server(node)) return server;
+    if (evidence.server(node) != nullptr) return &node;
   return nullptr;
 }
 
-}  // namespace
-
 void name_what_stays(const LeftBehindQuestion& question, model::Proposal& proposal) {
   const auto& evidence = question.evidence;
-  const auto* server = any_server(evidence);
+  const auto* node = node_with_catalogs(evidence);
+  const auto* server = node == nullptr ? nullptr : evidence.server(*node);
   if (server == nullptr || !proposal.nothing_to_do.empty()) return;
   auto& lines = proposal.left_behind;
   if (!question.unlogged)

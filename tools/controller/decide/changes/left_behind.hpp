@@ -16,6 +16,9 @@ struct LeftBehindQuestion {
   bool allow_slot_loss = false;
 };
 
+/// The primary, or without one any standby that answers: they share the catalogs. Null: none.
+[[nodiscard]] const model::Node* node_with_catalogs(const Evidence& evidence);
+
 /// Adds to the proposal what will not arrive. While the primary runs, a logical slot that would be
 /// lost is a precondition too.
 void name_what_stays(const LeftBehindQuestion& question, model::Proposal& proposal);

@@ -40,11 +40,6 @@ bool is_dotted(const std::string& text) {
          std::ranges::all_of(text, [](char c) { return is_decimal(c) || c == '.' || c == '/'; });
 }
 
-bool is_first_primary(const model::NewInventory& inventory, const model::NewNode& node) {
-  if (inventory.adopted) return node.name == inventory.adopted->node;
-  return node == inventory.nodes.front();
-}
-
 std::string hosts_text(const model::NewInventory& inventory) {
   std::string text =
       "---\n"
@@ -58,7 +53,7 @@ std::string hosts_text(const model::NewInventory& inventory) {
   for (const auto& node : inventory.nodes) {
     text += fmt::format("    {}:\n      ansible_host: {}\n      pgmahout_node_id: {}\n",
                         yaml_text(node.name), yaml_text(node.address), id);
-    if (is_first_primary(inventory, node)) text += "      pgmahout_role: primary\n";
+    if (inventory.is_first_primary(node)) text += "      pgmahout_role: primary\n";
     if (node.witness) text += "      pgmahout_witness: true # it votes, and runs no PostgreSQL\n";
     ++id;
   }
