@@ -4,6 +4,7 @@
 
 #include "commands.hpp"
 #include "controller/act/bootstrap/playbook.hpp"
+#include "model/json.hpp"
 #include "upgrade_run.hpp"
 
 namespace pgmahout::cli {
@@ -28,8 +29,7 @@ std::expected<void, model::Errors> check_upgrade_wish(const UpgradeOptions& opti
   if (!options.wish.data_directory.empty())
     settings["pgmahout_postgresql_data_directory"] = options.wish.data_directory;
   if (settings.empty()) return {};
-  load.extra_vars.push_back(
-      settings.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  load.extra_vars.push_back(model::to_line(settings));
   auto cluster = inventory::load_cluster(load);
   if (cluster) return {};
   return std::unexpected(std::move(cluster.error()));

@@ -30,6 +30,30 @@ bool is_a_switch(UpgradePhase phase) {
          phase == UpgradePhase::back;
 }
 
+bool is_an_end(UpgradePhase phase) {
+  return phase == UpgradePhase::finish || phase == UpgradePhase::cancel;
+}
+
+// The newest record of any node.
+std::optional<UpgradeRecord> open_upgrade(const UpgradeAnswers& answers) {
+  std::optional<UpgradeRecord> newest;
+  for (const auto& answer : answers)
+    if (answer && answer->record && (!newest || answer->record->serial > newest->serial))
+      newest = answer->record;
+  return newest;
+}
+
+// About how long clients cannot write during an offline upgrade.
+// From the lab's two cores; see docs/performance.md. The data are written once for each node.
+std::int64_t offline_seconds(const model::UpgradeFacts& facts, std::size_t nodes) {
+  constexpr std::int64_t kRestarts = 15;
+  constexpr std::int64_t kPerDatabase = 4;
+  constexpr std::int64_t kRelationsPerSecond = 100;
+  constexpr std::int64_t kBytesPerSecond = std::int64_t{100} << 20U;
+  return kRestarts + kPerDatabase * facts.databases + facts.relations / kRelationsPerSecond +
+         facts.bytes * static_cast<std::int64_t>(nodes) / kBytesPerSecond;
+}
+
 /// The plan for one call of the command.
 class UpgradePlanner {
  public:
@@ -167,8 +191,7 @@ class UpgradePlanner {
   void add_conditions(const std::vector<UpgradePhase>& phases,
                       std::vector<model::Precondition>& all) const {
     const auto phase = wish_.phase;
-    if (phase == UpgradePhase::finish || phase == UpgradePhase::cancel)
-      return all.push_back(one_primary(evidence_));
+    if (is_an_end(phase)) return all.push_back(one_primary(evidence_));
     if (!needs_check(phase, record_) || is_at_target()) return;
     all.insert(all.end(),
                {one_primary(evidence_), others_stream(evidence_), no_node_is_fenced(evidence_),
@@ -296,14 +319,6 @@ std::string objection_to_loss(const UpgradeSituation& situation) {
 
 }  // namespace
 
-std::optional<UpgradeRecord> open_upgrade(const UpgradeAnswers& answers) {
-  std::optional<UpgradeRecord> newest;
-  for (const auto& answer : answers)
-    if (answer && answer->record && (!newest || answer->record->serial > newest->serial))
-      newest = answer->record;
-  return newest;
-}
-
 std::string path_for_version(const std::string& path, int from, int to) {
   const std::string part = fmt::format("/{}/", from);
   const auto at = (path + "/").rfind(part);
@@ -335,9 +350,7 @@ std::optional<UpgradeRecord> wanted_upgrade(const UpgradeWish& wish,
 }
 
 bool needs_check(UpgradePhase phase, const UpgradeRecord& record) {
-  if (phase == UpgradePhase::finish || phase == UpgradePhase::cancel ||
-      record.stage == UpgradeStage::switching)
-    return false;
+  if (is_an_end(phase) || record.stage == UpgradeStage::switching) return false;
   return record.online || (phase != UpgradePhase::back && !record.is_switched());
 }
 
@@ -347,7 +360,7 @@ UpgradePlan plan_upgrade(const UpgradeSituation& situation) {
   UpgradePlan plan{.proposal = {.command = "upgrade", .cluster = situation.cluster.name}};
   auto& proposal = plan.proposal;
   const bool is_open = open_upgrade(situation.answers).has_value();
-  const bool ends = wish.phase == UpgradePhase::finish || wish.phase == UpgradePhase::cancel;
+  const bool ends = is_an_end(wish.phase);
   if (!wish.lost.empty())
     proposal.preconditions.push_back(holds_unless("upgrade.lost", objection_to_loss(situation)));
   if (!ends || !is_open) proposal.preconditions.push_back(agents_answer(situation));
@@ -366,16 +379,6 @@ UpgradePlan plan_upgrade(const UpgradeSituation& situation) {
           holds_unless("upgrade.supported", fmt::format("they run PostgreSQL {}", serving)));
   }
   return plan;
-}
-
-// From the lab's two cores; see docs/performance.md. The data are written once for each node.
-std::int64_t offline_seconds(const model::UpgradeFacts& facts, std::size_t nodes) {
-  constexpr std::int64_t kRestarts = 15;
-  constexpr std::int64_t kPerDatabase = 4;
-  constexpr std::int64_t kRelationsPerSecond = 100;
-  constexpr std::int64_t kBytesPerSecond = std::int64_t{100} << 20U;
-  return kRestarts + kPerDatabase * facts.databases + facts.relations / kRelationsPerSecond +
-         facts.bytes * static_cast<std::int64_t>(nodes) / kBytesPerSecond;
 }
 
 }  // namespace pgmahout::decide

@@ -38,11 +38,8 @@ struct UpgradeWish {
 /// By the node's id.
 using UpgradeAnswers = std::vector<model::Result<model::UpgradeFacts>>;
 
-/// The newest record of any node.
-[[nodiscard]] std::optional<model::UpgradeRecord> open_upgrade(const UpgradeAnswers& answers);
-
-/// That record, or the one with which the wish would begin. Nothing if the wish names no newer
-/// version, or no node answers.
+/// The newest record of any node, or else the one with which the wish would begin. Nothing if the
+/// wish names no newer version, or no node answers.
 [[nodiscard]] std::optional<model::UpgradeRecord> wanted_upgrade(const UpgradeWish& wish,
                                                                  const UpgradeAnswers& answers);
 
@@ -67,8 +64,5 @@ struct UpgradeSituation {
 };
 
 [[nodiscard]] UpgradePlan plan_upgrade(const UpgradeSituation& situation);
-
-/// About how many seconds clients cannot write during an offline upgrade.
-[[nodiscard]] std::int64_t offline_seconds(const model::UpgradeFacts& facts, std::size_t nodes);
 
 }  // namespace pgmahout::decide
