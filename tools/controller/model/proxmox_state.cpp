@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <cmath>
 
+#include "controller/model/safe_text.hpp"
 #include "model/byte_text.hpp"
 #include "model/lower_case.hpp"
 #include "model/parse.hpp"
@@ -14,6 +14,8 @@
 namespace pgmahout::model {
 
 namespace {
+
+constexpr std::string_view kMarkBegins = "pgmahout-mark: ";
 
 bool is_disk(const std::string& key, const std::string& value) {
   constexpr std::array<std::string_view, 4> kBuses{"scsi", "virtio", "sata", "ide"};
@@ -25,15 +27,6 @@ bool is_disk(const std::string& key, const std::string& value) {
 bool has_note(const ProxmoxVm& vm, std::string_view wanted) {
   return std::ranges::any_of(split_at(vm.setting("description"), '\n'),
                              [&](const std::string& line) { return trimmed(line) == wanted; });
-}
-
-// FNV-1a. It only keeps two images of one name apart.
-std::uint32_t short_hash(std::string_view text) {
-  constexpr std::uint32_t kBasis = 2166136261U;
-  constexpr std::uint32_t kPrime = 16777619U;
-  std::uint32_t hash = kBasis;
-  for (const char byte : text) hash = (hash ^ static_cast<unsigned char>(byte)) * kPrime;
-  return hash;
 }
 
 }  // namespace
@@ -73,11 +66,13 @@ const ProxmoxVm* ProxmoxState::find(int id) const {
   return found == vms.end() ? nullptr : &*found;
 }
 
+std::string pool_path(const Proxmox& proxmox) { return "/pool/" + proxmox.pool; }
+
 std::vector<NeededRights> needed_rights(const Cluster& cluster,
                                         const std::vector<ProxmoxHost>& hosts) {
   const Proxmox& proxmox = cluster.proxmox;
   std::vector<NeededRights> needed{
-      {"/pool/" + proxmox.pool,
+      {pool_path(proxmox),
        "pgmahout-pool",
        {"Pool.Audit", "VM.Allocate", "VM.Audit", "VM.PowerMgmt", "VM.Config.CDROM", "VM.Config.CPU",
         "VM.Config.Cloudinit", "VM.Config.Disk", "VM.Config.HWType", "VM.Config.Memory",
@@ -120,23 +115,13 @@ std::string field_of(std::string_view value, std::string_view key) {
   return {};
 }
 
-std::string percent_encoded(std::string_view text) {
-  std::string encoded;
-  for (const char character : text) {
-    const auto byte = static_cast<unsigned char>(character);
-    const bool plain = std::isalnum(byte) != 0 || std::string_view("-._~").contains(character);
-    encoded += plain ? std::string(1, character) : fmt::format("%{:02X}", byte);
-  }
-  return encoded;
-}
-
 std::string image_file(const Proxmox& proxmox) {
   std::string stem = proxmox.image.substr(0, proxmox.image.find('?'));
   stem = stem.substr(stem.rfind('/') + 1);
   stem = stem.substr(0, stem.rfind('.'));
   std::erase_if(stem, [](char c) { return percent_encoded({&c, 1}).size() > 1 || c == '~'; });
   // Proxmox refuses other endings, such as Ubuntu's .img.
-  return fmt::format("pgmahout-{}-{:08x}.qcow2", stem,
+  return fmt::format("pgmahout-{}-{}.qcow2", stem,
                      short_hash(proxmox.image + lower_case(proxmox.image_checksum)));
 }
 
@@ -149,8 +134,12 @@ std::string mark_line(const Proxmox& proxmox, const std::string& name, int id) {
 }
 
 bool is_ours(const Proxmox& proxmox, const ProxmoxVm& vm) {
-  return vm.in_pool && vm.setting("template") != "1" &&
+  return vm.in_pool && !vm.is_template() &&
          has_note(vm, mark_line(proxmox, vm.setting("name"), vm.id));
+}
+
+bool is_unmarked_namesake(const ProxmoxVm& vm, const std::string& node) {
+  return vm.name == node && !vm.setting("description").contains(kMarkBegins);
 }
 
 bool is_unfinished(const ProxmoxVm& vm) { return has_note(vm, kUnfinishedLine); }
