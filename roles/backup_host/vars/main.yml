@@ -2,7 +2,9 @@
 __backup_host_user: "{{ backup_host_wanted.user }}"
 __backup_host_home: /var/lib/{{ backup_host_wanted.user }}
 __backup_host_key: "{{ backup_host_wanted.etc }}/id_ed25519"
-__backup_host_nodes: "{{ backup_host_cluster.nodes | map(attribute='name') | list }}"
+# A witness has no pgBackRest.
+__backup_host_nodes: >-
+  {{ backup_host_cluster.nodes | selectattr('witness', 'undefined') | map(attribute='name') | list }}
 __backup_host_name: >-
   {{ backup_host_wanted.host if backup_host_wanted.port == 22
   else '[' ~ backup_host_wanted.host ~ ']:' ~ backup_host_wanted.port }}
