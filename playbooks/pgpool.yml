@@ -12,6 +12,7 @@
         pgpool_cluster: "{{ cluster_facts_result.msg.cluster }}"
         pgpool_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         pgpool_address: "{{ cluster_facts_result.msg.hosts[inventory_hostname].node.address }}"
+        pgpool_backends: "{{ cluster_facts_backends }}"
         pgpool_anew: "{{ pgmahout_pgpool_anew | default(false) | bool }}"
         pgpool_files_known: "{{ cluster_state_files_known }}"
         pgpool_manifest: "{{ cluster_facts_result.msg.hosts[inventory_hostname].files }}"

@@ -40,6 +40,7 @@
         membership_facts: "{{ cluster_facts_machines }}"
         membership_cluster: "{{ cluster_facts_result.msg.cluster }}"
         membership_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
+        membership_backends: "{{ cluster_facts_backends }}"
         membership_fewest_nodes: "{{ cluster_facts_result.msg.stack.fewest_nodes }}"
         membership_number: "{{ cluster_facts_result.msg.hosts[inventory_hostname].node.id }}"
         membership_units: "{{ cluster_state_probe.units }}"

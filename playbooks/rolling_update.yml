@@ -131,6 +131,7 @@
         pgpool_cluster: "{{ cluster_facts_result.msg.cluster }}"
         pgpool_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         pgpool_address: "{{ cluster_facts_result.msg.hosts[inventory_hostname].node.address }}"
+        pgpool_backends: "{{ cluster_facts_backends }}"
         pgpool_units: "{{ cluster_state_probe.units }}"
         pgpool_renewed: "{{ 'pgpool' in update_node.restarts | default([]) }}"
       when:

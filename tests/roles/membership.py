@@ -77,18 +77,20 @@ def names(node: str, typed: str, leaves: bool, wanted: str) -> Row:
                {"membership_node": node, "membership_confirm": typed, "membership_leaves": leaves})
 
 
-def retires(nodes: int, wanted: str) -> Row:
+def retires(nodes: int, wanted: str, *backends: str) -> Row:
     """With a manager that needs three nodes. The command refuses too, so the play ends in either case."""
     return Row("membership/detach", wanted, {
         "membership_node": "p2", "membership_command": "{{ here }}/pgmahout", "membership_fewest_nodes": 3,
         "membership_cluster": {"nodes": [{"name": f"p{number}"} for number in range(nodes)]},
-        "membership_layout": {}, "membership_number": 1,
+        "membership_layout": {}, "membership_number": 1, "membership_backends": backends,
         "membership_units": {}}, programs={"pgmahout": "echo the command was asked; exit 4"}, hosts=("p2",))
 
 
 MEMBERSHIP = (
     retires(3, "The cluster manager needs 3 nodes"),
     retires(4, "the command was asked"),
+    retires(4, "the command was asked", "p0", "p1", "p2"),
+    retires(4, "only one node could be primary", "p1", "p2"),
     forgets(HELD, False, ALL, "+Would drop the replication slot p3", ("--check",)),
     *(forgets(*case) for case in FORGETTING),
     *(joins(*case) for case in JOINING),

@@ -162,11 +162,10 @@ def asks(wanted: str, role: str, given: dict, programs: dict, hosts: tuple[str, 
     return Row(role, wanted, given, found, programs=programs, hosts=hosts)
 
 
-def pools(wanted: str, *servers: str) -> Row:
+def pools(wanted: str, *servers: str, backends: tuple[str, ...] = ()) -> Row:
     return asks(wanted, "pgpool/settle", {
-        "pgpool_cluster": dict(CLUSTER, nodes=[{"name": "p1"}, {"name": "p2", "witness": True}]),
-        "pgpool_layout": LAYOUT, "pgpool_address": "10.0.0.1", "pgpool_wait_seconds": 1,
-        "pgpool_attach_seconds": 1}, {
+        "pgpool_cluster": CLUSTER, "pgpool_layout": LAYOUT, "pgpool_address": "10.0.0.1", "pgpool_wait_seconds": 1,
+        "pgpool_attach_seconds": 1, "pgpool_backends": backends}, {
             "psql": "; ".join(f"echo {server}" for server in servers), "pcp_attach_node": "exit 0",
             "pcp_watchdog_info": "echo p1 4 LEADER"}, pgpool_was_running=True)
 
@@ -199,6 +198,7 @@ OTHERS = (
     guards("+", "ANY 1 (p2)"),
     guards('After 1 s synchronous_standby_names on the primary p1 is "ANY 1 (p3)"', "ANY 1 (p3)"),
     pools("+", "0,p1,5432,up"),
+    pools("+", "0,p1,5432,up", "1,p2,5432,up", backends=TWO),
     pools("does not report every backend as up", "0,p1,5432,down"),
     pools("does not report every backend as up", "0,p1,5432,up", "1,p2,5432,up"),
     asks("a slot is missing", "verify", {"verify_command": CALLS, "verify_facts": {}},

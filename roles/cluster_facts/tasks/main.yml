@@ -156,6 +156,9 @@
       {{ cluster_facts_result.msg.hosts.values() | map(attribute='node') | selectattr('initial_primary')
       | map(attribute='name') | first }}
     cluster_facts_node: "{{ cluster_facts_result.msg.hosts[inventory_hostname].node }}"
+    cluster_facts_backends: >-
+      {{ cluster_facts_result.msg.hosts.values() | map(attribute='node') | selectattr('is_backend', 'defined')
+      | selectattr('is_backend') | map(attribute='name') | list }}
     cluster_facts_confirmers: >-
       {{ cluster_facts_result.msg.hosts.values() | map(attribute='node') | selectattr('confirms', 'defined')
       | selectattr('confirms') | map(attribute='name') | list }}

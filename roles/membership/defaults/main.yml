@@ -1,4 +1,5 @@
 ---
+membership_backends: []
 membership_confirm: ""
 membership_confirmers: []
 membership_facts: {}

@@ -51,6 +51,11 @@ argument_specs:
         type: dict
         required: true
         description: Paths and service names on this node.
+      membership_backends:
+        type: list
+        elements: str
+        default: []
+        description: The hosts to which clients may be sent. If empty, all.
       membership_fewest_nodes:
         type: int
         default: 1

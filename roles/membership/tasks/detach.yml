@@ -67,6 +67,6 @@
   timeout: "{{ 30 * pgmahout_slowness | default(1) | int }}"
   when:
     - not ansible_check_mode
-    - membership_node in __membership_backends | map(attribute='name')
+    - membership_node in __membership_backends
     - membership_units[membership_layout.pgpool_service].active | default('') == 'active'
     - not (__membership_asked.stdout | from_json).nothing_to_do

@@ -49,9 +49,8 @@ __membership_behind: >-
 __membership_slot_text: "'{{ membership_slot }}'"
 __membership_slot_query: >-
   select slot_name from pg_replication_slots where slot_name = {{ __membership_slot_text }} and not active
-
-# The description names a witness and a tag only where they are set.
-__membership_backends: >-
-  {{ membership_cluster.nodes | selectattr('witness', 'undefined') | selectattr('delay_seconds', 'undefined') | list }}
+__membership_backends: "{{ membership_backends or membership_cluster.nodes | map(attribute='name') | list }}"
+# The description names a tag only where it is set.
 __membership_leaders: >-
-  {{ __membership_backends | selectattr('never_promote', 'undefined') | map(attribute='name') | list }}
+  {{ membership_cluster.nodes | selectattr('never_promote', 'undefined') | map(attribute='name')
+  | select('in', __membership_backends) | list }}

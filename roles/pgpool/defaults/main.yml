@@ -1,6 +1,7 @@
 ---
 pgpool_anew: false
 pgpool_attach_seconds: 20
+pgpool_backends: []
 pgpool_files_known: {}
 pgpool_os_user: postgres
 pgpool_pause_seconds: 3

@@ -23,6 +23,11 @@ argument_specs:
         type: str
         required: true
         description: This node's address in the cluster's network.
+      pgpool_backends:
+        type: list
+        elements: str
+        default: []
+        description: The hosts to which clients may be sent. If empty, all.
       pgpool_files_known:
         type: dict
         default: {}
@@ -82,6 +87,11 @@ argument_specs:
         type: str
         required: true
         description: This node's address in the cluster's network.
+      pgpool_backends:
+        type: list
+        elements: str
+        default: []
+        description: The hosts to which clients may be sent. If empty, all.
       pgpool_units:
         type: dict
         required: true

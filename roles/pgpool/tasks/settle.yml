@@ -58,7 +58,7 @@
   ansible.builtin.assert:
     that:
       - __pgpool_down | length == 0
-      - __pgpool_rows | length == __pgpool_backends | length
+      - __pgpool_rows | length == pgpool_backends | default(ansible_play_hosts, true) | length
     fail_msg: >-
       Pgpool-II does not report every backend as up (node id, address, port, status):
       {{ __pgpool_nodes.stdout_lines | join(' | ') }}. See its log

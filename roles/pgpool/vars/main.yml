@@ -42,8 +42,6 @@ __pgpool_leaders: >-
 __pgpool_order: "{{ ansible_play_hosts | difference(__pgpool_leaders) + __pgpool_leaders }}"
 # Ids of the backends whose status (4th column) is neither "up" nor "waiting" (for a first client).
 __pgpool_rows: "{{ __pgpool_nodes.stdout_lines | default([]) | map('split', ',') | list }}"
-__pgpool_backends: >-
-  {{ pgpool_cluster.nodes | selectattr('witness', 'undefined') | selectattr('delay_seconds', 'undefined') | list }}
 __pgpool_down: "{{ __pgpool_rows | rejectattr('3', 'in', ['up', 'waiting']) | map(attribute='0') | list }}"
 __pgpool_restart_file: "{{ pgpool_manifest | selectattr('destination', 'search', '/pgpool-restart[.]conf$') | first }}"
 __pgpool_key_line: "(?m)^wd_authkey = .*$"
