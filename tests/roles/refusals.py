@@ -180,6 +180,9 @@ def guards(wanted: str, names: str) -> Row:
 
 OTHERS = (
     operation("The pgmahout binary is not found", command="/none"),
+    *(Row("operation", wanted, {"operation_name": name, "operation_command": CALLS, "allow_slot_loss": "true",
+                                "end_transactions": "true"}, hosts=ONE, programs={"pgmahout": 'echo "$*" >&2; exit 4'})
+      for name, wanted in (("restart", "--json --allow-slot-loss --end-transactions --yes"), ("rejoin", "--json --yes"))),
     operation("not all holds that must", says="echo not all holds that must >&2; exit 4"),
     Row("firewall", "pgmahout_firewall is ufw", {"firewall_kind": "ufw", "firewall_network": "::/0"}, hosts=ONE),
     Row("firewall", "+", {"firewall_kind": "none", "firewall_network": "::/0"}, hosts=ONE),

@@ -61,7 +61,6 @@
     chdir: /
   become: true
   become_user: "{{ membership_os_user }}"
-  register: __membership_detached
   changed_when: true
   failed_when: false # if this fails, those sessions end when the server stops, and reconnect
   timeout: "{{ 30 * pgmahout_slowness | default(1) | int }}"

@@ -14,8 +14,7 @@
       ansible.builtin.command:
         argv: >-
           {{ [__operation_binary, operation_name] + operation_words + __operation_inventories + ['--json']
-          + (['--allow-slot-loss'] if __operation_may_lose_slots | bool else [])
-          + (['--end-transactions'] if __operation_ends_transactions | bool else [])
+          + (__operation_switchover_words if operation_name in ['switchover', 'restart', 'update'] else [])
           + (['--facts', '-'] if __operation_settings | length > 0 else [])
           + (['--dry-run'] if ansible_check_mode or operation_only_look else ['--yes']) }}
         stdin: "{{ __operation_settings | to_json if __operation_settings | length > 0 else omit }}"

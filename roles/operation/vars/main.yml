@@ -7,10 +7,9 @@ __operation_candidates:
 __operation_binary: >-
   {{ operation_command if operation_command | length > 0
   else lookup('ansible.builtin.first_found', {'files': __operation_candidates, 'skip': true}) | default('', true) }}
-__operation_may_lose_slots: >-
-  {{ allow_slot_loss | default(false) | bool and operation_name in ['switchover', 'restart', 'update'] }}
-__operation_ends_transactions: >-
-  {{ end_transactions | default(false) | bool and operation_name in ['switchover', 'restart', 'update'] }}
+__operation_switchover_words: >-
+  {{ (['--allow-slot-loss'] if allow_slot_loss | default(false) | bool else [])
+  + (['--end-transactions'] if end_transactions | default(false) | bool else []) }}
 __operation_slowness: >-
   {{ hostvars[(groups['postgres'] | default([]) + [inventory_hostname]) | first].pgmahout_slowness | default(1) }}
 __operation_inventories: "{{ ['--inventory'] | product(ansible_inventory_sources) | flatten }}"

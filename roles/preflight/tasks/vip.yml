@@ -7,7 +7,6 @@
     port: "{{ preflight_cluster.pgpool.port }}"
     connect_timeout: 1
     timeout: 2
-  register: __preflight_call
   failed_when: false # no answer is expected
   check_mode: false
   run_once: true
