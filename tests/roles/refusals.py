@@ -197,7 +197,8 @@ OTHERS = (
     Row("tools/controller", "It comes with the package", {"tools_command": "/none"}, hosts=ONE),
     # Each of the two hosts asks itself and p1, and not the witness.
     Row("backup_host/package", "+", {"backup_host_cluster": {"nodes": [{"name": "p1"}, {"name": "p2", "witness": True}]}},
-        programs={"pgbackrest": 'echo asked >>"$here/done"; echo pgBackRest 2.45'}, hosts=TWO, done="asked asked asked asked"),
+        programs={"pgbackrest": 'echo asked >>"$here/done"; echo pgBackRest 2.45'}, hosts=TWO,
+        done="asked asked asked asked"),
     guards("+", "ANY 1 (p2)"),
     guards('After 1 s synchronous_standby_names on the primary p1 is "ANY 1 (p3)"', "ANY 1 (p3)"),
     pools("+", "0,p1,5432,up"),
