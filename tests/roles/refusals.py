@@ -162,11 +162,10 @@ def asks(wanted: str, role: str, given: dict, programs: dict, hosts: tuple[str, 
     return Row(role, wanted, given, found, programs=programs, hosts=hosts)
 
 
-def pools(wanted: str, *servers: str) -> Row:
+def pools(wanted: str, *servers: str, backends: tuple[str, ...] = ()) -> Row:
     return asks(wanted, "pgpool/settle", {
-        "pgpool_cluster": dict(CLUSTER, nodes=[{"name": "p1"}, {"name": "p2", "witness": True}]),
-        "pgpool_layout": LAYOUT, "pgpool_address": "10.0.0.1", "pgpool_wait_seconds": 1,
-        "pgpool_attach_seconds": 1}, {
+        "pgpool_cluster": CLUSTER, "pgpool_layout": LAYOUT, "pgpool_address": "10.0.0.1", "pgpool_wait_seconds": 1,
+        "pgpool_attach_seconds": 1, "pgpool_backends": backends}, {
             "psql": "; ".join(f"echo {server}" for server in servers), "pcp_attach_node": "exit 0",
             "pcp_watchdog_info": "echo p1 4 LEADER"}, pgpool_was_running=True)
 
@@ -181,6 +180,9 @@ def guards(wanted: str, names: str) -> Row:
 
 OTHERS = (
     operation("The pgmahout binary is not found", command="/none"),
+    *(Row("operation", wanted, {"operation_name": name, "operation_command": CALLS, "allow_slot_loss": "true",
+                                "end_transactions": "true"}, hosts=ONE, programs={"pgmahout": 'echo "$*" >&2; exit 4'})
+      for name, wanted in (("restart", "--json --allow-slot-loss --end-transactions --yes"), ("rejoin", "--json --yes"))),
     operation("not all holds that must", says="echo not all holds that must >&2; exit 4"),
     Row("firewall", "pgmahout_firewall is ufw", {"firewall_kind": "ufw", "firewall_network": "::/0"}, hosts=ONE),
     Row("firewall", "+", {"firewall_kind": "none", "firewall_network": "::/0"}, hosts=ONE),
@@ -193,9 +195,14 @@ OTHERS = (
     Row("tools/look", "No .deb package of pgmahout for the nodes (/none)", {"tools_package": "/none"},
         machine={"os_family": "Debian"}, hosts=ONE),
     Row("tools/controller", "It comes with the package", {"tools_command": "/none"}, hosts=ONE),
+    # Each of the two hosts asks itself and p1, and not the witness.
+    Row("backup_host/package", "+", {"backup_host_cluster": {"nodes": [{"name": "p1"}, {"name": "p2", "witness": True}]}},
+        programs={"pgbackrest": 'echo asked >>"$here/done"; echo pgBackRest 2.45'}, hosts=TWO,
+        done="asked asked asked asked"),
     guards("+", "ANY 1 (p2)"),
     guards('After 1 s synchronous_standby_names on the primary p1 is "ANY 1 (p3)"', "ANY 1 (p3)"),
     pools("+", "0,p1,5432,up"),
+    pools("+", "0,p1,5432,up", "1,p2,5432,up", backends=TWO),
     pools("does not report every backend as up", "0,p1,5432,down"),
     pools("does not report every backend as up", "0,p1,5432,up", "1,p2,5432,up"),
     asks("a slot is missing", "verify", {"verify_command": CALLS, "verify_facts": {}},

@@ -61,12 +61,11 @@
     chdir: /
   become: true
   become_user: "{{ membership_os_user }}"
-  register: __membership_detached
   changed_when: true
   failed_when: false # if this fails, those sessions end when the server stops, and reconnect
   timeout: "{{ 30 * pgmahout_slowness | default(1) | int }}"
   when:
     - not ansible_check_mode
-    - membership_node in __membership_backends | map(attribute='name')
+    - membership_node in __membership_backends
     - membership_units[membership_layout.pgpool_service].active | default('') == 'active'
     - not (__membership_asked.stdout | from_json).nothing_to_do
