@@ -56,14 +56,23 @@ std::string options_text(const model::Cluster& cluster) {
                    {"tcp_keepalives_count", std::to_string(timers.keepalives_count)},
                    {"tcp_user_timeout", "0"}});
   std::string options;
-  for (const auto& [name, value] : settings) {
-    options += (options.empty() ? "-c " : " -c ") + name + "=";
-    for (const char letter : value) options += letter == ' ' ? "\\ " : std::string(1, letter);
-  }
+  for (const auto& [name, value] : settings)
+    options += (options.empty() ? "" : " ") + as_option(name + "=" + value);
   return options;
 }
 
 }  // namespace
+
+// The server splits the options at any white space (pg_split_opts).
+std::string as_option(std::string_view setting) {
+  constexpr std::string_view kEscaped = " \t\n\v\f\r\\";
+  std::string option = "-c ";
+  for (const char letter : setting) {
+    if (kEscaped.contains(letter)) option += '\\';
+    option += letter;
+  }
+  return option;
+}
 
 // The guards need it many times a second.
 std::string session_options(const model::Cluster& cluster) {

@@ -8,6 +8,7 @@
 #include "node/agent/operations/operations.hpp"
 #include "node/agent/operations/restore_target.hpp"
 #include "ports/agent/wire.hpp"
+#include "settings/session_settings.hpp"
 
 namespace pgmahout::agent {
 
@@ -24,13 +25,8 @@ std::string search_path_option(const act::Context& context, const act::Aside& as
            "'search\\_path=%'",
        .parameters = {database}},
       context.deadline);
-  std::string option = " -c ";
-  for (const char letter :
-       rows && !rows->rows.empty() ? rows->rows[0][0].value_or("") : "search_path=public") {
-    if (letter == ' ' || letter == '\\') option += '\\';
-    option += letter;
-  }
-  return option;
+  return " " + settings::as_option(rows && !rows->rows.empty() ? rows->rows[0][0].value_or("")
+                                                               : "search_path=public");
 }
 
 std::vector<std::string> dump_argv(const act::Context& context, const std::string& database,
