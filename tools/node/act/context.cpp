@@ -36,6 +36,12 @@ Context within(const Context& context, ports::Duration cap) {
   return part;
 }
 
+Context uninterrupted(const Context& context, ports::Duration time) {
+  Context lasting = context;
+  lasting.deadline = ports::Deadline(context.deadline.clock(), time);
+  return lasting;
+}
+
 Context with_sql_port(const Context& context, ports::Sql& sql) {
   return copy_with(context, {context.cluster, context.layout, context.server, context.store}, sql);
 }

@@ -49,6 +49,10 @@ struct Context {
 /// A copy of the context whose deadline is at most `cap` from now.
 [[nodiscard]] Context within(const Context& context, ports::Duration cap);
 
+/// A copy of the context with that much time from now, even if the caller's time is up or it asks
+/// to stop. For work that must not end halfway, and for cleaning up.
+[[nodiscard]] Context uninterrupted(const Context& context, ports::Duration time);
+
 /// A copy of the context that uses another SQL port. `sql` must outlive it.
 [[nodiscard]] Context with_sql_port(const Context& context, ports::Sql& sql);
 

@@ -28,20 +28,13 @@ constexpr const char* kDelivered =
     " WHERE usename = $1 AND application_name <> 'pg_basebackup'"
     " AND flush_lsn >= pg_last_wal_replay_lsn()";
 
-// A stop or a start must not end halfway because the caller has gone.
-Context uninterrupted(const Context& asked) {
-  Context context = asked;
-  context.deadline = ports::Deadline(asked.deadline.clock(), kMoveStopTimeout);
-  return context;
-}
-
 Fence primarys_fence(std::string reason) {
   return {.reason = std::move(reason), .operation = model::kMoveOperation, .held = true};
 }
 
 Done hold_primary(const Context& context) {
-  return model::without_value(
-      fence(uninterrupted(context), primarys_fence(model::kMoving), ports::StopMode::orderly));
+  return model::without_value(fence(uninterrupted(context, kMoveStopTimeout),
+                                    primarys_fence(model::kMoving), ports::StopMode::orderly));
 }
 
 bool is_stopped_primary(const Context& context) {
@@ -99,7 +92,8 @@ model::Result<std::string> await_replica(const Context& context) {
 // An interrupted run may have left the server running.
 model::Result<std::string> last_word(const Context& context, bool asks_replica) {
   const auto stop = [&] {
-    return context.server.stop(ports::StopMode::orderly, uninterrupted(context).deadline);
+    return context.server.stop(ports::StopMode::orderly,
+                               uninterrupted(context, kMoveStopTimeout).deadline);
   };
   if (auto done = stop(); !done) return std::unexpected(done.error());
   const auto control = context.server.control_data(context.deadline);
@@ -172,13 +166,14 @@ model::Result<std::string> deliver_last_wal(const Context& context) {
 }
 
 Done return_to_service(const Context& context, bool replica_is_gone) {
-  if (!is_stopped_primary(context)) return return_other_node(uninterrupted(context));
+  if (!is_stopped_primary(context))
+    return return_other_node(uninterrupted(context, kMoveStopTimeout));
   if (const auto end = last_word(context, !replica_is_gone); !end)
     return std::unexpected(end.error());
   Journal(context, model::kMoveOperation).note({{"undone", true}, {"unasked", replica_is_gone}});
   auto done = context.server.set_standby_signal(false);
   if (done) done = unfence(context);
-  return done ? lead_again(uninterrupted(context)) : done;
+  return done ? lead_again(uninterrupted(context, kMoveStopTimeout)) : done;
 }
 
 }  // namespace pgmahout::act::move

@@ -136,9 +136,7 @@ model::Result<void> restart_standby(const Context& context, const model::Node& p
   if (!lock) return std::unexpected(lock.error());
   if (auto may = check_others_stream(context, **lock); !may) return may;
   Journal(context, "restart").note({{"primary", primary.name}});
-  Context steady = context;
-  steady.deadline =
-      ports::Deadline(context.deadline.clock(), kRestartStopTimeout + kRestartStartTimeout);
+  const Context steady = uninterrupted(context, kRestartStopTimeout + kRestartStartTimeout);
   if (auto done = context.server.stop(ports::StopMode::orderly,
                                       steady.deadline.within(kRestartStopTimeout));
       !done)
@@ -176,8 +174,7 @@ model::Result<void> restart_in_place(const Context& asked, bool end_transactions
           ports::query(asked.sql, local_superuser(asked), {.text = "CHECKPOINT"}, asked.deadline);
       !done)
     return std::unexpected(done.error());
-  Context context = asked;
-  context.deadline = ports::Deadline(asked.deadline.clock(), std::chrono::minutes{10});
+  const Context context = uninterrupted(asked, std::chrono::minutes{10});
   Journal(context, "restart").note({{"primary", context.self.name}});
   std::vector<const model::Node*> paused;
   auto done = pause_all(context, paused);

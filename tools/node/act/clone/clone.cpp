@@ -76,8 +76,7 @@ model::Result<std::uint64_t> stop_and_copy(const Context& context, const Request
     return std::unexpected(done.error());
   auto copied = copy_from(context, request, workplace, earlier);
   if (copied) return copied;
-  Context fresh = context;
-  fresh.deadline = ports::Deadline(context.deadline.clock(), ports::Duration{30000});
+  const Context fresh = uninterrupted(context, ports::Duration{30000});
   if (auto done = fresh.server.start(fresh.deadline); !done)
     context.log.warn("the old standby does not start again: {}", to_string(done.error()));
   return copied;

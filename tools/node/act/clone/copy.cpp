@@ -12,13 +12,7 @@ namespace pgmahout::act::clone {
 
 namespace {
 
-// Cleanup gets its own short deadline, so that it still runs after a timeout or a stop request.
-Context with_time_to_clean(const Context& context) {
-  constexpr ports::Duration kCleanUpTimeout{10000};
-  Context fresh = context;
-  fresh.deadline = ports::Deadline(context.deadline.clock(), kCleanUpTimeout);
-  return fresh;
-}
+constexpr ports::Duration kUndoCopyTimeout{10000};
 
 model::Result<TablespaceMap> find_room(const Context& context, const Request& request,
                                        const Workplace& workplace) {
@@ -134,7 +128,8 @@ model::Result<std::uint64_t> copy_from(const Context& context, const Request& re
   if (earlier.slot_node == request.primary.name) undo_list.slot = earlier.slot;
   auto copied = claim_and_copy(context, request, workplace, undo_list);
   if (!copied) {
-    if (const auto undone = undo(with_time_to_clean(context), workplace, undo_list); !undone)
+    if (const auto undone = undo(uninterrupted(context, kUndoCopyTimeout), workplace, undo_list);
+        !undone)
       context.log.warn("could not clean up, the next run will: {}", to_string(undone.error()));
     return copied;
   }

@@ -326,8 +326,7 @@ bool leads_already(const Context& context) {
 // Continues even if the calling command exits: stopping halfway would leave the cluster down.
 model::Result<void> lead(const Context& asked, const model::Node* from, const std::string& moment,
                          const OnStep& on_step) {
-  Context context = asked;
-  context.deadline = ports::Deadline(asked.deadline.clock(), kWhole);
+  const Context context = uninterrupted(asked, kWhole);
   const auto data = prepared(context);
   if (!data || !data->ready || (!moment.empty() && data->moment != moment))
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,

@@ -72,8 +72,7 @@ model::Result<std::vector<int>> hold_all(const Context& context, const std::stri
 
 // Also when the caller has gone.
 void release_all(const Context& asked) {
-  Context context = asked;
-  context.deadline = ports::Deadline(asked.deadline.clock(), kPoolerOrderTimeout);
+  const Context context = uninterrupted(asked, kPoolerOrderTimeout);
   const auto answers =
       ports::at_once(context.runner, context.cluster.nodes, [&](const model::Node& node) {
         return ask_agent(context, node, {{"operation", "pooler-release"}});

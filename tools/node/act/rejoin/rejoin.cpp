@@ -30,12 +30,6 @@ constexpr std::chrono::hours kLongest{24};
 constexpr ports::Duration kStopTimeout{60000};
 constexpr ports::Duration kStartTimeout{300000};
 
-Context not_cut_off(const Context& context) {
-  Context steady = context;
-  steady.deadline = ports::Deadline(context.deadline.clock(), kLongest);
-  return steady;
-}
-
 bool undoes_something(RejoinAction action) {
   return action == RejoinAction::trim || action == RejoinAction::rewind ||
          action == RejoinAction::clone;
@@ -120,7 +114,7 @@ Run::Run(const Context& context, const Request& request, const clone::Workplace&
     : context_(context),
       request_(request),
       workplace_(workplace),
-      steady_(not_cut_off(context)),
+      steady_(uninterrupted(context, kLongest)),
       journal_(context, "rejoin") {}
 
 model::Result<Outcome> Run::go() {

@@ -156,8 +156,7 @@ Done build_online(const Context& context, const Record& record, const OnStep& on
     return crew.on_all("note");
   }
   // Slots that nobody reads would keep WAL.
-  Context fresh = context;
-  fresh.deadline = ports::Deadline(context.deadline.clock(), kCleanUpTimeout);
+  const Context fresh = uninterrupted(context, kCleanUpTimeout);
   if (const auto cleared = take_step(fresh, "clear", crew.record()); !cleared)
     context.log.warn("the next build cleans up: {}", to_string(cleared.error()));
   return done;

@@ -21,18 +21,12 @@ namespace {
 
 using model::UpgradeStage;
 
+// Stopping halfway would leave the cluster down, so the caller's end does not stop a switch.
 constexpr std::chrono::hours kWholeSwitch{24};
 constexpr ports::Duration kServeTimeout{600000};
 constexpr ports::Duration kServePoll{100};
 constexpr ports::Duration kPeerTimeout{10000};
 constexpr ports::Duration kOldWalTimeout{30000};
-
-// Stopping halfway would leave the cluster down, so the caller's end does not stop a switch.
-Context steady(const Context& asked) {
-  Context context = asked;
-  context.deadline = ports::Deadline(asked.deadline.clock(), kWholeSwitch);
-  return context;
-}
 
 /// One switch, or the recovery of one.
 class VersionSwitch {
@@ -310,14 +304,14 @@ class VersionSwitch {
 
 Done switch_version(const Context& context, const Record& record, const SwitchOrder& order,
                     const OnStep& on_step) {
-  const Context lasting = steady(context);
+  const Context lasting = uninterrupted(context, kWholeSwitch);
   const auto both = BothVersions::open(lasting, record);
   if (!both) return std::unexpected(both.error());
   return VersionSwitch(lasting, *both, record, on_step).run(context, order);
 }
 
 Done recover_switch(const Context& context, const Record& record, const OnStep& on_step) {
-  const Context lasting = steady(context);
+  const Context lasting = uninterrupted(context, kWholeSwitch);
   const auto both = BothVersions::open(lasting, record);
   if (!both) return std::unexpected(both.error());
   return VersionSwitch(lasting, *both, record, on_step).recover();

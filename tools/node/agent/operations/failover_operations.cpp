@@ -79,9 +79,9 @@ model::Result<nlohmann::json> fence(const Request& request, const Session& sessi
   if (!gives_way) return std::unexpected(gives_way.error());
   // Only an orderly stop archives the last WAL, which an undo needs. So the stop continues even if
   // the caller dies.
-  act::Context context = session.context;
-  if (*gives_way)
-    context.deadline = ports::Deadline(context.deadline.clock(), context.deadline.remaining());
+  const auto& asked = session.context;
+  const act::Context context =
+      *gives_way ? act::uninterrupted(asked, asked.deadline.remaining()) : asked;
   const auto outcome = act::fence(
       context, {.reason = *reason, .operation = *operation, .gives_way = *gives_way}, *mode);
   if (!outcome) return std::unexpected(outcome.error());
