@@ -72,6 +72,10 @@ ports::SqlTarget local_superuser(const Context& context) {
   return target;
 }
 
+model::Result<ports::Rows> ask_own_server(const Context& context, const ports::Query& query) {
+  return ports::query(context.sql, local_superuser(context), query, context.deadline);
+}
+
 ports::SqlTarget role_at(const Context& context, const model::Node& node, const std::string& role) {
   auto target = superuser_at(context, node);
   target.user = role;

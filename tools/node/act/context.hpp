@@ -77,6 +77,10 @@ struct ServerParts {
 /// This node's PostgreSQL over its Unix-domain socket, as the same roles.
 [[nodiscard]] ports::SqlTarget local_superuser(const Context& context);
 
+/// One statement over that socket, within the context's deadline.
+[[nodiscard]] model::Result<ports::Rows> ask_own_server(const Context& context,
+                                                        const ports::Query& query);
+
 /// The node's PostgreSQL over the network, as another program logs in with that role.
 [[nodiscard]] ports::SqlTarget role_at(const Context& context, const model::Node& node,
                                        const std::string& role);

@@ -139,8 +139,7 @@ Done return_other_node(const Context& context) {
 Done stop_primary(const Context& context) {
   if (is_stopped_primary(context)) return hold_primary(context);
   // Otherwise the shutdown does this work while clients cannot write.
-  auto may = model::without_value(ports::query(context.sql, local_superuser(context),
-                                               {.text = "CHECKPOINT"}, context.deadline));
+  auto may = model::without_value(ask_own_server(context, {.text = "CHECKPOINT"}));
   if (may)
     may = decide::may_step_down(context.self.name, poll_servers(context),
                                 context.cluster.replication);

@@ -170,9 +170,7 @@ model::Result<void> restart_in_place(const Context& asked, bool end_transactions
       !may)
     return may;
   // Otherwise the shutdown does this work while clients cannot write.
-  if (const auto done =
-          ports::query(asked.sql, local_superuser(asked), {.text = "CHECKPOINT"}, asked.deadline);
-      !done)
+  if (const auto done = ask_own_server(asked, {.text = "CHECKPOINT"}); !done)
     return std::unexpected(done.error());
   const Context context = uninterrupted(asked, std::chrono::minutes{10});
   Journal(context, "restart").note({{"primary", context.self.name}});

@@ -32,8 +32,7 @@ constexpr const char* kMissingSnapshots = R"(
 }  // namespace
 
 model::Result<void> copy_decoding_snapshots(const Context& context, const model::Node& primary) {
-  const auto own = ports::query(context.sql, local_superuser(context), {.text = kOwnSnapshots},
-                                context.deadline);
+  const auto own = ask_own_server(context, {.text = kOwnSnapshots});
   if (!own) return std::unexpected(own.error());
   const auto missing = ports::query(context.sql, superuser_at(context, primary),
                                     {kMissingSnapshots, own->rows.at(0)}, context.deadline);

@@ -39,10 +39,6 @@ constexpr const char* kStreamingSlots = R"(
       ON slot_type = 'physical' AND state = 'streaming'
    ORDER BY slot_name)";
 
-model::Result<ports::Rows> ask_own_server(const Context& context, const char* statement) {
-  return ports::query(context.sql, local_superuser(context), {.text = statement}, context.deadline);
-}
-
 const char* awaited_record(const Context& context) {
   return model::awaited_standbys_record(model::slot_copier(context.cluster));
 }
@@ -50,10 +46,8 @@ const char* awaited_record(const Context& context) {
 model::Result<void> drop_from_standby(const Context& context,
                                       const std::vector<std::string>& slots) {
   for (const auto& slot : slots) {
-    const auto done =
-        ports::query(context.sql, local_superuser(context),
-                     {"SELECT pg_drop_replication_slot($1) WHERE pg_is_in_recovery()", {slot}},
-                     context.deadline);
+    const auto done = ask_own_server(
+        context, {"SELECT pg_drop_replication_slot($1) WHERE pg_is_in_recovery()", {slot}});
     if (!done) return std::unexpected(done.error());
     Journal(context, "guard").note({{"dropped_slot", slot}});
   }
@@ -70,7 +64,7 @@ model::Result<void> await_standbys(const Context& context, const std::vector<std
   if (const auto there = context.store.read(awaited_record(context)); there && *there == line)
     return {};
   if (auto done = context.store.write(awaited_record(context), line); !done) return done;
-  const auto reloaded = ask_own_server(context, "SELECT pg_reload_conf()");
+  const auto reloaded = ask_own_server(context, {.text = "SELECT pg_reload_conf()"});
   if (reloaded) return {};
   // The next round then writes it again.
   if (auto done = context.store.write(awaited_record(context), line + "\n"); !done) return done;
@@ -85,7 +79,7 @@ std::vector<std::string> slots_of_peers(const Context& context) {
 }
 
 model::Result<void> await_streaming_standbys(const Context& context) {
-  const auto rows = ask_own_server(context, kStreamingSlots);
+  const auto rows = ask_own_server(context, {.text = kStreamingSlots});
   if (!rows) return std::unexpected(rows.error());
   const auto all = slots_of_peers(context);
   bool is_synchronous = false;
@@ -125,7 +119,7 @@ void SlotKeeper::poll() {
   forget_old_slot_losses(context_);
   if (!context_.server.postmaster()) return;
   const Context context = within(with_sql_port(context_, sessions_), kSlotRoundTimeout);
-  const auto rows = ask_own_server(context, kOwnUpstream);
+  const auto rows = ask_own_server(context, {.text = kOwnUpstream});
   if (!rows) return;
   observe::RowReader row(rows->rows.at(0));
   const bool in_recovery = row.flag();
@@ -181,9 +175,10 @@ model::Result<void> SlotKeeper::as_standby(const Context& context, const model::
 
 void end_logical_senders(const Context& context) {
   if (model::slot_copier(context.cluster) == SlotCopier::none) return;
-  const auto done = ask_own_server(within(context, kEndSendersTimeout),
-                                   "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
-                                   " WHERE backend_type = 'walsender' AND datid IS NOT NULL");
+  const auto done =
+      ask_own_server(within(context, kEndSendersTimeout),
+                     {.text = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
+                              " WHERE backend_type = 'walsender' AND datid IS NOT NULL"});
   if (!done) context.log.debug("subscribers may delay the stop: {}", done.error().what);
 }
 

@@ -137,13 +137,12 @@ model::Result<void> make_peer_slots(const Context& context, ports::SqlSession& s
 }
 
 model::Result<void> drop_peer_slots(const Context& context) {
-  return model::without_value(ports::query(context.sql, local_superuser(context),
-                                           {"SELECT pg_drop_replication_slot(slot_name)"
-                                            " FROM pg_replication_slots"
-                                            " WHERE NOT active AND slot_name = ANY($1::name[])"
-                                            "   AND EXISTS (SELECT FROM pg_stat_wal_receiver)",
-                                            {slots_of_all_but(context, context.self.name)}},
-                                           context.deadline));
+  return model::without_value(
+      ask_own_server(context, {"SELECT pg_drop_replication_slot(slot_name)"
+                               " FROM pg_replication_slots"
+                               " WHERE NOT active AND slot_name = ANY($1::name[])"
+                               "   AND EXISTS (SELECT FROM pg_stat_wal_receiver)",
+                               {slots_of_all_but(context, context.self.name)}}));
 }
 
 }  // namespace pgmahout::act

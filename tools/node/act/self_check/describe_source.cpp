@@ -62,8 +62,7 @@ model::Result<std::vector<std::string>> extensions_in_use(const Context& context
 }  // namespace
 
 model::Result<model::MoveSource> describe_source(const Context& context) {
-  const auto figures = ports::query(context.sql, local_superuser(context),
-                                    {kSourceFigures, {model::kReplicaRole}}, context.deadline);
+  const auto figures = ask_own_server(context, {kSourceFigures, {model::kReplicaRole}});
   if (!figures) return std::unexpected(figures.error());
   const auto control = context.server.control_data(context.deadline);
   if (!control) return std::unexpected(control.error());
