@@ -22,6 +22,9 @@ namespace pgmahout::act {
 
 struct Manager;
 
+/// Receives progress messages, one sentence each.
+using OnStep = std::function<void(const std::string&)>;
+
 /// Everything an operation on a node needs: the cluster, the local node, the ports for I/O, and the
 /// deadline. The referenced objects must outlive it.
 struct Context {

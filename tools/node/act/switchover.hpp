@@ -6,9 +6,6 @@
 
 namespace pgmahout::act {
 
-/// Receives progress messages, one sentence each.
-using OnStep = std::function<void(const std::string&)>;
-
 struct SwitchoverWishes {
   std::string asked_by;
   bool end_transactions = false;  ///< see with_clients_held()

@@ -15,6 +15,11 @@ namespace pgmahout::agent {
 struct Session {
   const act::Context& context;
   std::function<void(const nlohmann::json&)> progress;
+
+  /// Sends each step as progress. It must not outlive the session.
+  [[nodiscard]] act::OnStep on_step() const {
+    return [this](const std::string& step) { progress({{"step", step}}); };
+  }
 };
 
 /// The sender of a request. The controller logs in with its own account and runs the agent by sudo.

@@ -3,7 +3,6 @@
 #include <string_view>
 #include <vector>
 
-#include "node/act/switchover.hpp"
 #include "node/act/upgrade/both_versions.hpp"
 
 // Each node takes these steps on the order of the node that leads the upgrade. Every step first

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "node/act/switchover.hpp"
 #include "node/act/upgrade/upgrade_record.hpp"
 
 namespace pgmahout::act::upgrade {

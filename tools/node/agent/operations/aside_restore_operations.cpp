@@ -63,11 +63,9 @@ model::Result<nlohmann::json> restore_try(const Request& request, const Session&
   const auto primary = node_named(asked->primary, session.context);
   if (!primary) return std::unexpected(primary.error());
   auto place = act::backups_of(session.context);
-  const auto test_restore = act::try_restore(session.context, place,
-                                             *primary == nullptr ? session.context.self : **primary,
-                                             [&](const std::string& step) {
-                                               session.progress({{"step", step}});
-                                             });
+  const auto test_restore =
+      act::try_restore(session.context, place,
+                       *primary == nullptr ? session.context.self : **primary, session.on_step());
   if (!test_restore) return std::unexpected(test_restore.error());
   return to_wire(TestRestoreAnswer{.moment = test_restore->moment,
                                    .seconds = test_restore->seconds,

@@ -69,7 +69,7 @@ model::Result<Order> order_in(const Request& request, const Session& session,
               .target = *target,
               .moment = asked->moment,
               .is_copy = source.is_foreign()};
-  order.on_step = [&](const std::string& step) { session.progress({{"step", step}}); };
+  order.on_step = session.on_step();
   order.on_progress = [&](int percent) { session.progress({{"percent", percent}}); };
   if (auto done = take_present(*asked, session.context, order); !done)
     return std::unexpected(done.error());
@@ -200,10 +200,8 @@ model::Result<nlohmann::json> restore_lead(const Request& request, const Session
   if (!from) return std::unexpected(from.error());
   const auto alone = act::clone::workplace_of(session.context).lock();
   if (!alone) return std::unexpected(alone.error());
-  const auto done = act::cluster_restore::lead(session.context, *from, asked->moment,
-                                               [&](const std::string& step) {
-                                                 session.progress({{"step", step}});
-                                               });
+  const auto done =
+      act::cluster_restore::lead(session.context, *from, asked->moment, session.on_step());
   if (!done) return std::unexpected(done.error());
   return nlohmann::json::object();
 }

@@ -59,10 +59,7 @@ model::Result<nlohmann::json> switchover(const Request& request, const Session& 
   if (const auto ready = act::check_agents_reachable(session.context); !ready)
     return std::unexpected(ready.error());
   const auto primary =
-      act::switch_over(session.context, **from, *to,
-                       [&](const std::string& step) {
-                         session.progress({{"step", step}});
-                       },
+      act::switch_over(session.context, **from, *to, session.on_step(),
                        {.asked_by = *asked_by, .end_transactions = *end_transactions});
   if (!primary) return std::unexpected(primary.error());
   return nlohmann::json{{"primary", (*primary)->name}};

@@ -52,14 +52,10 @@ model::Result<act::AsideOrder> aside_order_in(const PrivateRequest& request,
                          .lost = *lost,
                          .timeline = *timeline,
                          .target = *target,
-                         .on_step =
-                             [&](const std::string& step) {
-                               session.progress({{"step", step}});
-                             },
-                         .on_progress =
-                             [&](int percent) {
-                               session.progress({{"percent", percent}});
-                             }};
+                         .on_step = session.on_step(),
+                         .on_progress = [&](int percent) {
+                           session.progress({{"percent", percent}});
+                         }};
 }
 
 }  // namespace pgmahout::agent

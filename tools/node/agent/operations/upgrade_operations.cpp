@@ -37,7 +37,7 @@ model::Result<void> lead_upgrade(const UpgradeRequest& request, const model::Upg
                                  const Session& session, std::string& summary) {
   namespace steps = act::upgrade;
   const auto& context = session.context;
-  const act::OnStep on_step = [&](const std::string& step) { session.progress({{"step", step}}); };
+  const act::OnStep on_step = session.on_step();
   if (request.step == "publish") return steps::prepare_mirror(context, record);
   if (request.step == "build") return steps::build_online(context, record, on_step);
   if (request.step == "mirror") return steps::resume_mirror(context, record);
