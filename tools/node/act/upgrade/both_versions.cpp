@@ -31,6 +31,11 @@ Done run_files_script(const Context& context, const std::vector<std::string>& wo
   return model::without_value(run_program(context, command));
 }
 
+Done stop_unit(const Context& context, const std::string& unit) {
+  return model::without_value(run_program(
+      context, {.argv = {"sudo", "-n", context.layout.systemctl_command, "stop", unit}}));
+}
+
 std::string home_of(const Context& context) { return context.layout.state + "/upgrade"; }
 
 BothVersions::Instance::Instance(const Context& base, model::Cluster described, model::Layout paths,

@@ -23,6 +23,9 @@ inline constexpr const char* kKeptFiles = "/etc/pgmahout/upgrade";
 /// Runs the script of the role upgrade as root.
 [[nodiscard]] Done run_files_script(const Context& context, const std::vector<std::string>& words);
 
+/// Stops that unit as root.
+[[nodiscard]] Done stop_unit(const Context& context, const std::string& unit);
+
 /// The directory with the socket and the files of a server that runs beside.
 [[nodiscard]] std::string home_of(const Context& context);
 

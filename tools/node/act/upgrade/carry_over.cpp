@@ -132,7 +132,7 @@ std::unexpected<model::Error> not_carried(const RoleFact& fact, const std::strin
 Done carry_sequences(const Context& context, ports::SqlSession& source, ports::SqlSession& target) {
   const auto states = ask_column(context, source, {.text = kSequences});
   if (!states) return std::unexpected(states.error());
-  return model::without_value(ask_column(context, target, {kSetSequences, {states->at(0)}}));
+  return execute(context, target, {kSetSequences, {states->at(0)}});
 }
 
 // One change may bring another about, as a new owner does.

@@ -1,5 +1,6 @@
 #include "node/act/upgrade/each_database.hpp"
 
+#include "model/parse.hpp"
 #include "node/observe/sql_values.hpp"
 
 namespace pgmahout::act::upgrade {
@@ -30,13 +31,29 @@ model::Result<std::vector<std::string>> ask_column(const Context& context,
   return ask_column(context, **session, query);
 }
 
+Done execute(const Context& context, ports::SqlSession& session, const ports::Query& query) {
+  return model::without_value(ask_column(context, session, query));
+}
+
 Done run_found(const Context& context, ports::SqlSession& session, const ports::Query& query) {
   const auto statements = ask_column(context, session, query);
   if (!statements) return std::unexpected(statements.error());
   for (const auto& statement : *statements)
-    if (const auto done = ask_column(context, session, {.text = statement}); !done)
-      return std::unexpected(done.error());
+    if (auto done = execute(context, session, {.text = statement}); !done) return done;
   return {};
+}
+
+model::Result<bool> ask_if_primary(const Context& context) {
+  const auto standby = ask_column(context, {.text = "SELECT pg_is_in_recovery()"});
+  if (!standby) return std::unexpected(standby.error());
+  return standby->at(0) == "f";
+}
+
+model::Result<std::int64_t> ask_next_transaction(const Context& context) {
+  const auto next =
+      ask_column(context, {.text = "SELECT txid_snapshot_xmax(txid_current_snapshot())"});
+  if (!next) return std::unexpected(next.error());
+  return model::parse_number<std::int64_t>(next->at(0)).value_or(0);
 }
 
 model::Result<std::vector<std::string>> databases_of(const Context& context, bool with_templates) {

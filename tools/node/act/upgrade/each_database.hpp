@@ -32,9 +32,19 @@ inline constexpr const char* kUsersTables =
 [[nodiscard]] model::Result<std::vector<std::string>> ask_column(const Context& context,
                                                                  const ports::Query& query);
 
+/// Runs a statement whose answer does not matter.
+[[nodiscard]] Done execute(const Context& context, ports::SqlSession& session,
+                           const ports::Query& query);
+
 /// Runs the statements that the query returns.
 [[nodiscard]] Done run_found(const Context& context, ports::SqlSession& session,
                              const ports::Query& query);
+
+/// Whether the context's server has left recovery.
+[[nodiscard]] model::Result<bool> ask_if_primary(const Context& context);
+
+/// The id that its next writing transaction gets.
+[[nodiscard]] model::Result<std::int64_t> ask_next_transaction(const Context& context);
 
 /// The databases that admit sessions, by name. Templates are not replicated: a session there would
 /// block CREATE DATABASE.

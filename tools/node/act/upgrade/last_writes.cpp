@@ -84,8 +84,7 @@ Done LastWrites::hand_over(ports::Duration limit) {
     if (done) done = check_no_large_object(bounded, *pair.source);
     if (done) done = carry_sequences(bounded, *pair.source, *pair.target);
     if (done)
-      done = model::without_value(
-          ask_column(other, *pair.target, {.text = "ALTER SUBSCRIPTION pgmahout_upgrade DISABLE"}));
+      done = execute(other, *pair.target, {.text = "ALTER SUBSCRIPTION pgmahout_upgrade DISABLE"});
     if (done) done = make_slot(other, *pair.target);
   }
   return done ? await_standbys(other, *home_.target) : done;

@@ -119,15 +119,14 @@ Done await_none(const Context& context, ports::SqlSession& session, const ports:
 
 // With the version in its name, a subscription cannot mistake its own server for the publisher.
 std::string slot_name_sql(int major) {
-  return fmt::format("('{}_{}_' || abs(hashtext(datname::text)::bigint))", kMirrorName, major);
+  return fmt::format("('pgmahout_upgrade_{}_' || abs(hashtext(datname::text)::bigint))", major);
 }
 
 Done refuse_ddl(const Context& context, ports::SqlSession& session, const Record& record) {
-  return model::without_value(
-      ask_column(context, session,
+  return execute(context, session,
                  {.text = fmt::format(kRefuseDdl, fmt::arg("role", model::kNodeRole),
                                       fmt::arg("files", kKeptFiles), fmt::arg("from", record.from),
-                                      fmt::arg("to", record.to))}));
+                                      fmt::arg("to", record.to))});
 }
 
 Done publish(const Context& context, ports::SqlSession& session) {
@@ -138,12 +137,11 @@ Done make_slot(const Context& context, ports::SqlSession& session) {
   if (auto done = drop_slots_where(context, session, "database = current_database()"); !done)
     return done;
   const bool survives = model::slot_copier(context.cluster) == model::SlotCopier::postgresql;
-  return model::without_value(ask_column(
-      context, session,
-      {.text =
-           fmt::format("SELECT pg_create_logical_replication_slot({}, 'pgoutput'{})"
-                       " FROM current_database() AS datname",
-                       slot_name_sql(major_of(context)), survives ? ", failover => true" : "")}));
+  return execute(context, session,
+                 {.text = fmt::format("SELECT pg_create_logical_replication_slot({}, 'pgoutput'{})"
+                                      " FROM current_database() AS datname",
+                                      slot_name_sql(major_of(context)),
+                                      survives ? ", failover => true" : "")});
 }
 
 // PostgreSQL drops the copies of a slot itself.
@@ -166,10 +164,9 @@ Done subscribe(const Context& beside, const Context& serving,
       "SELECT pg_replication_origin_advance('pg_' || oid, $1::pg_lsn) FROM {}", kOurSubscription);
   return in_each_database(beside, [&](const std::string& database, ports::SqlSession& session) {
     auto done = run_found(beside, session, {create, {publisher_of(serving, database)}});
-    if (done && from) done = model::without_value(ask_column(beside, session, {skip, {from}}));
+    if (done && from) done = execute(beside, session, {skip, {from}});
     if (!done) return done;
-    return model::without_value(
-        ask_column(beside, session, {.text = "ALTER SUBSCRIPTION pgmahout_upgrade ENABLE"}));
+    return execute(beside, session, {.text = "ALTER SUBSCRIPTION pgmahout_upgrade ENABLE"});
   });
 }
 

@@ -7,11 +7,8 @@
 #include "node/act/upgrade/each_database.hpp"
 
 // The logical replication of an online upgrade. The serving primary publishes every database, and
-// the primary beside it subscribes.
+// the primary beside it subscribes. All names of these objects begin with pgmahout_upgrade.
 namespace pgmahout::act::upgrade {
-
-/// Slots, publications and subscriptions have names that begin with this.
-inline constexpr const char* kMirrorName = "pgmahout_upgrade";
 
 /// An expression for the name of the slot of the database `datname` on that version.
 [[nodiscard]] std::string slot_name_sql(int major);

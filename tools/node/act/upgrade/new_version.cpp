@@ -52,8 +52,7 @@ Done replay_copy(const Context& serving, const Context& old, const std::string& 
   if (!done) return done;
   bool is_there = false;
   const auto has_ended = [&] {
-    is_there =
-        ask_column(old, {.text = "SELECT pg_is_in_recovery()"}) == std::vector<std::string>{"f"};
+    is_there = ask_if_primary(old).value_or(false);
     return is_there || serving.server.postmaster() != source ||
            !ports::local::find_postmaster(data);
   };
@@ -104,7 +103,7 @@ Done analyze_and_copy(const Context& next, Crew& crew, const OnStep& on_step) {
   const auto done = in_each_database(
       next,
       [&](const std::string&, ports::SqlSession& session) {
-        return model::without_value(ask_column(next, session, {.text = "ANALYZE"}));
+        return execute(next, session, {.text = "ANALYZE"});
       },
       true);
   if (!done) return done;

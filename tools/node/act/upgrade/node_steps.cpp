@@ -43,9 +43,7 @@ struct Step {
 
 Done stop_manager(const Context& serving) {
   if (!model::traits_of(serving.cluster).runs_server) return {};
-  return model::without_value(
-      run_program(serving, {.argv = {"sudo", "-n", serving.layout.systemctl_command, "stop",
-                                     serving.layout.manager_service}}));
+  return stop_unit(serving, serving.layout.manager_service);
 }
 
 // A record from elsewhere must never cost the data that this node serves.
@@ -242,9 +240,9 @@ Done end_upgrade(const Context& base, const Record& record) {
     done = both ? remove_other({base, record, *both}) : model::without_value(both);
   }
   if (done && base.self.has_server() && record.online) {
-    const auto standby = ask_column(base, {.text = "SELECT pg_is_in_recovery()"});
-    if (!standby) return std::unexpected(standby.error());
-    done = standby->at(0) == "f" ? remove_mirror(base) : drop_slots(base);
+    const auto is_primary = ask_if_primary(base);
+    if (!is_primary) return std::unexpected(is_primary.error());
+    done = *is_primary ? remove_mirror(base) : drop_slots(base);
   }
   std::error_code failure;
   if (done && std::filesystem::exists(std::string(kKeptFiles) + "/files", failure))

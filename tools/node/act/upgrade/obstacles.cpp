@@ -115,15 +115,14 @@ class Survey {
 
   [[nodiscard]] model::Result<model::UpgradeFacts> run() {
     if (context_.self.witness) return facts_;
-    const auto standby = ask_column(context_, {.text = "SELECT pg_is_in_recovery()"});
-    if (!standby) return std::unexpected(standby.error());
-    const bool is_primary = standby->at(0) == "f";
+    const auto is_primary = ask_if_primary(context_);
+    if (!is_primary) return std::unexpected(is_primary.error());
     Done done;
     if (!facts_.record) look_at_places();
     if (!wanted_.is_switched()) done = look_at_packages();
     if (done && wanted_.stage != UpgradeStage::built) done = look_at_room();
-    if (done && is_primary) done = look_at_data();
-    if (done && wanted_.stage != UpgradeStage::preparing) done = try_other_version(is_primary);
+    if (done && *is_primary) done = look_at_data();
+    if (done && wanted_.stage != UpgradeStage::preparing) done = try_other_version(*is_primary);
     if (!done) return std::unexpected(done.error());
     return facts_;
   }
@@ -301,15 +300,13 @@ model::Result<model::UpgradeFacts> look(const Context& context) {
   constexpr ports::Duration kLookTimeout{3000};
   const auto record = read_record(context);
   if (!record) return std::unexpected(record.error());
-  const auto next = ask_column(within(context, kLookTimeout),
-                               {.text = "SELECT txid_snapshot_xmax(txid_current_snapshot())"});
+  const auto next = ask_next_transaction(within(context, kLookTimeout));
   const auto& postgresql = context.cluster.postgresql;
-  return model::UpgradeFacts{
-      .record = *record,
-      .serving = major_of(context),
-      .data_directory = postgresql.data_directory,
-      .archive_directory = postgresql.archive_directory,
-      .transaction = next ? model::parse_number<std::int64_t>(next->at(0)).value_or(0) : 0};
+  return model::UpgradeFacts{.record = *record,
+                             .serving = major_of(context),
+                             .data_directory = postgresql.data_directory,
+                             .archive_directory = postgresql.archive_directory,
+                             .transaction = next.value_or(0)};
 }
 
 model::Result<model::UpgradeFacts> check(const Context& context, const Record& wanted) {

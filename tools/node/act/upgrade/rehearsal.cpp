@@ -24,7 +24,7 @@ struct Comparison {
   ports::SqlSession& watcher;
 
   [[nodiscard]] Done run(ports::SqlSession& session, const std::string& statement) const {
-    return model::without_value(ask_column(serving, session, {.text = statement}));
+    return execute(serving, session, {.text = statement});
   }
 
   // The count of rows if both have the same ones.

@@ -164,9 +164,7 @@ Done stop_beside(const Context& beside) {
   if (done) done = ports::sync_directory(home_of(beside));
   if (!done) return done;
   // Not by stop(): that would also end a server on these data that serves.
-  return model::without_value(
-      run_program(beside, {.argv = {"sudo", "-n", beside.layout.systemctl_command, "stop",
-                                    beside.layout.postgresql_service}}));
+  return stop_unit(beside, beside.layout.postgresql_service);
 }
 
 Done check_settings(const Context& beside, const std::string& settings) {

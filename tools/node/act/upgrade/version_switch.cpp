@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "decide/failover_decision.hpp"
-#include "model/parse.hpp"
 #include "model/stack.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/last_wal.hpp"
@@ -229,10 +228,9 @@ class VersionSwitch {
 
   [[nodiscard]] Done note_transaction(const Context& here) {
     if (record_.serving == record_.leaving) return {};
-    const auto next =
-        ask_column(here, {.text = "SELECT txid_snapshot_xmax(txid_current_snapshot())"});
+    const auto next = ask_next_transaction(here);
     if (!next) return std::unexpected(next.error());
-    record_.transaction = model::parse_number<std::int64_t>(next->at(0)).value_or(0);
+    record_.transaction = *next;
     Journal(here, "upgrade").note({{"serves", record_.serving}, {"left", record_.leaving}});
     return {};
   }
