@@ -1,5 +1,7 @@
 #pragma once
 
+#include <algorithm>
+
 #include "model/inspection.hpp"
 #include "model/pgpool_view.hpp"
 #include "model/stack.hpp"
@@ -44,6 +46,20 @@ struct Manager {
   /// Adds the manager's state to a node's inspection for verify.
   void (*inspect)(const Context&, model::NodeInspection&);
 };
+
+/// Starts the local server in the role of its data. A paused Patroni starts standbys only.
+[[nodiscard]] inline Manager::Done start_while_paused(const Context& context) {
+  auto done = context.server.start(context.deadline);
+  if (done && !context.server.postmaster()) done = context.manager.restart(context);
+  return done;
+}
+
+/// A Patroni that knows no primary would elect one as soon as its pause ends.
+[[nodiscard]] inline bool manager_knows_primary(const Context& context) {
+  const auto views = context.manager.members(context);
+  return views &&
+         std::ranges::any_of(*views, [](const auto& view) { return view.up && view.primary; });
+}
 
 [[nodiscard]] const Manager& pgpool_manager();
 [[nodiscard]] const Manager& patroni_manager();

@@ -107,17 +107,12 @@ model::Result<std::string> last_word(const Context& context, bool asks_replica) 
   return end;
 }
 
-// A paused Patroni starts standbys only. If it knew no leader, it would elect one after its pause.
 Done lead_again(const Context& context) {
-  auto done = context.server.start(context.deadline);
-  if (done && !context.server.postmaster()) done = context.manager.restart(context);
-  if (!done) return done;
+  if (auto done = start_while_paused(context); !done) return done;
   const auto leads = [&] {
     const Context bounded = within(context, kMovePeerTimeout);
     if (!poll_server(bounded, context.self, kMovePeerTimeout).accepts_writes()) return false;
-    if (!model::traits_of(context.cluster).runs_server) return true;
-    return std::ranges::any_of(context.manager.members(bounded).value_or(model::BackendViews{}),
-                               [](const auto& view) { return view.up && view.primary; });
+    return !model::traits_of(context.cluster).runs_server || manager_knows_primary(bounded);
   };
   if (ports::wait_until(leads, context.deadline, kReplicaPoll)) return {};
   return std::unexpected(

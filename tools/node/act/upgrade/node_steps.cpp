@@ -168,7 +168,6 @@ Done carry_settings(const Step& step) {
                            settings);
 }
 
-// A paused Patroni starts standbys only.
 Done serve(const Step& step) {
   if (is_left_running(step)) return {};
   const Context serving = step.serving();
@@ -182,9 +181,7 @@ Done serve(const Step& step) {
   if (done && step.record.serving != step.record.leaving) done = forget_primary(serving);
   if (done) done = forget_slots(serving);
   if (done) done = unfence(serving);
-  if (done) done = serving.server.start(serving.deadline);
-  if (done && !serving.server.postmaster()) done = serving.manager.restart(serving);
-  return done;
+  return done ? start_while_paused(serving) : done;
 }
 
 // The fence is still ours if the switch was given up for a primary that the user has promoted.

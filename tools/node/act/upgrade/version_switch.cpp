@@ -259,14 +259,9 @@ class VersionSwitch {
     return was_given_up ? crew_.on_all("clear") : done;
   }
 
-  // A Patroni that knows no leader would elect one as soon as its pause ends.
   [[nodiscard]] Done await_manager() const {
     const Context here = within(serving(), kServeTimeout);
-    const auto knows_primary = [&] {
-      const auto views = here.manager.members(within(here, kPeerTimeout));
-      return views &&
-             std::ranges::any_of(*views, [](const auto& view) { return view.up && view.primary; });
-    };
+    const auto knows_primary = [&] { return manager_knows_primary(within(here, kPeerTimeout)); };
     if (ports::wait_until(knows_primary, here.deadline, 2 * kServePoll)) return {};
     return std::unexpected(model::Error{.what = "the cluster manager has not found the primary",
                                         .hint = "see pgmahout status"});
