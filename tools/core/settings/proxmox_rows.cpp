@@ -54,9 +54,6 @@ constexpr TextForm kChecksum{"checksum", "a SHA-256 or SHA-512 in hexadecimal di
 constexpr TextForm kDownload{"URL", "an http or https address without a password", is_download};
 constexpr TextForm kNameOrNothing{"name", "letters, digits, \"_\", \"-\" or \".\"",
                                   [](const std::string& text) { return has_only(text, "_-."); }};
-constexpr TextForm kAddressOrNothing{
-    "IP address", "an IPv4 or IPv6 address",
-    [](const std::string& text) { return text.empty() || form::kAddress.fits(text); }};
 
 template <std::string model::Proxmox::*kField>
 constexpr Setting proxmox_text(std::string_view key, const TextForm& form,
@@ -122,9 +119,9 @@ constexpr std::array kProxmoxRows{
                                 }},
             .default_text = "0",
             .doc = "VLAN tag of the VMs on that bridge. 0: their traffic is untagged."},
-    proxmox_text<&Proxmox::gateway>("pgmahout_proxmox_gateway", kAddressOrNothing, "",
+    proxmox_text<&Proxmox::gateway>("pgmahout_proxmox_gateway", form::kAddressOrNone, "",
                                     "The VMs' router, by which they fetch their packages."),
-    proxmox_text<&Proxmox::name_server>("pgmahout_proxmox_name_server", kAddressOrNothing, "",
+    proxmox_text<&Proxmox::name_server>("pgmahout_proxmox_name_server", form::kAddressOrNone, "",
                                         "The VMs' DNS server. Empty: that of their Proxmox node."),
     proxmox_text<&Proxmox::image>("pgmahout_proxmox_image", kDownload, "",
                                   "A qcow2 image with cloud-init, which Proxmox 8.4 or newer "

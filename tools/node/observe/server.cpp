@@ -193,6 +193,10 @@ bool is_out_of_reach(const model::Error& error) {
 
 bool is_refused(const model::Error& error) { return error.what.contains("Connection refused"); }
 
+bool refuses_connections(const model::NodeState& node) {
+  return node.silence && is_refused(*node.silence);
+}
+
 std::string name_at(const model::Cluster& cluster, const std::string& address) {
   const auto found = std::ranges::find(cluster.nodes, address, &model::Node::address);
   return found == cluster.nodes.end() ? "" : found->name;

@@ -35,6 +35,9 @@ namespace pgmahout::observe {
 /// Whether the host refused the connection, which means that the server is not running.
 [[nodiscard]] bool is_refused(const model::Error& error);
 
+/// Whether that is why the node is silent.
+[[nodiscard]] bool refuses_connections(const model::NodeState& node);
+
 /// The name of the node with that address; empty if there is none.
 [[nodiscard]] std::string name_at(const model::Cluster& cluster, const std::string& address);
 

@@ -3,7 +3,6 @@
 #include <string_view>
 
 #include "health_port.hpp"
-#include "model/entrance.hpp"
 #include "node/act/entrance/entrance_keeper.hpp"
 #include "node/act/entrance/own_door.hpp"
 #include "node/act/guard/delay_marks.hpp"
@@ -56,8 +55,7 @@ model::Result<void> put_back_logins(const act::Context& context) {
 // A unit passes the id of its main process, and none after a crash. Clients then wait for the
 // restart, which is quicker than a move.
 model::Result<void> leave(const act::Context& context, bool is_planned) {
-  if (is_planned && model::guards_move_entrance(context.cluster) && !act::leave_entrance(context))
-    context.log.warn("no other node has taken the clients' address");
+  if (is_planned) act::leave_entrance(context);
   return {};
 }
 

@@ -300,8 +300,7 @@ model::Result<void> check_no_promotion(const Context& context, const model::Node
       .node = context.self.name,
       .hint = "run the restore again: it is quick now"};
   if (from == nullptr || from == &context.self) {
-    if (std::ranges::none_of(poll_servers(context).nodes, &model::NodeState::accepts_writes))
-      return {};
+    if (!poll_servers(context).has_writer()) return {};
     return std::unexpected(promoted);
   }
   const auto primary = ask_server(context, *from, kRequestTimeout);

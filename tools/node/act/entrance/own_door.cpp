@@ -1,5 +1,6 @@
 #include "node/act/entrance/own_door.hpp"
 
+#include "model/entrance.hpp"
 #include "model/parse.hpp"
 #include "model/stack.hpp"
 #include "node/act/entrance/doors.hpp"
@@ -74,13 +75,15 @@ void OwnDoor::report(Route route) {
                 .hint = "systemctl restart " + unit});
 }
 
-bool leave_entrance(const Context& context) {
+void leave_entrance(const Context& context) {
+  if (!model::guards_move_entrance(context.cluster)) return;
   const auto until = context.deadline.clock().uptime() + 2 * kLeaveTimeout;
   if (const auto noted = context.server.leave_note(kLeavingNote, std::to_string(until.count()));
       !noted)
     context.log.warn("{}", to_string(noted.error()));
-  return ports::wait_until([&] { return !holds_entrance(context); },
-                           context.deadline.within(kLeaveTimeout), kLeavePoll);
+  const auto is_elsewhere = [&] { return !holds_entrance(context); };
+  if (!ports::wait_until(is_elsewhere, context.deadline.within(kLeaveTimeout), kLeavePoll))
+    context.log.warn("no other node has taken the clients' address");
 }
 
 }  // namespace pgmahout::act

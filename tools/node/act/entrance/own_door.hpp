@@ -33,7 +33,7 @@ class OwnDoor {
 };
 
 /// Has the guards move the clients' address to another node, and waits a few seconds for that.
-/// Returns whether it is elsewhere now.
-[[nodiscard]] bool leave_entrance(const Context& context);
+/// It does nothing where they do not move the address.
+void leave_entrance(const Context& context);
 
 }  // namespace pgmahout::act

@@ -368,9 +368,8 @@ model::Error FailoverRun::refusal(const std::string& reason) const {
 FailoverRecord FailoverRun::record(const decide::Election& election, int winner) const {
   return {.from = node(call_.node_id).name,
           .to = node(winner).name,
-          .why = decision_.old_primary_answers
-                     ? "a change was ordered while " + node(call_.node_id).name + " accepted writes"
-                     : decision_.reason,
+          .why = decision_.old_primary_answers ? ordered_change(node(call_.node_id).name)
+                                               : decision_.reason,
           .verdict = election.has_all_wal
                          ? election.verdict
                          : for_all_commits(context_, node(winner), election.verdict),

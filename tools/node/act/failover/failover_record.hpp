@@ -23,6 +23,11 @@ struct FailoverRecord {
   ports::TimePoint ended;
 };
 
+/// FailoverRecord::why for a switchover away from that node.
+[[nodiscard]] inline std::string ordered_change(const std::string& from) {
+  return "a change was ordered while " + from + " accepted writes";
+}
+
 /// The journal entry, without unknown fields. "gap_ms" runs from the last message of the old
 /// primary to the end of the failover. An idle primary sends only every few seconds, so this is an
 /// upper bound.

@@ -22,10 +22,6 @@ constexpr ports::Duration kLateStartWait{1000};
 constexpr ports::Duration kFencedServerTimeout{1000};
 constexpr ports::Duration kFencePoll{50};
 
-bool refuses_connections(const model::NodeState& node) {
-  return node.silence && observe::is_refused(*node.silence);
-}
-
 model::Error still_writes(model::Error error) {
   error.kind = model::ErrorKind::refused;
   error.what =
@@ -137,9 +133,9 @@ model::Result<void> OldPrimary::release() {
 // not only once.
 bool OldPrimary::stays_down() const {
   const auto refuses = [&] {
-    return refuses_connections(poll_server(context_, lost(), kLateStartWait));
+    return observe::refuses_connections(poll_server(context_, lost(), kLateStartWait));
   };
-  bool refused = refuses_connections(seen_.at(lost_id_));
+  bool refused = observe::refuses_connections(seen_.at(lost_id_));
   const auto answered = [&] {
     refused = refused && refuses();
     return !refused;

@@ -37,7 +37,7 @@ model::NodeState ask_peer(const Context& context, const model::Node& node) {
   if (state.rejects)
     if (auto told = ask_through_agent(context, node, 2 * kPeerQueryTimeout); told.server)
       return told;
-  if (state.silence && observe::is_refused(*state.silence)) {
+  if (observe::refuses_connections(state)) {
     state.stopped = ask_stopped_server(context, node, 2 * kPeerQueryTimeout);
     if (state.stopped) return state;
     state = poll_server(context, node, kPeerQueryTimeout);

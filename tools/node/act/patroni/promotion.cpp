@@ -130,7 +130,7 @@ class PromotionGate {
 
   [[nodiscard]] decide::PromotionDecision decide_now() const {
     const auto is_known = [](const model::NodeState& node) {
-      return !node.may_lead || node.server || (node.silence && observe::is_refused(*node.silence));
+      return !node.may_lead || node.server || observe::refuses_connections(node);
     };
     return decide::decide_promotion({.seen = seen_,
                                      .before = before_,
@@ -177,7 +177,7 @@ class PromotionGate {
     record_.ended = now();
     // Patroni stops the old primary in order before a switchover, so all of its WAL has arrived.
     if (is_switchover_)
-      record_.why = "a change was ordered while " + record_.from + " accepted writes";
+      record_.why = ordered_change(record_.from);
     else
       record_.verdict = for_all_commits(context_, context_.self, record_.verdict);
     if (const auto done = context_.store.write(kPromotionRecord, model::to_line(to_json(record_)));

@@ -92,8 +92,7 @@ class VersionSwitch {
     const Context here = within(serving(), kServeTimeout);
     on_step_(fmt::format("starting PostgreSQL {} without {}", record_.serving, record_.lost));
     auto done = crew_.on_all("halt");
-    if (done && record_.serving != record_.leaving &&
-        std::ranges::none_of(poll_servers(here).nodes, &model::NodeState::accepts_writes))
+    if (done && record_.serving != record_.leaving && !poll_servers(here).has_writer())
       done = here.manager.forget_leaders(here);
     if (done) done = crew_.on_all("serve");
     if (done) done = resume_failover();

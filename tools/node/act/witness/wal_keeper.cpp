@@ -48,7 +48,7 @@ bool is_failing_over(const model::NodeState& node) {
 model::NodeState ask_with_agent(const Context& context, const model::Node& node,
                                 ports::Duration patience) {
   auto state = poll_server(context, node, patience);
-  if (state.silence && observe::is_refused(*state.silence))
+  if (observe::refuses_connections(state))
     state.stopped = ask_stopped_server(context, node, patience);
   return state;
 }

@@ -1,4 +1,3 @@
-#include "model/entrance.hpp"
 #include "node/act/entrance/own_door.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/fence.hpp"
@@ -118,8 +117,7 @@ model::Result<nlohmann::json> hold(const Request& request, const Session& sessio
   if (auto done = act::hold(session.context, *reason, *beside); !done)
     return std::unexpected(done.error());
   // The user may switch this host off as soon as the command ends.
-  if (model::guards_move_entrance(session.context.cluster) && !act::leave_entrance(session.context))
-    session.context.log.warn("no other node has taken the clients' address");
+  act::leave_entrance(session.context);
   return nlohmann::json::object();
 }
 
