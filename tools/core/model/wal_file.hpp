@@ -11,6 +11,10 @@ namespace pgmahout::model {
 
 inline constexpr std::uint64_t kUsualSegmentBytes = std::uint64_t{16} << 20U;
 
+/// The name of a WAL file has so many hexadecimal digits. The first ones are its timeline.
+inline constexpr std::size_t kWalNameLength = 24;
+inline constexpr std::size_t kTimelineDigits = 8;
+
 /// Parses a part of a WAL file name; nullopt if it is not hexadecimal.
 [[nodiscard]] std::optional<std::uint64_t> parse_hex(std::string_view text);
 

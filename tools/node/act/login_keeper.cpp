@@ -6,6 +6,7 @@
 
 #include "model/json.hpp"
 #include "model/logical_slots.hpp"
+#include "model/quoted_name.hpp"
 #include "model/stack.hpp"
 #include "model/stored_password.hpp"
 #include "node/act/failover/brake.hpp"
@@ -14,6 +15,7 @@
 #include "node/act/logical/slot_keeper.hpp"
 #include "node/act/pooler/lookup_keeper.hpp"
 #include "node/act/troubles.hpp"
+#include "node/observe/passfile.hpp"
 #include "node/observe/sql_values.hpp"
 #include "node/observe/stray_files.hpp"
 #include "ports/files.hpp"
@@ -121,38 +123,19 @@ std::string repairs_query(const model::Cluster& cluster) {
       fmt::arg("settings", ports::sql_literal(model::to_line(settings::role_settings(cluster)))));
 }
 
-// The fields of a line of .pgpass.
-std::vector<std::string> passfile_fields(const std::string& line) {
-  std::vector<std::string> fields(1);
-  for (std::size_t at = 0; at < line.size(); ++at) {
-    if (line[at] == ':') {
-      fields.emplace_back();
-      continue;
-    }
-    if (line[at] == '\\' && at + 1 < line.size()) ++at;
-    fields.back() += line[at];
-  }
-  return fields;
-}
-
 model::Secret password_of(const Context& context, const std::string& role) {
   std::istringstream lines(ports::read_file(passfile(context)).value_or(""));
   for (std::string line; std::getline(lines, line);) {
-    const auto fields = passfile_fields(line);
+    const auto fields = observe::passfile_fields(line);
     if (fields.size() == 5 && fields[0] == context.self.address && fields[3] == role)
       return model::Secret(fields[4]);
   }
   return {};
 }
 
-std::string quoted_role(const std::string& name) {
-  std::string quoted = "\"";
-  for (const char letter : name) quoted += std::string(letter == '"' ? 2 : 1, letter);
-  return quoted + "\"";
-}
-
 std::string password_statement(const std::string& role, const model::Secret& verifier) {
-  return "ALTER ROLE " + quoted_role(role) + " PASSWORD " + ports::sql_literal(verifier.reveal());
+  return "ALTER ROLE " + model::quoted_name(role) + " PASSWORD " +
+         ports::sql_literal(verifier.reveal());
 }
 
 struct StrayFileWatch {

@@ -8,6 +8,7 @@
 
 #include "model/control_data.hpp"
 #include "model/parse.hpp"
+#include "model/wal_file.hpp"
 #include "node/ports/local/systemd_server.hpp"
 
 namespace pgmahout::observe {
@@ -47,9 +48,8 @@ model::Result<model::SystemIdentifier> identifier_of(ports::Shell& shell, const 
 
 // 24 hexadecimal digits, or 8 and ".history": the first 8 are the timeline (xlog_internal.h).
 model::Timeline timeline_of(const std::string& name) {
-  constexpr std::size_t kSegment = 24;
   constexpr std::size_t kDigits = 8;
-  const bool has_one = name.size() == kSegment || name.ends_with(".history");
+  const bool has_one = name.size() == model::kWalNameLength || name.ends_with(".history");
   if (!has_one) return {};
   return {model::parse_number<std::uint32_t>(name.substr(0, kDigits), 16).value_or(0)};
 }

@@ -5,6 +5,7 @@
 #include <charconv>
 #include <sstream>
 
+#include "model/wal_file.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/journal.hpp"
 #include "node/observe/server.hpp"
@@ -34,9 +35,8 @@ SeenChanges seen_changes(const Context& context) {
 }  // namespace
 
 void ChangeCounter::poll() const {
-  constexpr std::size_t kTimelineDigits = 8;
   constexpr int kHexadecimal = 16;
-  const std::string digits = context.server.newest_wal_file().substr(0, kTimelineDigits);
+  const std::string digits = context.server.newest_wal_file().substr(0, model::kTimelineDigits);
   std::uint32_t timeline = 0;
   std::from_chars(digits.data(), digits.data() + digits.size(), timeline, kHexadecimal);
   auto seen = seen_changes(context);

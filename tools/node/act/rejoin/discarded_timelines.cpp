@@ -17,7 +17,6 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr const char* kUndone = ".undone";
-constexpr std::size_t kTimelineDigits = 8;
 
 bool went(const model::TimelineHistory& history, model::Timeline timeline) {
   return history.timeline == timeline ||
@@ -38,7 +37,7 @@ std::vector<std::string> beginnings(const model::TimelineHistory& own,
   });
   std::vector<std::string> names;
   for (const auto timeline : undone)
-    names.push_back(history_file_name(timeline).substr(0, kTimelineDigits));
+    names.push_back(history_file_name(timeline).substr(0, model::kTimelineDigits));
   return names;
 }
 
@@ -105,8 +104,8 @@ model::Result<void> undo_archived(const Context& context, const model::TimelineH
 model::Result<void> remove_newer_wal(const Context& context, model::Timeline primary) {
   const fs::path wal = fs::path(context.cluster.postgresql.data_directory) / "pg_wal";
   const auto is_newer = [&](const std::string& name) {
-    const auto number = model::parse_hex(name.substr(0, kTimelineDigits));
-    return name.size() > kTimelineDigits && number && *number > primary.number;
+    const auto number = model::parse_hex(name.substr(0, model::kTimelineDigits));
+    return name.size() > model::kTimelineDigits && number && *number > primary.number;
   };
   for (const auto& directory : {wal, wal / "archive_status"})
     if (auto done = remove_from(context, directory, is_newer); !done) return done;

@@ -90,11 +90,10 @@ bool fetch_wal_to_rewind(const Context& context, const model::Node& primary,
                          const RejoinState& observed, const std::string& complaint,
                          std::uint64_t older) {
   constexpr std::string_view kFolder = "/pg_wal/";
-  constexpr std::size_t kName = 24;
   const auto& facts = observed.facts;
   const auto at = complaint.find(kFolder);
   if (!context.cluster.backup.wanted() || !facts.control || at == std::string::npos) return false;
-  const std::string name = complaint.substr(at + kFolder.size(), kName);
+  const std::string name = complaint.substr(at + kFolder.size(), model::kWalNameLength);
   const auto file = model::parse_wal_name(name, facts.control->wal_segment_bytes);
   const std::string path = context.cluster.postgresql.data_directory + std::string(kFolder) + name;
   if (!file || std::filesystem::exists(path)) return false;

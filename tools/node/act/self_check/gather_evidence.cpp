@@ -10,6 +10,7 @@
 #include "node/act/troubles.hpp"
 #include "node/observe/log_tail.hpp"
 #include "node/observe/machine_evidence.hpp"
+#include "node/observe/passfile.hpp"
 #include "node/observe/server_evidence.hpp"
 #include "observe/read_journal.hpp"
 #include "ports/files.hpp"
@@ -151,16 +152,7 @@ std::vector<model::Secret> passwords_in(const std::string& passfile) {
   std::istringstream lines(passfile);
   for (std::string line; std::getline(lines, line);) {
     if (line.empty() || line.starts_with('#')) continue;
-    std::string field;
-    for (std::size_t at = 0; at < line.size(); ++at) {
-      if (line[at] == '\\' && at + 1 < line.size())
-        field += line[++at];
-      else if (line[at] == ':')
-        field.clear();
-      else
-        field += line[at];
-    }
-    passwords.emplace_back(field);
+    passwords.emplace_back(observe::passfile_fields(line).back());
   }
   return passwords;
 }

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "model/wal_file.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/clone/standby_files.hpp"
 #include "node/act/clone/tablespaces.hpp"
@@ -62,10 +63,9 @@ std::string rules_for_nodes(const model::Cluster& cluster) {
 }
 
 bool is_of_wal(const std::string& name) {
-  constexpr std::size_t kWalNameLength = 24;
-  constexpr std::size_t kTimelineLength = 8;
   const auto digits = std::min(name.find_first_not_of("0123456789ABCDEF"), name.size());
-  return digits == kWalNameLength || (digits == kTimelineLength && name.ends_with(".history"));
+  return digits == model::kWalNameLength ||
+         (digits == model::kTimelineDigits && name.ends_with(".history"));
 }
 
 void add_options(std::vector<std::string>& options, const model::Parameters& parameters) {

@@ -8,15 +8,12 @@ namespace pgmahout::decide {
 
 namespace {
 
-constexpr std::size_t kTimelineDigits = 8;
-constexpr std::size_t kWalName = 24;
-
 // The segment with the timeline switch is complete only on the next timeline, which has a copy.
 bool was_written_before(const model::TimelineSwitch& left, std::string_view name,
                         std::uint64_t segment_bytes) {
-  const auto file = model::parse_wal_name(name.substr(0, kWalName), segment_bytes);
+  const auto file = model::parse_wal_name(name.substr(0, model::kWalNameLength), segment_bytes);
   if (!file) return true;  // a history file
-  const bool is_whole = name.size() == kWalName;
+  const bool is_whole = name.size() == model::kWalNameLength;
   const auto last = left.at.bytes / segment_bytes;
   return file->number < last || (!is_whole && file->number == last);
 }
@@ -28,7 +25,7 @@ WalFate fate_of(std::string_view file, const model::ServerState& server, bool is
   if (!is_accepted || segment_bytes == 0) return WalFate::wait;
   // Queued by an earlier archive_wal. Two promotions can differ in it, and no restore reads it.
   if (file.ends_with(".partial")) return WalFate::discard;
-  const auto timeline = model::parse_hex(file.substr(0, kTimelineDigits));
+  const auto timeline = model::parse_hex(file.substr(0, model::kTimelineDigits));
   if (!timeline) return WalFate::discard;
   if (*timeline == server.timeline.number) return WalFate::push;
   const auto& ancestors = server.history.ancestors;

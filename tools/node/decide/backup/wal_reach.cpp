@@ -2,12 +2,13 @@
 
 #include <fmt/format.h>
 
+#include "model/wal_file.hpp"
+
 namespace pgmahout::decide {
 
 namespace {
 
 constexpr std::string_view kBeginningEnds = ".saved";
-constexpr std::size_t kWholeName = 24;
 constexpr std::size_t kLengthDigits = 8;
 
 }  // namespace
@@ -20,9 +21,10 @@ std::string name_of_beginning(const model::TimelineHistory& history, model::Lsn 
 }
 
 std::string whole_name_of(std::string_view beginning) {
-  const bool is_one = beginning.ends_with(kBeginningEnds) &&
-                      beginning.size() == kWholeName + 1 + kLengthDigits + kBeginningEnds.size();
-  return is_one ? std::string(beginning.substr(0, kWholeName)) : "";
+  const bool is_one =
+      beginning.ends_with(kBeginningEnds) &&
+      beginning.size() == model::kWalNameLength + 1 + kLengthDigits + kBeginningEnds.size();
+  return is_one ? std::string(beginning.substr(0, model::kWalNameLength)) : "";
 }
 
 model::WalReach reach_of(const std::vector<model::ArchivedWal>& wal,
@@ -38,7 +40,8 @@ model::WalReach reach_of(const std::vector<model::ArchivedWal>& wal,
   const auto next = model::wal_name(model::file_on(history, number, segment_bytes), segment_bytes);
   for (const auto& each : wal) {
     if (whole_name_of(each.name) != next) continue;
-    const auto length = model::parse_hex(each.name.substr(kWholeName + 1, kLengthDigits));
+    const auto length =
+        model::parse_hex(each.name.substr(model::kWalNameLength + 1, kLengthDigits));
     if (const model::Lsn end{number * segment_bytes + length.value_or(0)}; end > reach.end)
       reach = {.end = end, .came = each.came, .beginning = each.name};
   }

@@ -148,12 +148,11 @@ model::Result<model::StoredBackups> read(const json& document) {
   return backups;
 }
 
-constexpr std::size_t kWalNameLength = 24;
-
 // In "000000010000000000000004-<checksum>.zst" the name precedes the checksum. The only other files
 // of this form are the partial ones that a full disk leaves.
 bool is_wal(const std::string& name) {
-  return name.size() > kWalNameLength && name[kWalNameLength] == '-' && !name.ends_with(".tmp");
+  return name.size() > model::kWalNameLength && name[model::kWalNameLength] == '-' &&
+         !name.ends_with(".tmp");
 }
 
 std::unexpected<model::Error> not_understood(const std::string& why) {
@@ -187,7 +186,7 @@ std::vector<model::ArchivedWal> parse_archive(const std::string& text) {
     const auto name = path.substr(path.rfind('/') + 1);
     const auto came = model::field<std::int64_t>(file, "time", 0);
     if (name.ends_with(".saved")) files.push_back({name, came});
-    if (is_wal(name)) files.push_back({name.substr(0, kWalNameLength), came});
+    if (is_wal(name)) files.push_back({name.substr(0, model::kWalNameLength), came});
   }
   return files;
 }

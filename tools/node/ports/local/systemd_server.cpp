@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "model/parse.hpp"
+#include "model/wal_file.hpp"
 #include "node/ports/local/wal_end.hpp"
 #include "ports/files.hpp"
 
@@ -228,14 +229,13 @@ std::optional<std::uint64_t> SystemdServer::free_bytes() {
 
 // By modification time: recycled files have the names of future segments but are old.
 std::string SystemdServer::newest_wal_file() {
-  constexpr std::size_t kNameLength = 24;
   std::string newest;
   fs::file_time_type written;
   std::error_code failure;
   for (fs::directory_iterator entry(fs::path(place_.data_directory) / "pg_wal", failure), end;
        !failure && entry != end; entry.increment(failure)) {
     const auto name = entry->path().filename().string();
-    if (name.size() != kNameLength) continue;
+    if (name.size() != model::kWalNameLength) continue;
     std::error_code gone;
     const auto time = entry->last_write_time(gone);
     if (gone || (!newest.empty() && time <= written)) continue;
