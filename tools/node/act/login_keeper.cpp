@@ -9,15 +9,10 @@
 #include "model/quoted_name.hpp"
 #include "model/stack.hpp"
 #include "model/stored_password.hpp"
-#include "node/act/failover/brake.hpp"
-#include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/logical/slot_keeper.hpp"
-#include "node/act/pooler/lookup_keeper.hpp"
 #include "node/act/troubles.hpp"
 #include "node/observe/passfile.hpp"
 #include "node/observe/sql_values.hpp"
-#include "node/observe/stray_files.hpp"
 #include "ports/files.hpp"
 #include "ports/salt.hpp"
 #include "render/saslprep.hpp"
@@ -27,13 +22,10 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kLoginsInterval{2000};
 constexpr ports::Duration kLoginsTimeout{20000};
 // site.yml changes the server's passwords first, and the passfiles a moment later.
 constexpr ports::Duration kPasswordChangeGrace{3000};
 constexpr ports::Duration kPutBackShown{3600000};
-constexpr ports::Duration kStrayFilesInterval{15000};
-constexpr ports::Duration kSlotsInterval{1000};
 
 // A row is a statement with what it mends, or a role with its verifier. The statements of one round
 // may be needed before those of the next can be found. Explicit grants outlive a REVOKE from
@@ -137,17 +129,6 @@ std::string password_statement(const std::string& role, const model::Secret& ver
   return "ALTER ROLE " + model::quoted_name(role) + " PASSWORD " +
          ports::sql_literal(verifier.reveal());
 }
-
-struct StrayFileWatch {
-  const Context& context;
-
-  void poll() const {
-    const auto files = observe::stray_files(context.cluster.postgresql.data_directory);
-    if (files.empty()) return end_trouble(context, model::kFilesTrouble);
-    note_trouble(context, model::kFilesTrouble,
-                 {.what = fmt::format("{}", fmt::join(files, ", "))});
-  }
-};
 
 }  // namespace
 
@@ -257,25 +238,6 @@ model::Result<void> renew_logins(const Context& context, const ports::SqlTarget&
   // Without the statement, which has a verifier.
   return std::unexpected(model::Error{.what = "cannot set today's passwords: " + done.error().what,
                                       .node = context.self.name});
-}
-
-void keep_prerequisites(const Context& context) {
-  if (!context.self.has_server()) return;
-  LoginKeeper logins(context);
-  StrayFileWatch files{context};
-  LookupKeeper lookup(context);
-  ChangeCounter changes{context};
-  SlotKeeper slots(context);
-  std::vector<std::function<void()>> tasks{
-      [&] { poll_until_stopped(logins, context.deadline, kLoginsInterval); },
-      [&] { poll_until_stopped(files, context.deadline, kStrayFilesInterval); }};
-  if (context.cluster.pooler.wanted)
-    tasks.emplace_back([&] { poll_until_stopped(lookup, context.deadline, kLoginsInterval); });
-  if (context.cluster.guard_timers.brake_ms > 0)
-    tasks.emplace_back([&] { poll_until_stopped(changes, context.deadline, kLoginsInterval); });
-  if (model::decodes_wal(context.cluster) && !context.self.is_delayed())
-    tasks.emplace_back([&] { poll_until_stopped(slots, context.deadline, kSlotsInterval); });
-  context.runner.run(tasks);
 }
 
 }  // namespace pgmahout::act

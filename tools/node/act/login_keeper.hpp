@@ -62,8 +62,4 @@ class LoginKeeper {
                                                const ports::SqlTarget& private_server,
                                                std::map<std::string, model::Secret> verifiers);
 
-/// For pgmahout-heal, until it is stopped: runs a LoginKeeper, and names stray files among the
-/// data.
-void keep_prerequisites(const Context& context);
-
 }  // namespace pgmahout::act

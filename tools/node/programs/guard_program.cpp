@@ -11,6 +11,7 @@
 #include "node/act/manager.hpp"
 #include "node/act/patroni/promotion.hpp"
 #include "node/act/patroni/service.hpp"
+#include "node/act/prerequisites.hpp"
 #include "node/act/process/tool.hpp"
 #include "node/ports/local/icmp_echo.hpp"
 #include "ports/machine_shell.hpp"

@@ -1,0 +1,55 @@
+#include "node/act/prerequisites.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "model/logical_slots.hpp"
+#include "node/act/failover/brake.hpp"
+#include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/logical/slot_keeper.hpp"
+#include "node/act/login_keeper.hpp"
+#include "node/act/pooler/lookup_keeper.hpp"
+#include "node/act/troubles.hpp"
+#include "node/observe/stray_files.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr ports::Duration kLoginsInterval{2000};
+constexpr ports::Duration kStrayFilesInterval{15000};
+constexpr ports::Duration kSlotsInterval{1000};
+
+struct StrayFileWatch {
+  const Context& context;
+
+  void poll() const {
+    const auto files = observe::stray_files(context.cluster.postgresql.data_directory);
+    if (files.empty()) return end_trouble(context, model::kFilesTrouble);
+    note_trouble(context, model::kFilesTrouble,
+                 {.what = fmt::format("{}", fmt::join(files, ", "))});
+  }
+};
+
+}  // namespace
+
+void keep_prerequisites(const Context& context) {
+  if (!context.self.has_server()) return;
+  LoginKeeper logins(context);
+  StrayFileWatch files{context};
+  LookupKeeper lookup(context);
+  ChangeCounter changes{context};
+  SlotKeeper slots(context);
+  std::vector<std::function<void()>> tasks{
+      [&] { poll_until_stopped(logins, context.deadline, kLoginsInterval); },
+      [&] { poll_until_stopped(files, context.deadline, kStrayFilesInterval); }};
+  if (context.cluster.pooler.wanted)
+    tasks.emplace_back([&] { poll_until_stopped(lookup, context.deadline, kLoginsInterval); });
+  if (context.cluster.guard_timers.brake_ms > 0)
+    tasks.emplace_back([&] { poll_until_stopped(changes, context.deadline, kLoginsInterval); });
+  if (model::decodes_wal(context.cluster) && !context.self.is_delayed())
+    tasks.emplace_back([&] { poll_until_stopped(slots, context.deadline, kSlotsInterval); });
+  context.runner.run(tasks);
+}
+
+}  // namespace pgmahout::act
