@@ -5,7 +5,7 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
-#include "node/act/guard/time_travel.hpp"
+#include "node/act/local_wal.hpp"
 #include "node/decide/backup/wal_reach.hpp"
 #include "ports/files.hpp"
 
@@ -105,10 +105,7 @@ model::Result<void> push_last_wal(const Context& context, ports::Backups& backup
 model::Result<model::WalEnd> own_wal_end(const Context& context) {
   const auto control = context.server.control_data(context.deadline);
   if (!control) return std::unexpected(control.error());
-  const auto timeline = newest_timeline(context, *control);
-  return model::WalEnd{
-      control->system_identifier,
-      {timeline, local_wal_end(context, *control, local_history(context, timeline))}};
+  return model::WalEnd{control->system_identifier, newest_wal_end(context, *control)};
 }
 
 model::Result<model::WalEnd> save_wal(const Context& context, ports::Backups& backups) {

@@ -9,6 +9,7 @@
 #include "node/act/guard/standby_limits.hpp"
 #include "node/act/guard/time_travel.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/local_wal.hpp"
 #include "node/act/troubles.hpp"
 #include "node/decide/gate_decision.hpp"
 #include "node/observe/server.hpp"

@@ -1,11 +1,8 @@
 #include "node/act/guard/time_travel.hpp"
 
-#include <algorithm>
-
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
 #include "node/decide/went_back.hpp"
-#include "node/observe/data_directory.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {
@@ -21,25 +18,6 @@ std::string sign_of_going_back(const model::ServerState& own, const model::Obser
 }
 
 }  // namespace
-
-model::TimelineHistory local_history(const Context& context, model::Timeline timeline) {
-  const auto text = context.server.data_file("pg_wal/" + history_file_name(timeline));
-  const auto history = model::parse_history(timeline, text);
-  return history ? *history : model::TimelineHistory{.timeline = timeline};
-}
-
-model::Timeline newest_timeline(const Context& context, const model::ControlData& control) {
-  return std::max(control.timeline(),
-                  observe::newest_timeline_in(context.cluster.postgresql.data_directory));
-}
-
-// Right after a promotion the last checkpoint is on the timeline before.
-model::Lsn local_wal_end(const Context& context, const model::ControlData& control,
-                         const model::TimelineHistory& history) {
-  const auto fork = history.ancestors.empty() ? model::Lsn{} : history.ancestors.back().at;
-  return context.server.wal_end({history.timeline, std::max(control.checkpoint.lsn, fork)},
-                                control.wal_segment_bytes);
-}
 
 model::Result<void> fence_as_outdated(const Context& context, const std::string& reason) {
   context.log.error("{}", reason);

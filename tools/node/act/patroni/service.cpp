@@ -3,7 +3,7 @@
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/time_travel.hpp"
+#include "node/act/local_wal.hpp"
 #include "node/act/logical/slot_keeper.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/notes.hpp"

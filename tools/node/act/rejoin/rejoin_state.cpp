@@ -7,7 +7,7 @@
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/time_travel.hpp"
+#include "node/act/local_wal.hpp"
 #include "node/decide/went_back.hpp"
 #include "node/observe/data_directory.hpp"
 #include "node/observe/server.hpp"

@@ -1,6 +1,6 @@
 #include "node/act/fence.hpp"
-#include "node/act/guard/time_travel.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/local_wal.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/self_check/reachability.hpp"
@@ -87,9 +87,9 @@ model::Result<nlohmann::json> observe_node(const Request& /*request*/, const Ses
                               .standby_signal = context.server.has_standby_signal()};
   if (const auto control = server.has_data ? context.server.control_data(context.deadline)
                                            : std::unexpected(model::Error{})) {
-    server.timeline = act::newest_timeline(context, *control);
-    server.end =
-        act::local_wal_end(context, *control, act::local_history(context, server.timeline));
+    const auto end = act::newest_wal_end(context, *control);
+    server.timeline = end.timeline;
+    server.end = end.lsn;
   }
   if (server.standby_signal) server.follows_host = followed_by_file(context.server);
   const auto fence = act::read_fence(context);
