@@ -1,7 +1,5 @@
 #pragma once
 
-#include <optional>
-
 #include "node/ports/kept_wal.hpp"
 
 namespace pgmahout::simulate {

@@ -68,7 +68,7 @@ struct RestoreTarget {
 /// All backups in the repository, oldest first.
 using StoredBackups = std::vector<StoredBackup>;
 
-/// A WAL file in the repository, or the saved beginning of one (decide/backup/wal_reach.hpp).
+/// A WAL file in the repository, or the saved beginning of one (node/decide/backup/wal_reach.hpp).
 struct ArchivedWal {
   std::string name;       ///< as PostgreSQL calls it
   std::int64_t came = 0;  ///< when it was archived, in seconds since 1970

@@ -2,15 +2,8 @@
 
 namespace pgmahout::model {
 
-EntranceKind entrance_kind(const Cluster& cluster) {
-  if (!cluster.vip.empty()) return EntranceKind::vip;
-  if (!cluster.entrance.hook.empty()) return EntranceKind::hook;
-  return cluster.entrance.address.empty() ? EntranceKind::list : EntranceKind::balancer;
-}
-
 bool entrance_moves(const Cluster& cluster) {
-  const auto kind = entrance_kind(cluster);
-  return kind == EntranceKind::vip || kind == EntranceKind::hook;
+  return !cluster.vip.empty() || !cluster.entrance.hook.empty();
 }
 
 bool guards_move_entrance(const Cluster& cluster) {
@@ -31,7 +24,8 @@ const std::string& entrance_address(const Cluster& cluster) {
 }
 
 std::vector<std::string> entrance_hosts(const Cluster& cluster) {
-  if (entrance_kind(cluster) != EntranceKind::list) return {entrance_address(cluster)};
+  if (entrance_moves(cluster) || !cluster.entrance.address.empty())
+    return {entrance_address(cluster)};
   std::vector<std::string> hosts;
   hosts.reserve(cluster.nodes.size());
   for (const auto& node : cluster.nodes) hosts.push_back(node.address);

@@ -5,17 +5,9 @@
 
 #include "model/cluster.hpp"
 
+// Clients find a node by a virtual IP, an address that the user's hook moves, an outside load
+// balancer, or a list of the nodes. Every node's HAProxy leads them on to the primary.
 namespace pgmahout::model {
-
-/// How clients find a node. Every node's HAProxy leads them on to the primary.
-enum class EntranceKind : std::uint8_t {
-  vip,
-  hook,      ///< the user's executable moves an address or a name
-  balancer,  ///< an outside load balancer asks the nodes
-  list,      ///< clients list the nodes
-};
-
-[[nodiscard]] EntranceKind entrance_kind(const Cluster& cluster);
 
 /// Whether one node at a time holds the entrance.
 [[nodiscard]] bool entrance_moves(const Cluster& cluster);

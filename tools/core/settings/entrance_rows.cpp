@@ -1,7 +1,6 @@
 #include <array>
 
 #include "model/stack.hpp"
-#include "settings/scalars.hpp"
 #include "settings/table.hpp"
 
 namespace pgmahout::settings {

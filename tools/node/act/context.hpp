@@ -45,7 +45,7 @@ struct Context {
   /// Called as soon as the cluster has a primary again. The process waiting for this tool may then
   /// continue while the remaining work is finished.
   std::function<void()> on_primary = [] {};
-  ports::Http* http = nullptr;         ///< may be null where the stack is not Patroni
+  ports::Http* http = nullptr;         ///< may be null without Patroni and HAProxy
   ports::KeptWal* kept_wal = nullptr;  ///< may be null where no witness receives WAL
 };
 

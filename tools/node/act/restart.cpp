@@ -4,7 +4,6 @@
 
 #include "decide/failover_decision.hpp"
 #include "model/json.hpp"
-#include "model/stack.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"

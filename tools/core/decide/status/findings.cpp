@@ -273,7 +273,6 @@ void add_confirmations(const Evidence& evidence, const model::ServerReport& prim
                      std::to_string(wanted.confirmations) + " required standbys confirm them");
 }
 
-// Without a copier the loss is expected.
 // Every node has the record, so it is named once.
 void find_in_upgrade(const Evidence& evidence, Findings& findings) {
   const auto add = [&](FindingId id, const char* topic) {
@@ -288,6 +287,7 @@ void find_in_upgrade(const Evidence& evidence, Findings& findings) {
   if (!add("upgrade.switching", model::kSwitchTrouble)) add("upgrade.open", model::kUpgradeTrouble);
 }
 
+// Without a copier the loss is expected.
 void find_in_logical_slots(const Evidence& evidence, Findings& findings) {
   for (const model::Node& node : evidence.cluster.nodes) {
     const auto* report = evidence.report(node);

@@ -3,7 +3,6 @@
 #include <utility>
 #include <vector>
 
-#include "decide/present_primary.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/failover/freeze.hpp"
 #include "node/act/failover/promote.hpp"

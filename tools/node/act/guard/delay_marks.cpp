@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <chrono>
 
-#include "node/act/ask_nodes.hpp"
-
 namespace pgmahout::act {
 
 void mark_time_for_delay(const Context& context) {

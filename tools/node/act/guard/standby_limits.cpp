@@ -5,7 +5,6 @@
 #include <sstream>
 
 #include "model/parse.hpp"
-#include "node/act/network/connections.hpp"
 #include "node/observe/config_text.hpp"
 #include "ports/files.hpp"
 

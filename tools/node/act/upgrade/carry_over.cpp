@@ -1,6 +1,5 @@
 #include "node/act/upgrade/carry_over.hpp"
 
-#include <algorithm>
 #include <ranges>
 #include <set>
 

@@ -9,7 +9,6 @@
 #include <set>
 #include <sstream>
 
-#include "model/logical_slots.hpp"
 #include "model/lower_case.hpp"
 #include "model/parse.hpp"
 #include "node/act/clone/tablespaces.hpp"
@@ -17,7 +16,6 @@
 #include "node/act/upgrade/pg_upgrade.hpp"
 #include "node/act/upgrade/server_beside.hpp"
 #include "node/observe/sql_values.hpp"
-#include "ports/files.hpp"
 
 namespace pgmahout::act::upgrade {
 

@@ -2,7 +2,6 @@
 
 #include <nlohmann/json.hpp>
 #include <optional>
-#include <string>
 #include <tuple>
 
 #include "model/node_state.hpp"
