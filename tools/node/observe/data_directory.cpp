@@ -48,10 +48,10 @@ model::Result<model::SystemIdentifier> identifier_of(ports::Shell& shell, const 
 
 // 24 hexadecimal digits, or 8 and ".history": the first 8 are the timeline (xlog_internal.h).
 model::Timeline timeline_of(const std::string& name) {
-  constexpr std::size_t kDigits = 8;
   const bool has_one = name.size() == model::kWalNameLength || name.ends_with(".history");
   if (!has_one) return {};
-  return {model::parse_number<std::uint32_t>(name.substr(0, kDigits), 16).value_or(0)};
+  return {
+      model::parse_number<std::uint32_t>(name.substr(0, model::kTimelineDigits), 16).value_or(0)};
 }
 
 }  // namespace
