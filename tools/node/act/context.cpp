@@ -36,6 +36,12 @@ Context within(const Context& context, ports::Duration cap) {
   return part;
 }
 
+Context uninterrupted(const Context& context, ports::Duration time) {
+  Context lasting = context;
+  lasting.deadline = ports::Deadline(context.deadline.clock(), time);
+  return lasting;
+}
+
 Context with_sql_port(const Context& context, ports::Sql& sql) {
   return copy_with(context, {context.cluster, context.layout, context.server, context.store}, sql);
 }
@@ -64,6 +70,10 @@ ports::SqlTarget local_superuser(const Context& context) {
   target.host = context.layout.postgresql_socket;
   target.authorities_file.clear();
   return target;
+}
+
+model::Result<ports::Rows> ask_own_server(const Context& context, const ports::Query& query) {
+  return ports::query(context.sql, local_superuser(context), query, context.deadline);
 }
 
 ports::SqlTarget role_at(const Context& context, const model::Node& node, const std::string& role) {

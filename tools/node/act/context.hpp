@@ -22,6 +22,9 @@ namespace pgmahout::act {
 
 struct Manager;
 
+/// Receives progress messages, one sentence each.
+using OnStep = std::function<void(const std::string&)>;
+
 /// Everything an operation on a node needs: the cluster, the local node, the ports for I/O, and the
 /// deadline. The referenced objects must outlive it.
 struct Context {
@@ -42,12 +45,16 @@ struct Context {
   /// Called as soon as the cluster has a primary again. The process waiting for this tool may then
   /// continue while the remaining work is finished.
   std::function<void()> on_primary = [] {};
-  ports::Http* http = nullptr;         ///< may be null where the stack is not Patroni
+  ports::Http* http = nullptr;         ///< may be null without Patroni and HAProxy
   ports::KeptWal* kept_wal = nullptr;  ///< may be null where no witness receives WAL
 };
 
 /// A copy of the context whose deadline is at most `cap` from now.
 [[nodiscard]] Context within(const Context& context, ports::Duration cap);
+
+/// A copy of the context with that much time from now, even if the caller's time is up or it asks
+/// to stop. For work that must not end halfway, and for cleaning up.
+[[nodiscard]] Context uninterrupted(const Context& context, ports::Duration time);
 
 /// A copy of the context that uses another SQL port. `sql` must outlive it.
 [[nodiscard]] Context with_sql_port(const Context& context, ports::Sql& sql);
@@ -72,6 +79,10 @@ struct ServerParts {
 
 /// This node's PostgreSQL over its Unix-domain socket, as the same roles.
 [[nodiscard]] ports::SqlTarget local_superuser(const Context& context);
+
+/// One statement over that socket, within the context's deadline.
+[[nodiscard]] model::Result<ports::Rows> ask_own_server(const Context& context,
+                                                        const ports::Query& query);
 
 /// The node's PostgreSQL over the network, as another program logs in with that role.
 [[nodiscard]] ports::SqlTarget role_at(const Context& context, const model::Node& node,

@@ -28,20 +28,13 @@ constexpr const char* kDelivered =
     " WHERE usename = $1 AND application_name <> 'pg_basebackup'"
     " AND flush_lsn >= pg_last_wal_replay_lsn()";
 
-// A stop or a start must not end halfway because the caller has gone.
-Context uninterrupted(const Context& asked) {
-  Context context = asked;
-  context.deadline = ports::Deadline(asked.deadline.clock(), kMoveStopTimeout);
-  return context;
-}
-
 Fence primarys_fence(std::string reason) {
   return {.reason = std::move(reason), .operation = model::kMoveOperation, .held = true};
 }
 
 Done hold_primary(const Context& context) {
-  return model::without_value(
-      fence(uninterrupted(context), primarys_fence(model::kMoving), ports::StopMode::orderly));
+  return model::without_value(fence(uninterrupted(context, kMoveStopTimeout),
+                                    primarys_fence(model::kMoving), ports::StopMode::orderly));
 }
 
 bool is_stopped_primary(const Context& context) {
@@ -99,7 +92,8 @@ model::Result<std::string> await_replica(const Context& context) {
 // An interrupted run may have left the server running.
 model::Result<std::string> last_word(const Context& context, bool asks_replica) {
   const auto stop = [&] {
-    return context.server.stop(ports::StopMode::orderly, uninterrupted(context).deadline);
+    return context.server.stop(ports::StopMode::orderly,
+                               uninterrupted(context, kMoveStopTimeout).deadline);
   };
   if (auto done = stop(); !done) return std::unexpected(done.error());
   const auto control = context.server.control_data(context.deadline);
@@ -113,17 +107,12 @@ model::Result<std::string> last_word(const Context& context, bool asks_replica) 
   return end;
 }
 
-// A paused Patroni starts standbys only. If it knew no leader, it would elect one after its pause.
 Done lead_again(const Context& context) {
-  auto done = context.server.start(context.deadline);
-  if (done && !context.server.postmaster()) done = context.manager.restart(context);
-  if (!done) return done;
+  if (auto done = start_while_paused(context); !done) return done;
   const auto leads = [&] {
     const Context bounded = within(context, kMovePeerTimeout);
     if (!poll_server(bounded, context.self, kMovePeerTimeout).accepts_writes()) return false;
-    if (!model::traits_of(context.cluster).runs_server) return true;
-    return std::ranges::any_of(context.manager.members(bounded).value_or(model::BackendViews{}),
-                               [](const auto& view) { return view.up && view.primary; });
+    return !model::traits_of(context.cluster).runs_server || manager_knows_primary(bounded);
   };
   if (ports::wait_until(leads, context.deadline, kReplicaPoll)) return {};
   return std::unexpected(
@@ -145,8 +134,7 @@ Done return_other_node(const Context& context) {
 Done stop_primary(const Context& context) {
   if (is_stopped_primary(context)) return hold_primary(context);
   // Otherwise the shutdown does this work while clients cannot write.
-  auto may = model::without_value(ports::query(context.sql, local_superuser(context),
-                                               {.text = "CHECKPOINT"}, context.deadline));
+  auto may = model::without_value(ask_own_server(context, {.text = "CHECKPOINT"}));
   if (may)
     may = decide::may_step_down(context.self.name, poll_servers(context),
                                 context.cluster.replication);
@@ -172,13 +160,14 @@ model::Result<std::string> deliver_last_wal(const Context& context) {
 }
 
 Done return_to_service(const Context& context, bool replica_is_gone) {
-  if (!is_stopped_primary(context)) return return_other_node(uninterrupted(context));
+  if (!is_stopped_primary(context))
+    return return_other_node(uninterrupted(context, kMoveStopTimeout));
   if (const auto end = last_word(context, !replica_is_gone); !end)
     return std::unexpected(end.error());
   Journal(context, model::kMoveOperation).note({{"undone", true}, {"unasked", replica_is_gone}});
   auto done = context.server.set_standby_signal(false);
   if (done) done = unfence(context);
-  return done ? lead_again(uninterrupted(context)) : done;
+  return done ? lead_again(uninterrupted(context, kMoveStopTimeout)) : done;
 }
 
 }  // namespace pgmahout::act::move

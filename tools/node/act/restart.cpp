@@ -4,7 +4,6 @@
 
 #include "decide/failover_decision.hpp"
 #include "model/json.hpp"
-#include "model/stack.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
@@ -136,9 +135,7 @@ model::Result<void> restart_standby(const Context& context, const model::Node& p
   if (!lock) return std::unexpected(lock.error());
   if (auto may = check_others_stream(context, **lock); !may) return may;
   Journal(context, "restart").note({{"primary", primary.name}});
-  Context steady = context;
-  steady.deadline =
-      ports::Deadline(context.deadline.clock(), kRestartStopTimeout + kRestartStartTimeout);
+  const Context steady = uninterrupted(context, kRestartStopTimeout + kRestartStartTimeout);
   if (auto done = context.server.stop(ports::StopMode::orderly,
                                       steady.deadline.within(kRestartStopTimeout));
       !done)
@@ -172,12 +169,9 @@ model::Result<void> restart_in_place(const Context& asked, bool end_transactions
       !may)
     return may;
   // Otherwise the shutdown does this work while clients cannot write.
-  if (const auto done =
-          ports::query(asked.sql, local_superuser(asked), {.text = "CHECKPOINT"}, asked.deadline);
-      !done)
+  if (const auto done = ask_own_server(asked, {.text = "CHECKPOINT"}); !done)
     return std::unexpected(done.error());
-  Context context = asked;
-  context.deadline = ports::Deadline(asked.deadline.clock(), std::chrono::minutes{10});
+  const Context context = uninterrupted(asked, std::chrono::minutes{10});
   Journal(context, "restart").note({{"primary", context.self.name}});
   std::vector<const model::Node*> paused;
   auto done = pause_all(context, paused);

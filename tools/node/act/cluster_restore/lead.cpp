@@ -300,8 +300,7 @@ model::Result<void> check_no_promotion(const Context& context, const model::Node
       .node = context.self.name,
       .hint = "run the restore again: it is quick now"};
   if (from == nullptr || from == &context.self) {
-    if (std::ranges::none_of(poll_servers(context).nodes, &model::NodeState::accepts_writes))
-      return {};
+    if (!poll_servers(context).has_writer()) return {};
     return std::unexpected(promoted);
   }
   const auto primary = ask_server(context, *from, kRequestTimeout);
@@ -326,8 +325,7 @@ bool leads_already(const Context& context) {
 // Continues even if the calling command exits: stopping halfway would leave the cluster down.
 model::Result<void> lead(const Context& asked, const model::Node* from, const std::string& moment,
                          const OnStep& on_step) {
-  Context context = asked;
-  context.deadline = ports::Deadline(asked.deadline.clock(), kWhole);
+  const Context context = uninterrupted(asked, kWhole);
   const auto data = prepared(context);
   if (!data || !data->ready || (!moment.empty() && data->moment != moment))
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,

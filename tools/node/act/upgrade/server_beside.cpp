@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "model/wal_file.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/clone/standby_files.hpp"
 #include "node/act/clone/tablespaces.hpp"
@@ -62,10 +63,9 @@ std::string rules_for_nodes(const model::Cluster& cluster) {
 }
 
 bool is_of_wal(const std::string& name) {
-  constexpr std::size_t kWalNameLength = 24;
-  constexpr std::size_t kTimelineLength = 8;
   const auto digits = std::min(name.find_first_not_of("0123456789ABCDEF"), name.size());
-  return digits == kWalNameLength || (digits == kTimelineLength && name.ends_with(".history"));
+  return digits == model::kWalNameLength ||
+         (digits == model::kTimelineDigits && name.ends_with(".history"));
 }
 
 void add_options(std::vector<std::string>& options, const model::Parameters& parameters) {
@@ -164,9 +164,7 @@ Done stop_beside(const Context& beside) {
   if (done) done = ports::sync_directory(home_of(beside));
   if (!done) return done;
   // Not by stop(): that would also end a server on these data that serves.
-  return model::without_value(
-      run_program(beside, {.argv = {"sudo", "-n", beside.layout.systemctl_command, "stop",
-                                    beside.layout.postgresql_service}}));
+  return stop_unit(beside, beside.layout.postgresql_service);
 }
 
 Done check_settings(const Context& beside, const std::string& settings) {

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "decide/failover_decision.hpp"
-#include "model/parse.hpp"
 #include "model/stack.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/last_wal.hpp"
@@ -21,18 +20,12 @@ namespace {
 
 using model::UpgradeStage;
 
+// Stopping halfway would leave the cluster down, so the caller's end does not stop a switch.
 constexpr std::chrono::hours kWholeSwitch{24};
 constexpr ports::Duration kServeTimeout{600000};
 constexpr ports::Duration kServePoll{100};
 constexpr ports::Duration kPeerTimeout{10000};
 constexpr ports::Duration kOldWalTimeout{30000};
-
-// Stopping halfway would leave the cluster down, so the caller's end does not stop a switch.
-Context steady(const Context& asked) {
-  Context context = asked;
-  context.deadline = ports::Deadline(asked.deadline.clock(), kWholeSwitch);
-  return context;
-}
 
 /// One switch, or the recovery of one.
 class VersionSwitch {
@@ -99,8 +92,7 @@ class VersionSwitch {
     const Context here = within(serving(), kServeTimeout);
     on_step_(fmt::format("starting PostgreSQL {} without {}", record_.serving, record_.lost));
     auto done = crew_.on_all("halt");
-    if (done && record_.serving != record_.leaving &&
-        std::ranges::none_of(poll_servers(here).nodes, &model::NodeState::accepts_writes))
+    if (done && record_.serving != record_.leaving && !poll_servers(here).has_writer())
       done = here.manager.forget_leaders(here);
     if (done) done = crew_.on_all("serve");
     if (done) done = resume_failover();
@@ -235,10 +227,9 @@ class VersionSwitch {
 
   [[nodiscard]] Done note_transaction(const Context& here) {
     if (record_.serving == record_.leaving) return {};
-    const auto next =
-        ask_column(here, {.text = "SELECT txid_snapshot_xmax(txid_current_snapshot())"});
+    const auto next = ask_next_transaction(here);
     if (!next) return std::unexpected(next.error());
-    record_.transaction = model::parse_number<std::int64_t>(next->at(0)).value_or(0);
+    record_.transaction = *next;
     Journal(here, "upgrade").note({{"serves", record_.serving}, {"left", record_.leaving}});
     return {};
   }
@@ -267,14 +258,9 @@ class VersionSwitch {
     return was_given_up ? crew_.on_all("clear") : done;
   }
 
-  // A Patroni that knows no leader would elect one as soon as its pause ends.
   [[nodiscard]] Done await_manager() const {
     const Context here = within(serving(), kServeTimeout);
-    const auto knows_primary = [&] {
-      const auto views = here.manager.members(within(here, kPeerTimeout));
-      return views &&
-             std::ranges::any_of(*views, [](const auto& view) { return view.up && view.primary; });
-    };
+    const auto knows_primary = [&] { return manager_knows_primary(within(here, kPeerTimeout)); };
     if (ports::wait_until(knows_primary, here.deadline, 2 * kServePoll)) return {};
     return std::unexpected(model::Error{.what = "the cluster manager has not found the primary",
                                         .hint = "see pgmahout status"});
@@ -310,14 +296,14 @@ class VersionSwitch {
 
 Done switch_version(const Context& context, const Record& record, const SwitchOrder& order,
                     const OnStep& on_step) {
-  const Context lasting = steady(context);
+  const Context lasting = uninterrupted(context, kWholeSwitch);
   const auto both = BothVersions::open(lasting, record);
   if (!both) return std::unexpected(both.error());
   return VersionSwitch(lasting, *both, record, on_step).run(context, order);
 }
 
 Done recover_switch(const Context& context, const Record& record, const OnStep& on_step) {
-  const Context lasting = steady(context);
+  const Context lasting = uninterrupted(context, kWholeSwitch);
   const auto both = BothVersions::open(lasting, record);
   if (!both) return std::unexpected(both.error());
   return VersionSwitch(lasting, *both, record, on_step).recover();

@@ -8,6 +8,7 @@
 #include "node/agent/operations/operations.hpp"
 #include "node/agent/operations/restore_target.hpp"
 #include "ports/agent/wire.hpp"
+#include "settings/session_settings.hpp"
 
 namespace pgmahout::agent {
 
@@ -24,13 +25,8 @@ std::string search_path_option(const act::Context& context, const act::Aside& as
            "'search\\_path=%'",
        .parameters = {database}},
       context.deadline);
-  std::string option = " -c ";
-  for (const char letter :
-       rows && !rows->rows.empty() ? rows->rows[0][0].value_or("") : "search_path=public") {
-    if (letter == ' ' || letter == '\\') option += '\\';
-    option += letter;
-  }
-  return option;
+  return " " + settings::as_option(rows && !rows->rows.empty() ? rows->rows[0][0].value_or("")
+                                                               : "search_path=public");
 }
 
 std::vector<std::string> dump_argv(const act::Context& context, const std::string& database,
@@ -67,11 +63,9 @@ model::Result<nlohmann::json> restore_try(const Request& request, const Session&
   const auto primary = node_named(asked->primary, session.context);
   if (!primary) return std::unexpected(primary.error());
   auto place = act::backups_of(session.context);
-  const auto test_restore = act::try_restore(session.context, place,
-                                             *primary == nullptr ? session.context.self : **primary,
-                                             [&](const std::string& step) {
-                                               session.progress({{"step", step}});
-                                             });
+  const auto test_restore =
+      act::try_restore(session.context, place,
+                       *primary == nullptr ? session.context.self : **primary, session.on_step());
   if (!test_restore) return std::unexpected(test_restore.error());
   return to_wire(TestRestoreAnswer{.moment = test_restore->moment,
                                    .seconds = test_restore->seconds,

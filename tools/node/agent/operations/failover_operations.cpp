@@ -1,4 +1,3 @@
-#include "model/entrance.hpp"
 #include "node/act/entrance/own_door.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/fence.hpp"
@@ -59,10 +58,7 @@ model::Result<nlohmann::json> switchover(const Request& request, const Session& 
   if (const auto ready = act::check_agents_reachable(session.context); !ready)
     return std::unexpected(ready.error());
   const auto primary =
-      act::switch_over(session.context, **from, *to,
-                       [&](const std::string& step) {
-                         session.progress({{"step", step}});
-                       },
+      act::switch_over(session.context, **from, *to, session.on_step(),
                        {.asked_by = *asked_by, .end_transactions = *end_transactions});
   if (!primary) return std::unexpected(primary.error());
   return nlohmann::json{{"primary", (*primary)->name}};
@@ -79,9 +75,9 @@ model::Result<nlohmann::json> fence(const Request& request, const Session& sessi
   if (!gives_way) return std::unexpected(gives_way.error());
   // Only an orderly stop archives the last WAL, which an undo needs. So the stop continues even if
   // the caller dies.
-  act::Context context = session.context;
-  if (*gives_way)
-    context.deadline = ports::Deadline(context.deadline.clock(), context.deadline.remaining());
+  const auto& asked = session.context;
+  const act::Context context =
+      *gives_way ? act::uninterrupted(asked, asked.deadline.remaining()) : asked;
   const auto outcome = act::fence(
       context, {.reason = *reason, .operation = *operation, .gives_way = *gives_way}, *mode);
   if (!outcome) return std::unexpected(outcome.error());
@@ -121,8 +117,7 @@ model::Result<nlohmann::json> hold(const Request& request, const Session& sessio
   if (auto done = act::hold(session.context, *reason, *beside); !done)
     return std::unexpected(done.error());
   // The user may switch this host off as soon as the command ends.
-  if (model::guards_move_entrance(session.context.cluster) && !act::leave_entrance(session.context))
-    session.context.log.warn("no other node has taken the clients' address");
+  act::leave_entrance(session.context);
   return nlohmann::json::object();
 }
 
