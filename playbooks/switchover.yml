@@ -1,6 +1,6 @@
 ---
 # ansible-playbook -i INVENTORY playbooks/switchover.yml -e to=postgres2; without -e to the best standby is chosen.
-# Logical slots are lost, so a primary that has any needs -e allow_slot_loss=true.
+# A logical slot that would be lost needs -e allow_slot_loss=true.
 # -e end_transactions=true ends long transactions of PgBouncer's clients, which would otherwise prevent the change.
 - name: Node settings
   ansible.builtin.import_playbook: settings.yml

@@ -106,6 +106,8 @@ def answer(folder, port):
         return {"result": {"tables": []}}
     if question["operation"] == "given-up":
         return {"result": {"cluster": state_of(name, primary)["system_identifier"], "history": ""}}
+    if question["operation"] == "restore-aside":
+        return {"result": {"directory": question["directory"], "last_commit": ""}}
     if question["operation"] == "restore-dump":
         print(json.dumps({"progress": {"line": DUMP_LINE.decode("latin-1")}}))
         return {"result": {"last_commit": ""}}

@@ -253,8 +253,23 @@ def test_invalid_line_is_named_without_its_secret(pgmahout, here, words, line):
     assert not re.search("aBcDeF|gHiJkL", said)
 
 
-@pytest.mark.parametrize("nodes", ["    pgmahout_backup_target: /mnt/backups\n"
-                                   "    pgmahout_backup_passphrase: passwordofnobody7-long-enough\n"], indirect=True, ids=[""])
+with_backups = pytest.mark.parametrize("nodes", ["    pgmahout_backup_target: /mnt/backups\n"
+                                                 "    pgmahout_backup_passphrase: passwordofnobody7-long-enough\n"], indirect=True, ids=[""])
+
+
+@with_backups
+def test_the_command_that_removes_a_restore_names_one_directory(pgmahout, nodes):
+    expect_end(run(pgmahout, "restore", "--latest", "--aside", "/srv/main before", "-i", nodes.inventory), OK,
+               "sudo rm -r '/srv/main before'")
+
+
+def test_the_original_of_a_copy_may_have_names_for_addresses(pgmahout, nodes):
+    original = nodes.folder / "original.yml"
+    original.write_text(INVENTORY.replace("192.0.2.1,", "localhost,").replace("192.0.2.", "127.0.0."), encoding="utf-8")
+    assert "the original has no backups" in run(pgmahout, "copy", "--from", original, "--yes", "-i", nodes.inventory)[1]
+
+
+@with_backups
 def test_dump_arrives_byte_for_byte_through_a_pipe_and_in_a_private_file(pgmahout, nodes):
     file = nodes.folder / "shop.sql"
     piped, _ = (subprocess.run([pgmahout, "restore", "--latest", "--database", "shop", "--out", out, "-i", nodes.inventory],

@@ -208,6 +208,20 @@ def test_an_update(cluster, pooled, tmp_path):
         assert all(mark in cluster.on(host, "dpkg-query", "-W", package) for host in cluster.names)
 
 
+def test_new_passwords_lock_out_a_stolen_node(cluster, pooled):
+    """PgBouncer's role can read the applications' verifiers."""
+    stolen = cluster.on(cluster.names[0], "cat", "/etc/pgmahout/pgbouncer_login").split()[1].strip('"')
+    words = f"host={cluster.vip} port=5000 user=pgmahout_pooler dbname=ledger"
+    assert ask(cluster, words, "select 1", stolen) == "1"
+    assert pgmahout(cluster, "passwords", "--new").code == 0
+    lab.play_site(cluster)
+    keep_authority(cluster)
+    assert "password authentication failed" in ask(cluster, words, "select 1", stolen)
+    changed(cluster, "switchover")
+    assert ask(cluster, pooled, "select 1") == "1"
+    site.verified(cluster)
+
+
 def test_turned_off_and_on_again(cluster, pooled):
     def has_password():
         return cluster.sql(cluster.primary(), "select rolpassword is not null from pg_authid where rolname = 'pgmahout_pooler'")

@@ -190,6 +190,7 @@ def test_a_load_balancer(cluster, tmp_path):
     (tmp_path / "balancer.cfg").write_text(BALANCER)
     with on_the_router(cluster, "haproxy", "-db", "-f", tmp_path / "balancer.cfg"):
         lab.play_site(cluster)
+        assert not cluster.try_on(cluster.names[0], "ls", "/etc/pgmahout/entry_hook")
         assert f"load balancer {ROUTER}" in pgmahout(cluster, "status").said
         assert "leads to the cluster" in verifies(cluster, "ports.entry")
         strings_work(cluster, ROUTER)

@@ -124,6 +124,9 @@ CASES = [
     ("something hinders a failover", {"obstacle": "disk.hangs"}, 15, {"FailoverNotReady"}),
     ("something hinders a failover for a moment", {"obstacle": "disk.hangs"}, 5, set()),
     ("a backup is due and not made", {"finding": "backup.missing"}, 310, {"Finding"}),
+    ("a subscriber confirms commits", {"finding": "logical.confirms"}, 310, {"Finding"}),
+    ("a switch of the major version was cut off", {"finding": "upgrade.switching"}, 310, {"Finding"}),
+    ("Patroni hangs", {"finding": "patroni.silent"}, 310, {"Finding"}),
     ("status finds what has an alert of its own", {"finding": "primary.none"}, 310, set()),
 ]
 

@@ -53,6 +53,7 @@ NFTABLES = (
     writes_rules("+", "loaded", firewall_client_tcp_ports=[5000], firewall_client_networks=["fd00::/64"]),
     replace(writes_rules("+ip saddr 10.42.0.0/16 tcp dport 5433", "loaded", firewall_replica_port=5433,
                          firewall_replica_networks=["10.42.0.0/16"]), words=("--diff",)),
+    replace(writes_rules('++include "', ""), words=("--check", "--diff")),
     # A first run includes a file that a later role writes.
     writes_rules("+", "loaded", firewall_nftables_includes=["{{ here }}/later*.nft"]),
     writes_rules("Incoming traffic passes: ip wall input.", "", INPUT.replace("inet filter", "ip wall")),

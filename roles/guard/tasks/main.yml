@@ -12,6 +12,12 @@
     - guard_cluster.entrance.hook | default('') | length > 0
     - guard_ready
 
+- name: Remove a hook that the inventory no longer names
+  ansible.builtin.file:
+    path: "{{ guard_layout.etc }}/entry_hook"
+    state: absent
+  when: guard_cluster.entrance.hook | default('') | length == 0
+
 # In check mode the units may be missing still.
 - name: Show what would be started
   ansible.builtin.debug:

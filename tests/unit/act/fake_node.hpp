@@ -57,7 +57,8 @@ class FakeNode {
 
   struct Server : pgmahout::ports::LocalServer {
     bool runs = true;
-    bool starts = true;  ///< whether start() brings it up
+    bool starts = true;          ///< whether start() brings it up
+    bool start_is_late = false;  ///< start() gives up waiting for it
     bool standby_signal = false;
     pgmahout::model::ServiceState service = pgmahout::model::ServiceState::running;
     pgmahout::model::ControlData control;
@@ -87,7 +88,8 @@ class FakeNode {
     pgmahout::model::Result<void> start(const pgmahout::ports::Deadline& /*deadline*/) override {
       done.emplace_back("start");
       runs = starts;
-      return {};
+      if (!start_is_late) return {};
+      return std::unexpected(pgmahout::model::Error{.kind = pgmahout::model::ErrorKind::no_answer});
     }
     void ask_to_stop() override { done.emplace_back("ask to stop"); }
     pgmahout::model::Result<void> stop(pgmahout::ports::StopMode mode,

@@ -185,6 +185,21 @@ TEST_CASE("a primary is handed over on a machine that takes long to start a serv
   CHECK(node.shell.ran == Done{"pcp_detach_node 0"});
 }
 
+TEST_CASE("a primary whose start takes long is replaced only if it still recovers") {
+  for (const bool recovers : {true, false}) {
+    CAPTURE(recovers);
+    FakeNode node;
+    crash_with_backlog(node, 1);
+    node.server.start_is_late = true;
+    if (recovers) node.sql.starting = {"n0"};
+    const auto context = node.context();
+    act::CrashWatch crash_watch(context, *node.last_observation);
+    crash_watch.poll();
+    CHECK(node.server.done == (recovers ? Done{"start", "stop at once"} : Done{"start"}));
+    CHECK(node.shell.ran.empty() == !recovers);
+  }
+}
+
 TEST_CASE("a primary is started, however much it replays, where a takeover could lose commits") {
   const std::vector<std::function<void(FakeNode&)>> doubts{
       [](FakeNode& node) { node.sql.silent = true; },

@@ -101,6 +101,21 @@ TEST_CASE("of a repository's clusters only a sole one with data is chosen") {
   CHECK(!decide::choose_cluster(there, "last", "1", 15).has_value());
 }
 
+TEST_CASE("the last cluster is not the major version that an upgrade has left behind") {
+  const auto chosen = [](std::int64_t old_wrote, std::int64_t new_wrote, int version_of_nodes) {
+    const std::vector<model::StoredCluster> there{
+        {.identifier = {1}, .major_version = 15, .last_write = old_wrote},
+        {.identifier = {2}, .major_version = 17, .last_write = new_wrote}};
+    return decide::choose_cluster(there, "last", "3", version_of_nodes).value_or("ask");
+  };
+  CHECK(chosen(100, 200, 17) == "2");
+  CHECK(chosen(200, 100, 15) == "1");
+  CHECK(chosen(100, 200, 15) == "ask");
+  CHECK(chosen(200, 100, 17) == "ask");
+  CHECK(chosen(0, 200, 17) == "ask");
+  CHECK(chosen(100, 200, 0) == "ask");
+}
+
 TEST_CASE("the WAL to save is the cluster's, the newest first") {
   const auto order = [](const std::vector<decide::NodeWal>& nodes) {
     std::string names;

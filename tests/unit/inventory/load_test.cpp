@@ -69,6 +69,12 @@ TEST_CASE("every default is filled in") {
   auto other = cluster;
   other.pgpool.password_key = pgmahout::model::Secret("another key");
   CHECK_FALSE(pgmahout::settings::derived_pcp_password(other) == cluster.pgpool.pcp_password);
+  auto renewed = cluster;
+  renewed.postgresql.superuser_password = pgmahout::model::Secret("a new one");
+  for (const auto derive :
+       {pgmahout::settings::derived_node_password, pgmahout::settings::derived_pooler_password,
+        pgmahout::settings::derived_replica_password})
+    CHECK_FALSE(derive(renewed) == derive(cluster));
   CHECK(cluster.initial_primary().name == "postgres1");
   CHECK(cluster.nodes.at(1).slot_name == "postgres2");
   CHECK(cluster.nodes.at(2).address == "10.0.0.183");

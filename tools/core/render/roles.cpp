@@ -14,6 +14,8 @@ std::vector<model::DatabaseUser> roles_of(const model::Cluster& cluster) {
       // pg_monitor: without it pg_stat_replication shows Pgpool-II no state and no lag.
       {cluster.pgpool.user, cluster.pgpool.password, {}, {"pg_monitor"}},
       {model::kNodeRole, settings::derived_node_password(cluster), {"SUPERUSER"}, {}}};
+  if (cluster.pooler.wanted)
+    roles.push_back({model::kPoolerRole, settings::derived_pooler_password(cluster), {}, {}});
   if (!cluster.kubernetes.networks.empty())
     roles.push_back(
         {model::kReplicaRole, settings::derived_replica_password(cluster), {"REPLICATION"}, {}});

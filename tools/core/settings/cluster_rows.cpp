@@ -39,7 +39,7 @@ constexpr std::array kRows{
                                }},
             .default_text = "pgpool",
             .doc = "The cluster manager: Pgpool-II with its watchdog, or Patroni with etcd and "
-                   "HAProxy. [Two stacks](stacks.md) helps to choose."},
+                   "HAProxy. [Stacks](stacks.md) helps to choose."},
     Setting{.key = "pgmahout_network",
             .scope = Scope::cluster,
             .type = TextType{&form::kNodeNetworks, set_networks},

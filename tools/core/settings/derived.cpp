@@ -83,6 +83,12 @@ model::Secret derived_secret(const model::Cluster& cluster, std::string_view pur
   return model::Secret(text);
 }
 
+// A stolen node has the key, which stays. The superuser's new password makes these new too.
+model::Secret role_password(const model::Cluster& cluster, const std::string& owner) {
+  return derived_secret(cluster, "pgmahout: the password of " + owner + " beside " +
+                                     cluster.postgresql.superuser_password.reveal());
+}
+
 }  // namespace
 
 int num_init_children(const model::Cluster& cluster) {
@@ -164,11 +170,11 @@ model::Secret derived_member_seed(const model::Cluster& cluster, const model::No
 }
 
 model::Secret derived_pooler_password(const model::Cluster& cluster) {
-  return derived_secret(cluster, "pgmahout: the password of PgBouncer");
+  return role_password(cluster, "PgBouncer");
 }
 
 model::Secret derived_replica_password(const model::Cluster& cluster) {
-  return derived_secret(cluster, "pgmahout: the password of the replica in Kubernetes");
+  return role_password(cluster, "the replica in Kubernetes");
 }
 
 std::string wal_kept_for_replica(const model::Cluster& cluster) {
@@ -177,8 +183,7 @@ std::string wal_kept_for_replica(const model::Cluster& cluster) {
 }
 
 model::Secret derived_node_password(const model::Cluster& cluster) {
-  return derived_secret(cluster, "pgmahout: the password of the nodes beside " +
-                                     cluster.postgresql.superuser_password.reveal());
+  return role_password(cluster, "the nodes");
 }
 
 }  // namespace pgmahout::settings

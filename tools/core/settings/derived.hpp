@@ -52,10 +52,10 @@ inline constexpr std::int64_t kLookupSessions = 2;
 [[nodiscard]] model::Secret derived_member_seed(const model::Cluster& cluster,
                                                 const model::Node* node);
 
-/// The password of model::kPoolerRole.
+/// The password of model::kPoolerRole. It changes with the superuser's.
 [[nodiscard]] model::Secret derived_pooler_password(const model::Cluster& cluster);
 
-/// The password of model::kReplicaRole.
+/// The password of model::kReplicaRole. It changes with the superuser's.
 [[nodiscard]] model::Secret derived_replica_password(const model::Cluster& cluster);
 
 /// PostgreSQL's wal_keep_size while a replica in Kubernetes is admitted, which uses no slot.

@@ -57,8 +57,7 @@ constexpr std::array kServerRows{
                                   t.cluster->postgresql.port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "5432",
-            .doc = "TCP port of PostgreSQL on every node. The registered port; clients use "
-                   "Pgpool-II's."},
+            .doc = "TCP port of PostgreSQL on every node. The default is its registered port."},
     Setting{
         .key = "pgmahout_postgresql_data_directory",
         .scope = Scope::cluster,

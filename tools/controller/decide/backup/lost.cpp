@@ -8,6 +8,21 @@
 
 namespace pgmahout::decide {
 
+namespace {
+
+// An upgrade leaves the backups of the other major version in the repository. If that one wrote
+// last, it may have the newest data, and the inventory may name the wrong version.
+bool is_superseded(const model::StoredCluster& cluster,
+                   const std::vector<model::StoredCluster>& all, int major_version) {
+  if (major_version == 0 || cluster.major_version == 0 || cluster.last_write == 0) return false;
+  return cluster.major_version != major_version &&
+         std::ranges::any_of(all, [&](const model::StoredCluster& other) {
+           return other.major_version == major_version && other.last_write > cluster.last_write;
+         });
+}
+
+}  // namespace
+
 model::Result<std::string> choose_cluster(const std::vector<model::StoredCluster>& clusters,
                                           const std::string& wanted, const std::string& present,
                                           int major_version) {
@@ -15,6 +30,9 @@ model::Result<std::string> choose_cluster(const std::vector<model::StoredCluster
   std::erase_if(candidates, [&](const model::StoredCluster& each) {
     const auto name = to_string(each.identifier);
     return wanted == kLastCluster ? name == present || each.is_empty : name != wanted;
+  });
+  std::erase_if(candidates, [all = candidates, major_version](const model::StoredCluster& each) {
+    return is_superseded(each, all, major_version);
   });
   if (candidates.empty() && wanted != kLastCluster)
     return refuse("there are no backups of the cluster " + wanted,

@@ -43,10 +43,9 @@ bool is_dotted(const std::string& text) {
 std::string hosts_text(const model::NewInventory& inventory) {
   std::string text =
       "---\n"
-      "# The nodes. Every host of the group postgres runs PostgreSQL and the cluster\n"
-      "# manager. pgmahout_role chooses the primary when the cluster is created and\n"
-      "# is ignored afterwards. A node keeps its pgmahout_node_id until another node\n"
-      "# is removed.\n"
+      "# The nodes: the hosts of the group postgres. pgmahout_role chooses the primary\n"
+      "# when the cluster is created and is ignored afterwards. A node keeps its\n"
+      "# pgmahout_node_id until another node is removed.\n"
       "postgres:\n"
       "  hosts:\n";
   int id = 0;

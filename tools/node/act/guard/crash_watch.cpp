@@ -211,6 +211,8 @@ void CrashWatch::start(bool may_be_quicker_elsewhere) {
   }
   if (!done && runs && may_be_quicker_elsewhere) {
     if (!is_replaceable()) return;
+    // On a busy machine, clients write a while before systemd reports the start.
+    if (poll_server(context_, context_.self, kStandbyPollTimeout).accepts_writes()) return;
     context_.log.warn("recovery takes longer than {} ms: the server will be replaced",
                       patience.count());
     journal.note({{"stopped", "it recovers for too long"}});
