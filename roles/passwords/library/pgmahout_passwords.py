@@ -60,10 +60,12 @@ from ansible.module_utils.common.text.converters import to_text
 from ansible_collections.community.postgresql.plugins.module_utils.saslprep import saslprep
 
 STORED = "select json_object_agg(rolname, rolpassword) from pg_authid"
-# Verifiers are not passwords, but must stay out of the log too.
+# Verifiers are not passwords, but must stay out of the log and the statistics too.
 UNSEEN = """set log_statement = 'none';
 set log_min_duration_statement = -1;
 set log_min_error_statement = 'panic';
+set track_activities = off;
+set pg_stat_statements.track = 'none';
 set standard_conforming_strings = on;
 begin;
 """

@@ -85,6 +85,12 @@ class RealServers {
     return act::LoginKeeper(context).put_back();
   }
 
+  [[nodiscard]] model::Result<void> set_verifier(const std::string& role, const char* verifier) {
+    const auto context = act::with_sql_port(node_.context(), sql_);
+    return act::renew_logins(context, act::local_superuser(context),
+                             {{role, model::Secret(verifier)}});
+  }
+
   /// Everything in the answers to our own questions that does not change by itself.
   [[nodiscard]] std::string our_answers(std::uint16_t port) {
     auto target = act::local_superuser(node_.context());
@@ -214,6 +220,15 @@ TEST_SUITE("real servers" * doctest::skip()) {
       CHECK(servers.all_answers(true) == usual);
       CHECK(servers.put_back() == std::size_t{0});
     }
+  }
+
+  TEST_CASE("a verifier that we set stays out of the statistics") {
+    RealServers servers;
+    servers.ask("CREATE EXTENSION pg_stat_statements");
+    REQUIRE(servers.set_verifier("repl", "md5feedfeedfeedfeedfeedfeedfeedfeed").has_value());
+    CHECK(servers.ask("SELECT count(*) FROM pg_authid WHERE rolpassword ~ 'feedfeed'") == "1");
+    CHECK(servers.ask("SELECT count(*) FROM pg_stat_statements WHERE query ~ 'feedfeed'") == "0");
+    servers.ask("DROP EXTENSION pg_stat_statements");
   }
 
   TEST_CASE("a standby that does not stream ends the readers in its replay's way, and no others") {

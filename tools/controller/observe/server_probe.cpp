@@ -7,6 +7,7 @@
 
 #include "controller/observe/embedded_scripts.hpp"
 #include "model/json.hpp"
+#include "model/quoted_name.hpp"
 #include "settings/address.hpp"
 
 namespace pgmahout::observe {
@@ -31,9 +32,7 @@ std::string listed(const std::string& name) {
     return std::isalnum(byte) != 0 || std::string_view("_.$+-/").contains(character);
   };
   if (!name.empty() && std::ranges::all_of(name, plain)) return name;
-  std::string quoted = "\"";
-  for (const char character : name) quoted += character == '"' ? "\"\"" : std::string(1, character);
-  return quoted + "\"";
+  return model::quoted_name(name);
 }
 
 std::string list_of(const json& rule, const char* name) {

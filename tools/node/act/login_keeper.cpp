@@ -93,10 +93,11 @@ constexpr const char* kFindRepairs = R"(
    WHERE NOT pg_is_in_recovery() ORDER BY step)";
 
 // The commits are local: the standbys may be waiting for these very changes. Verifiers stay out of
-// the log.
+// the log and of the statistics, which members of pg_monitor read.
 constexpr const char* kRepairQuietly =
     "SET synchronous_commit = local; SET lock_timeout = '2s'; SET log_statement = 'none';"
-    " SET log_min_duration_statement = -1; SET log_min_error_statement = 'panic'";
+    " SET log_min_duration_statement = -1; SET log_min_error_statement = 'panic';"
+    " SET track_activities = off; SET pg_stat_statements.track = 'none'";
 
 std::string repairs_query(const model::Cluster& cluster) {
   nlohmann::json roles = nlohmann::json::array();

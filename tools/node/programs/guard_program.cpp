@@ -24,26 +24,35 @@ namespace {
 constexpr ports::Duration kGate{20000};
 constexpr ports::Duration kHealthPortInterval{1000};
 
+// The manager's part may end with an error. The others end with it, so that systemd sees the
+// failure.
+model::Result<void> run_with_others(
+    const act::Context& context, const std::function<model::Result<void>()>& managers_part,
+    const std::vector<std::function<void(const act::Context&)>>& others) {
+  std::stop_source part_ended;
+  act::Context beside = context;
+  beside.deadline = ports::Deadline(context.deadline.clock(), context.deadline.remaining(),
+                                    part_ended.get_token());
+  model::Result<void> ended;
+  std::vector<std::function<void()>> tasks{[&] {
+    ended = managers_part();
+    part_ended.request_stop();
+  }};
+  for (const auto& other : others) tasks.emplace_back([&] { other(beside); });
+  context.runner.run(tasks);
+  return ended;
+}
+
 model::Result<void> watch(const act::Context& context) {
   ports::local::IcmpEcho echo;
   act::LastObservation last_observation;
   if (!context.cluster.proxy.wanted) return context.manager.watch(context, echo, last_observation);
   act::Doors doors;
   HealthPort health(context, last_observation, doors);
-  // The manager's watch may end with an error. The service must end then, too.
-  std::stop_source watch_ended;
-  act::Context beside = context;
-  beside.deadline = ports::Deadline(context.deadline.clock(), context.deadline.remaining(),
-                                    watch_ended.get_token());
-  model::Result<void> ended;
-  context.runner.run(
-      {[&] {
-         ended = context.manager.watch(context, echo, last_observation);
-         watch_ended.request_stop();
-       },
-       [&] { act::poll_until_stopped(health, beside.deadline, kHealthPortInterval); },
-       [&] { act::keep_entrance(beside, echo, last_observation, doors); }});
-  return ended;
+  return run_with_others(
+      context, [&] { return context.manager.watch(context, echo, last_observation); },
+      {[&](const auto& own) { act::poll_until_stopped(health, own.deadline, kHealthPortInterval); },
+       [&](const auto& own) { act::keep_entrance(own, echo, last_observation, doors); }});
 }
 
 // For site.yml, which reads the log line.
@@ -61,14 +70,9 @@ model::Result<void> leave(const act::Context& context, bool is_planned) {
 }
 
 model::Result<void> heal(const act::Context& context) {
-  model::Result<void> ended;
-  context.runner.run(
-      {[&] {
-         ended =
-             context.manager.heal(context, [] { return std::make_unique<ports::MachineShell>(); });
-       },
-       [&] { act::keep_prerequisites(context); }, [&] { act::mark_time_for_delay(context); }});
-  return ended;
+  const auto new_shell = [] { return std::make_unique<ports::MachineShell>(); };
+  return run_with_others(context, [&] { return context.manager.heal(context, new_shell); },
+                         {act::keep_prerequisites, act::mark_time_for_delay});
 }
 
 struct Verb {
