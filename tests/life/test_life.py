@@ -18,13 +18,14 @@ from failoverlib.cluster import HANGS, LAB, Cluster, run, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
 from steps import KEEPS, ask, changed, keep_authority, played
-from upgrades import NEW, OLD, ROUTES, upgrade
+from upgrades import ROUTES, upgrade
 
+OLD, NEW = "13", "15"
 THIRD = "postgres3"
 OWN = "group_vars/postgres/zz_own.yml"
 SETTINGS = f"""pgmahout_repository: none
 pgmahout_postgresql_version: {OLD}
-pgmahout_pgpool_version: "4.6"
+pgmahout_pgpool_version: "4.3"
 pgmahout_packages: [postgresql-{OLD}-ip4r]
 pgmahout_backup_target: /srv/shared/backups
 """
