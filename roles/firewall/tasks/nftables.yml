@@ -40,7 +40,8 @@
     # A reload of nftables.service would empty the tables of other programs.
     - name: Load our rules
       ansible.builtin.command:
-        argv: [sh, -s, --, "{{ __firewall_nftables_file }}", "{{ __firewall_chain }}", "{{ ansible_check_mode | ternary('look', 'load') }}"]
+        argv: [sh, -s, --, "{{ __firewall_nftables_file }}", "{{ __firewall_chain }}",
+               "{{ ansible_check_mode | ternary('look', 'load') }}"]
         stdin: "{{ lookup('ansible.builtin.file', 'load_rules') }}"
       register: __firewall_loaded
       changed_when: __firewall_loaded.stdout == 'differed'

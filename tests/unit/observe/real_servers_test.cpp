@@ -8,6 +8,8 @@
 #include "model/wal_file.hpp"
 #include "node/act/guard/replay_watch.hpp"
 #include "node/act/login_keeper.hpp"
+#include "node/act/pooler/lookup_keeper.hpp"
+#include "node/observe/contents.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/server_evidence.hpp"
 #include "node/observe/server_report.hpp"
@@ -89,6 +91,24 @@ class RealServers {
     const auto context = act::with_sql_port(node_.context(), sql_);
     return act::renew_logins(context, act::local_superuser(context),
                              {{role, model::Secret(verifier)}});
+  }
+
+  void admit_pgbouncer() {
+    node_.cluster.pooler.wanted = true;
+    REQUIRE(put_back().has_value());
+    const auto context = act::with_sql_port(node_.context(), sql_);
+    REQUIRE(act::LookupKeeper(context).put_back().value_or(0) > 0);
+  }
+  /// Our role owns the function, and could not be dropped.
+  void drop_lookup() {
+    auto target = act::local_superuser(node_.context());
+    for (const char* database : {"postgres", "template1"}) {
+      target.database = database;
+      REQUIRE(ports::query(sql_, target, {.text = "DROP FUNCTION pgmahout_lookup"}, soon()));
+    }
+  }
+  [[nodiscard]] bool is_empty() {
+    return observe::ask_if_empty(sql_, act::local_superuser(node_.context()), soon()).value();
   }
 
   /// Everything in the answers to our own questions that does not change by itself.
@@ -176,6 +196,17 @@ struct Conflict {
 }  // namespace
 
 TEST_SUITE("real servers" * doctest::skip()) {
+  // It comes first, because the others leave tables.
+  TEST_CASE("a cluster that has only what we put there is empty") {
+    RealServers servers;
+    servers.admit_pgbouncer();
+    CHECK(servers.is_empty());
+    servers.ask("CREATE FUNCTION pgmahout_lookup(text) RETURNS int LANGUAGE sql AS 'SELECT 1'");
+    CHECK_FALSE(servers.is_empty());
+    servers.ask("DROP FUNCTION public.pgmahout_lookup");
+    servers.drop_lookup();
+  }
+
   TEST_CASE("no setting of a role or a database changes an answer") {
     RealServers servers;
     servers.ask("CREATE ROLE nobody");

@@ -6,11 +6,13 @@ namespace pgmahout::observe {
 
 namespace {
 
-// Objects that initdb makes have numbers below 16384. A closed database may hold anything.
+// Objects that initdb makes have numbers below 16384. Every database gets PgBouncer's function. A
+// closed database may hold anything.
 constexpr const char* kAnyObjectOfUsers = R"(
   SELECT FROM (SELECT tableoid AS class, oid, relnamespace AS schema FROM pg_class
                 WHERE relkind IN ('r', 'p', 'v', 'm', 'S', 'f')
-               UNION ALL SELECT tableoid, oid, pronamespace FROM pg_proc) AS object
+               UNION ALL SELECT tableoid, oid, pronamespace FROM pg_proc
+                WHERE oid IS DISTINCT FROM to_regprocedure('pg_catalog.pgmahout_lookup(text)')) AS object
    WHERE oid >= 16384 AND schema::regnamespace::text NOT IN ('pgmahout_backup', 'pgmahout_drill')
      AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = object.oid AND deptype = 'e')
   UNION ALL SELECT FROM pg_largeobject_metadata
