@@ -1,5 +1,6 @@
 """Today's pgmahout keeps the promises of each release, and reads what it wrote. README.md says what to do when it fails."""
 import json
+import re
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -12,6 +13,7 @@ pytestmark = pytest.mark.apart
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 RELEASES = (HERE / "commits").read_text("ascii").split()[::2]
+VERSION = re.search(r"^version: (\S+)", (ROOT / "galaxy.yml").read_text("utf-8"), re.M)[1]
 PLAYS = {release: stored.plays(HERE / release / "stored/plays") for release in RELEASES}
 each_release = pytest.mark.parametrize("release", RELEASES)
 
@@ -83,6 +85,6 @@ def test_node_answers_the_commands_of_the_release(machine, before, release):
 @each_release
 def test_commands_talk_to_the_nodes_of_the_release(pgmahout, memory, release):
     with ThreadPoolExecutor(3) as crew:  # most of them wait
-        talks = [(line, crew.submit(play.complaint, pgmahout, number, memory / f"{release}-{name}-{number}"))
+        talks = [(line, crew.submit(play.complaint, pgmahout, number, memory / f"{release}-{name}-{number}", release != VERSION))
                  for name, play in PLAYS[release].items() for number, line in enumerate(play.lines)]
     assert not failures((line, wrong.result()) for line, wrong in talks)

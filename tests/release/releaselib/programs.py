@@ -59,13 +59,13 @@ def _taken(node: Path, description: Path, operation: str, words: list[str]) -> I
 
 
 def protocol(checkout: Path, build: Path) -> Facts:
-    """Each operation of the agent with its fields, found by trying every word of their table."""
+    """Each operation of the agent with its fields, found by trying every word of their table and of the typed messages."""
     table, = checkout.glob("tools/*/agent/operation.cpp")  # in core/ or node/, depending on the release
     text = table.read_text(encoding="utf-8")
-    words = sorted(set(re.findall(r'"([a-z][a-z_-]+)"', text)))
+    sources = "".join(file.read_text(encoding="utf-8") for file in checkout.glob("tools/**/*.?pp"))
+    words = sorted({*re.findall(r'"([a-z][a-z_-]+)"', text), *re.findall(r'(?:MessageField{|kOperation = )"([a-z_-]+)"', sources)})
     node = build / "tools/node"
     with tempfile.TemporaryDirectory() as folder:
         description = describe(build / "tools/pgmahout", Path(folder))
         known = [word for word in words if not complaint(node, description, word, [])]
-        others = [word for word in words if word not in known]
-        return {operation: {"fields": list(_taken(node, description, operation, others))} for operation in known}
+        return {operation: {"fields": list(_taken(node, description, operation, words))} for operation in known}

@@ -40,14 +40,15 @@ class Play:
         self.outcomes = [converse(pgmahout, line.split(), self.talks, folder / str(number))
                          for number, line in enumerate(self.lines)]
 
-    def complaint(self, pgmahout: Path, number: int, folder: Path) -> str:
+    def complaint(self, pgmahout: Path, number: int, folder: Path, is_older: bool) -> str:
         """How today's output and exit code differ after the same conversations; empty if they match."""
         before, wrong = self.outcomes[number], ""
+        expected = _expected_today(before["printed"]) if is_older else before["printed"]
         for attempt in range(TRIES):
             now = converse(pgmahout, self.lines[number].split(), self.talks, folder.with_name(f"{folder.name}-{attempt}"))
             found = [f"it ended with {now['exit_code']}, not {before['exit_code']}: {' '.join(now['said'])[:300]}"
                      ] if now["exit_code"] != before["exit_code"] else []
-            wrong = "; ".join([*found, *differences(_expected_today(before["printed"]), now["printed"])])
+            wrong = "; ".join([*found, *differences(expected, now["printed"])])
             if not wrong:
                 return ""
         return wrong
