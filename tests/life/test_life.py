@@ -17,7 +17,7 @@ from failoverlib import release, scenarios, site, stacks, watch
 from failoverlib.cluster import HANGS, LAB, Cluster, run, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
-from steps import KEEPS, ask, changed, keep_authority, played
+from steps import KEEPS, ask, changed, is_healthy, keep_authority, played
 from upgrades import ROUTES, upgrade
 
 OLD, NEW = "13", "15"
@@ -98,6 +98,7 @@ def gives_a_node_up_for_a_witness(cluster, directory):
         cluster.lab("pin")
         cluster.append("hosts.yml", entry + "      pgmahout_witness: true\n")
         cluster.witness = THIRD
+        trial.standbys.remove(THIRD)
         trial.watch.probe(THIRD)
         stacks.playbook(cluster, "playbooks/add_node.yml", *named[:2])
 
@@ -127,6 +128,7 @@ PARTS = {1: (becomes_todays, gains_pgbouncer),
 
 def take(step, cluster, directory):
     step(cluster, directory)
+    is_healthy(cluster)
     accounts.hold(cluster)
     site.verified(cluster)
     accounts.write_down(cluster)

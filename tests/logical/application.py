@@ -32,8 +32,9 @@ CREATE SEQUENCE unused; SELECT setval('unused', 77, false);
 CREATE TABLE secrets (id int PRIMARY KEY, t text); ALTER TABLE secrets OWNER TO ledger;
 ALTER TABLE secrets ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
 """
-# The checksum is not the product's: it sorts the rows.
+# The checksum is not the product's: it sorts the rows. A standby refuses serializable transactions.
 CONTENTS = """
+SET default_transaction_isolation = 'read committed';
 SELECT format('SELECT %L, count(*), md5(string_agg(t::text, '','' ORDER BY t::text COLLATE "C")) FROM ONLY %s t',
               oid::regclass, oid::regclass)
   FROM pg_class WHERE relkind IN ('r', 'm') AND oid >= 16384 AND relname NOT IN ('ledger', 'writer_probe')
