@@ -23,7 +23,8 @@ def described(pgmahout: Path, place: Path) -> dict[str, Any]:
     words = ["--vault-password-file", password] if password.exists() else []
     done = subprocess.run([pgmahout, "inventory", "-i", place / "inventory", *words], capture_output=True, text=True,
                           check=False, env={**os.environ, "HOME": "/root"}, stdin=subprocess.DEVNULL, timeout=60)
-    found: dict[str, Any] = json.loads(done.stdout) if done.returncode == 0 else {"refused": done.stderr}
+    text = done.stdout.replace(str(place), "PLACE")  # paths from inventory_dir differ between checkouts
+    found: dict[str, Any] = json.loads(text) if done.returncode == 0 else {"refused": done.stderr}
     return found
 
 
