@@ -172,7 +172,7 @@ def pools(wanted: str, *servers: str, backends: tuple[str, ...] = ()) -> Row:
 
 def guards(wanted: str, names: str) -> Row:
     return asks(wanted, "guard", {
-        "guard_cluster": CLUSTER, "guard_layout": LAYOUT, "guard_primary": "p1", "guard_wait_seconds": 1,
+        "guard_cluster": CLUSTER, "guard_layout": LAYOUT | {"etc": "{{ here }}"}, "guard_primary": "p1", "guard_wait_seconds": 1,
         "guard_synchronous_names": "ANY 1 (p2)",
         "guard_units": dict.fromkeys(("guard", "heal"), {"active": "active", "file": "enabled"})},
         {"psql": f"echo '{names}'"})
