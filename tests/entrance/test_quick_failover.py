@@ -105,8 +105,7 @@ def test_the_brake_keeps_a_primary_that_pauses(cluster, tmp_path):
     assert wait_for(counts(2), HANGS)
     third = cluster.primary()
     played(cluster, pauses, tmp_path)
-    # It wakes without its peers, so its guard may restart the server. Only a slow recovery then costs it its place.
-    assert cluster.primary() == third or "it recovers for too long" in [entry.get("stopped") for entry in cluster.journal(third)]
+    assert cluster.primary() == third
 
     def dies(trial):
         scenarios.power_loss(trial, trial.primary)
