@@ -141,6 +141,7 @@ SCENARIOS = (
     Case(operations.diagnosed),
     Case(operations.patroni_diagnosed),
     Case(stacks.patroni_restarted_asks_for_nothing),
+    Case(stacks.patroni_hangs_in_its_stop),
     Case(operations.tablespace_on_the_primary_only),
     Case(operations.rejoined_by_hand, settings="pgmahout_rejoin: manual\n"),
     *(Case(drills.drill_of(scenario), called=f"drill_{scenario}", port=5000 if STACK == "patroni" else 0)

@@ -8,11 +8,16 @@ import subprocess
 import time
 from pathlib import Path
 
-from failoverlib import site, watch
+from failoverlib import scenarios, site, watch
 from failoverlib.cluster import ROOT, Cluster, Failed, run, wait_for
 from failoverlib.lab import FATAL, play_site
 from failoverlib.operations import OK, expect, pgmahout
 from failoverlib.trial import Trial
+
+# A tracer (request 16 attaches) holds a process until it is killed. systemd would wake one that SIGSTOP holds.
+HOLD = """import ctypes, os, sys
+assert ctypes.CDLL(None).ptrace(16, int(sys.argv[1]), None, None) == 0
+while os.WIFSTOPPED(os.waitpid(int(sys.argv[1]), 0)[1]): pass"""
 
 
 def playbook(cluster: Cluster, *words: str, code: int = 0) -> str:
@@ -110,6 +115,24 @@ def patroni_restarted_asks_for_nothing(trial: Trial) -> None:
     cluster.on(host, "sh", "-ec", "sed -i '$a # by hand' /etc/postgresql/*/main/pg_hba.conf")
     play_site(cluster, "--tags=postgresql", "-e", "pgmahout_restart_primary=true")
     expect(trial, cluster.sql(host, "SELECT pg_postmaster_start_time()") == started, f"a playbook restarted {host}")
+
+
+def patroni_hangs_in_its_stop(trial: Trial) -> None:
+    """A SIGTERM in the middle of its loop can do that. A restart meets it beside a server, and a rejoin without one."""
+    cluster, host = trial.cluster, trial.bystander()
+
+    def hang() -> None:
+        patroni = cluster.on(host, "systemctl", "show", "-P", "MainPID", cluster.unit)
+        cluster.on(host, "systemd-run", "--collect", "python3", "-c", HOLD, patroni)
+        expect(trial, wait_for(lambda: "tracing stop" in cluster.on(host, "cat", f"/proc/{patroni}/status"), 10),
+               "Patroni is not held: this proves nothing")
+
+    trial.fault(f"Patroni hangs on {host}, and is restarted", hang)
+    cluster.on(host, "systemctl", "restart", cluster.unit, seconds=120)
+    trial.fault(f"Patroni hangs on {host}, which is rejoined", hang)
+    cluster.on(host, "sh", "-c", f"kill -QUIT {scenarios.postmaster(cluster, host)}")
+    ended = pgmahout(cluster, "rejoin", host, "--yes")
+    expect(trial, ended.code == OK, f"rejoin: {ended.code} {ended.said}")
 
 
 def member_left(trial: Trial) -> None:

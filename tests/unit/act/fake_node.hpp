@@ -121,7 +121,9 @@ class FakeNode {
       return {};
     }
     std::string auto_conf;
+    std::string pid_file;
     std::string data_file(const std::string& name) override {
+      if (name == "postmaster.pid") return pid_file;
       return name == "postgresql.auto.conf" ? auto_conf : "";
     }
     pgmahout::model::Result<void> leave_note(const std::string& name,
@@ -211,6 +213,7 @@ class FakeNode {
     bool hangs = false;              ///< Pgpool-II answers nothing
     std::vector<std::string> ran;    ///< programs and their last arguments
     std::vector<std::string> lines;  ///< whole command lines
+    std::string output;              ///< of every other program
 
     pgmahout::model::Result<pgmahout::ports::ShellResult> run(
         const pgmahout::ports::Target& target, const pgmahout::ports::Command& command,
@@ -234,7 +237,7 @@ class FakeNode {
         command.on_output_line(answer.dump());
         return pgmahout::ports::ShellResult{};
       }
-      return pgmahout::ports::ShellResult{};
+      return pgmahout::ports::ShellResult{.output = output};
     }
   };
 

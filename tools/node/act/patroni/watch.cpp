@@ -12,6 +12,7 @@
 #include "node/act/network/connections.hpp"
 #include "node/act/network/lost_hosts.hpp"
 #include "node/act/patroni/api.hpp"
+#include "node/act/patroni/hung_stop.hpp"
 #include "node/act/pause.hpp"
 #include "node/decide/patroni_decision.hpp"
 #include "node/observe/server.hpp"
@@ -224,10 +225,12 @@ model::Result<void> watch(const Context& context, ports::Echo& echo,
   LeaseWatch lease(context, *timers, keys, echo);
   DiskWatch disk(context, *timers, last_observation, give_up_key);
   ReplayWatch replay(context, last_observation);
+  HungStopWatch hung_stop(context);
   context.log.info("watching {}", context.layout.postgresql_service);
   context.runner.run({[&] { poll_until_stopped(keys, context.deadline, kLeaderKeyInterval); },
                       [&] { server_watch.run(); }, [&] { disk.run(); }, [&] { replay.run(); },
-                      [&] { poll_until_stopped(lease, context.deadline, kWatchInterval); }});
+                      [&] { poll_until_stopped(lease, context.deadline, kWatchInterval); },
+                      [&] { poll_until_stopped(hung_stop, context.deadline, kHungStopInterval); }});
   return {};
 }
 
