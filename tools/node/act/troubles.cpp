@@ -1,17 +1,38 @@
 #include "node/act/troubles.hpp"
 
 #include <array>
+#include <utility>
 
+#include "model/entrance.hpp"
 #include "model/json.hpp"
+#include "model/logical_slots.hpp"
 
 namespace pgmahout::act {
 
 namespace {
 
-constexpr std::array kTroubleTopics{
-    model::kFailoverTrouble, model::kRejoinTrouble, model::kStartTrouble,   model::kDiskTrouble,
-    model::kFilesTrouble,    model::kLoginsTrouble, model::kPutBackTrouble, model::kDoorTrouble,
-    model::kEntranceTrouble, model::kLookupTrouble, model::kSlotsTrouble,   model::kWitnessTrouble};
+// Only the task that writes a note ends it. A new configuration may have taken that task away.
+std::vector<const char*> watched_topics(const Context& context) {
+  const auto& cluster = context.cluster;
+  const bool has_server = context.self.has_server();
+  const std::array watched{
+      std::pair{model::kFailoverTrouble, true},
+      std::pair{model::kRejoinTrouble, true},
+      std::pair{model::kStartTrouble, has_server},
+      std::pair{model::kDiskTrouble, true},
+      std::pair{model::kFilesTrouble, has_server},
+      std::pair{model::kLoginsTrouble, has_server},
+      std::pair{model::kPutBackTrouble, has_server},
+      std::pair{model::kDoorTrouble, cluster.proxy.wanted},
+      std::pair{model::kEntranceTrouble, model::guards_move_entrance(cluster)},
+      std::pair{model::kLookupTrouble, has_server && cluster.pooler.wanted},
+      std::pair{model::kSlotsTrouble, context.self.is_backend() && model::decodes_wal(cluster)},
+      std::pair{model::kWitnessTrouble, context.self.witness}};
+  std::vector<const char*> topics;
+  for (const auto& [topic, is_watched] : watched)
+    if (is_watched) topics.push_back(topic);
+  return topics;
+}
 
 std::string trouble_note(const std::string& topic) { return ".pgmahout-trouble-" + topic; }
 
@@ -50,7 +71,7 @@ std::string trouble_since(const Context& context, const std::string& topic) {
 
 std::vector<model::Trouble> noted_troubles(const Context& context) {
   std::vector<model::Trouble> troubles;
-  for (const char* topic : kTroubleTopics)
+  for (const char* topic : watched_topics(context))
     if (auto trouble = read_trouble(context, topic); !trouble.what.empty())
       troubles.push_back(std::move(trouble));
   return troubles;

@@ -19,6 +19,7 @@ void end_trouble(const Context& context, const std::string& topic);
 /// Empty: there is none.
 [[nodiscard]] std::string trouble_since(const Context& context, const std::string& topic);
 
+/// Leaves out the notes about what this node no longer does.
 [[nodiscard]] std::vector<model::Trouble> noted_troubles(const Context& context);
 
 /// The note's path on every node. The file is empty or missing while there is no trouble.
