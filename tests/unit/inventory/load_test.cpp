@@ -119,10 +119,10 @@ TEST_CASE("the controller may come in by another port than the nodes do") {
 TEST_CASE("a host name stands for its one address in the network") {
   const TemporaryDirectory directory;
   const auto load_with = [&](const std::string& name, const std::vector<std::string>& addresses) {
-    const inventory::test::Sample sample{
+    const pgmahout::inventory::test::Sample sample{
         .hosts = "    a: {ansible_host: " + name +
                  "}\n    b: {ansible_host: 10.0.0.2}\n    c: {ansible_host: 10.0.0.3}\n"};
-    return inventory::load(
+    return pgmahout::inventory::load(
         {.inventory = directory.write("hosts.yml", text_of(sample)),
          .facts = directory.write(
              "facts.json", R"({"a": {"devices": {"192.0.2.1": "eth0", "10.0.0.1": "eth1"}}})"),
