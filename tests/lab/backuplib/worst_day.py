@@ -69,6 +69,22 @@ def killed_primary_gives_its_last_commits(story: Story) -> None:
     story.expect_everywhere(all_)
 
 
+def second_copy_of_a_file_stops_no_queue(story: Story) -> None:
+    """A standby that loses its primary during a switch of files has old bytes after the last record."""
+    story.fill_wal(1)
+    name = story.sql("select pg_logical_emit_message(false, '', ''); select pg_walfile_name(pg_switch_wal())").split()[-1]
+    story.await_wal()
+
+    def queue_a_copy(spoiled_at: int) -> None:
+        story.cluster.on(story.cluster.primary(), *AS_POSTGRES, "sh", "-ec", f"""cd {story.home}/archive; cp {name} copy
+            echo old bytes | dd of=copy bs=1 seek={spoiled_at} conv=notrunc; mv copy waiting/{name}""")
+
+    queue_a_copy(spoiled_at=48)
+    story.await_words("status", "different checksum")
+    queue_a_copy(spoiled_at=15 << 20)
+    story.await_wal()
+
+
 def is_called_a_restore(story: Story, moment: str) -> None:
     status, history = pgmahout(story.cluster, "status", "--json"), pgmahout(story.cluster, "history", "--json")
     expect(not invalid(status, "status.json") and not invalid(history, "history.json"), f"{status.said}{history.said}")
@@ -286,8 +302,8 @@ def right_cluster_comes_back(story: Story) -> None:
     story.command("restore", "--latest", "--of", "last", "--yes", code=REFUSED, says="no backups of an earlier cluster")
 
 
-BROKEN = (last_commits_survive_a_crash_of_all, crashed_cluster_goes_back_and_forth, killed_primary_gives_its_last_commits,
-          pasted_time_is_that_moment, mistakes_stop_no_node, private_server_is_sealed, goes_on_after_power_loss,
-          weekly_test_gives_way)
+BROKEN = (second_copy_of_a_file_stops_no_queue, last_commits_survive_a_crash_of_all, crashed_cluster_goes_back_and_forth,
+          killed_primary_gives_its_last_commits, pasted_time_is_that_moment, mistakes_stop_no_node, private_server_is_sealed,
+          goes_on_after_power_loss, weekly_test_gives_way)
 CHANGED = (backups_mind_no_timeout_or_version, foreign_timeline_is_not_followed, old_passwords_do_not_come_back,
            right_cluster_comes_back, new_target_ends_the_sharing)

@@ -2,10 +2,12 @@
 
 #include <doctest/doctest.h>
 
+#include <cstring>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
 #include "fake_clock.hpp"
+#include "node/ports/local/wal_end.hpp"
 #include "ports/agent/wire.hpp"
 #include "temporary_directory.hpp"
 
@@ -75,6 +77,17 @@ struct Backed {
   model::SystemIdentifier cluster{77};
 };
 
+// A page of a WAL file that has four.
+std::string wal_page_of(std::uint64_t file, std::uint64_t page, char filling) {
+  constexpr std::uint32_t kBytes = 8192;
+  constexpr std::uint32_t kFileBytes = 4 * kBytes;
+  const std::uint64_t position = file * kFileBytes + page * kBytes;
+  std::string bytes(kBytes, filling);
+  std::memcpy(&bytes[8], &position, sizeof position);
+  std::memcpy(&bytes[32], &kFileBytes, sizeof kFileBytes);
+  return bytes;
+}
+
 }  // namespace
 
 TEST_CASE("the backups are read from what pgBackRest prints") {
@@ -129,6 +142,29 @@ TEST_CASE("only pgBackRest's own remote commands are accepted") {
   CHECK(local::question_in("pgbackrest --process=x backup:remote") == std::nullopt);
   CHECK(local::question_in("pgbackrest restore") == std::nullopt);
   CHECK(local::question_in("/usr/libexec/pgmahout/node") == std::nullopt);
+}
+
+TEST_CASE("copies of a WAL file may differ only in pages that were never written") {
+  const test::TemporaryDirectory directory;
+  const auto are_same = [&](const std::string& one, const std::string& other) {
+    const auto first = directory.write("one", one);
+    const auto second = directory.write("other", other);
+    CHECK(local::holds_same_wal(first, second) == local::holds_same_wal(second, first));
+    return local::holds_same_wal(first, second);
+  };
+  const auto records = wal_page_of(9, 0, 'r') + wal_page_of(9, 1, 'r');
+  const std::string zeros(8192, '\0');
+  const auto switched = records + zeros + zeros;
+  const auto recycled = records + zeros + wal_page_of(5, 3, 'o');
+  CHECK(are_same(switched, switched));
+  CHECK(are_same(switched, recycled));
+  CHECK(are_same(records + wal_page_of(4, 2, 'o') + wal_page_of(4, 3, 'o'), recycled));
+  CHECK_FALSE(are_same(switched, wal_page_of(9, 0, 'r') + wal_page_of(9, 1, 'f') + zeros + zeros));
+  CHECK_FALSE(are_same(switched, records + wal_page_of(9, 2, 'r') + zeros));
+  CHECK_FALSE(are_same(switched, wal_page_of(9, 0, 'r') + zeros + zeros + zeros));
+  CHECK_FALSE(are_same(switched, zeros + zeros + zeros + zeros));
+  CHECK_FALSE(are_same(switched, records + zeros));
+  CHECK_FALSE(are_same("a history", "another one"));
 }
 
 TEST_CASE("a standby reads the primary's files over SSH, and no secret is on the command line") {

@@ -55,8 +55,8 @@ class Backups {
   /// readable. The local server must be running.
   [[nodiscard]] virtual model::Result<void> prepare(const model::SystemIdentifier& cluster,
                                                     const Deadline& deadline) = 0;
-  /// Archives a completed WAL file; pushing it twice is no error. Any other file replaces the one
-  /// of its name.
+  /// Archives a completed WAL file; pushing its records twice is no error. Any other file replaces
+  /// the one of its name.
   [[nodiscard]] virtual model::Result<void> push(const model::SystemIdentifier& cluster,
                                                  const std::string& file,
                                                  const Deadline& deadline) = 0;

@@ -2,6 +2,7 @@
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -12,6 +13,7 @@
 
 #include "model/moment.hpp"
 #include "model/parse.hpp"
+#include "node/ports/local/wal_end.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::ports::local {
@@ -21,6 +23,8 @@ namespace {
 constexpr Duration kBackupExitGrace{10000};
 // pgBackRest's exit status for a missing file.
 constexpr int kNotThere = 1;
+// And for a WAL file whose name is archived with other bytes.
+constexpr int kArchivedOtherwise = 45;
 // Enough for about two million WAL files.
 constexpr std::size_t kLongestList = std::size_t{256} << 20U;
 
@@ -147,7 +151,21 @@ model::Result<void> PgBackRest::push(const model::SystemIdentifier& cluster,
   // The lowest compression level, because it costs CPU time on the primary.
   append(order.argv,
          {"--pg1-path=" + place_.data_directory, "--compress-level=1", "archive-push", file});
-  return model::without_value(run(order, deadline));
+  if (auto done = make_directories(place_.locks); !done) return done;
+  const auto pushed = shell_.run({.node = place_.node}, order, deadline);
+  if (pushed && pushed->exit_status == kArchivedOtherwise && has_same_wal(cluster, file, deadline))
+    return {};
+  return model::without_value(judge(pushed, order));
+}
+
+// After a failover both primaries push the last file of the former one.
+bool PgBackRest::has_same_wal(const model::SystemIdentifier& cluster,
+                              const std::filesystem::path& file, const Deadline& deadline) {
+  const auto copy = fmt::format("{}/archived-wal-{}", place_.locks, ::getpid());
+  const bool is_same =
+      fetch(cluster, place_.data_directory, file.filename(), copy, deadline).value_or(false) &&
+      holds_same_wal(file, copy);
+  return remove_tree(copy).has_value() && is_same;
 }
 
 model::Result<bool> PgBackRest::fetch(const model::SystemIdentifier& cluster,

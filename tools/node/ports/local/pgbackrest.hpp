@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <string>
@@ -72,6 +73,8 @@ class PgBackRest : public Backups {
                                                  const RemoteBackupRequest& question) const;
 
  private:
+  [[nodiscard]] bool has_same_wal(const model::SystemIdentifier& cluster,
+                                  const std::filesystem::path& file, const Deadline& deadline);
   [[nodiscard]] model::Result<std::string> info(const model::SystemIdentifier& cluster,
                                                 const Deadline& deadline);
   [[nodiscard]] model::Result<std::string> archive_of(const model::SystemIdentifier& cluster,

@@ -208,6 +208,22 @@ std::string read_segment(const std::filesystem::path& file, std::uint64_t offset
   return "";
 }
 
+bool holds_same_wal(const std::filesystem::path& one, const std::filesystem::path& other) {
+  const auto first = read_segment(one, 0, kWalPage);
+  const auto begin = number_at<std::uint64_t>(first, 8);
+  const auto segment_bytes = number_at<std::uint32_t>(first, 32);
+  for (std::uint64_t offset = 0; offset < segment_bytes; offset += kWalPage) {
+    const std::array pages{read_segment(one, offset, kWalPage),
+                           read_segment(other, offset, kWalPage)};
+    const auto is_written = [&](const std::string& page) {
+      return number_at<std::uint64_t>(page, 8) == begin + offset;
+    };
+    if (pages[0].empty() || pages[1].empty()) return false;
+    if (pages[0] != pages[1] && std::ranges::any_of(pages, is_written)) return false;
+  }
+  return segment_bytes > 0;
+}
+
 std::optional<model::Lsn> last_record_end(const std::filesystem::path& directory,
                                           model::Timeline timeline, SegmentRange range,
                                           std::uint64_t segment_bytes) {

@@ -26,6 +26,11 @@ struct SegmentRange {
                                                         SegmentRange range,
                                                         std::uint64_t segment_bytes);
 
+/// Whether two finished WAL files hold the same pages. They may differ after a switch of files: a
+/// standby that loses its primary there has the bytes of a recycled file in place of zeros.
+[[nodiscard]] bool holds_same_wal(const std::filesystem::path& one,
+                                  const std::filesystem::path& other);
+
 /// So many bytes of that WAL file, or of its unfinished form. Empty if they are not there.
 [[nodiscard]] std::string read_segment(const std::filesystem::path& file, std::uint64_t offset,
                                        std::uint64_t length);
