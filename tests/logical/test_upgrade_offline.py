@@ -40,6 +40,9 @@ def test_a_failover_records_the_slot_that_it_loses(cluster, tmp_path):
 
     played(cluster, with_a_slot, tmp_path)
     assert cluster.sql(cluster.primary(), "SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'logical'") == "0"
+    # The former primary still has it unless it was rewound. It would refuse an upgrade when it leads again.
+    cluster.everywhere(lambda host: cluster.sql(
+        host, "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = 'orders'"))
     cluster.forget_changes()
 
 

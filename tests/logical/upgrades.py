@@ -50,14 +50,15 @@ def upgrade(cluster, *words, code=0):
 def until(cluster, line, *words, then=lambda: None):
     """Runs the command until it prints that, then kills it and its children."""
     argv = cluster.argv("run", "--", PGMAHOUT, "upgrade", *words, "--yes", "-i", cluster.inventory)
-    with subprocess.Popen(argv, cwd=ROOT, text=True, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
+    with subprocess.Popen(argv, cwd=ROOT, text=True, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                           stderr=subprocess.PIPE, start_new_session=True) as running:
         for said in running.stderr:
             print(said, end="", flush=True)
             if line in said:
                 then()
                 return os.killpg(running.pid, signal.SIGKILL)
-    raise AssertionError(f"it ended with {running.returncode} before {line}")
+        checks = running.stdout.read()
+    raise AssertionError(f"it ended with {running.returncode} before {line}:\n{checks}")
 
 
 def await_agents(cluster, hosts=None):
