@@ -70,3 +70,21 @@ TEST_CASE("no file is rendered twice, every one has a whole path, a mode and an 
     CHECK(file.content.find("{{") == std::string::npos);
   }
 }
+
+TEST_CASE("PgBouncer is refused beside TLS settings that leave it without a certificate") {
+  for (const char* name : {"ssl", "ssl_cert_file", "SSL_Key_File"}) {
+    CAPTURE(name);
+    auto cluster = test::sample_cluster();
+    cluster.stack = model::Stack::patroni;
+    cluster.postgresql.settings[name] = "on";
+    CHECK(render::render_host(cluster, cluster.nodes.at(0)).has_value());
+
+    cluster.pooler.wanted = true;
+    const auto refused = render::render_host(cluster, cluster.nodes.at(0));
+    REQUIRE_FALSE(refused.has_value());
+    CHECK(to_string(refused.error()).contains("PgBouncer has no certificate"));
+
+    cluster.tls.mode = model::TlsMode::off;
+    CHECK(render::render_host(cluster, cluster.nodes.at(0)).has_value());
+  }
+}

@@ -57,8 +57,8 @@ constexpr std::array kTlsRows{
                              }},
             .default_text = "",
             .doc = "The node's certificate with its chain, if a CA other than the cluster's own "
-                   "has signed it. Typically \"{{ lookup('file', 'certificates/' ~ "
-                   "inventory_hostname ~ '.pem') }}\"."},
+                   "has signed it. Typically \"{{ lookup('file', inventory_dir ~ "
+                   "'/../certificates/' ~ inventory_hostname ~ '.pem') }}\"."},
     Setting{
         .key = "pgmahout_tls_key",
         .scope = Scope::node,
