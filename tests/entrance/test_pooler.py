@@ -214,6 +214,10 @@ def test_new_passwords_lock_out_a_stolen_node(cluster, pooled):
     words = f"host={cluster.vip} port=5000 user=pgmahout_pooler dbname=ledger"
     assert ask(cluster, words, "select 1", stolen) == "1"
     assert pgmahout(cluster, "passwords", "--new").code == 0
+    # Clients must get in from the moment of the change, long before the run reaches PgBouncer's stage.
+    lab.play_site(cluster, "--tags", "tools")
+    console(cluster, address.holder(cluster), "RECONNECT")
+    assert ask(cluster, pooled, "select 1") == "1"
     lab.play_site(cluster)
     keep_authority(cluster)
     assert "password authentication failed" in ask(cluster, words, "select 1", stolen)

@@ -22,7 +22,12 @@ while :; do wait "$check"; kill -0 "$check" 2>/dev/null || begin; done
 """
 SYSTEMCTL = """#!/bin/sh
 main=$(cat "${0%/*}/main")
-case $1 in show) echo "$main" ;; reload) kill -HUP "$main" ;; esac
+case $* in
+  show*) echo "$main" ;;
+  "reload pgpool") kill -HUP "$main" ;;
+  "is-active --quiet pooler") [ -e "${0%/*}/pooler" ] ;;
+  "reload pooler") cp "${0%/*}/pool_passwd" "${0%/*}/pooler" ;;
+esac
 """
 LINES = "port = 1\nhealth_check_password = '{0}'\nsr_check_period = 1\nsr_check_password = '{0}'\n"
 
@@ -53,8 +58,8 @@ class Node:
         (here / "main").write_text(str(self.main.pid), "utf-8")
         path = dict(os.environ, PATH=f"{here}:{os.environ['PATH']}")
         _until((here / "checks").exists)
-        self.script = subprocess.Popen(["sh", SCRIPT, "old", self.new, "pgpool", here / "pgpool.conf", "cat",
-                                        here / "known"], cwd=here, env=path)
+        self.script = subprocess.Popen(["sh", SCRIPT, "old", self.new, "pgpool", here / "pgpool.conf", "pooler",
+                                        "cat", here / "known"], cwd=here, env=path)
 
     def state(self) -> str:
         """Of the check that was begun last."""
@@ -84,6 +89,14 @@ def test_new_passwords_are_taken(node):
     assert node.files() == ["new", LINES.format("new")]
     assert _until(lambda: len((node.here / "checks").read_text("utf-8").split()) == 2 and node.state() == "S")
     assert not node.new.exists()
+    assert not (node.here / "pooler").exists(), "a PgBouncer that does not run was reloaded"
+
+
+def test_pgbouncer_is_reloaded_once_the_files_are_new(node):
+    (node.here / "pooler").write_text("old", "utf-8")
+    (node.here / "known").write_text("new", "utf-8")
+    assert node.script.wait(60) == 0
+    assert (node.here / "pooler").read_text("utf-8") == "new"
 
 
 def test_taking_them_is_cut_off(node):

@@ -48,8 +48,8 @@
   ansible.builtin.command:
     argv: >-
       {{ ['sh', '-c', lookup('ansible.builtin.file', 'take_passwords'), 'take_passwords', __passwords_before.stdout,
-      passwords_directory, passwords_layout.pgpool_service, passwords_layout.pgpool_conf ~ '/pgpool.conf']
-      + __passwords_known }}
+      passwords_directory, passwords_layout.pgpool_service, passwords_layout.pgpool_conf ~ '/pgpool.conf',
+      passwords_layout.pooler_service | default('')] + __passwords_known }}
     chdir: /
   register: __passwords_taken
   async: 180

@@ -18,7 +18,7 @@ __passwords_changing: >-
   {{ (hostvars[passwords_primary].__passwords_wanted | default({})).places | default([])
   | map('extract', __passwords_known_users) | map(attribute='name') | list }}
 __passwords_files: >-
-  {{ passwords_manifest | selectattr('destination', 'search', '/([.]pgpass|[.]pcppass|pool_passwd|pcp[.]conf)$')
-  | list }}
+  {{ passwords_manifest
+  | selectattr('destination', 'search', '/([.]pgpass|[.]pcppass|pool_passwd|pcp[.]conf|pgbouncer_login)$') | list }}
 __passwords_checks: "{{ passwords_manifest | selectattr('destination', 'search', '/pgpool[.]conf$')
   | map(attribute='content') | join | regex_findall('(?m)^(?:health|sr)_check_password = .*$') | join('\n') }}\n"

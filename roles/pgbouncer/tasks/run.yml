@@ -11,10 +11,10 @@
       if __pgbouncer_state.loaded is defined else {} }}
 
 # Other stages write them.
-- name: Look for certificates that PgBouncer has not read
+- name: Look for a certificate or password that PgBouncer has not read
   ansible.builtin.command:
-    argv: [find, "{{ pgbouncer_layout.etc }}", "(", -name, postgresql.pem, -o, -name, ca.crt, ")",
-           -newermt, "@{{ __pgbouncer_state.loaded }}"]
+    argv: [find, "{{ pgbouncer_layout.etc }}", "(", -name, postgresql.pem, -o, -name, ca.crt,
+           -o, -name, pgbouncer_login, ")", -newermt, "@{{ __pgbouncer_state.loaded }}"]
   register: __pgbouncer_newer
   changed_when: __pgbouncer_newer.stdout | length > 0
   check_mode: false

@@ -71,8 +71,8 @@ Files pooler(const Subject& subject) {
   data.set("data_directory", *data_directory);
   const auto password = settings::derived_pooler_password(cluster);
   return std::vector{
-      // Same stage as .pgpass, from which the server gets this password. PgBouncer notices a
-      // change.
+      // Same stage as .pgpass, from which the server gets this password. PgBouncer reads it only
+      // at a reload, which the roles passwords and pgbouncer order.
       RenderedFile{.stage = Stage::node,
                    .destination = layout.etc + "/pgbouncer_login",
                    .group = "postgres",
