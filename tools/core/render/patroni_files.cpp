@@ -151,9 +151,11 @@ void add_etcd_files(const Subject& subject, const std::string& certificate,
                     std::vector<RenderedFile>& files) {
   const auto& [cluster, node, layout] = subject;
   const std::string settings = layout.etc + "/etcd.env";
+  const std::string hand_over = layout.etc + "/etcd_hand_over";
   TemplateData data;
   data.set("name", layout.arbiter_service);
   data.set("settings", settings);
+  data.set("hand_over", hand_over);
   data.set("first_start", layout.etc + "/etcd_first_start.env");
   data.set("member", node.slot_name);
   data.set("clients", place(node.address, cluster.patroni.etcd_port));
@@ -162,6 +164,7 @@ void add_etcd_files(const Subject& subject, const std::string& certificate,
   data.set("certificate", layout.tls + kEtcdCertificateFile);
   for (RenderedFile file : std::initializer_list<RenderedFile>{
            {.destination = settings, .content = fill("etcd.env", data)},
+           {.destination = hand_over, .mode = "0755", .content = fill("etcd_hand_over", data)},
            {.destination = "/etc/systemd/system/" + layout.arbiter_service + ".service",
            .content = fill("etcd.service", data)},
            {.destination = layout.tls + kEtcdCertificateFile,
