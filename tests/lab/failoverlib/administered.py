@@ -8,6 +8,7 @@ from failoverlib import told
 from failoverlib.cluster import AS_POSTGRES
 from failoverlib.faultfile import alarms, start_of
 from failoverlib.operations import expect
+from failoverlib.site import verified
 from failoverlib.trial import Trial
 
 # Pgpool-II's checks and votes take a third of this.
@@ -43,6 +44,7 @@ def in_use_connect_revoked(trial: Trial) -> None:
         trial.primary, "REVOKE ALL ON DATABASE postgres, template1 FROM PUBLIC; REVOKE ALL ON SCHEMA public FROM PUBLIC"))
     time.sleep(ALARM_SECONDS)
     told.expect_ready(trial)
+    verified(trial.cluster)
     trial.repair("", "it gets them back", lambda: trial.cluster.sql(
         trial.cluster.primary(), "GRANT CONNECT ON DATABASE postgres, template1 TO PUBLIC"))
     trial.wrong += alarms(trial, begun, started)
@@ -67,6 +69,7 @@ def in_use_own_roles_locked(trial: Trial) -> None:
     told.expect_finding(trial, "logins.put_back", trial.primary)
     time.sleep(ALARM_SECONDS)
     told.expect_ready(trial)
+    verified(trial.cluster)
     told.expect_kept(trial, started)
     _fail_over_and_return(trial)
 

@@ -18,6 +18,7 @@
 #include "node/observe/vitals.hpp"
 #include "node/observe/write_probe.hpp"
 #include "node/ports/local/wal_end.hpp"
+#include "node/ports/postgres/libpq_login.hpp"
 #include "ports/postgres/libpq_sql.hpp"
 #include "temporary_directory.hpp"
 
@@ -85,6 +86,13 @@ class RealServers {
   [[nodiscard]] model::Result<std::size_t> put_back() {
     const auto context = act::with_sql_port(node_.context(), sql_);
     return act::LoginKeeper(context).put_back();
+  }
+
+  void use_stack(model::Stack stack) { node_.cluster.stack = stack; }
+  [[nodiscard]] bool accepts(const std::string& role, bool to_replicate) {
+    return ports::postgres::LibpqLogin()
+        .attempt({.host = home(), .port = kRealPrimary, .user = role}, to_replicate, soon())
+        .accepted;
   }
 
   [[nodiscard]] model::Result<void> set_verifier(const std::string& role, const char* verifier) {
@@ -235,6 +243,8 @@ TEST_SUITE("real servers" * doctest::skip()) {
 
   TEST_CASE("what an administrator takes from our roles is put back") {
     RealServers servers;
+    SUBCASE("with Pgpool-II") { servers.use_stack(model::Stack::pgpool); }
+    SUBCASE("with Patroni") { servers.use_stack(model::Stack::patroni); }
     const auto usual = servers.all_answers(true);
     for (const char* statement :
          {"REVOKE ALL ON DATABASE postgres FROM PUBLIC, pool", "ALTER ROLE pool NOLOGIN",
@@ -251,6 +261,20 @@ TEST_SUITE("real servers" * doctest::skip()) {
       CHECK(servers.all_answers(true) == usual);
       CHECK(servers.put_back() == std::size_t{0});
     }
+    // Our role has made it anew, and could not be dropped again.
+    servers.ask("ALTER DATABASE postgres OWNER TO postgres");
+  }
+
+  TEST_CASE("a login is accepted without the right to connect to our database") {
+    RealServers servers;
+    servers.ask("CREATE ROLE shop LOGIN");
+    servers.ask("REVOKE CONNECT ON DATABASE postgres FROM PUBLIC");
+    CHECK(servers.accepts("shop", false));
+    CHECK_FALSE(servers.accepts("shop", true));
+    servers.ask("ALTER ROLE shop NOLOGIN");
+    CHECK_FALSE(servers.accepts("shop", false));
+    servers.ask("GRANT CONNECT ON DATABASE postgres TO PUBLIC");
+    servers.ask("DROP ROLE shop");
   }
 
   TEST_CASE("a verifier that we set stays out of the statistics") {

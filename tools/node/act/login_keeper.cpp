@@ -7,7 +7,6 @@
 #include "model/json.hpp"
 #include "model/logical_slots.hpp"
 #include "model/quoted_name.hpp"
-#include "model/stack.hpp"
 #include "model/stored_password.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/troubles.hpp"
@@ -106,7 +105,7 @@ std::string repairs_query(const model::Cluster& cluster) {
   };
   add(model::kNodeRole, "node");
   add(cluster.postgresql.replication_user, "standby");
-  if (model::traits_of(cluster).has_pools) add(cluster.pgpool.user, "pool");
+  add(cluster.pgpool.user, "pool");  // also without Pgpool-II: verify logs in with it
   if (cluster.pooler.wanted) add(model::kPoolerRole, "pooler");
   if (cluster.monitoring.wanted()) add(cluster.monitoring.user, "exporter");
   return fmt::format(

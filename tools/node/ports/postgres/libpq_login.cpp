@@ -1,5 +1,7 @@
 #include "node/ports/postgres/libpq_login.hpp"
 
+#include <string_view>
+
 #include "ports/postgres/libpq_open.hpp"
 
 namespace pgmahout::ports::postgres {
@@ -13,9 +15,14 @@ LoginAnswer LibpqLogin::attempt(const SqlTarget& target, bool physical_replicati
   const auto login = log_in(as_given, deadline);
   if (login.failure && login.failure->kind != model::ErrorKind::failed)
     return {.failure = "no answer in time"};
-  return {.accepted = !login.failure,
+  // An application's user need not have the right to connect to our database. The server checks
+  // that right only after it has accepted the password.
+  constexpr std::string_view kInsufficientPrivilege = "42501";
+  const bool accepted = !login.failure || (!physical_replication &&
+                                           login.failure->sqlstate == kInsufficientPrivilege);
+  return {.accepted = accepted,
           .password_asked = PQconnectionUsedPassword(login.connection.get()) != 0,
-          .failure = login.failure ? login.failure->what : ""};
+          .failure = accepted ? "" : login.failure->what};
 }
 
 }  // namespace pgmahout::ports::postgres
