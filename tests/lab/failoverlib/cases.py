@@ -129,6 +129,7 @@ SCENARIOS = (
       for scenario in (remedies.remedies_pgpool_stopped, remedies.remedies_pgpool_address)),
     Case(remedies.remedies_pgpool_two_leaders, "standby"),
     Case(remedies.remedies_pgpool_passwords_by_the_old_primary, "standby"),
+    Case(remedies.remedies_pgpool_passwords_past_the_gate, "standby"),
     Case(remedies.remedies_pgpool_passwords_by_hand, "standby"),
     Case(operations.status_of_a_cluster),
     Case(operations.switchover),

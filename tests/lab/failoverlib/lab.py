@@ -108,7 +108,7 @@ def keep_logs(cluster: Cluster, case: str) -> None:
     def keep(host: str) -> list[str]:
         try:
             said = cluster.on(host, "journalctl", "--no-pager", "-o", "short-precise",
-                              "--since", "-15min", seconds=30)
+                              "--since", "-30min", seconds=30)
         except Failed as error:
             said = f"{error}\n"
         (directory / f"{host}.log").write_text(said, encoding="utf-8")

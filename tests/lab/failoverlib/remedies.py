@@ -310,12 +310,15 @@ def remedies_pgpool_stopped(trial: Trial) -> None:
     told.expect_ready(trial)
 
 
+def _lose_passwords(trial: Trial) -> None:
+    _stop(trial, [trial.primary], "pgmahout-heal")
+    trial.cluster.sql(trial.primary, "ALTER ROLE pgmahout_node PASSWORD 'Unknown-to-all'; ALTER ROLE postgres PASSWORD 'Of-today'")
+    time.sleep(2)  # until both standbys have replayed it
+
+
 def _lose_primary_and_passwords(trial: Trial) -> str:
     """The primary is lost before it can put the passwords back. Returns the remedy."""
-    cluster = trial.cluster
-    _stop(trial, [trial.primary], "pgmahout-heal")
-    cluster.sql(trial.primary, "ALTER ROLE pgmahout_node PASSWORD 'Unknown-to-all'; ALTER ROLE postgres PASSWORD 'Of-today'")
-    time.sleep(2)  # until both standbys have replayed it
+    _lose_passwords(trial)
     trial.power_off(trial.primary)
     return told.expect_finding(trial, "way.questions", trial.standbys[0], "password", "start the old primary")
 
@@ -323,6 +326,20 @@ def _lose_primary_and_passwords(trial: Trial) -> str:
 def remedies_pgpool_passwords_by_the_old_primary(trial: Trial) -> None:
     _lose_primary_and_passwords(trial)
     trial.boot(trial.primary)
+    trial.wait_for_writes()
+    _finish_with_passwords(trial)
+
+
+def remedies_pgpool_passwords_past_the_gate(trial: Trial) -> None:
+    """The old primary comes up in recovery, as it also does if a failover fences it just behind its gate."""
+    cluster, host = trial.cluster, trial.primary
+    _lose_passwords(trial)
+    _stop(trial, [host], "pgmahout-guard", cluster.unit)
+    major = cluster.unit.partition("@")[2].split("-")[0]
+    cluster.on(host, "sh", "-c", f"pg_ctlcluster --skip-systemctl-redirect {major} main start </dev/null >/dev/null 2>&1", seconds=90)
+    expect(trial, cluster.sql(host, "SELECT pg_is_in_recovery()") == "t", f"{host} is not in recovery")
+    cluster.on(host, "systemctl", "start", "pgmahout-guard", "pgmahout-heal")
+    trial.note(f"{host} runs in recovery, and is guarded again")
     trial.wait_for_writes()
     _finish_with_passwords(trial)
 

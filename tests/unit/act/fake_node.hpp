@@ -265,8 +265,9 @@ class FakeNode {
     int states_asked = 0;                        ///< how often the whole state was read
     std::optional<pgmahout::model::Error> pooler_fails;  ///< how a login at PgBouncer fails
     int logins = 0;
-    bool crowded = false;    ///< clients hold nearly all connections
-    std::string disk_fails;  ///< why these fail
+    bool passwords_fail = false;  ///< only the local socket lets us in
+    bool crowded = false;         ///< clients hold nearly all connections
+    std::string disk_fails;       ///< why these fail
 
     struct Session : pgmahout::ports::SqlSession {
       Session(Sql& owner, std::string node) : owner_(owner), node_(std::move(node)) {}
@@ -322,6 +323,9 @@ class FakeNode {
       if (locked_out.contains(target.user))
         return std::unexpected(
             pgmahout::model::Error{.what = "permission denied for database", .sqlstate = "42501"});
+      if (passwords_fail && !target.host.starts_with('/'))
+        return std::unexpected(
+            pgmahout::model::Error{.what = "password authentication failed", .sqlstate = "28P01"});
       ++logins;
       return std::make_unique<Session>(*this, target.node);
     }

@@ -613,6 +613,23 @@ TEST_CASE(
   CHECK(node.server.done == Done{"stop", "start"});
 }
 
+TEST_CASE("a former primary in recovery is restarted also while all passwords fail") {
+  const auto done = [](bool was_primary, bool in_recovery) {
+    FakeNode node;
+    if (was_primary) make_primary(node);
+    node.sql.in_recovery = node.sql.frozen = in_recovery;
+    node.sql.passwords_fail = true;
+    const auto context = node.context();
+    act::ClusterPoller poller(context);
+    act::NodeRoleRepair node_role_repair(context, poller);
+    look_for(node_role_repair, node, Duration{15000}, Duration{1000});
+    return node.server.done;
+  };
+  CHECK(done(true, true) == Done{"stop", "start"});
+  CHECK(done(true, false).empty());
+  CHECK(done(false, true).empty());
+}
+
 TEST_CASE(
     "a primary that Pgpool-II has just detached is not attached at once: it may be replaced") {
   FakeNode node;

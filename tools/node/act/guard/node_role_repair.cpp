@@ -57,6 +57,16 @@ bool was_fenced_by_restore(const Context& context) {
   return fence && *fence && (*fence)->gives_way;
 }
 
+// Only a primary puts broken logins back. So a former primary that is stuck in recovery must find
+// that out by its socket, which needs no password.
+void add_stuck_primary(const Context& context, model::NodeState& self) {
+  if (!self.rejects) return;
+  const auto state = observe::ask_server(context.sql, local_superuser(context),
+                                         context.deadline.within(kLocalQueryTimeout));
+  if (state && state->in_recovery && state->frozen && has_led(context, *state))
+    self = observe::node_state(context.cluster, context.self, state);
+}
+
 int streaming_nodes(const model::Cluster& cluster, const ports::Rows& rows) {
   return static_cast<int>(std::ranges::count_if(rows.rows, [&](const ports::Row& row) {
     const auto* node = cluster.find(row.at(0).value_or(""));
@@ -114,6 +124,7 @@ decide::RepairDecision NodeRoleRepair::decide_now() {
   decide::RepairQuestion question{.seen = poller_.poll_now().seen,
                                   .replication = context_.cluster.replication,
                                   .self = context_.self.id};
+  add_stuck_primary(context_, question.seen.nodes.at(static_cast<std::size_t>(question.self)));
   add_fence(context_, question);
   stop_if_gone_back(poller_.asking(), question.seen);
   question.unheard = unheard_.poll(question.seen, context_.self.id, now());
