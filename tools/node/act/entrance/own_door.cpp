@@ -29,11 +29,16 @@ bool is_leaving(const Context& context) {
   return !free && free.error().kind == model::ErrorKind::refused;
 }
 
+// While the disk hangs, the guard kills Pgpool-II and systemd starts it again. It never serves.
+bool lacks_pgpool(const Context& context) {
+  return model::traits_of(context.cluster).has_pools &&
+         (!context.pgpool.runs() || !trouble_since(context, model::kDiskTrouble).empty());
+}
+
 Fitness fitness_with(const Context& context, Route route) {
   if (is_leaving(context)) return Fitness::leaving;
   if (route != Route::open) return Fitness::closed;
-  const bool lacks_pgpool = model::traits_of(context.cluster).has_pools && !context.pgpool.runs();
-  return lacks_pgpool || context.self.witness ? Fitness::partly : Fitness::whole;
+  return lacks_pgpool(context) || context.self.witness ? Fitness::partly : Fitness::whole;
 }
 
 }  // namespace
