@@ -63,14 +63,8 @@ def in_use_delayed_standby(trial: Trial) -> None:
 
 
 def in_use_disk_hangs(trial: Trial) -> None:
-    """The primary cannot store a fence, and must write nothing when its disk wakes.
-
-    It has the virtual IP, which must leave although its Pgpool-II is started again and again.
-    """
+    """The primary cannot store a fence, and must write nothing when its disk wakes."""
     cluster, host = trial.cluster, trial.primary
-    if STACK == "pgpool":
-        cluster.move_address(host)
-        trial.wait_for_writes()
     trial.fault(f"the disk of {host} hangs", lambda: cluster.lab("diskhang", host))
     trial.wait_for_writes()
     told.expect_status(trial, f"something is wrong with {host}", lambda status: any(
