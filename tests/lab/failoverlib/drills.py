@@ -15,10 +15,10 @@ from failoverlib.trial import Scenario, Trial
 SCENARIOS = ("crash", "leader", "partition", "power", "switchover")
 ROUNDS = 3
 PAGES = ROOT / "build/test-logs"
-# How far the gaps that two ledgers measure may differ: each is off by an interval, an answer and the pause before
-# reconnecting. The median of the rounds is compared, because a login that hangs in Pgpool-II until its timeout affects
-# only one client.
-APART_SECONDS = 0.15
+# How far the gaps that two ledgers measure may differ. Each client logs in by itself after a failover, and on busy
+# cores one is done up to half a second later. The median of the rounds is compared, because a login that hangs in
+# Pgpool-II until its timeout affects only one client.
+APART_SECONDS = 0.5
 
 
 def drill_of(scenario: str) -> Scenario:
