@@ -30,7 +30,7 @@ def test_pgdg(cluster, scratch):
         assert "from pgdg on Debian 13 is untested" in said
         assert "Nothing was changed. The packages could not be installed: HTTPS needs certificates" in said
 
-        story.configure(**SETTINGS)
+        story.configure(**SETTINGS)  # postgres1 still lacks the certificates, and its PgBouncer needs them
         story.builds_the_cluster()
         for host, (name, text) in THEIR_SOURCES.items():
             assert cluster.on(host, "cat", f"{SOURCES}/{name}") == text
