@@ -27,6 +27,8 @@ KEYRING = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
 RECIPE = 1
 BASE_PACKAGES = ("systemd", "systemd-sysv", "dbus", "libpam-systemd", "openssh-server", "python3",
                  "python3-apt", "sudo", "iproute2", "procps", "ca-certificates")
+# With --reinstall, a listed package comes also if the base image has it: a test may purge it.
+DOWNLOAD = ("install", "--yes", "--download-only", "--no-install-recommends", "--reinstall")
 CACHE_GROUP = "pgmahout:cache/build"
 FREE_BYTES_COLD = 3 << 30
 _LIST = Path(__file__).resolve().parent.parent / "packages.txt"
@@ -67,7 +69,7 @@ def clean_partial() -> None:
 def _paths(system: str) -> tuple[Path, Path]:
     base = SYSTEMS[system].base
     base_key = _digest(base, str(RECIPE), *BASE_PACKAGES)
-    list_key = _digest(base_key, *package_list(system))
+    list_key = _digest(base_key, *DOWNLOAD, *package_list(system))
     return CACHE_ROOT / f"base-{base}-{base_key}", CACHE_ROOT / f"packages-{system}-{list_key}"
 
 
@@ -197,8 +199,7 @@ def _build_packages(system: str, base: Path, path: Path) -> None:
     log.unlink(missing_ok=True)
     try:
         run_logged([*apt, "update", "--error-on=any"], log)
-        run_logged([*apt, "install", "--yes", "--download-only", "--no-install-recommends",
-                    *package_list(system)], log)
+        run_logged([*apt, *DOWNLOAD, *package_list(system)], log)
     except LabError as error:
         raise LabError(f"cannot fetch the packages of {system} from this machine's package "
                        f"source: {error}") from error
