@@ -89,14 +89,17 @@ class Story:
         assert self.cluster.primary() != before
 
     def backs_up(self):
-        self.type("pgmahout", "backup", "-i", "mine")
-        # The cluster's own first test restore may still run.
-        prove = self.cluster.argv("run", "--", *self.controller.argv("pgmahout", "backup", "prove", "-i", "mine"))
+        self._in_its_turn("another backup is running", "backup")
+        self._in_its_turn("another restore beside the data is running", "backup", "prove")
+
+    def _in_its_turn(self, busy, *words):
+        """The cluster's own first backup or test restore may still run."""
+        command = self.cluster.argv("run", "--", *self.controller.argv("pgmahout", *words, "-i", "mine"))
         tries = []
 
         def had_its_turn():
-            tries.append(run(*prove))
-            return "another restore beside the data is running" not in tries[-1].stdout
+            tries.append(run(*command, seconds=1800))
+            return busy not in tries[-1].stdout
         wait_for(had_its_turn, HANGS, 5)
         assert tries[-1].returncode == 0, tries[-1].stdout
 
