@@ -127,8 +127,7 @@ esac"""
 OLD = """case "$*" in *satisfy*libssl3*) echo "E: Unable to satisfy libssl3"; exit 100 ;; *) exit 0 ;; esac"""
 NO_POSTGIS = """case "$*" in *install*postgis*) echo "E: Unable to locate package postgis"; exit 100 ;; *) exit 0 ;; esac"""
 INSTALLED = dict(dict.fromkeys(("postgresql-client-15", "libpgpool2", "postgresql-15-pgpool2", "iproute2", "iputils-arping",
-                                "iputils-ping", "nftables", "openssh-client", "python3-psycopg2", "sudo",
-                                "ca-certificates"), "1"),
+                                "iputils-ping", "nftables", "openssh-client", "python3-psycopg2", "sudo"), "1"),
                  **{"postgresql-15": "15.6-1", "pgpool2": "4.3.5-1"})
 NO_PACKAGE = '{"failed": true, "msg": "No such package."}'
 PACKAGES = (

@@ -167,9 +167,10 @@
     cluster_facts_pgpool_version: "{{ cluster_facts_result.msg.cluster.pgpool.version | string }}"
     # An older command names no stack. The role cluster_state then says that the versions differ.
     cluster_facts_stack: "{{ cluster_facts_result.msg.stack.name | default('pgpool') }}"
+    # With TLS, PgBouncer does not start without the system's certificate authorities.
     cluster_facts_further_packages: >-
       {{ (['haproxy'] if cluster_facts_result.msg.cluster.proxy is defined else [])
-      + (['pgbouncer'] if cluster_facts_result.msg.cluster.pooler is defined else [])
+      + (['pgbouncer', 'ca-certificates'] if cluster_facts_result.msg.cluster.pooler is defined else [])
       + (['prometheus-node-exporter'] if __cluster_facts_monitoring.kind is defined else [])
       + (__cluster_facts_server_packages
       if cluster_facts_result.msg.hosts[inventory_hostname].node.has_server | default(true) else []) }}

@@ -21,7 +21,6 @@ __packages_extensions: "postgresql-{{ packages_postgresql_version }}-pgpool2"
 # For each PostgreSQL, Debian has only the extensions of that release's Pgpool-II.
 __packages_of_any_branch: "{{ [__packages_extensions] if packages_repository != 'pgdg' else [] }}"
 __packages_tools:
-  - ca-certificates  # With TLS, PgBouncer does not start without it. Backups to S3 and alerts need it too.
   - iproute2
   - iputils-arping
   - iputils-ping
