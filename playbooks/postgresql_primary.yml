@@ -41,6 +41,9 @@
         postgresql_pauses: >-
           {{ groups['postgres'] | map('extract', hostvars, ['cluster_state_probe', 'paused']) | reject('equalto', '')
           | list }}
+        postgresql_pause_owners: >-
+          {{ groups['postgres'] | map('extract', hostvars, 'cluster_state_probe') | rejectattr('paused', 'equalto', '')
+          | map(attribute='pause_owner', default='') | list }}
         postgresql_units: "{{ cluster_state_probe.units }}"
         postgresql_ready: "{{ not (ansible_check_mode and cluster_state_is_bare) }}"
         postgresql_command: "{{ pgmahout_command | default('') }}"

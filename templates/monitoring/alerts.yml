@@ -13,6 +13,17 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: nobody is primary, so nobody can write"
           next: pgmahout diagnose --all
+      # Each node commits at its own ports. Clients come to the holder of the address, or else to any node.
+      - alert: ClientsCannotWrite
+        expr: >-
+          max by (cluster) (pgmahout_node_commits) == 0
+          or max by (cluster) (pgmahout_node_commits == 0 and on (cluster, node) pgmahout_node_vip == 1)
+          or max by (cluster) (pgmahout_finding{id="clients.cannot_write"}) * 0
+        for: 10s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.cluster }}: clients cannot write"
+          next: pgmahout status names the port and the reason
       - alert: TwoPrimaries
         expr: sum by (cluster) (pgmahout_node_primary) > 1
         for: 10s
@@ -204,7 +215,8 @@ groups:
           or pgmahout_finding{id=~"etcd[.]stopped|patroni[.]silent"}
           or pgmahout_finding{severity=~"warning|critical", id=~"(node[.]versions|slot[.]missing|synchronous[.]off)"}
           or pgmahout_finding{severity=~"warning|critical", id=~"standby[.](replay_paused|delayed)|vip[.]elsewhere"}
-          or pgmahout_finding{severity=~"warning|critical", id="watchdog.two_leaders"}
+          or pgmahout_finding{severity=~"warning|critical", id=~"watchdog[.]two_leaders|server[.]locked"}
+          or pgmahout_finding{id=~"data[.]damaged|node[.]stuck"}
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -16,62 +16,65 @@ tests:
       &s6 {series: "pgmahout_node_paused{cluster='db',node='n0'}", values: 0x1000},
       &s7 {series: "pgmahout_quorum{cluster='db',node='n0'}", values: 1x1000},
       &s8 {series: "pgmahout_server_answers{cluster='db',node='n0'}", values: 1x1000},
-      &s9 {series: "pgmahout_connections{cluster='db',node='n0'}", values: 10x1000},
-      &s10 {series: "pgmahout_connections_limit{cluster='db',node='n0'}", values: 100x1000},
-      &s11 {series: "pgmahout_pool_free{cluster='db',node='n0'}", values: 20x1000},
-      &s12 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n0'}", values: 0x1000},
-      &s13 {series: "pgmahout_pool_size{cluster='db',node='n0'}", values: 32x1000},
-      &s14 {series: "pgmahout_xid_age{cluster='db',node='n0'}", values: 1000x1000},
-      &s15 {series: "pgmahout_archive_failing{cluster='db',node='n0'}", values: 0x1000},
-      &s16 {series: "pgmahout_node_primary{cluster='db',node='n0'}", values: 1x1000},
-      &s17 {series: "pgmahout_node_streaming{cluster='db',node='n0'}", values: 0x1000},
-      &s18 {series: "pgmahout_node_vip{cluster='db',node='n0'}", values: 1x1000},
-      &s19 {series: "pgmahout_synchronous_needed{cluster='db',node='n0'}", values: 1x1000},
-      &s20 {series: "pgmahout_synchronous_present{cluster='db',node='n0'}", values: 2x1000},
-      &s21 {series: "pgmahout_slot_limit_bytes{cluster='db',node='n0'}", values: 1000x1000},
-      &s22 {series: "pgmahout_slot_retained_bytes{cluster='db',node='n0',slot='n1'}", values: 10x1000},
-      &s23 {series: "up{cluster='db',node='n1',job='pgmahout'}", values: 1x1000},
-      &s24 {series: "node_uname_info{cluster='db',node='n1',job='pgmahout'}", values: 1x1000},
-      &s25 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n1'}", values: 0+5x1000},
-      &s26 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.5x1000},
-      &s27 {series: "pgmahout_node_fenced{cluster='db',node='n1'}", values: 0x1000},
-      &s28 {series: "pgmahout_node_guarded{cluster='db',node='n1'}", values: 1x1000},
-      &s29 {series: "pgmahout_node_paused{cluster='db',node='n1'}", values: 0x1000},
-      &s30 {series: "pgmahout_quorum{cluster='db',node='n1'}", values: 1x1000},
-      &s31 {series: "pgmahout_server_answers{cluster='db',node='n1'}", values: 1x1000},
-      &s32 {series: "pgmahout_connections{cluster='db',node='n1'}", values: 10x1000},
-      &s33 {series: "pgmahout_connections_limit{cluster='db',node='n1'}", values: 100x1000},
-      &s34 {series: "pgmahout_pool_free{cluster='db',node='n1'}", values: 20x1000},
-      &s35 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n1'}", values: 0x1000},
-      &s36 {series: "pgmahout_pool_size{cluster='db',node='n1'}", values: 32x1000},
-      &s37 {series: "pgmahout_xid_age{cluster='db',node='n1'}", values: 1000x1000},
-      &s38 {series: "pgmahout_archive_failing{cluster='db',node='n1'}", values: 0x1000},
-      &s39 {series: "pgmahout_node_primary{cluster='db',node='n1'}", values: 0x1000},
-      &s40 {series: "pgmahout_node_streaming{cluster='db',node='n1'}", values: 1x1000},
-      &s41 {series: "pgmahout_node_vip{cluster='db',node='n1'}", values: 0x1000},
-      &s42 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n1'}", values: 0x1000},
-      &s43 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 0x1000},
-      &s44 {series: "up{cluster='db',node='n2',job='pgmahout'}", values: 1x1000},
-      &s45 {series: "node_uname_info{cluster='db',node='n2',job='pgmahout'}", values: 1x1000},
-      &s46 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n2'}", values: 0+5x1000},
-      &s47 {series: "pgmahout_disk_free_ratio{cluster='db',node='n2',directory='data'}", values: 0.5x1000},
-      &s48 {series: "pgmahout_node_fenced{cluster='db',node='n2'}", values: 0x1000},
-      &s49 {series: "pgmahout_node_guarded{cluster='db',node='n2'}", values: 1x1000},
-      &s50 {series: "pgmahout_node_paused{cluster='db',node='n2'}", values: 0x1000},
-      &s51 {series: "pgmahout_quorum{cluster='db',node='n2'}", values: 1x1000},
-      &s52 {series: "pgmahout_server_answers{cluster='db',node='n2'}", values: 1x1000},
-      &s53 {series: "pgmahout_connections{cluster='db',node='n2'}", values: 10x1000},
-      &s54 {series: "pgmahout_connections_limit{cluster='db',node='n2'}", values: 100x1000},
-      &s55 {series: "pgmahout_pool_free{cluster='db',node='n2'}", values: 20x1000},
-      &s56 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n2'}", values: 0x1000},
-      &s57 {series: "pgmahout_pool_size{cluster='db',node='n2'}", values: 32x1000},
-      &s58 {series: "pgmahout_xid_age{cluster='db',node='n2'}", values: 1000x1000},
-      &s59 {series: "pgmahout_archive_failing{cluster='db',node='n2'}", values: 0x1000},
-      &s60 {series: "pgmahout_node_primary{cluster='db',node='n2'}", values: 0x1000},
-      &s61 {series: "pgmahout_node_streaming{cluster='db',node='n2'}", values: 1x1000},
-      &s62 {series: "pgmahout_node_vip{cluster='db',node='n2'}", values: 0x1000},
-      &s63 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n2'}", values: 0x1000},
-      &s64 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n2'}", values: 0x1000}]
+      &s9 {series: "pgmahout_node_commits{cluster='db',node='n0'}", values: 1x1000},
+      &s10 {series: "pgmahout_connections{cluster='db',node='n0'}", values: 10x1000},
+      &s11 {series: "pgmahout_connections_limit{cluster='db',node='n0'}", values: 100x1000},
+      &s12 {series: "pgmahout_pool_free{cluster='db',node='n0'}", values: 20x1000},
+      &s13 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n0'}", values: 0x1000},
+      &s14 {series: "pgmahout_pool_size{cluster='db',node='n0'}", values: 32x1000},
+      &s15 {series: "pgmahout_xid_age{cluster='db',node='n0'}", values: 1000x1000},
+      &s16 {series: "pgmahout_archive_failing{cluster='db',node='n0'}", values: 0x1000},
+      &s17 {series: "pgmahout_node_primary{cluster='db',node='n0'}", values: 1x1000},
+      &s18 {series: "pgmahout_node_streaming{cluster='db',node='n0'}", values: 0x1000},
+      &s19 {series: "pgmahout_node_vip{cluster='db',node='n0'}", values: 1x1000},
+      &s20 {series: "pgmahout_synchronous_needed{cluster='db',node='n0'}", values: 1x1000},
+      &s21 {series: "pgmahout_synchronous_present{cluster='db',node='n0'}", values: 2x1000},
+      &s22 {series: "pgmahout_slot_limit_bytes{cluster='db',node='n0'}", values: 1000x1000},
+      &s23 {series: "pgmahout_slot_retained_bytes{cluster='db',node='n0',slot='n1'}", values: 10x1000},
+      &s24 {series: "up{cluster='db',node='n1',job='pgmahout'}", values: 1x1000},
+      &s25 {series: "node_uname_info{cluster='db',node='n1',job='pgmahout'}", values: 1x1000},
+      &s26 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n1'}", values: 0+5x1000},
+      &s27 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.5x1000},
+      &s28 {series: "pgmahout_node_fenced{cluster='db',node='n1'}", values: 0x1000},
+      &s29 {series: "pgmahout_node_guarded{cluster='db',node='n1'}", values: 1x1000},
+      &s30 {series: "pgmahout_node_paused{cluster='db',node='n1'}", values: 0x1000},
+      &s31 {series: "pgmahout_quorum{cluster='db',node='n1'}", values: 1x1000},
+      &s32 {series: "pgmahout_server_answers{cluster='db',node='n1'}", values: 1x1000},
+      &s33 {series: "pgmahout_node_commits{cluster='db',node='n1'}", values: 1x1000},
+      &s34 {series: "pgmahout_connections{cluster='db',node='n1'}", values: 10x1000},
+      &s35 {series: "pgmahout_connections_limit{cluster='db',node='n1'}", values: 100x1000},
+      &s36 {series: "pgmahout_pool_free{cluster='db',node='n1'}", values: 20x1000},
+      &s37 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n1'}", values: 0x1000},
+      &s38 {series: "pgmahout_pool_size{cluster='db',node='n1'}", values: 32x1000},
+      &s39 {series: "pgmahout_xid_age{cluster='db',node='n1'}", values: 1000x1000},
+      &s40 {series: "pgmahout_archive_failing{cluster='db',node='n1'}", values: 0x1000},
+      &s41 {series: "pgmahout_node_primary{cluster='db',node='n1'}", values: 0x1000},
+      &s42 {series: "pgmahout_node_streaming{cluster='db',node='n1'}", values: 1x1000},
+      &s43 {series: "pgmahout_node_vip{cluster='db',node='n1'}", values: 0x1000},
+      &s44 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n1'}", values: 0x1000},
+      &s45 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 0x1000},
+      &s46 {series: "up{cluster='db',node='n2',job='pgmahout'}", values: 1x1000},
+      &s47 {series: "node_uname_info{cluster='db',node='n2',job='pgmahout'}", values: 1x1000},
+      &s48 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n2'}", values: 0+5x1000},
+      &s49 {series: "pgmahout_disk_free_ratio{cluster='db',node='n2',directory='data'}", values: 0.5x1000},
+      &s50 {series: "pgmahout_node_fenced{cluster='db',node='n2'}", values: 0x1000},
+      &s51 {series: "pgmahout_node_guarded{cluster='db',node='n2'}", values: 1x1000},
+      &s52 {series: "pgmahout_node_paused{cluster='db',node='n2'}", values: 0x1000},
+      &s53 {series: "pgmahout_quorum{cluster='db',node='n2'}", values: 1x1000},
+      &s54 {series: "pgmahout_server_answers{cluster='db',node='n2'}", values: 1x1000},
+      &s55 {series: "pgmahout_node_commits{cluster='db',node='n2'}", values: 1x1000},
+      &s56 {series: "pgmahout_connections{cluster='db',node='n2'}", values: 10x1000},
+      &s57 {series: "pgmahout_connections_limit{cluster='db',node='n2'}", values: 100x1000},
+      &s58 {series: "pgmahout_pool_free{cluster='db',node='n2'}", values: 20x1000},
+      &s59 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n2'}", values: 0x1000},
+      &s60 {series: "pgmahout_pool_size{cluster='db',node='n2'}", values: 32x1000},
+      &s61 {series: "pgmahout_xid_age{cluster='db',node='n2'}", values: 1000x1000},
+      &s62 {series: "pgmahout_archive_failing{cluster='db',node='n2'}", values: 0x1000},
+      &s63 {series: "pgmahout_node_primary{cluster='db',node='n2'}", values: 0x1000},
+      &s64 {series: "pgmahout_node_streaming{cluster='db',node='n2'}", values: 1x1000},
+      &s65 {series: "pgmahout_node_vip{cluster='db',node='n2'}", values: 0x1000},
+      &s66 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n2'}", values: 0x1000},
+      &s67 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n2'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 3900s
@@ -79,10 +82,10 @@ tests:
   - name: the primary is gone
     interval: 5s
     input_series: [
-      *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32, *s33, *s34, *s35, *s36, *s37, *s38,
-      *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49, *s50, *s51, *s52, *s53, *s54,
-      *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s65 {series: "up{cluster='db',node='n0',job='pgmahout'}", values: 0x1000}]
+      *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39,
+      *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55,
+      *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65, *s66, *s67,
+      &s68 {series: "up{cluster='db',node='n0',job='pgmahout'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -93,9 +96,9 @@ tests:
   - name: the primary is gone for a moment
     interval: 5s
     input_series: [
-      *s65, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32, *s33, *s34, *s35, *s36, *s37,
-      *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49, *s50, *s51, *s52, *s53,
-      *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64]
+      *s68, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32, *s33, *s34, *s35, *s36, *s37, *s38,
+      *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49, *s50, *s51, *s52, *s53, *s54,
+      *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65, *s66, *s67]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 25s
@@ -103,12 +106,13 @@ tests:
   - name: the server of the primary hangs
     interval: 5s
     input_series: [
-      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s9, *s10, *s11, *s12, *s13, *s14, *s15, *s17,
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s9, *s10, *s11, *s12, *s13, *s14, *s15, *s16,
       *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32, *s33,
       *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
-      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s66 {series: "pgmahout_server_answers{cluster='db',node='n0'}", values: 0x1000},
-      &s67 {series: "pgmahout_node_primary{cluster='db',node='n0'}", values: 0x1000}]
+      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65,
+      *s66, *s67,
+      &s69 {series: "pgmahout_server_answers{cluster='db',node='n0'}", values: 0x1000},
+      &s70 {series: "pgmahout_node_primary{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -120,10 +124,11 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
-      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s68 {series: "pgmahout_node_primary{cluster='db',node='n1'}", values: 1x1000},
-      &s69 {series: "pgmahout_node_streaming{cluster='db',node='n1'}", values: 0x1000}]
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
+      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65,
+      *s66, *s67,
+      &s71 {series: "pgmahout_node_primary{cluster='db',node='n1'}", values: 1x1000},
+      &s72 {series: "pgmahout_node_streaming{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 20s
@@ -133,9 +138,9 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22,
-      &s70 {series: "up{cluster='db',node='n1',job='pgmahout'}", values: 0x1000},
-      &s71 {series: "up{cluster='db',node='n2',job='pgmahout'}", values: 0x1000}]
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23,
+      &s73 {series: "up{cluster='db',node='n1',job='pgmahout'}", values: 0x1000},
+      &s74 {series: "up{cluster='db',node='n2',job='pgmahout'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -145,7 +150,7 @@ tests:
   - name: all hosts are dark
     interval: 5s
     input_series: [
-      *s65, *s70, *s71]
+      *s68, *s73, *s74]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -156,25 +161,81 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s20, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s72 {series: "pgmahout_synchronous_present{cluster='db',node='n0'}", values: 0x1000}]
+      *s65, *s66, *s67,
+      &s75 {series: "pgmahout_synchronous_present{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 20s
         exp_samples:
           - {labels: "{alertname='CommitsWait'}", value: 0}
+  - name: no commit at the holder of the address
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s10, *s11, *s12, *s13, *s14, *s15, *s16,
+      *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      *s65, *s66, *s67,
+      &s76 {series: "pgmahout_node_commits{cluster='db',node='n0'}", values: 0x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 15s
+        exp_samples:
+          - {labels: "{alertname='ClientsCannotWrite'}", value: 0}
+  - name: no commit at another node
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      *s65, *s66, *s67,
+      &s77 {series: "pgmahout_node_commits{cluster='db',node='n1'}", values: 0x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 15s
+        exp_samples: []
+  - name: no commit at any node, and none has an address
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s76, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s77, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s44, *s45, *s46, *s47, *s48, *s49,
+      *s50, *s51, *s52, *s53, *s54, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s66, *s67,
+      &s78 {series: "pgmahout_node_commits{cluster='db',node='n2'}", values: 0x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 15s
+        exp_samples:
+          - {labels: "{alertname='ClientsCannotWrite'}", value: 0}
+  - name: a page is damaged
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64, *s65, *s66, *s67,
+      &s79 {series: "pgmahout_finding{cluster='db',node='n0',id='data.damaged',severity='warning'}", values: 1x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 310s
+        exp_samples:
+          - {labels: "{alertname='Finding'}", value: 0}
   - name: the watchdogs see no quorum
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15, *s16,
-      *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s31, *s32, *s33,
+      *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s32, *s33,
       *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
-      *s50, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s73 {series: "pgmahout_quorum{cluster='db',node='n0'}", values: 0x1000},
-      &s74 {series: "pgmahout_quorum{cluster='db',node='n1'}", values: 0x1000},
-      &s75 {series: "pgmahout_quorum{cluster='db',node='n2'}", values: 0x1000}]
+      *s50, *s51, *s52, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65, *s66,
+      *s67,
+      &s80 {series: "pgmahout_quorum{cluster='db',node='n0'}", values: 0x1000},
+      &s81 {series: "pgmahout_quorum{cluster='db',node='n1'}", values: 0x1000},
+      &s82 {series: "pgmahout_quorum{cluster='db',node='n2'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -184,10 +245,11 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s76 {series: "pgmahout_node_vip{cluster='db',node='n0'}", values: 0x1000}]
+      *s65, *s66, *s67,
+      &s83 {series: "pgmahout_node_vip{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -198,9 +260,10 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s77 {series: "pgmahout_node_vip{cluster='db',node='n1'}", values: 1x1000}]
+      *s65, *s66, *s67,
+      &s84 {series: "pgmahout_node_vip{cluster='db',node='n1'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -210,10 +273,11 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s78 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.01x1000}]
+      *s65, *s66, *s67,
+      &s85 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.01x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 20s
@@ -223,10 +287,11 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s79 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.08x1000}]
+      *s65, *s66, *s67,
+      &s86 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.08x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -238,9 +303,10 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s62, *s63, *s64,
-      &s80 {series: "pgmahout_server_answers{cluster='db',node='n2'}", values: 0x1000},
-      &s81 {series: "pgmahout_node_streaming{cluster='db',node='n2'}", values: 0x1000}]
+      *s48, *s49, *s50, *s51, *s52, *s53, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s65,
+      *s66, *s67,
+      &s87 {series: "pgmahout_server_answers{cluster='db',node='n2'}", values: 0x1000},
+      &s88 {series: "pgmahout_node_streaming{cluster='db',node='n2'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -252,8 +318,9 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s49, *s50, *s51, *s80, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s81, *s62, *s63, *s64,
-      &s82 {series: "pgmahout_node_fenced{cluster='db',node='n2'}", values: 1x1000}]
+      *s48, *s49, *s51, *s52, *s53, *s87, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s88,
+      *s65, *s66, *s67,
+      &s89 {series: "pgmahout_node_fenced{cluster='db',node='n2'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -265,8 +332,8 @@ tests:
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s81, *s62, *s63,
-      *s64]
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s88, *s65, *s66, *s67]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -277,10 +344,11 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s44, *s45, *s46, *s47, *s48, *s49,
-      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s83 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n1'}", values: 500000000.0x1000},
-      &s84 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 90x1000}]
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s46, *s47, *s48, *s49,
+      *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65,
+      *s66, *s67,
+      &s90 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n1'}", values: 500000000.0x1000},
+      &s91 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 90x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -291,8 +359,9 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s83, *s44, *s45, *s46, *s47, *s48,
-      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64]
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s90, *s46, *s47, *s48,
+      *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
+      *s65, *s66, *s67]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -303,9 +372,10 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s83, *s44, *s45, *s46, *s47, *s48,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s90, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s85 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 2x1000}]
+      *s65, *s66, *s67,
+      &s92 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 2x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -314,10 +384,11 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s86 {series: "pgmahout_slot_retained_bytes{cluster='db',node='n0',slot='n1'}", values: 900x1000}]
+      *s65, *s66, *s67,
+      &s93 {series: "pgmahout_slot_retained_bytes{cluster='db',node='n0',slot='n1'}", values: 900x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -326,11 +397,12 @@ tests:
   - name: PostgreSQL cannot archive
     interval: 5s
     input_series: [
-      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s16,
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s87 {series: "pgmahout_archive_failing{cluster='db',node='n0'}", values: 1x1000}]
+      *s65, *s66, *s67,
+      &s94 {series: "pgmahout_archive_failing{cluster='db',node='n0'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -340,10 +412,11 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s88 {series: "pgmahout_node_guarded{cluster='db',node='n1'}", values: 0x1000}]
+      *s65, *s66, *s67,
+      &s95 {series: "pgmahout_node_guarded{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -353,10 +426,11 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s89 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n1'}", values: 0x1000}]
+      *s65, *s66, *s67,
+      &s96 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 130s
@@ -366,8 +440,8 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s44, *s45, *s46, *s47, *s48, *s49, *s50,
-      *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64]
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s46, *s47, *s48, *s49, *s50, *s51,
+      *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65, *s66, *s67]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -376,11 +450,12 @@ tests:
   - name: many clients
     interval: 5s
     input_series: [
-      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s10, *s11, *s12, *s13, *s14, *s15, *s16,
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s11, *s12, *s13, *s14, *s15, *s16,
       *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s90 {series: "pgmahout_connections{cluster='db',node='n0'}", values: 95x1000}]
+      *s65, *s66, *s67,
+      &s97 {series: "pgmahout_connections{cluster='db',node='n0'}", values: 95x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -391,9 +466,10 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
+      *s32, *s33, *s34, *s35, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s91 {series: "pgmahout_pool_free{cluster='db',node='n1'}", values: 0x1000}]
+      *s65, *s66, *s67,
+      &s98 {series: "pgmahout_pool_free{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -404,9 +480,10 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
+      *s32, *s33, *s34, *s35, *s36, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s92 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n1'}", values: 20x1000}]
+      *s65, *s66, *s67,
+      &s99 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n1'}", values: 20x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -417,9 +494,9 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s92, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s32, *s33, *s34, *s35, *s36, *s99, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64]
+      *s64, *s65, *s66, *s67]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 30s
@@ -431,8 +508,8 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64,
-      &s93 {series: "pgmahout_finding{cluster='db',node='n0',id='entrance.stuck',severity='warning'}", values: 1x1000}]
+      *s64, *s65, *s66, *s67,
+      &s100 {series: "pgmahout_finding{cluster='db',node='n0',id='entrance.stuck',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -441,11 +518,12 @@ tests:
   - name: nothing is frozen
     interval: 5s
     input_series: [
-      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s15, *s16,
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s16,
       *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31, *s32,
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s94 {series: "pgmahout_xid_age{cluster='db',node='n0'}", values: 600000000.0x1000}]
+      *s65, *s66, *s67,
+      &s101 {series: "pgmahout_xid_age{cluster='db',node='n0'}", values: 600000000.0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 610s
@@ -455,12 +533,13 @@ tests:
     interval: 5s
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15, *s16,
-      *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s30, *s31, *s32, *s33,
+      *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s31, *s32, *s33,
       *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
-      *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
-      &s95 {series: "pgmahout_node_paused{cluster='db',node='n0'}", values: 1x1000},
-      &s96 {series: "pgmahout_node_paused{cluster='db',node='n1'}", values: 1x1000},
-      &s97 {series: "pgmahout_node_paused{cluster='db',node='n2'}", values: 1x1000}]
+      *s50, *s51, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65, *s66,
+      *s67,
+      &s102 {series: "pgmahout_node_paused{cluster='db',node='n0'}", values: 1x1000},
+      &s103 {series: "pgmahout_node_paused{cluster='db',node='n1'}", values: 1x1000},
+      &s104 {series: "pgmahout_node_paused{cluster='db',node='n2'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 3000s
@@ -468,11 +547,11 @@ tests:
   - name: somebody forgot to resume
     interval: 5s
     input_series: [
-      *s0, *s1, *s2, *s3, *s4, *s5, *s95, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s96, *s30, *s31,
+      *s0, *s1, *s2, *s3, *s4, *s5, *s102, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s103, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s97, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64]
+      *s48, *s49, *s50, *s51, *s104, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64, *s65, *s66, *s67]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 3700s
@@ -485,9 +564,9 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64,
-      &s98 {series: "pgmahout_last_change_timestamp_seconds{cluster='db',node='n0',from='n1',to='n0'}", values: 0x1000},
-      &s99 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 0x1000}]
+      *s64, *s65, *s66, *s67,
+      &s105 {series: "pgmahout_last_change_timestamp_seconds{cluster='db',node='n0',from='n1',to='n0'}", values: 0x1000},
+      &s106 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 60s
@@ -500,8 +579,8 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64, *s98,
-      &s100 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 2x1000}]
+      *s64, *s65, *s66, *s67, *s105,
+      &s107 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 2x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 60s
@@ -515,8 +594,8 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64, *s98, *s99,
-      &s101 {series: "pgmahout_last_change_restore{cluster='db',node='n0',moment='yesterday'}", values: 1x1000}]
+      *s64, *s65, *s66, *s67, *s105, *s106,
+      &s108 {series: "pgmahout_last_change_restore{cluster='db',node='n0',moment='yesterday'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 60s
@@ -529,8 +608,8 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64,
-      &s102 {series: "pgmahout_obstacle{cluster='db',node='n1',id='disk.hangs',hinders='failover'}", values: 1x1000}]
+      *s64, *s65, *s66, *s67,
+      &s109 {series: "pgmahout_obstacle{cluster='db',node='n1',id='disk.hangs',hinders='failover'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 15s
@@ -543,7 +622,7 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64, *s102]
+      *s64, *s65, *s66, *s67, *s109]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 5s
@@ -555,8 +634,8 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64,
-      &s103 {series: "pgmahout_finding{cluster='db',node='n0',id='backup.missing',severity='warning'}", values: 1x1000}]
+      *s64, *s65, *s66, *s67,
+      &s110 {series: "pgmahout_finding{cluster='db',node='n0',id='backup.missing',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -569,8 +648,8 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64,
-      &s104 {series: "pgmahout_finding{cluster='db',node='n0',id='logical.confirms',severity='warning'}", values: 1x1000}]
+      *s64, *s65, *s66, *s67,
+      &s111 {series: "pgmahout_finding{cluster='db',node='n0',id='logical.confirms',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -583,8 +662,8 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64,
-      &s105 {series: "pgmahout_finding{cluster='db',node='n0',id='upgrade.switching',severity='warning'}", values: 1x1000}]
+      *s64, *s65, *s66, *s67,
+      &s112 {series: "pgmahout_finding{cluster='db',node='n0',id='upgrade.switching',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -597,8 +676,8 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64,
-      &s106 {series: "pgmahout_finding{cluster='db',node='n0',id='patroni.silent',severity='warning'}", values: 1x1000}]
+      *s64, *s65, *s66, *s67,
+      &s113 {series: "pgmahout_finding{cluster='db',node='n0',id='patroni.silent',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -611,8 +690,8 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64,
-      &s107 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
+      *s64, *s65, *s66, *s67,
+      &s114 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s

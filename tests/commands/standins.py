@@ -102,6 +102,8 @@ def answer(folder, port):
         return ways_of(folder)
     if question["operation"] == "observe":
         return {"result": {"running": True, "state": state_of(name, primary)}}
+    if question["operation"] == "lease":
+        return {"result": {"taken": True}}
     if question["operation"] == "unlogged":
         return {"result": {"tables": []}}
     if question["operation"] == "given-up":

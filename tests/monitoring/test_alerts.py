@@ -28,7 +28,7 @@ SETTINGS = {"pgmahout_monitoring": "prometheus", "pgmahout_mail_server": "smtp.e
                 "ops@example.com, https://hooks.slack.com/services/T/B/X, https://hooks.example.com/KEY"}
 STEP = 5  # seconds between two values
 LENGTH = 1000  # values
-HEALTHY = {"node_fenced": 0, "node_guarded": 1, "node_paused": 0, "quorum": 1, "server_answers": 1,
+HEALTHY = {"node_fenced": 0, "node_guarded": 1, "node_paused": 0, "quorum": 1, "server_answers": 1, "node_commits": 1,
            "connections": 10, "connections_limit": 100, "pool_free": 20, "pooler_wait_seconds": 0, "pool_size": 32,
            "xid_age": 1000, "archive_failing": 0}
 OF_PRIMARY = {"synchronous_needed": 1, "synchronous_present": 2, "slot_limit_bytes": 1000}
@@ -89,6 +89,12 @@ CASES = [
     ("two hosts are dark", dark("n1", "n2"), 40, {"ClusterSilent", "HostSilent"}),
     ("all hosts are dark", dark(*NODES), 40, {"ClusterSilent", "HostSilent"}),
     ("both standbys are gone", {("synchronous_present", PRIMARY): 0}, 20, {"CommitsWait"}),
+    ("no commit at the holder of the address", {("node_commits", PRIMARY): 0}, 15, {"ClientsCannotWrite"}),
+    ("no commit at another node", {("node_commits", "n1"): 0}, 15, set()),
+    ("no commit at any node, and none has an address",
+     {("node_commits", node): 0 for node in NODES} | {("node_vip", node): None for node in NODES}, 15,
+     {"ClientsCannotWrite"}),
+    ("a page is damaged", {"finding": "data.damaged"}, 310, {"Finding"}),
     ("the watchdogs see no quorum", {("quorum", node): 0 for node in NODES}, 40, {"NoQuorum"}),
     ("nobody has the virtual IP", {("node_vip", PRIMARY): 0}, 40, {"VirtualAddress"}),
     ("two have the virtual IP", {("node_vip", "n1"): 1}, 40, {"VirtualAddress"}),

@@ -153,6 +153,10 @@ paused:
   description: Why automatic failover is paused on this node, empty when it is not.
   returned: always
   type: str
+pause_owner:
+  description: The owner of that pause, such as C(site). Empty without a pause, and for one of release 0.3.0 or older.
+  returned: always
+  type: str
 members:
   description:
     - The nodes in this node's cluster description, by name, each with C(id), C(address), C(slot_name) and the
@@ -497,6 +501,7 @@ def main():
         firewall=active_firewall(units),
         data=data_directory(module),
         paused=reason(module, "paused.json"),
+        pause_owner=(note(module, "paused.json") or {}).get("owner", ""),
         members=members(module),
         deployed=deployed(module.params["description"]),
         server=ask_server(module, superuser),

@@ -7,6 +7,7 @@ postgresql_locales: >-
   {{ postgresql_databases | selectattr('locale', 'defined') | map(attribute='locale') | unique | list }}
 postgresql_os_user: postgres
 postgresql_pauses: []
+postgresql_pause_owners: []
 postgresql_ready: true
 postgresql_restart_primary: false
 postgresql_secure_logging: true

@@ -109,6 +109,11 @@ argument_specs:
         description: >-
           The reason of the failover pause on each paused node. A pause left by an interrupted run of this role is
           ended.
+      postgresql_pause_owners:
+        type: list
+        elements: str
+        default: []
+        description: The owner of each of those pauses. An empty one is told by its reason.
       postgresql_secure_logging:
         type: bool
         default: true

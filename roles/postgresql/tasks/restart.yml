@@ -22,7 +22,7 @@
         apply: {delegate_to: localhost, become: false}
       vars:
         operation_name: pause
-        operation_words: [--reason, "{{ __postgresql_pause_reason }}"]
+        operation_words: [--owner, site, --reason, site.yml restarts the primary for its new parameters]
         operation_command: "{{ postgresql_command }}"
 
     - name: Restart the primary

@@ -128,6 +128,8 @@ __postgresql_back_query: >-
   select not pg_is_in_recovery() or exists (select from pg_stat_wal_receiver where status = 'streaming')
   or {{ inventory_hostname in postgresql_cluster.nodes | default([]) | selectattr('delay_seconds', 'defined')
   | map(attribute='name') }}
-# This reason lets a run tell a pause left by an earlier run from any other pause.
-__postgresql_pause_reason: site.yml restarts the primary for its new parameters
-__postgresql_was_left_paused: "{{ postgresql_pauses | unique | list == [__postgresql_pause_reason] }}"
+# A run ends only a pause that an earlier run has left. Releases up to 0.3.0 stored no owner, only that reason.
+__postgresql_was_left_paused: >-
+  {{ postgresql_pause_owners | unique | list == ['site']
+  or postgresql_pause_owners | select | list == []
+  and postgresql_pauses | unique | list == ['site.yml restarts the primary for its new parameters'] }}

@@ -78,8 +78,8 @@ def address_leaves_before_maintenance(trial: Trial) -> None:
         host = holder(cluster)
         cluster.on(host, "systemctl", "stop", unit)
         expect(trial, len(found := cluster.holders()) == 1 and host not in found, f"without {unit} it is on {found}")
-        remedy = told.expect_finding(trial, "entrance.closed", host, remedy=unit)
-        cluster.on(host, *remedy.removesuffix(f" on {host}").split())
+        started = wait_for(lambda: cluster.try_on(host, "systemctl", "is-active", unit) == "active", HANGS)
+        expect(trial, started, f"{unit} stays down on {host}")
         told.expect_gone(trial, "entrance.closed", host)
 
 
@@ -119,8 +119,8 @@ def address_holder_has_no_guard(trial: Trial) -> None:
     cluster = trial.cluster
     host = to_a_standby(trial)
     trial.fault(f"guard and HAProxy of {host} are stopped", lambda: cluster.on(
-        host, "sh", "-ec", "systemctl stop pgmahout-guard; systemctl stop pgmahout-proxy"))
+        host, "sh", "-ec", "systemctl stop pgmahout-heal pgmahout-guard; systemctl stop pgmahout-proxy"))
     holder(cluster, cluster.others(host))
     expect(trial, host not in cluster.holders(), f"{host} has it too")
     trial.wait_for_writes()
-    trial.repair("", "they are started", lambda: cluster.on(host, "systemctl", "start", "pgmahout-guard", "pgmahout-proxy"))
+    trial.repair("", "they are started", lambda: cluster.on(host, "systemctl", "start", "pgmahout-guard", "pgmahout-heal"))

@@ -64,7 +64,9 @@ TEST_CASE("a primary with a hanging disk stays if no failover would follow") {
   FakeNode node;
   SUBCASE("another disk hangs too") { node.sql.hanging = {"n2"}; }
   SUBCASE("a standby does not answer") { node.sql.starting = {"n1"}; }
-  SUBCASE("failover is paused") { REQUIRE(act::pause(node.context(), "a backup").has_value()); }
+  SUBCASE("failover is paused") {
+    REQUIRE(act::pause(node.context(), model::kByPerson, "a backup").has_value());
+  }
   const auto hang = hang_for(node, 60);
   CHECK_FALSE(hang.is_killed);
   CHECK_FALSE(hang.stepped_aside);

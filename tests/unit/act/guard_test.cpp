@@ -205,7 +205,9 @@ TEST_CASE("a primary is started, however much it replays, where a takeover could
       [](FakeNode& node) { node.sql.silent = true; },
       [](FakeNode& node) { node.cluster.replication.synchronous = model::Synchronous::off; },
       [](FakeNode& node) { node.cluster.replication.durability = model::Durability::preferred; },
-      [](FakeNode& node) { REQUIRE(act::pause(node.context(), "work").has_value()); }};
+      [](FakeNode& node) {
+        REQUIRE(act::pause(node.context(), model::kByPerson, "work").has_value());
+      }};
   for (const auto& doubt : doubts) {
     FakeNode node;
     crash_with_backlog(node, 64);

@@ -14,9 +14,9 @@ TEST_CASE("a pause lasts until it is lifted") {
   FakeNode node;
   const auto context = node.context();
   CHECK_FALSE(act::is_paused(context));
-  CHECK(*act::pause(context, "a new switch"));
+  CHECK(*act::pause(context, model::kByPerson, "a new switch"));
   CHECK(act::is_paused(context));
-  CHECK_FALSE(*act::pause(context, "another reason"));
+  CHECK_FALSE(*act::pause(context, model::kByPerson, "another reason"));
   CHECK((**act::read_pause(context)).reason == "a new switch");
   CHECK(act::report_self(context).pause->reason == "a new switch");
   CHECK(*act::resume(context));
@@ -24,10 +24,26 @@ TEST_CASE("a pause lasts until it is lifted") {
   CHECK_FALSE(*act::resume(context));
 }
 
+TEST_CASE("a pause keeps its first owner, whatever its reason says") {
+  FakeNode node;
+  REQUIRE(act::pause(node.context(), model::kByPerson, "the primary restarts in place"));
+  REQUIRE(act::pause(node.context(), model::kByRestart, "the primary restarts in place"));
+  CHECK(act::is_paused_by(node.context(), model::kByPerson));
+}
+
+TEST_CASE("a pause that an older release has left gets its owner from its reason") {
+  const auto owner = [](const std::string& reason) {
+    return model::parse_pause(R"({"since":"","reason":")" + reason + "\"}").owner;
+  };
+  CHECK(owner("the primary restarts in place") == model::kByRestart);
+  CHECK(owner("the cluster goes back to 2026-01-01") == model::kByRestore);
+  CHECK(owner("a new switch") == model::kByPerson);
+}
+
 TEST_CASE("a pause fails if its record cannot be written") {
   FakeNode node;
   node.store.full = true;
-  CHECK_FALSE(act::pause(node.context(), "why"));
+  CHECK_FALSE(act::pause(node.context(), model::kByPerson, "why"));
   CHECK_FALSE(act::is_paused(node.context()));
 }
 
@@ -40,7 +56,7 @@ TEST_CASE("an unreadable pause record still counts as a pause") {
 
 TEST_CASE("no standby is promoted during a pause") {
   FakeNode node;
-  REQUIRE(act::pause(node.context(), ""));
+  REQUIRE(act::pause(node.context(), model::kByPerson, ""));
   const auto done = act::automatic_failover(node.context(), {.node_id = 1, .new_main_id = 0});
   REQUIRE_FALSE(done);
   CHECK(done.error().kind == model::ErrorKind::refused);
@@ -73,7 +89,7 @@ TEST_CASE("no silent host is detached during a pause") {
     FakeNode node;
     node.watchdog.status = "LEADER";
     const auto context = node.context();
-    if (paused) REQUIRE(act::pause(context, ""));
+    if (paused) REQUIRE(act::pause(context, model::kByPerson, ""));
     act::LostHostDetacher(context).poll({1});
     return std::ranges::any_of(
         node.shell.ran, [](const auto& line) { return line.starts_with("pcp_detach_node"); });

@@ -33,7 +33,7 @@ TEST_CASE_FIXTURE(TroubledNode, "a trouble ends when the node no longer does tha
     check_ends(model::kEntranceTrouble, [&] { cluster.entrance.hook.clear(); });
   }
   SUBCASE("HAProxy is turned off") {
-    check_ends(model::kDoorTrouble, [&] { cluster.proxy.wanted = false; });
+    check_ends(model::kHandoverTrouble, [&] { cluster.proxy.wanted = false; });
   }
   SUBCASE("PgBouncer is turned off") {
     check_ends(model::kLookupTrouble, [&] { cluster.pooler.wanted = false; });

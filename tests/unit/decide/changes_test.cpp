@@ -311,3 +311,10 @@ TEST_CASE("a standby without a position is not reported as 0 bytes behind") {
   CHECK(near.id == "candidate.near");
   CHECK(near.evidence == "n1 has not reported its position yet");
 }
+
+TEST_CASE("a switchover passes over a standby that no port would lead to") {
+  Reported reported;
+  reported.node(1).troubles = {{.topic = model::kHandoverTrouble, .what = "shut in"}};
+  CHECK(switchover_of(reported).to == "n2");
+  CHECK(is_missing(switchover_of(reported, "n1"), "clients would reach it"));
+}

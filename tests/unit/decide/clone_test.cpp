@@ -135,3 +135,20 @@ TEST_CASE("a clone is proposed when all of its nodes can be copied to") {
   CHECK_FALSE(lost.allowed());
   CHECK(lost.nothing_to_do.empty());
 }
+
+TEST_CASE(
+    "--replace copies an unreadable data directory, and a streaming standby with a damaged page") {
+  auto seen = our_cluster();
+  SUBCASE("unreadable") {
+    seen.existing_data = ExistingData::unreadable;
+    CHECK(refused(seen, {}));
+    CHECK(decide::decide_clone(seen, {.replace = true})->action == CloneAction::copy);
+  }
+  SUBCASE("damaged") {
+    seen.postmaster_runs = true;
+    seen.server = standby("192.0.2.1");
+    seen.server->is_damaged = true;
+    CHECK(decide::decide_clone(seen, {})->action == CloneAction::nothing);
+    CHECK(decide::decide_clone(seen, {.replace = true})->action == CloneAction::stop_and_copy);
+  }
+}

@@ -128,6 +128,19 @@ TEST_CASE("an isolated primary is fenced, a hung one is stopped, a standby neith
   CHECK(action(9000, 9000, false) == VitalAction::nothing);
 }
 
+TEST_CASE("a silent primary that writes WAL is not ended") {
+  const auto action = [](std::int64_t wal_still_ms) {
+    return decide::decide_vital({.silent_ms = 600000,
+                                 .was_primary = true,
+                                 .may_serve = true,
+                                 .wal_still_ms = wal_still_ms},
+                                {.silence_ms = 3000, .isolation_ms = 500})
+        .action;
+  };
+  CHECK(action(19999) == VitalAction::nothing);
+  CHECK(action(20000) == VitalAction::end);
+}
+
 TEST_CASE("a primary that no standby has found yet is given time, unless it commits alone") {
   const decide::GuardLimits patience{.isolation_ms = 500, .to_be_found_ms = 15500};
   const auto action = [&](std::int64_t isolated, bool found) {

@@ -53,6 +53,15 @@ TEST_CASE("each obstacle to a failover is named as its cause") {
     reported.node(0).troubles = {{.topic = model::kLoginsTrouble, .what = "locked"}};
     cause = "locked";
   }
+  SUBCASE("clients cannot write, and none has come") {
+    reported.node(0).troubles = {{.topic = model::kServerTrouble, .what = "commits wait"}};
+    cause = "clients cannot write";
+  }
+  SUBCASE("no port would lead to any standby") {
+    reported.node(1).troubles =
+        reported.node(2).troubles = {{.topic = model::kHandoverTrouble, .what = "shut in"}};
+    cause = "shut in";
+  }
   SUBCASE("it cannot vote") {
     reported.node(1).watchdog = std::unexpected(model::Error{});
     cause = "no quorum";

@@ -229,3 +229,24 @@ TEST_CASE("a delayed standby keeps its past if it has not replayed what diverged
   facts.control->min_recovery = {{1}, {501}};
   CHECK(action_for(facts) == RejoinAction::rewind);
 }
+
+TEST_CASE("a stuck node is copied, and its data are kept unless the primary has all of them") {
+  const auto keeps = [](decide::RejoinFacts facts) {
+    facts.is_stuck = true;
+    facts.policy = Rejoin::clone;
+    CHECK(action_for(facts) == RejoinAction::clone);
+    return decide::may_hold_only_copy(facts);
+  };
+  CHECK_FALSE(keeps(stopped(true, 400)));
+  CHECK(keeps(stopped(true, 600)));
+  CHECK(keeps(stopped(false, 400)));
+}
+
+TEST_CASE("a node without a readable control file is copied only from a primary beyond doubt") {
+  auto facts = seen_primary();
+  facts.is_unreadable = true;
+  facts.policy = Rejoin::clone;
+  CHECK(action_for(facts) == RejoinAction::clone);
+  facts.primary.elected = false;
+  CHECK(is_refused(facts, "promoted by hand"));
+}

@@ -321,3 +321,40 @@ TEST_CASE("a Pgpool-II without a free session is reported") {
   reported.node(1).pool_free = 0;
   CHECK(severity_of(judged(reported), "pgpool.full", "n1") == Severity::warning);
 }
+
+TEST_CASE("a closed port is critical where clients come, and a warning elsewhere") {
+  const model::Trouble door{.topic = model::kDoorTrouble,
+                            .what = "no client can commit at port 6432"};
+  Reported reported;
+  reported.node(1).troubles = {door};
+  CHECK(severity_of(judged(reported), "entrance.closed", "n1") == Severity::warning);
+  CHECK(worst(judged(reported)) == Severity::warning);
+  reported.node(0).troubles = {door};
+  CHECK(severity_of(judged(reported), "clients.cannot_write", "n0") == Severity::critical);
+}
+
+TEST_CASE("a primary at which nobody commits is named once, with its ports") {
+  Reported reported;
+  for (int id = 0; id < 3; ++id)
+    reported.node(id).troubles = {{.topic = model::kDoorTrouble, .what = "closed"}};
+  reported.node(0).troubles.push_back({.topic = model::kServerTrouble, .what = "commits wait"});
+  const auto status = judged(reported);
+  REQUIRE(status.findings.size() == 1);
+  CHECK(status.findings.front().what ==
+        "no client can commit at the ports 5432 and 9999: commits wait");
+}
+
+TEST_CASE("without a primary all ports are named, whichever has failed first") {
+  Reported reported;
+  reported.stop(0);
+  reported.node(1).troubles = {{.topic = model::kDoorTrouble, .what = "closed"}};
+  CHECK(std::ranges::count(judged(reported).findings,
+                           "no client can commit at the ports 5432 and 9999: there is no primary",
+                           &model::Finding::what) == 1);
+}
+
+TEST_CASE("a primary with a damaged page should be switched over") {
+  Reported reported;
+  reported.node(0).troubles = {{.topic = model::kPagesTrouble, .what = "a damaged page"}};
+  CHECK(judged(reported).findings.at(0).next.starts_with("pgmahout switchover"));
+}

@@ -1,5 +1,7 @@
 #include "access.hpp"
 
+#include <unistd.h>
+
 #include <filesystem>
 #include <iostream>
 
@@ -9,6 +11,7 @@
 #include "model/deployed.hpp"
 #include "observe/load_description.hpp"
 #include "ports/agent/client.hpp"
+#include "ports/agent/lease_order.hpp"
 #include "ports/local/network_devices.hpp"
 
 namespace pgmahout::cli {
@@ -62,13 +65,39 @@ model::Result<void> Access::open_here() {
 }
 
 model::Reports Access::poll(std::stop_token stop, ports::Duration patience) {
+  const auto begun = clock_.now();
   auto reports = agent::ask_status(reach(), runner_, cluster_,
                                    ports::Deadline(clock_, patience, std::move(stop)));
   std::call_once(settled_, [&] {
     for (const auto& sentence : model::take_deployed_settings(cluster_, reports))
       std::cerr << "pgmahout: " << sentence << "\n";
   });
+  const std::scoped_lock lock(poll_mutex_);
+  polled_ = begun;
+  answered_.clear();
+  for (const auto& report : reports.nodes) answered_.push_back(report.has_value());
   return reports;
+}
+
+model::Result<model::ChangeResult> Access::alone(
+    const std::string& purpose, const std::stop_token& stop,
+    const std::function<model::Result<model::ChangeResult>()>& make) {
+  agent::LeaseWish wish{.owner = std::to_string(getpid()) + " " + ports::timestamp(clock_),
+                        .purpose = "pgmahout " + purpose,
+                        .looked = polled_,
+                        .ask = [&](const model::Node& node, const agent::LeaseRequest& request,
+                                   const ports::Deadline& deadline) {
+                          return agent::call(reach(), node, to_wire(request), deadline);
+                        }};
+  for (const auto& node : cluster_.nodes)
+    if (answered_.empty() || answered_.at(static_cast<std::size_t>(node.id)))
+      wish.nodes.push_back(&node);
+  model::Result<model::ChangeResult> result;
+  const auto taken =
+      agent::with_lease(wish, runner_, ports::Deadline(clock_, std::chrono::minutes{1}, stop),
+                        [&] { result = make(); });
+  if (!taken) return std::unexpected(taken.error());
+  return result;
 }
 
 agent::Reach Access::reach() {

@@ -7,6 +7,7 @@
 
 #include "controller/agent/reach.hpp"
 #include "controller/inventory/load.hpp"
+#include "controller/model/change.hpp"
 #include "model/node_report.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/task_runner.hpp"
@@ -38,6 +39,12 @@ class Access {
   /// call updates cluster() with the settings that the nodes actually run with.
   [[nodiscard]] model::Reports poll(std::stop_token stop,
                                     ports::Duration patience = ports::Duration{5000});
+  /// Makes a change under the cluster's lease. Refused if another change has been at work since the
+  /// last poll began.
+  [[nodiscard]] model::Result<model::ChangeResult> alone(
+      const std::string& purpose, const std::stop_token& stop,
+      const std::function<model::Result<model::ChangeResult>()>& make);
+
   [[nodiscard]] ports::Clock& clock() { return clock_; }
   [[nodiscard]] ports::TaskRunner& runner() { return runner_; }
 
@@ -52,6 +59,9 @@ class Access {
   ports::SystemClock clock_;
   ports::MachineShell shell_;
   ports::ThreadRunner runner_;
+  std::mutex poll_mutex_;
+  ports::TimePoint polled_ = clock_.now();
+  std::vector<bool> answered_;  // in the last poll, by id
 };
 
 }  // namespace pgmahout::cli

@@ -85,10 +85,11 @@ class Clone {
         deadline_(access.clock(), std::chrono::seconds(options.deadline_seconds), stop_.token()) {}
 
   [[nodiscard]] model::ExitCode run() {
-    const auto primary = decide::sole_primary(
-        agent::ask_servers(access_.reach(), access_.runner(), access_.cluster(),
-                           deadline_.within(kClonePlanTimeout)),
-        access_.cluster().replication, options_.from);
+    auto seen = agent::ask_servers(access_.reach(), access_.runner(), access_.cluster(),
+                                   deadline_.within(kClonePlanTimeout));
+    if (options_.replace)
+      decide::excuse_replaced(options_.nodes, access_.cluster().replication, seen);
+    const auto primary = decide::sole_primary(seen, access_.cluster().replication, options_.from);
     const auto forecasts = primary ? foresee(*primary) : std::vector<decide::CloneForecast>{};
     if (deadline_.stopped()) return model::ExitCode::interrupted;
     const Change change{.proposal = decide::propose_clone(access_.cluster(), primary, forecasts,

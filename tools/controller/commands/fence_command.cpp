@@ -54,9 +54,14 @@ model::ExitCode fence(const FenceOptions& options) {
       .question = question_of(options.node, beside),
       .make =
           [&] {
-            return send_to_node(options, **access, request_to_hold(options.reason, beside),
-                                ports::Deadline((*access)->clock(), kFenceTimeout, stop.token()),
-                                options.node + " is down until pgmahout unfence " + options.node);
+            const auto hold = [&] {
+              return send_to_node(options, **access, request_to_hold(options.reason, beside),
+                                  ports::Deadline((*access)->clock(), kFenceTimeout, stop.token()),
+                                  options.node + " is down until pgmahout unfence " + options.node);
+            };
+            // A second writer is stopped without waiting for anything.
+            if (beside != nullptr) return hold();
+            return (*access)->alone("fence " + options.node, stop.token(), hold);
           },
       .stop = stop.token()};
   return confirm_and_apply(options.change, change);

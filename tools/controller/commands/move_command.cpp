@@ -5,6 +5,7 @@
 #include "controller/agent/ask_agents.hpp"
 #include "controller/decide/changes/move_proposal.hpp"
 #include "ports/agent/move_request.hpp"
+#include "ports/agent/pause_order.hpp"
 #include "ports/signal_stop.hpp"
 
 namespace pgmahout::cli {
@@ -30,7 +31,7 @@ class Mover {
   [[nodiscard]] model::Result<model::ChangeResult> away(const model::Node& primary,
                                                         bool has_begun) {
     print_step(options_.change, "pausing automatic failover");
-    auto done = order_others(nullptr, {{"operation", "pause"}, {"reason", model::kMoving}});
+    auto done = pause_all();
     const bool is_paused = done.has_value();
     if (done) {
       print_step(options_.change, "stopping " + primary.name);
@@ -84,6 +85,17 @@ class Mover {
     return {};
   }
 
+  [[nodiscard]] model::Result<void> pause_all() {
+    const auto owners =
+        ports::at_once(access_.runner(), access_.cluster().nodes, [&](const model::Node& node) {
+          return agent::order_pause([&](const auto& request) { return order(node, request); },
+                                    {.reason = model::kMoving, .owner = model::kByMove});
+        });
+    for (const auto& owner : owners)
+      if (!owner) return std::unexpected(owner.error());
+    return {};
+  }
+
   // A pause of the user's own stays.
   [[nodiscard]] model::Result<void> end_own_pauses() {
     const auto reports = access_.poll(stop_);
@@ -91,7 +103,7 @@ class Mover {
     for (const auto& node : access_.cluster().nodes) {
       const auto& report = reports.at(node.id);
       auto ended = model::without_value(report);
-      if (report && report->pause && report->pause->reason == model::kMoving)
+      if (report && report->pause && report->pause->owner == model::kByMove)
         ended = model::without_value(order(node, {{"operation", "resume"}}));
       if (done) done = ended;
     }
@@ -143,9 +155,11 @@ model::ExitCode move_cluster(const MoveOptions& options) {
                       : "Stop this cluster? Nobody can write until you promote the replica.",
       .make =
           [&] {
-            if (options.undo) return mover.back(stopped);
-            return mover.away(stopped == nullptr ? *evidence.primary : *stopped,
-                              stopped != nullptr);
+            return (*access)->alone("move", stop.token(), [&] {
+              if (options.undo) return mover.back(stopped);
+              return mover.away(stopped == nullptr ? *evidence.primary : *stopped,
+                                stopped != nullptr);
+            });
           },
       .stop = stop.token(),
       .word = options.replica_is_gone ? "gone" : ""};

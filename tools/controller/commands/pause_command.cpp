@@ -4,6 +4,7 @@
 #include "commands.hpp"
 #include "controller/decide/changes/pause_proposal.hpp"
 #include "decide/status/evidence.hpp"
+#include "ports/agent/pause_order.hpp"
 #include "ports/signal_stop.hpp"
 
 namespace pgmahout::cli {
@@ -15,6 +16,7 @@ constexpr ports::Duration kPauseTimeout{5000};
 struct PauseOptions {
   ChangeOptions change;
   std::string reason;
+  std::string owner = model::kByPerson;
   bool pause = true;
 };
 
@@ -29,11 +31,14 @@ model::Error not_everywhere(const std::vector<std::string>& missed, std::size_t 
 
 model::Result<model::ChangeResult> send_to_all(const PauseOptions& options, Access& access,
                                                const ports::Deadline& deadline) {
-  nlohmann::json request{{"operation", options.pause ? "pause" : "resume"}};
-  if (options.pause) request["reason"] = options.reason;
   const auto& nodes = access.cluster().nodes;
   const auto answers = ports::at_once(access.runner(), nodes, [&](const model::Node& node) {
-    return agent::call(access.reach(), node, request, deadline);
+    const auto send = [&](const nlohmann::json& request) {
+      return agent::call(access.reach(), node, request, deadline);
+    };
+    if (!options.pause) return model::without_value(send({{"operation", "resume"}}));
+    return model::without_value(
+        agent::order_pause(send, {.reason = options.reason, .owner = options.owner}));
   });
   std::vector<std::string> missed;
   for (std::size_t index = 0; index < nodes.size(); ++index) {
@@ -74,6 +79,8 @@ void add_pause(CLI::App& app, Action& action) {
   const auto options = std::make_shared<PauseOptions>();
   add_change_options(*command, options->change);
   command->add_option("--reason", options->reason, "Reason to show in pgmahout status");
+  // For site.yml.
+  command->add_option("--owner", options->owner)->group("");
   command->callback([options, &action] { action = [options] { return pause(*options); }; });
 }
 

@@ -44,9 +44,13 @@ class Restart {
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
     const decide::RestartRequest request{access_.cluster(), reports, options_.nodes,
                                          options_.in_place};
+    const auto restart = [&] {
+      const auto mute = decide::servers_to_revive(request);
+      return mute.empty() ? make(decide::restart_order(request), reports) : revive(mute);
+    };
     const Change change{.proposal = propose(request),
                         .question = "Restart PostgreSQL on these nodes, one at a time?",
-                        .make = [&] { return make(decide::restart_order(request), reports); },
+                        .make = [&] { return access_.alone("restart", stop_.token(), restart); },
                         .stop = stop_.token()};
     return confirm_and_apply(options_.change, change);
   }
@@ -57,6 +61,7 @@ class Restart {
   // Rehearses on every node first, so that a problem does not surface halfway through.
   [[nodiscard]] model::Proposal propose(const decide::RestartRequest& request) {
     auto proposal = decide::propose_restart(request);
+    if (!decide::servers_to_revive(request).empty()) return proposal;
     const auto order = decide::restart_order(request);
     for (const auto* node : order.standbys) rehearse_at(access_, *node, stop_.token(), proposal);
     if (order.primary == nullptr) return proposal;
@@ -83,6 +88,21 @@ class Restart {
                                  .primary = primary->name};
     return options_.in_place ? restart_in_place(*order.primary, begun)
                              : restart_primary_by_switchover(order, begun);
+  }
+
+  [[nodiscard]] model::Result<model::ChangeResult> revive(
+      const std::vector<const model::Node*>& nodes) {
+    std::vector<std::string> names;
+    for (const auto* node : nodes) {
+      print_step(options_.change, "restarting " + node->name);
+      const auto answer =
+          agent::call(access_.reach(), *node, {{"operation", "revive"}},
+                      ports::Deadline(access_.clock(), kRestartTimeout, stop_.token()));
+      if (!answer) return std::unexpected(with_rest(answer.error(), node->name, !names.empty()));
+      names.push_back(node->name);
+    }
+    return model::ChangeResult{.what = decide::listed(names, "admits", "admit") +
+                                       " logins again; no other node was restarted"};
   }
 
   [[nodiscard]] model::Result<model::ChangeResult> restart_in_place(const model::Node& primary,

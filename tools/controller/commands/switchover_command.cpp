@@ -81,6 +81,10 @@ class Switchover {
   [[nodiscard]] model::Result<model::ChangeResult> make() {
     if (moment_)
       if (const auto ready = wait_and_check_again(); !ready) return std::unexpected(ready.error());
+    return access_.alone("switchover", stop_.token(), [&] { return order(); });
+  }
+
+  [[nodiscard]] model::Result<model::ChangeResult> order() {
     const auto begun = access_.clock().now();
     const ports::Deadline deadline(access_.clock(), agent::kSwitchoverTimeout, stop_.token());
     const auto& proposal = change_.proposal;

@@ -284,11 +284,20 @@ class UpgradeRun {
     return done;
   }
 
+  // The other phases take hours and stop no server that clients use, so they leave the lease free.
+  [[nodiscard]] Done switch_alone(int version) {
+    std::ignore = access_.poll(stop_.token());
+    return model::without_value(access_.alone("upgrade", stop_.token(), [&] {
+      const auto done = switch_to(version);
+      return done ? model::Result<model::ChangeResult>{} : std::unexpected(done.error());
+    }));
+  }
+
   [[nodiscard]] Done run_phase(UpgradePhase phase) {
     if (phase == UpgradePhase::prepare) return prepare();
     if (phase == UpgradePhase::rehearse) return order(primary_, "rehearse");
-    if (phase == UpgradePhase::switch_over) return switch_to(record_.to);
-    if (phase == UpgradePhase::back) return switch_to(record_.from);
+    if (phase == UpgradePhase::switch_over) return switch_alone(record_.to);
+    if (phase == UpgradePhase::back) return switch_alone(record_.from);
     if (phase != UpgradePhase::build) return end();
     auto done = order(primary_, "build");
     summary_ = fmt::format("PostgreSQL {} follows {}; next: pgmahout upgrade rehearse", record_.to,

@@ -95,11 +95,12 @@ class WholeRestore {
     const auto reports = access_.poll(stop_.token());
     const auto& cluster = access_.cluster();
     stage_ = decide::remaining_stage(cluster, reports, moment_);
-    Change change{.proposal = decide::propose_restore(cluster, reports, moment_, options_.node),
-                  .question = "Restore " + cluster.name + " to " + moment_ + "?",
-                  .make = [&] { return make(); },
-                  .stop = stop_.token(),
-                  .word = cluster.name};
+    Change change{
+        .proposal = decide::propose_restore(cluster, reports, moment_, options_.node),
+        .question = "Restore " + cluster.name + " to " + moment_ + "?",
+        .make = [&] { return access_.alone("restore", stop_.token(), [&] { return make(); }); },
+        .stop = stop_.token(),
+        .word = cluster.name};
     auto& proposal = change.proposal;
     if (!options_.original.empty()) {
       proposal.command = "copy";

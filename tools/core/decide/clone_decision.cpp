@@ -14,6 +14,8 @@ namespace {
 constexpr std::array<const char*, 4> kActions{"nothing", "start", "copy", "stop and copy"};
 
 model::Result<CloneDecision> about_running(const CloneFacts& facts, const CloneRequest& request) {
+  if (streams_from_primary(facts) && request.replace && facts.server->is_damaged)
+    return CloneDecision{CloneAction::stop_and_copy, "it has seen a damaged page; replace it"};
   if (streams_from_primary(facts))
     return CloneDecision{CloneAction::nothing, "it is a standby that streams from this primary"};
   if (facts.server && !facts.server->in_recovery)
@@ -35,6 +37,13 @@ model::Result<CloneDecision> about_stopped(const CloneFacts& facts, const CloneR
   if (request.start)
     return CloneDecision{CloneAction::start, "a stopped standby lies here; start it"};
   return CloneDecision{CloneAction::nothing, "a stopped standby of this cluster lies here"};
+}
+
+model::Result<CloneDecision> about_unreadable(const CloneRequest& request) {
+  if (request.replace)
+    return CloneDecision{CloneAction::copy, "set the unreadable data directory aside, and copy"};
+  return refuse("the control file of the data directory cannot be read",
+                "to set the directory aside and copy afresh: --replace");
 }
 
 }  // namespace
@@ -71,6 +80,7 @@ model::Result<CloneDecision> decide_clone(const CloneFacts& facts, const CloneRe
   if (facts.postmaster_runs) return about_running(facts, request);
   model::Result<CloneDecision> decision = CloneDecision{CloneAction::copy, "nothing is in the way"};
   if (facts.existing_data == ExistingData::cluster) decision = about_stopped(facts, request);
+  if (facts.existing_data == ExistingData::unreadable) decision = about_unreadable(request);
   if (decision && decision->action == CloneAction::copy && facts.is_mount_point)
     return refuse("the data directory is a mount point, so a finished copy cannot be renamed in",
                   "use a directory below the mount point as data directory, as PostgreSQL's own "

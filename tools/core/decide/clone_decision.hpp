@@ -11,7 +11,7 @@
 namespace pgmahout::decide {
 
 /// The content of the data directory that a clone would replace.
-enum class ExistingData : std::uint8_t { nothing, other_files, cluster };
+enum class ExistingData : std::uint8_t { nothing, other_files, cluster, unreadable };
 
 /// The observed state of the standby and of the primary.
 struct CloneFacts {

@@ -37,8 +37,12 @@ std::string reason_to_leave_running(const model::NodeState& lost,
                                     const model::Observation& observation,
                                     const model::Replication& replication) {
   const auto& nodes = observation.nodes;
-  if (lost.accepts_writes() && std::ranges::none_of(nodes, &model::NodeState::is_candidate))
+  constexpr std::string_view kStartingOrStopping = "57P03";
+  const bool has_no_candidate = std::ranges::none_of(nodes, &model::NodeState::is_candidate);
+  if (lost.accepts_writes() && has_no_candidate)
     return lost.name + " accepts writes, and no standby answers";
+  if (lost.silence && lost.silence->sqlstate == kStartingOrStopping && has_no_candidate)
+    return lost.name + " is starting or stopping, and no standby answers";
   if (!lost.rejects) return "";
   if (std::ranges::count_if(nodes, &model::NodeState::rejects) == 1 &&
       !too_few_standbys(observation, lost.id, replication))

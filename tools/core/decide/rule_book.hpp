@@ -106,6 +106,12 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "the data on {node} belongs to another version of PostgreSQL",
      "the log: database files are incompatible with server", "it does not start",
      "run site.yml to install the inventory's version on {node}"},
+    {"data.damaged", "data.damaged", model::Severity::warning, "{node} has a damaged page",
+     "a checksum has failed there, by pg_stat_database; pg_stat_reset() in that database dismisses "
+     "it",
+     "queries that need the page fail there, and a failover prefers another standby",
+     "pgmahout-heal copies {node} afresh while the others confirm commits; by hand: pgmahout clone "
+     "{node} --replace"},
     {"server.corrupt", "", model::Severity::critical, "PostgreSQL on {node} found damaged data",
      "the log: PANIC, or an invalid page", "the damaged data is lost on this node",
      "check its disk; pgmahout clone copies {node} again from a healthy primary"},
@@ -114,6 +120,12 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "the log: hot standby is not possible because of insufficient parameter settings",
      "replay waits, or the server has stopped",
      "run site.yml to give all nodes the same settings, then pgmahout restart {node}"},
+    {"node.stuck", "node.stuck", model::Severity::critical, "{node} does not come back by itself",
+     "pgmahout-heal has restarted its server, and has copied it or may not; nothing has moved "
+     "since",
+     "it stays out until a person acts",
+     "the cause may lie outside its data: pgmahout diagnose {node}; site.yml renders its files "
+     "again"},
     {"server.start_failed", "", model::Severity::warning, "PostgreSQL on {node} does not start",
      "systemd reports its unit as failed; the last lines of the log are shown",
      "{node} is out of the cluster until it starts",
@@ -268,6 +280,11 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "bring {node} back now, or raise max_slot_wal_keep_size"},
     {"slot.inactive", "slot.inactive", model::Severity::note, "the primary keeps WAL for {node}",
      "its slot is not in use", "the WAL takes space until the node is back", "bring {node} back"},
+    {"server.locked", "server.locked", model::Severity::warning,
+     "logins to PostgreSQL on {node} wait for a lock", "the titles of its backends",
+     "pgmahout uses template1 meanwhile, but Pgpool-II and Patroni log in to postgres only",
+     "end the transaction on the primary that holds a catalog, or that a VACUUM FULL waits for: "
+     "see pg_locks"},
     {"server.rejects", "server.rejects", model::Severity::warning,
      "PostgreSQL on {node} is alive, but answers pgmahout with an error", "the error is shown",
      "a failover can neither compare nor promote {node}",
@@ -374,11 +391,24 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "the node can neither vote nor be promoted",
      "systemctl status pgmahout-patroni on {node}; if it hangs, systemctl restart "
      "pgmahout-patroni"},
+    {"clients.cannot_write", "clients.cannot_write", model::Severity::critical,
+     "clients cannot write at {node}",
+     "pgmahout-heal's own login and commit have failed for 6 s: at the primary, at the holder of "
+     "the address, or at every node",
+     "clients of the ports that are named fail or wait",
+     "pgmahout-heal restarts the part that fails, the address moves, and the primary changes; if "
+     "this lasts a minute: pgmahout diagnose --all"},
     {"entrance.closed", "entrance.closed", model::Severity::warning, "{node} lets no client in",
-     "its HAProxy or PgBouncer has not answered its guard for 5 s",
-     "clients that list it lose time, and the address cannot move there",
-     "systemctl start pgmahout-proxy pgmahout-pooler on {node}; their journals say why they "
-     "stopped"},
+     "pgmahout-heal's own login and commit have failed for 6 s at one of its ports",
+     "clients that list it lose time, and the address does not move there",
+     "pgmahout-heal restarts the part that fails; journalctl -u pgmahout-heal on {node} says what "
+     "it has tried"},
+    {"entrance.untested", "entrance.untested", model::Severity::warning,
+     "commits cannot be tested at a port of {node}",
+     "the role of pgmahout_pgpool_user is turned away there, or PgBouncer is too busy with other "
+     "clients",
+     "a fault of that port would be neither reported nor repaired",
+     "let that role into the database postgres from the nodes and from HAProxy, and run site.yml"},
     {"entrance.stuck", "entrance.stuck", model::Severity::warning,
      "{node} cannot move the clients' address", "ip or the hook has failed or hung there",
      "clients may be sent to a host that is gone; failovers do not wait for it",
@@ -431,6 +461,10 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "a look at it four times a minute",
      "while {node} is primary, every rewind, copy and backup fails",
      "move them out of the data directory, or chown them to postgres"},
+    {"data.kept", "data.kept", model::Severity::note, "{node} keeps an old data directory",
+     "a new copy has set it aside, because nothing showed that the primary has all of its commits",
+     "it takes disk space",
+     "remove it when pgmahout history shows no loss, or you have saved what you need"},
     {"node.versions", "node.versions", model::Severity::warning,
      "the nodes have different versions of pgmahout", "the version that each agent reports",
      "they may not understand one another", "run site.yml"},

@@ -10,6 +10,7 @@ std::string to_text(const Fence& fence) {
                         {"released", fence.released},  {"held", fence.held},
                         {"gives_way", fence.gives_way}};
   if (fence.needs_copy) record["needs_copy"] = true;
+  if (fence.is_stuck) record["is_stuck"] = true;
   return to_line(record) + "\n";
 }
 
@@ -27,7 +28,8 @@ Fence parse_fence(const std::string& text) {
             .released = record.value("released", false),
             .held = record.value("held", false),
             .gives_way = record.value("gives_way", false),
-            .needs_copy = record.value("needs_copy", false)};
+            .needs_copy = record.value("needs_copy", false),
+            .is_stuck = record.value("is_stuck", false)};
   } catch (const nlohmann::json::exception&) {
     return {.reason = "its record cannot be read", .operation = "", .since = ""};
   }

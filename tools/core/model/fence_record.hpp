@@ -21,6 +21,8 @@ struct Fence {
       false;  ///< its data will be replaced by the next primary's, whatever they contain
   /// Its WAL is not what its timeline's number says, so only a new copy makes it a standby.
   bool needs_copy = false;
+  /// Its server makes no progress with these data, so the next rejoin copies them afresh.
+  bool is_stuck = false;
 
   /// Whether its server may start again only as a standby.
   [[nodiscard]] bool keeps_down() const { return held || needs_copy || (!isolated && !released); }

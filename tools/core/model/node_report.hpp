@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/error.hpp"
@@ -130,7 +131,16 @@ inline constexpr const char* kDiskTrouble = "disk";
 inline constexpr const char* kFilesTrouble = "files";
 inline constexpr const char* kLoginsTrouble = "logins";
 inline constexpr const char* kPutBackTrouble = "put-back";
-inline constexpr const char* kDoorTrouble = "door";
+inline constexpr const char* kDoorTrouble = "door";      ///< no commit at one of its client ports
+inline constexpr const char* kServerTrouble = "server";  ///< no commit at its server's own port
+inline constexpr const char* kReadersTrouble = "readers";
+inline constexpr const char* kHandoverTrouble = "handover";
+inline constexpr const char* kUntestedTrouble = "untested";
+inline constexpr const char* kLockedTrouble = "locked";
+inline constexpr const char* kClientsLockedTrouble = "clients-locked";
+inline constexpr const char* kPagesTrouble = "pages";
+inline constexpr const char* kStuckTrouble = "stuck";
+inline constexpr const char* kKeptTrouble = "kept";
 inline constexpr const char* kEntranceTrouble = "entrance";
 inline constexpr const char* kLookupTrouble = "lookup";
 inline constexpr const char* kSlotsTrouble = "slots";
@@ -158,6 +168,10 @@ struct NodeReport {
   std::map<std::string, std::string> settings;  ///< see deployed_settings; older nodes report none
   bool rejects = false;                         ///< the server runs, and answers with an error
   std::vector<Trouble> troubles;
+  bool ran_as_primary = false;  ///< by its control file; only of a server that runs and is silent
+
+  /// Its note of that topic, or null.
+  [[nodiscard]] const Trouble* trouble(std::string_view topic) const;
 };
 
 /// A snapshot of the reports of all nodes, by id.

@@ -41,6 +41,11 @@ struct ServerState {
   /// It has an apply delay, and WAL still to replay. It connects to a primary only after that.
   bool has_backlog = false;
   bool is_held_back = false;  ///< it has an apply delay, and a person has paused its replay
+  bool is_shut_in = false;    ///< the other nodes' ports would not lead clients to it
+  bool is_damaged = false;    ///< it has seen a damaged page
+
+  /// Whether it would make a good primary, as far as its own node knows.
+  [[nodiscard]] bool is_sound() const { return !is_shut_in && !is_damaged; }
 
   /// The end of its WAL. After a restart without a primary `receive` falls back to the start of a
   /// segment, behind `replay`, so the greater one counts.

@@ -7,14 +7,27 @@ namespace pgmahout::model {
 /// The name of the record in the state directory of a node.
 inline constexpr const char* kPauseRecord = "paused.json";
 
+// The owners of a pause. An operation ends only its own, also one that an interrupted run has left.
+// These words are stored and sent, so they never change.
+inline constexpr const char* kByPerson = "person";
+inline constexpr const char* kByRestart = "restart";
+inline constexpr const char* kByRestore = "restore";
+inline constexpr const char* kByUpgrade = "upgrade";
+inline constexpr const char* kByMove = "move";
+inline constexpr const char* kBySite = "site";
+
 /// Automatic failover is paused on this node while the record exists. Fencing, repair and manual
 /// failovers still work.
 struct Pause {
   std::string reason;
   std::string since;  ///< wall clock, for people
+  std::string owner = kByPerson;
 
   bool operator==(const Pause&) const = default;
 };
+
+/// The owner of a pause that names none. Releases up to 0.3.0 told their pauses by these reasons.
+[[nodiscard]] std::string owner_by_reason(const std::string& reason);
 
 /// The record's text.
 [[nodiscard]] std::string to_text(const Pause& pause);

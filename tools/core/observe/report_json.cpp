@@ -52,7 +52,9 @@ void each_later_part(Report& report, const Visit& visit) {
   visit("pool_free", report.pool_free);
   visit("rejects", report.rejects);
   visit("troubles", report.troubles);
+  visit("ran_as_primary", report.ran_as_primary);
   if (report.fence) visit("needs_copy", report.fence->needs_copy);
+  if (report.pause) visit("pause_owner", report.pause->owner);
   if (report.server) {
     visit("in_clear", report.server->in_clear);
     visit("apply_delay_ms", report.server->apply_delay_ms);
@@ -125,6 +127,7 @@ struct ReportAnswer {
 
 void from_json(const nlohmann::json& answer, ReportAnswer& to) {
   answer.get_to(to.report);
+  if (auto& pause = to.report.pause) pause->owner = model::owner_by_reason(pause->reason);
   each_later_part(to.report, [&](const char* name, auto& part) {
     if (answer.contains(name)) answer[name].get_to(part);
   });

@@ -25,10 +25,12 @@ struct SqlTarget {
   std::string authorities_file;  ///< CA file; empty: unverified TLS if the server offers it
   std::string options;  ///< settings::session_options(); empty: the role's own settings apply
   /// Tried if the server rejects `user`. With it, template1 stands in for a database that is gone
-  /// or closed.
+  /// or closed, and for postgres while logins there wait for a lock.
   std::string spare_user;
-  bool replication = false;  ///< log in as a standby does
-  bool is_pooler = false;    ///< send no options, which PgBouncer would reject
+  std::string spare_host;           ///< tried if `host` is a socket that cannot be used
+  bool waits_for_database = false;  ///< the session is about that database, and waits for the lock
+  bool replication = false;         ///< log in as a standby does
+  bool is_pooler = false;           ///< send no options, which PgBouncer would reject
 };
 
 /// One statement. Its parameters $1, $2 ... are sent separately, never interpolated.

@@ -10,6 +10,8 @@ namespace pgmahout::render {
 namespace {
 
 constexpr const char* kHandoverTable = "pgmahout_handover";
+// Of TCP over IPv4, at the least MTU that IPv6 and thus every tunnel has.
+constexpr const char* kSegmentOfAnyTunnel = "1240";
 
 // The interval of HAProxy's role checks. A negative answer takes effect at once.
 std::chrono::milliseconds between_checks(const settings::Timers& timers) {
@@ -48,15 +50,47 @@ std::string sources(const model::Cluster& cluster) {
                      fmt::join(cluster_addresses(cluster), " "));
 }
 
+// A server's own node may be the one whose guard is away, so all others stand in.
 TemplateData servers(const Subject& subject) {
+  const auto& cluster = subject.cluster;
+  const auto guard_of = [&](const model::Node& node) {
+    return place(node.address, cluster.proxy.health_port);
+  };
   TemplateData list(TemplateData::type::list);
-  for (const auto& node : subject.cluster.backends()) {
+  for (const auto& node : cluster.backends()) {
+    TemplateData stand_ins(TemplateData::type::list);
+    for (const auto& other : cluster.nodes)
+      if (other.id != node.id)
+        stand_ins.push_back({"stand_in", "by_" + other.slot_name + " " + guard_of(other)});
     TemplateData row;
-    row.set("server", fmt::format("{} check port {}", server_line(subject, node),
-                                  subject.cluster.proxy.health_port));
+    row.set("name", node.slot_name);
+    row.set("server", server_line(subject, node));
+    row.set("guard", guard_of(node));
+    row.set("stand_ins", stand_ins);
     list.push_back(row);
   }
   return list;
+}
+
+void set_times(const model::Cluster& cluster, const settings::Timers& timers, TemplateData& data) {
+  const auto number = [](auto value) { return fmt::format("{}", value); };
+  const auto between = between_checks(timers);
+  const auto slowed = between * cluster.slowness;
+  data.set("between_checks", number(slowed.count()));
+  // Less than the timeout of a check, which equals the interval.
+  data.set("longest_wait", number((3 * slowed / 4).count()));
+  // By then every first check has ended.
+  data.set("settling", number((2 * slowed).count()));
+  data.set("guard_timeout", number((8 * slowed).count()));
+  data.set("tries", number(time_of_retries(timers).count()));
+  data.set("tries_at_primary", number(time_of_retries(timers) / between));
+  data.set("checks_in_vain", number(failed_checks_allowed(timers, between)));
+  // Readers lose nothing if a standby is detected a little later.
+  data.set("between_checks_of_standbys", number((4 * slowed).count()));
+  data.set("checks_of_standbys_in_vain", number(failed_checks_allowed(timers, 4 * between)));
+  data.set("keepalive_idle", number(timers.keepalives_idle.count()));
+  data.set("keepalive_interval", number(timers.keepalives_interval.count()));
+  data.set("keepalive_count", number(timers.keepalives_count));
 }
 
 model::Result<std::string> configuration(const Subject& subject) {
@@ -70,6 +104,7 @@ model::Result<std::string> configuration(const Subject& subject) {
   data.set("write_port", number(cluster.proxy.write_port));
   data.set("read_port", number(cluster.proxy.read_port));
   data.set("handover_port", number(cluster.proxy.handover_port));
+  data.set("health_port", number(cluster.proxy.health_port));
   data.set("statistics_port", number(cluster.proxy.statistics_port));
   data.set("postgresql_port", number(cluster.postgresql.port));
   data.set("source", std::string(kProxySource));
@@ -82,20 +117,7 @@ model::Result<std::string> configuration(const Subject& subject) {
   if (subject.node.is_backend())
     data.set("own_server",
              server_line(subject, subject.node) + " track primary/" + subject.node.slot_name);
-  const auto between = between_checks(*timers);
-  const auto slowed = between * cluster.slowness;
-  data.set("between_checks", number(slowed.count()));
-  // Less than the timeout of a check, which equals the interval.
-  data.set("longest_wait", number((3 * slowed / 4).count()));
-  data.set("tries", number(time_of_retries(*timers).count()));
-  data.set("tries_at_primary", number(time_of_retries(*timers) / between));
-  data.set("checks_in_vain", number(failed_checks_allowed(*timers, between)));
-  // Readers lose nothing if a standby is detected a little later.
-  data.set("between_checks_of_standbys", number((4 * slowed).count()));
-  data.set("checks_of_standbys_in_vain", number(failed_checks_allowed(*timers, 4 * between)));
-  data.set("keepalive_idle", number(timers->keepalives_idle.count()));
-  data.set("keepalive_interval", number(timers->keepalives_interval.count()));
-  data.set("keepalive_count", number(timers->keepalives_count));
+  set_times(cluster, *timers, data);
   return fill("haproxy.cfg", data);
 }
 
@@ -120,6 +142,7 @@ std::string handover_rules(const Subject& subject) {
   data.set("table", kHandoverTable);
   data.set("in_kernel", kernel_hands_over(cluster));
   data.set("nodes", nodes);
+  data.set("segment", kSegmentOfAnyTunnel);
   data.set("here", subject.node.address);
   data.set("source", kProxySource);
   data.set("handover_port", std::to_string(cluster.proxy.handover_port));

@@ -46,6 +46,11 @@ std::vector<Words> root_commands(const Subject& subject, const std::string& devi
   for (const auto& service : services)
     for (const char* verb : {"start", "stop", "restart", "reload"})
       all.push_back({layout.systemctl_command, verb, service});
+  if (cluster.proxy.wanted)
+    for (const char* verb : {"restart", "reload"})
+      all.push_back({layout.systemctl_command, verb, layout.proxy_service});
+  if (cluster.pooler.wanted)
+    all.push_back({layout.systemctl_command, "restart", layout.pooler_service});
   if (!cluster.vip.empty()) add_vip_commands(subject, device, all);
   for (const auto& other : cluster.nodes)
     if (other.id != node.id) all.push_back({layout.ss_command, "-K", "dst", other.address});

@@ -27,6 +27,7 @@ constexpr std::array kFamilies{
     MetricFamily{"node_fenced", "whether it is fenced"},
     MetricFamily{"node_guarded", "whether our services run there"},
     MetricFamily{"node_paused", "whether automatic failover is paused there"},
+    MetricFamily{"node_commits", "whether a client can commit at all of its client ports"},
     MetricFamily{"node_vip", "whether it has the virtual IP"},
     MetricFamily{"node_timeline", "the timeline of its WAL"},
     MetricFamily{"replication_lag_bytes", "WAL of the primary that it has not replayed"},

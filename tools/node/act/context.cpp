@@ -68,6 +68,7 @@ ports::SqlTarget superuser_at(const Context& context, const model::Node& node) {
 ports::SqlTarget local_superuser(const Context& context) {
   auto target = superuser_at(context, context.self);
   target.host = context.layout.postgresql_socket;
+  target.spare_host = "127.0.0.1";
   target.authorities_file.clear();
   return target;
 }

@@ -77,7 +77,8 @@ struct ServerParts {
 /// inventory's superuser stands in while that role is missing or broken.
 [[nodiscard]] ports::SqlTarget superuser_at(const Context& context, const model::Node& node);
 
-/// This node's PostgreSQL over its Unix-domain socket, as the same roles.
+/// This node's PostgreSQL over its Unix-domain socket, as the same roles. Loopback stands in for a
+/// socket that somebody has removed.
 [[nodiscard]] ports::SqlTarget local_superuser(const Context& context);
 
 /// One statement over that socket, within the context's deadline.

@@ -32,6 +32,8 @@ model::Result<bool> write_record(const Context& context, Fence fence) {
     fence.needs_copy = true;
     fence.reason = model::parse_fence(**standing).reason;
   }
+  fence.is_stuck =
+      fence.is_stuck || (standing && *standing && model::parse_fence(**standing).is_stuck);
   fence.since = ports::timestamp(context.deadline.clock());
   const auto before = context.store.exchange(model::kFenceRecord, to_text(fence));
   if (!before) return std::unexpected(before.error());

@@ -115,6 +115,13 @@ std::string repairs_query(const model::Cluster& cluster) {
       fmt::arg("settings", ports::sql_literal(model::to_line(settings::role_settings(cluster)))));
 }
 
+std::string password_statement(const std::string& role, const model::Secret& verifier) {
+  return "ALTER ROLE " + model::quoted_name(role) + " PASSWORD " +
+         ports::sql_literal(verifier.reveal());
+}
+
+}  // namespace
+
 model::Secret password_of(const Context& context, const std::string& role) {
   std::istringstream lines(ports::read_file(passfile(context)).value_or(""));
   for (std::string line; std::getline(lines, line);) {
@@ -124,13 +131,6 @@ model::Secret password_of(const Context& context, const std::string& role) {
   }
   return {};
 }
-
-std::string password_statement(const std::string& role, const model::Secret& verifier) {
-  return "ALTER ROLE " + model::quoted_name(role) + " PASSWORD " +
-         ports::sql_literal(verifier.reveal());
-}
-
-}  // namespace
 
 // A server that does not answer has findings of its own.
 void LoginKeeper::poll() {

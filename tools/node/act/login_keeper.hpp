@@ -56,6 +56,9 @@ class LoginKeeper {
   ports::TimePoint last_mended_;
 };
 
+/// The role's password in this node's passfile; empty if it has none.
+[[nodiscard]] model::Secret password_of(const Context& context, const std::string& role);
+
 /// Gives restored data today's logins: what a LoginKeeper keeps, the superuser's password from the
 /// passfile, and these verifiers for the roles that exist.
 [[nodiscard]] model::Result<void> renew_logins(const Context& context,

@@ -45,6 +45,9 @@ struct Manager {
   Done (*restart)(const Context&);
   /// Adds the manager's state to a node's inspection for verify.
   void (*inspect)(const Context&, model::NodeInspection&);
+  /// Called on a primary that has just been stopped to be replaced. The manager there must not
+  /// stand in the way.
+  void (*step_aside)(const Context&) = [](const Context& /*context*/) {};
 };
 
 /// Starts the local server in the role of its data. A paused Patroni starts standbys only.

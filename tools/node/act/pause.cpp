@@ -1,6 +1,8 @@
 #include "node/act/pause.hpp"
 
+#include "node/act/ask_nodes.hpp"
 #include "node/act/journal.hpp"
+#include "ports/agent/pause_order.hpp"
 
 namespace pgmahout::act {
 
@@ -16,11 +18,27 @@ bool is_paused(const Context& context) {
   return paused && paused->has_value();
 }
 
-model::Result<bool> pause(const Context& context, const std::string& reason) {
+bool is_paused_by(const Context& context, const std::string& owner) {
+  const auto paused = read_pause(context);
+  return paused && *paused && (*paused)->owner == owner;
+}
+
+model::Result<bool> pause_at(const Context& context, const model::Node& node,
+                             const std::string& owner, const std::string& reason) {
+  const auto in_force = agent::order_pause(
+      [&](const nlohmann::json& request) { return ask_agent(context, node, request); },
+      {.reason = reason, .owner = owner});
+  if (!in_force) return std::unexpected(in_force.error());
+  return *in_force == owner;
+}
+
+model::Result<bool> pause(const Context& context, const std::string& owner,
+                          const std::string& reason) {
   const auto before = read_pause(context);
   if (!before) return std::unexpected(before.error());
   if (*before) return false;
-  const model::Pause record{.reason = reason, .since = ports::timestamp(context.deadline.clock())};
+  const model::Pause record{
+      .reason = reason, .since = ports::timestamp(context.deadline.clock()), .owner = owner};
   if (auto done = context.store.write(model::kPauseRecord, to_text(record)); !done)
     return std::unexpected(done.error());
   Journal(context, "pause").note({{"paused", reason}});

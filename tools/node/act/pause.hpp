@@ -8,8 +8,17 @@
 namespace pgmahout::act {
 
 /// Pauses automatic failover on this node; the pause survives reboots. If already paused, keeps the
-/// earlier reason and returns false.
-[[nodiscard]] model::Result<bool> pause(const Context& context, const std::string& reason);
+/// earlier owner and reason, and returns false.
+[[nodiscard]] model::Result<bool> pause(const Context& context, const std::string& owner,
+                                        const std::string& reason);
+
+/// Has that node's agent pause it. Returns whether the pause that is in force there is that
+/// owner's.
+[[nodiscard]] model::Result<bool> pause_at(const Context& context, const model::Node& node,
+                                           const std::string& owner, const std::string& reason);
+
+/// Whether this node is paused, and by that owner.
+[[nodiscard]] bool is_paused_by(const Context& context, const std::string& owner);
 
 /// Ends the pause. Returns whether there was one.
 [[nodiscard]] model::Result<bool> resume(const Context& context);

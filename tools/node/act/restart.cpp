@@ -107,15 +107,13 @@ model::Result<void> check_others_stream(const Context& context, ports::SqlSessio
                    .hint = "see pgmahout status"});
 }
 
-constexpr const char* kInPlaceReason = "the primary restarts in place";
-
-// A pause with our reason was left by an interrupted run, and ends with this one.
+// A pause that an interrupted run has left ends with this one.
 model::Result<void> pause_all(const Context& context, std::vector<const model::Node*>& paused) {
   for (const auto& node : context.cluster.nodes) {
-    const auto answer = ask_agent(within(context, kRestartStopTimeout), node,
-                                  {{"operation", "pause"}, {"reason", kInPlaceReason}});
-    if (!answer) return std::unexpected(answer.error());
-    if (model::field<std::string>(*answer, "reason", "") == kInPlaceReason) paused.push_back(&node);
+    const auto is_ours = pause_at(within(context, kRestartStopTimeout), node, model::kByRestart,
+                                  "the primary restarts in place");
+    if (!is_ours) return std::unexpected(is_ours.error());
+    if (*is_ours) paused.push_back(&node);
   }
   return {};
 }
@@ -161,6 +159,54 @@ model::Result<void> stop_and_start(const Context& context) {
                                       .what = "it does not accept writes after its restart",
                                       .node = context.self.name,
                                       .hint = "see pgmahout status"});
+}
+
+// A start that takes long goes on without us.
+model::Result<void> restart_unasked(const Context& asked) {
+  constexpr ports::Duration kShutdownTimeout{5000};
+  constexpr ports::Duration kStartWait{20000};
+  const Context context = uninterrupted(asked, kRestartStopTimeout);
+  const auto postmaster = context.server.postmaster();
+  context.server.ask_to_stop();
+  if (!context.server.ends_within(context.deadline.within(kShutdownTimeout)) &&
+      context.server.postmaster() == postmaster)
+    if (auto done = context.server.stop(ports::StopMode::immediate,
+                                        context.deadline.within(kShutdownTimeout));
+        !done)
+      return done;
+  // systemd takes a start for done while it has not noticed the end.
+  const auto has_noticed = [&] {
+    return context.server.postmaster() ||
+           context.server.service_state(context.deadline) != model::ServiceState::running;
+  };
+  std::ignore = ports::wait_until(has_noticed, context.deadline.within(kShutdownTimeout),
+                                  ports::Duration{100});
+  auto done = context.server.start(context.deadline.within(kStartWait));
+  if (!done && done.error().kind == model::ErrorKind::no_answer) return {};
+  return done;
+}
+
+model::Result<void> revive(const Context& context) {
+  if (auto may = check_not_fenced(context); !may) return may;
+  model::Result<model::ServerState> state;
+  const auto answers = [&] {
+    state = observe::ask_server(context.sql, local_superuser(context),
+                                context.deadline.within(kRestartQueryTimeout));
+    return state.has_value();
+  };
+  if (answers()) return {};
+  Journal(context, "restart").note({{"reason", state.error().what}});
+  // The guard may have a primary replaced meanwhile. It then returns as a standby.
+  auto restarted = restart_unasked(context);
+  if (ports::wait_until(answers, context.deadline.within(kRestartStopTimeout),
+                        ports::Duration{250}))
+    return {};
+  if (!restarted) return restarted;
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::incomplete,
+                   .what = "it was restarted, and admits no login yet: " + state.error().what,
+                   .node = context.self.name,
+                   .hint = "see pgmahout diagnose " + context.self.name});
 }
 
 model::Result<void> restart_in_place(const Context& asked, bool end_transactions) {

@@ -23,4 +23,12 @@ namespace pgmahout::act {
 /// away. PgBouncer's clients wait; see with_clients_held().
 [[nodiscard]] model::Result<void> restart_in_place(const Context& asked, bool end_transactions);
 
+/// Restarts the local server in the role that it has, and asks it nothing first. A server that
+/// does not shut down within seconds is stopped immediately. Returns once it has been started.
+[[nodiscard]] model::Result<void> restart_unasked(const Context& context);
+
+/// The same at a person's request, for a server that runs and admits no login. Returns once it
+/// does, and at once if it does already. Refused if it is fenced.
+[[nodiscard]] model::Result<void> revive(const Context& context);
+
 }  // namespace pgmahout::act

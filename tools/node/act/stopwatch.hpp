@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <utility>
 
 #include "ports/clock.hpp"
 
@@ -20,6 +21,23 @@ class Stopwatch {
 
  private:
   std::optional<ports::TimePoint> since_;
+};
+
+/// Measures how long a mark of progress has stayed the same.
+template <typename Mark>
+class Standstill {
+ public:
+  /// Call at every poll.
+  ports::Duration poll(const Mark& mark, ports::TimePoint now) {
+    if (std::exchange(mark_, mark) != mark) same_.restart();
+    return same_.poll(true, now);
+  }
+
+  void restart() { same_.restart(); }
+
+ private:
+  Mark mark_{};
+  Stopwatch same_;
 };
 
 }  // namespace pgmahout::act

@@ -6,6 +6,7 @@
 #include "node/act/witness/catch_up.hpp"
 #include "node/act/witness/own_word.hpp"
 #include "node/agent/operations/operations.hpp"
+#include "ports/agent/lease_order.hpp"
 #include "ports/agent/move_request.hpp"
 #include "ports/agent/restore_messages.hpp"
 #include "ports/agent/upgrade_request.hpp"
@@ -29,7 +30,7 @@ constexpr std::array<std::string_view, 4> kFenceFields{"mode", "reason", "for", 
 constexpr std::array<std::string_view, 1> kUnfenceFields{"for"};
 constexpr std::array<std::string_view, 2> kHoldFields{"reason", "beside"};
 constexpr std::array<std::string_view, 1> kInspectFields{"request"};
-constexpr std::array<std::string_view, 1> kPauseFields{"reason"};
+constexpr std::array<std::string_view, 2> kPauseFields{"reason", "owner"};
 constexpr std::array<std::string_view, 1> kProbeWriteFields{"password"};
 constexpr std::array<std::string_view, 1> kProbeReadFields{"transaction"};
 constexpr std::array<std::string_view, 3> kRejoinFields{"primary", "dry_run", "by_hand"};
@@ -65,7 +66,7 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 61> kOperations{{
+constexpr std::array<Operation, 63> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
@@ -84,6 +85,7 @@ constexpr std::array<Operation, 61> kOperations{{
     {"inspect", Caller::controller, kInspectFields, kInspectTime, inspect},
     {"ledger", Caller::controller, {}, kProbeTime, ledger},
     {"last-wal", Caller::node, kLastWalFields, kLastWalTime, last_wal},
+    {LeaseRequest::kOperation, Caller::node, kFieldNames<LeaseRequest>, kProbeTime, lease},
     {"let-go", Caller::node, {}, kProbeTime, let_go},
     {"mark", Caller::node, kMarkFields, kProbeTime, mark},
     {"marks", Caller::node, {}, kProbeTime, marks},
@@ -117,6 +119,7 @@ constexpr std::array<Operation, 61> kOperations{{
      restore_try},
     {"restore-turn", Caller::controller, {}, kBackupTime, restore_lock},
     {"resume", Caller::node, {}, kProbeTime, resume},
+    {"revive", Caller::node, {}, kRestartTime, revive},
     {"save-wal", Caller::controller, {}, kBackupTime, save_wal},
     {"start", Caller::node, {}, kServiceTime, start},
     {"status", Caller::node, {}, kObserveTime, status},

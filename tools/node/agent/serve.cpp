@@ -74,6 +74,24 @@ std::jthread watch_reader(ports::SignalStop& stop) {
   });
 }
 
+// A call that waits for a hanging disk cannot be ended, and its caller soon sends the next. Without
+// a limit they would fill the host's memory. A place is a lock in memory, beside the server's
+// socket.
+model::Result<ports::FileDescriptor> take_place(const act::Context& context) {
+  constexpr int kPlaces = 24;
+  for (int number = 0; number < kPlaces; ++number) {
+    auto place = ports::lock_file(
+        context.layout.postgresql_socket + "/.pgmahout-call-" + std::to_string(number), "call");
+    if (place) return place;
+    if (place.error().kind != model::ErrorKind::refused) return ports::FileDescriptor();
+  }
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::no_answer,
+                   .what = std::to_string(kPlaces) + " earlier calls of its agent have not ended",
+                   .node = context.self.name,
+                   .hint = "its disk may hang: see ps -eo stat,cmd there"});
+}
+
 model::Result<nlohmann::json> answer(const act::LocalNodeOptions& options, Caller caller,
                                      spdlog::logger& log, ports::SignalStop& stop) {
   ports::SystemClock clock;
@@ -85,6 +103,8 @@ model::Result<nlohmann::json> answer(const act::LocalNodeOptions& options, Calle
   if (!operation) return std::unexpected(operation.error());
   const auto here = act::LocalNode::open(options, log);
   if (!here) return std::unexpected(here.error());
+  const auto place = take_place((*here)->context(ports::Deadline(clock, kRequestTimeout)));
+  if (!place) return std::unexpected(place.error());
   const ports::Deadline deadline(clock, request->deadline((*operation)->deadline), stop.token());
   const auto context = (*here)->context(deadline);
   const auto watcher = watch_reader(stop);

@@ -85,8 +85,9 @@ std::vector<int> best_first(Standbys standbys, int proposed_id) {
   std::ranges::sort(standbys, std::greater{}, [&](const NodeState* node) {
     const auto position = node->server->position();
     // All share one history, so the LSN comes first: a standby may know a timeline without having
-    // its WAL. Ties go to the newer timeline, the proposed node, then the lowest id.
-    return std::tuple(position.lsn, position.timeline, node->id == proposed_id, -node->id);
+    // its WAL. Ties go to the newer timeline, a sound node, the proposed one, then the lowest id.
+    return std::tuple(position.lsn, position.timeline, node->server->is_sound(),
+                      node->id == proposed_id, -node->id);
   });
   std::vector<int> ids;
   for (const auto* node : standbys) ids.push_back(node->id);

@@ -31,8 +31,7 @@ std::int64_t grace_of(Fitness holder) {
 std::string fault_of(const Door& holder) {
   if (holder.fitness == Fitness::leaving) return holder.node + " leaves";
   if (holder.fitness == Fitness::closed) return holder.node + " leads no client to the primary";
-  if (holder.fitness == Fitness::partly)
-    return "Pgpool-II does not run on " + holder.node + ", or that is the witness";
+  if (holder.fitness == Fitness::partly) return holder.node + " serves only in part";
   return holder.node + " is not the primary";
 }
 

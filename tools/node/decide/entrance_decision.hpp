@@ -13,7 +13,7 @@ namespace pgmahout::decide {
 enum class Fitness : std::uint8_t {
   leaving,  ///< it is about to be maintained, or has just failed to take the address
   closed,   ///< its ports lead to no primary
-  partly,   ///< they do, but its Pgpool-II does not run, or it is the small witness
+  partly,   ///< they do, but not Pgpool-II's, or its disk hangs, or it is the small witness
   whole,
   preferred,  ///< it is the primary, and the inventory wants the address there
 };

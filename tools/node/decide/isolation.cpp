@@ -7,6 +7,9 @@ namespace pgmahout::decide {
 
 namespace {
 
+// A primary whose clients commit writes WAL. They get this long to show it.
+constexpr std::int64_t kWalStandstillMs = 20000;
+
 std::optional<model::Timeline> timeline_as_primary(const model::NodeState& node) {
   if (node.accepts_writes()) return node.server->timeline;
   if (node.stopped) return node.stopped->timeline;
@@ -53,7 +56,8 @@ VitalDecision decide_vital(const VitalSigns& signs, const GuardLimits& patience)
     return {VitalAction::fence,
             "cut off: for " + std::to_string(signs.isolated_ms) +
                 " ms neither the watchdog's quorum nor enough standbys were heard"};
-  if (signs.silent_ms > patience.silence_ms)
+  const bool may_commit = signs.may_serve && signs.wal_still_ms < kWalStandstillMs;
+  if (signs.silent_ms > patience.silence_ms && !may_commit)
     return {VitalAction::end, "it has not answered for " + std::to_string(signs.silent_ms) +
                                   " ms, though its postmaster lives"};
   return {};

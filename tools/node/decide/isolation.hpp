@@ -40,6 +40,10 @@ struct VitalSigns {
   std::int64_t isolated_ms = 0;  ///< for how long it has been replaceable; 0: it is not
   bool was_primary = false;      ///< when it answered last
   bool found = true;             ///< a standby has connected since the start, or none is needed
+  /// Its postmaster is neither suspended nor waiting for a disk, so the fault may be in our way of
+  /// asking.
+  bool may_serve = false;
+  std::int64_t wal_still_ms = 0;  ///< while it is silent: since it last wrote WAL
 };
 
 /// How long the guard waits before it acts.

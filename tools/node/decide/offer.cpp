@@ -29,12 +29,14 @@ struct Path {
   bool (*is)(const OwnServer& server, std::int64_t most_behind);
 };
 
-constexpr std::array<Path, 8> kPaths{
+constexpr std::array<Path, 9> kPaths{
     {{"/", writes},
      {"/primary", writes},
      {"/master", writes},
      {"/read-write", writes},
      {"/replica", reads_only},
+     {"/standby",
+      [](const OwnServer& server, std::int64_t /*most*/) { return !server.is_primary; }},
      {"/read-only", reads},
      {"/health", [](const OwnServer& /*server*/, std::int64_t /*most*/) { return true; }},
      {"/readiness", reads}}};

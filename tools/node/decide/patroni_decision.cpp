@@ -91,6 +91,16 @@ bool has_left_for(const model::ServerState& standby, const std::string& successo
          (!standby.heard_ms_ago || standby.sender == successor);
 }
 
+std::string sounder_candidate(const model::Observation& seen, int self) {
+  const auto& own = seen.at(self).server;
+  if (!own || own->is_sound()) return "";
+  for (const auto& node : seen.nodes)
+    if (node.is_candidate() && node.server->is_sound() && node.server->history == own->history &&
+        node.server->position().lsn >= own->position().lsn)
+      return node.name;
+  return "";
+}
+
 PromotionDecision decide_promotion(const PromotionQuestion& question) {
   const auto& nodes = question.seen.nodes;
   const auto& self = nodes.at(static_cast<std::size_t>(question.self));

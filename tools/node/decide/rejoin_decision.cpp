@@ -198,6 +198,16 @@ Decision about_stopped(const RejoinFacts& facts) {
   return about_diverged(facts);
 }
 
+// Nothing tells whether this node was promoted last, so the primary must be beyond doubt.
+Decision about_unreadable(const RejoinFacts& facts) {
+  if (facts.server && !facts.server->in_recovery) return about_writable(facts);
+  if (facts.primary.elected || facts.primary_keeps_its_standbys)
+    return copy(facts, "its control file cannot be read");
+  return refuse("its control file cannot be read, and " + facts.primary_name +
+                    " was promoted by hand and has no standby yet",
+                "if that primary is right: pgmahout clone, with --replace");
+}
+
 Decision about_cluster(const RejoinFacts& facts) {
   const bool is_foreign = identifier_of(facts) != facts.primary.system_identifier;
   if (is_foreign && facts.gives_way)
@@ -215,6 +225,7 @@ Decision about_cluster(const RejoinFacts& facts) {
   if (facts.server && !facts.server->in_recovery) return about_writable(facts);
   // pg_rewind would find nothing to do, and leave what it has written since in the others' WAL.
   if (facts.went_back) return copy(facts, "it went back in time as a primary");
+  if (facts.is_stuck) return copy(facts, "its server makes no progress with these data");
   if (facts.rewind_cut_off) return about_diverged(facts);
   return facts.server ? about_running(facts) : about_stopped(facts);
 }
@@ -229,7 +240,14 @@ model::Result<RejoinDecision> decide_rejoin(const RejoinFacts& facts) {
     return refuse("the data directory holds files, but no database cluster",
                   "look at them, and move them away by hand");
   if (facts.control) return about_cluster(facts);
+  if (facts.is_unreadable) return about_unreadable(facts);
   return copy(facts, "there is no database cluster");
+}
+
+bool may_hold_only_copy(const RejoinFacts& facts) {
+  if (!facts.is_stuck || !facts.control) return false;
+  return !facts.control->was_standby || lineage(facts) != model::Lineage::ancestor ||
+         (on_its_timeline(facts) && position_of(facts).lsn > facts.primary.write);
 }
 
 std::string to_string(RejoinAction action) {

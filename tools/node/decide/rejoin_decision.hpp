@@ -21,6 +21,8 @@ struct RejoinFacts {
   bool failed_after_restore = false;  ///< it gave way to a restore, and has not managed to follow
   bool wal_is_gone = false;           ///< the primary lacks the WAL that this node needs
   bool went_back = false;             ///< as a primary it lost WAL that it had sent
+  bool is_stuck = false;              ///< Fence::is_stuck
+  bool is_unreadable = false;         ///< a database cluster without a usable control file
   bool is_delayed = false;            ///< by the inventory
   std::optional<model::ControlData> control;  ///< nothing: there is no database cluster
   std::optional<model::ServerState> server;   ///< the running server's answer
@@ -59,6 +61,10 @@ struct RejoinDecision {
 /// - a standby with more WAL than the primary on their common timeline;
 /// - one of two primaries on the same timeline, when nothing shows which is right.
 [[nodiscard]] model::Result<RejoinDecision> decide_rejoin(const RejoinFacts& facts);
+
+/// Whether a copy must keep the old data directory: the node is stuck, so its WAL may be
+/// unreadable, and its files do not show that the primary has all of it.
+[[nodiscard]] bool may_hold_only_copy(const RejoinFacts& facts);
 
 /// The name of an action, as it stands in answers and journals: "nothing", "repoint" ...
 [[nodiscard]] std::string to_string(RejoinAction action);

@@ -38,6 +38,7 @@ model::Result<bool> ask_if_empty(ports::Sql& sql, const ports::SqlTarget& server
   const auto databases = ask_databases(sql, server, deadline);
   if (!databases) return std::unexpected(databases.error());
   auto target = server;
+  target.waits_for_database = true;
   for (const auto& database : *databases) {
     target.database = database;
     const auto found = ports::query(sql, target, {.text = kAnyObjectOfUsers}, deadline);

@@ -20,8 +20,10 @@ namespace {
 DirectoryContent content_of(const fs::path& directory, std::error_code& failure) {
   if (!fs::exists(directory, failure)) return DirectoryContent::absent;
   if (fs::is_empty(directory, failure)) return DirectoryContent::empty;
-  return fs::exists(directory / "global" / "pg_control", failure) ? DirectoryContent::cluster
-                                                                  : DirectoryContent::other_files;
+  if (fs::exists(directory / "global" / "pg_control", failure)) return DirectoryContent::cluster;
+  const bool was_one = fs::exists(directory / "PG_VERSION", failure) &&
+                       fs::exists(directory / "postgresql.auto.conf", failure);
+  return was_one ? DirectoryContent::unreadable : DirectoryContent::other_files;
 }
 
 bool is_mount_point(const fs::path& directory) {
@@ -32,6 +34,8 @@ bool is_mount_point(const fs::path& directory) {
   return here.st_dev != above.st_dev || here.st_ino == above.st_ino;
 }
 
+// Kind invalid: the control file is damaged. pg_controldata exits with 1 if it cannot read the
+// file, and only warns of a wrong checksum. That may be a write in progress while a server runs.
 model::Result<model::SystemIdentifier> identifier_of(ports::Shell& shell, const fs::path& directory,
                                                      const std::string& binaries,
                                                      const ports::Deadline& deadline) {
@@ -39,9 +43,14 @@ model::Result<model::SystemIdentifier> identifier_of(ports::Shell& shell, const 
   // pg_controldata translates its labels.
   const ports::Command command{.argv = {binaries + "/pg_controldata", "-D", directory.string()},
                                .environment = {{"LC_ALL", "C"}}};
-  const auto result =
-      ports::run_checked(shell, here, command, deadline.within(ports::Duration{10000}));
+  auto result = ports::run_checked(shell, here, command, deadline.within(ports::Duration{10000}));
+  if (!result && result.error().what.contains("global/pg_control"))
+    result.error().kind = model::ErrorKind::invalid;
   if (!result) return std::unexpected(result.error());
+  if ((result->output + result->errors).contains("CRC checksum does not match") &&
+      !ports::local::find_postmaster(directory))
+    return std::unexpected(model::Error{.kind = model::ErrorKind::invalid,
+                                        .what = "its control file has a wrong checksum"});
   return model::parse_system_identifier(
       model::control_value(result->output, "Database system identifier"));
 }
@@ -79,12 +88,20 @@ model::Result<DataDirectory> inspect_directory(ports::Shell& shell, const std::s
                      .hint = "it must belong to the user postgres, who also needs execute "
                              "permission on all directories above it"});
   seen.is_mount_point = is_mount_point(directory);
-  if (seen.content != DirectoryContent::cluster) return seen;
-  const auto identifier = identifier_of(shell, directory, binaries, deadline);
-  if (!identifier) return std::unexpected(identifier.error());
-  seen.system_identifier = *identifier;
+  if (seen.content == DirectoryContent::unreadable) seen.damage = "its control file is missing";
+  if (seen.content != DirectoryContent::cluster && seen.damage.empty()) return seen;
   seen.standby_signal = fs::exists(fs::path(directory) / "standby.signal", failure);
   seen.postmaster = ports::local::find_postmaster(directory);
+  if (!seen.damage.empty()) return seen;
+  const auto identifier = identifier_of(shell, directory, binaries, deadline);
+  if (identifier) {
+    seen.system_identifier = *identifier;
+  } else if (identifier.error().kind == model::ErrorKind::invalid) {
+    seen.content = DirectoryContent::unreadable;
+    seen.damage = identifier.error().what;
+  } else {
+    return std::unexpected(identifier.error());
+  }
   return seen;
 }
 

@@ -17,6 +17,7 @@ enum class DirectoryContent : std::uint8_t {
   empty,
   other_files,  ///< files, but no database cluster
   cluster,
+  unreadable,  ///< a database cluster whose control file is missing or damaged
 };
 
 /// A data directory's state on disk, whether or not a server runs in it.
@@ -24,6 +25,7 @@ struct DataDirectory {
   DirectoryContent content = DirectoryContent::absent;
   bool is_mount_point = false;
   bool standby_signal = false;
+  std::string damage;                                        ///< if content is unreadable: why
   std::optional<model::SystemIdentifier> system_identifier;  ///< if content is cluster
   std::optional<int> postmaster;                             ///< process id, if a server runs in it
 };

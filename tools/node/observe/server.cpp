@@ -75,7 +75,9 @@ SELECT in_recovery,
          SELECT FROM pg_stat_activity WHERE backend_type = 'startup' AND coalesce(wait_event, '')
                 NOT IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream', 'RecoveryWalAll'))
        END AS has_backlog,
-       CASE WHEN is_delayed THEN pg_is_wal_replay_paused() END AS is_held_back
+       CASE WHEN is_delayed THEN pg_is_wal_replay_paused() END AS is_held_back,
+         (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-handover', true)).size > 0 AS is_shut_in,
+         (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-pages', true)).size > 0 AS is_damaged
   FROM state)";
 
 // Also parses LSNs and similar values, and remembers the first malformed cell.
@@ -157,6 +159,8 @@ model::Result<model::ServerState> parse_server_state(const ports::Rows& rows) {
   state.claimant = claim.substr(claim.find(' ') + 1);
   state.has_backlog = row.flag();
   state.is_held_back = row.flag();
+  state.is_shut_in = row.flag();
+  state.is_damaged = row.flag();
   if (row.failure()) return std::unexpected(*row.failure());
   return state;
 }

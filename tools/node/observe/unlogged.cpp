@@ -23,6 +23,7 @@ model::Result<std::vector<std::string>> ask_unlogged(ports::Sql& sql,
   if (!databases) return std::unexpected(databases.error());
   std::vector<std::string> lines;
   auto target = server;
+  target.waits_for_database = true;
   for (const auto& database : *databases) {
     target.database = database;
     const auto tables = ports::query(sql, target, {.text = kUnloggedTables}, deadline);

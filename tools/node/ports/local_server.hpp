@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/control_data.hpp"
 #include "model/error.hpp"
@@ -19,6 +20,14 @@ enum class StopMode : std::uint8_t {
   kill,       ///< SIGKILL for all: a process that logs its end would wait for a hanging disk
 };
 
+/// A child of the postmaster, as the kernel shows it.
+struct ServerProcess {
+  int pid = 0;
+  std::string title;
+  bool is_busy = false;          ///< it computes, or waits for a disk
+  std::uint64_t disk_bytes = 0;  ///< read and written so far
+};
+
 /// The processes and files of the local PostgreSQL server, whether it answers or not. Queries go
 /// through Sql.
 class LocalServer {
@@ -32,6 +41,14 @@ class LocalServer {
   [[nodiscard]] virtual bool ends_within(const Deadline& deadline) = 0;
   /// Whether the postmaster is suspended or waiting for a disk.
   [[nodiscard]] virtual bool is_held() = 0;
+  /// The process that replays WAL, also one that does so in single-user mode. It needs no login.
+  [[nodiscard]] virtual std::optional<ServerProcess> replayer() { return std::nullopt; }
+  /// The newest backends whose login waits for a lock.
+  [[nodiscard]] virtual std::vector<ServerProcess> waiting_logins() { return {}; }
+  /// Ends that backend, as pg_terminate_backend() does.
+  virtual void end_backend(int /*pid*/) {}
+  /// A number that changes whenever the server writes WAL. It needs no login.
+  [[nodiscard]] virtual std::int64_t wal_activity() { return 0; }
   [[nodiscard]] virtual model::Result<model::ControlData> control_data(
       const Deadline& deadline) = 0;
   /// Kind no_answer: the service manager does not answer.
@@ -76,6 +93,14 @@ class LocalServer {
                                                        std::string_view content) = 0;
   /// The text of such a note; empty when there is none.
   [[nodiscard]] virtual std::string note(const std::string& name) = 0;
+  /// Writes the note only if it still has the text `before`, and returns whether it did.
+  [[nodiscard]] virtual model::Result<bool> replace_note(const std::string& name,
+                                                         std::string_view before,
+                                                         std::string_view after) {
+    if (note(name) != before) return false;
+    if (auto done = leave_note(name, after); !done) return std::unexpected(done.error());
+    return true;
+  }
 };
 
 }  // namespace pgmahout::ports

@@ -7,6 +7,7 @@
 #include "node/act/entrance/own_door.hpp"
 #include "node/act/guard/delay_marks.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/ladder/ladders.hpp"
 #include "node/act/login_keeper.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/patroni/promotion.hpp"
@@ -14,6 +15,7 @@
 #include "node/act/prerequisites.hpp"
 #include "node/act/process/tool.hpp"
 #include "node/ports/local/icmp_echo.hpp"
+#include "node/ports/local/sign_of_life.hpp"
 #include "ports/machine_shell.hpp"
 #include "programs.hpp"
 
@@ -44,6 +46,7 @@ model::Result<void> run_with_others(
 }
 
 model::Result<void> watch(const act::Context& context) {
+  const auto alive = ports::local::give_signs_of_life();
   ports::local::IcmpEcho echo;
   act::LastObservation last_observation;
   if (!context.cluster.proxy.wanted) return context.manager.watch(context, echo, last_observation);
@@ -70,9 +73,10 @@ model::Result<void> leave(const act::Context& context, bool is_planned) {
 }
 
 model::Result<void> heal(const act::Context& context) {
+  const auto alive = ports::local::give_signs_of_life();
   const auto new_shell = [] { return std::make_unique<ports::MachineShell>(); };
   return run_with_others(context, [&] { return context.manager.heal(context, new_shell); },
-                         {act::keep_prerequisites, act::mark_time_for_delay});
+                         {act::keep_prerequisites, act::mark_time_for_delay, act::climb_ladders});
 }
 
 struct Verb {

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "node/act/guard/health_answer.hpp"
+#include "node/act/ladder/port_notes.hpp"
 #include "settings/address.hpp"
 #include "settings/parameter_value.hpp"
 
@@ -65,7 +66,7 @@ void HealthPort::poll() {
                                  MHD_OPTION_CONNECTION_LIMIT, kConnections, MHD_OPTION_END));
   if (!daemon_ && !was_logged_)
     context_.log.error(
-        "cannot open port {}, so HAProxy sends no clients to this node: another program uses it "
+        "cannot open port {}, so HAProxy must ask the other guards: another program uses it "
         "(ss -ltnp); set pgmahout_health_port to a free port",
         port);
   was_logged_ = !daemon_;
@@ -86,6 +87,11 @@ MHD_Result HealthPort::answer(void* self, MHD_Connection* connection, const char
   const auto& port = *static_cast<HealthPort*>(self);
   std::string body = asks && std::string_view(path) == act::kDoorPath ? port.doors_.own_text() : "";
   unsigned status = asks ? MHD_HTTP_OK : MHD_HTTP_METHOD_NOT_ALLOWED;
+  if (asks && std::string_view(path) == "/route") {
+    const bool turns_away = act::noted_door(port.context_).turns_away;
+    status = turns_away ? MHD_HTTP_SERVICE_UNAVAILABLE : MHD_HTTP_OK;
+    body = turns_away ? "no commits" : "open";
+  }
   if (asks && body.empty()) status = port.status_of(connection, path);
   MHD_Response* response =
       MHD_create_response_from_buffer(body.size(), body.data(), MHD_RESPMEM_MUST_COPY);
@@ -95,6 +101,11 @@ MHD_Result HealthPort::answer(void* self, MHD_Connection* connection, const char
 }
 
 unsigned HealthPort::status_of(MHD_Connection* connection, const char* path) const {
+  if (std::string_view(path) == "/stand-in") {
+    const char* node = MHD_lookup_connection_value(connection, MHD_GET_ARGUMENT_KIND, "node");
+    const auto offer = act::answer_for_other(asking_, node == nullptr ? "" : node);
+    return offer ? pgmahout::status_of(*offer) : MHD_HTTP_BAD_REQUEST;
+  }
   const auto ask = [&] {
     return act::answer_health_check(context_, last_observation_, path, most_behind(connection));
   };

@@ -7,16 +7,23 @@
 #include "node/act/context.hpp"
 #include "node/act/entrance/doors.hpp"
 #include "node/act/guard/last_observation.hpp"
+#include "node/ports/session_pool.hpp"
 
 namespace pgmahout {
 
 /// Reports the role of the local server over HTTP, as Patroni's REST API does: 200 yes, 404 no, 503
-/// unknown. HAProxy on every node polls it. The other guards ask it for this node's door.
+/// unknown. HAProxy on every node polls it. The other guards ask it for this node's door. It
+/// answers /stand-in for a node whose own guard is away, and /route by the probes of this node's
+/// ports.
 class HealthPort {
  public:
   HealthPort(const act::Context& context, const act::LastObservation& last_observation,
              const act::Doors& doors)
-      : context_(context), last_observation_(last_observation), doors_(doors) {}
+      : context_(context),
+        sessions_(context.sql),
+        asking_(act::with_sql_port(context, sessions_)),
+        last_observation_(last_observation),
+        doors_(doors) {}
 
   /// Opens the port if it is not open yet. Call it repeatedly: another program may hold the port.
   void poll();
@@ -31,6 +38,8 @@ class HealthPort {
   [[nodiscard]] unsigned status_of(MHD_Connection* connection, const char* path) const;
 
   const act::Context& context_;
+  ports::SessionPool sessions_;
+  const act::Context asking_;
   const act::LastObservation& last_observation_;
   const act::Doors& doors_;
   bool was_logged_ = false;

@@ -84,6 +84,17 @@ std::vector<Broken> broken_services() {
        [](Diagnosed& reported) { reported.node(2).beliefs->at(1).primary = true; }},
       {"entrance.closed", "n1",
        [](Diagnosed& reported) { troubled(reported, model::kDoorTrouble); }},
+      {"clients.cannot_write", "n0",
+       [](Diagnosed& reported) {
+         reported.node(0).troubles = {{.topic = model::kDoorTrouble, .what = "it has failed"}};
+       }},
+      {"entrance.untested", "n1",
+       [](Diagnosed& reported) { troubled(reported, model::kUntestedTrouble); }},
+      {"data.damaged", "n1", [](Diagnosed& reported) { troubled(reported, model::kPagesTrouble); }},
+      {"data.kept", "n1", [](Diagnosed& reported) { troubled(reported, model::kKeptTrouble); }},
+      {"node.stuck", "n1", [](Diagnosed& reported) { troubled(reported, model::kStuckTrouble); }},
+      {"server.locked", "n1",
+       [](Diagnosed& reported) { troubled(reported, model::kLockedTrouble); }},
       {"entrance.stuck", "n1",
        [](Diagnosed& reported) { troubled(reported, model::kEntranceTrouble); }},
       {"entrance.lookup", "n1",

@@ -53,3 +53,13 @@ TEST_CASE("the gate before Patroni's promotion") {
   CHECK(decide::decide_promotion(question).action == expected);
   CHECK(decide::decide_promotion(question).verdict.loss == model::Loss::unknown);
 }
+
+TEST_CASE("a standby with a flaw gives way to a sound one, unless it has more WAL") {
+  model::Observation seen{
+      {observed::silent(0), observed::standby(1, 500), observed::standby(2, 500)}};
+  CHECK(decide::sounder_candidate(seen, 1).empty());
+  seen.nodes.at(1).server->is_shut_in = true;
+  CHECK(decide::sounder_candidate(seen, 1) == "n2");
+  seen.nodes.at(1).server->receive = {501};
+  CHECK(decide::sounder_candidate(seen, 1).empty());
+}

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "controller/decide/changes/preconditions.hpp"
+#include "decide/present_primary.hpp"
 
 namespace pgmahout::decide {
 
@@ -28,6 +29,14 @@ std::string step_of(const CloneForecast& forecast, const std::string& source) {
 }
 
 }  // namespace
+
+void excuse_replaced(const std::vector<std::string>& names, const model::Replication& replication,
+                     model::Observation& seen) {
+  const auto* primary = present_primary(seen, replication);
+  if (primary == nullptr || !keeps_its_standbys(*primary, seen, replication)) return;
+  for (auto& node : seen.nodes)
+    if (std::ranges::count(names, node.name) > 0) node.silence.reset();
+}
 
 model::Proposal propose_clone(const model::Cluster& cluster,
                               const model::Result<std::string>& primary,

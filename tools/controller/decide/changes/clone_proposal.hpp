@@ -21,4 +21,9 @@ struct CloneForecast {
                                             const std::vector<CloneForecast>& forecasts,
                                             bool from_backups = false);
 
+/// A node whose data are to be replaced often cannot say what it is. Beside a primary whose commits
+/// the standbys confirm it is no rival, so its silence is taken out of the observation.
+void excuse_replaced(const std::vector<std::string>& names, const model::Replication& replication,
+                     model::Observation& seen);
+
 }  // namespace pgmahout::decide

@@ -9,7 +9,7 @@ namespace {
 bool has_traces_of_move(const Evidence& evidence, const model::Node& node) {
   const auto* report = evidence.report(node);
   if (report == nullptr) return false;
-  return (report->pause && report->pause->reason == model::kMoving) ||
+  return (report->pause && report->pause->owner == model::kByMove) ||
          (report->fence && report->fence->reason == model::kMoving);
 }
 

@@ -71,6 +71,22 @@ std::vector<std::string> steps_of(const RestartOrder& order, const std::string& 
 
 }  // namespace
 
+std::vector<const model::Node*> servers_to_revive(const RestartRequest& request) {
+  std::vector<const model::Node*> nodes;
+  for (const model::Node& node : request.cluster.servers()) {
+    const auto& report = request.reports.at(node.id);
+    if (!is_wanted(request, node) || !report || !report->postmaster || report->server ||
+        report->fence)
+      continue;
+    if (report->rejects || !request.names.empty() ||
+        report->server.error().kind == model::ErrorKind::no_answer)
+      nodes.push_back(&node);
+  }
+  std::ranges::stable_partition(
+      nodes, [&](const auto* node) { return !request.reports.at(node->id)->ran_as_primary; });
+  return nodes;
+}
+
 RestartOrder restart_order(const RestartRequest& request) {
   return order_of(request, gather(request.cluster, request.reports));
 }
@@ -79,6 +95,13 @@ model::Proposal propose_restart(const RestartRequest& request) {
   const Evidence evidence = gather(request.cluster, request.reports);
   const RestartOrder order = order_of(request, evidence);
   model::Proposal proposal{.command = "restart", .cluster = request.cluster.name};
+  for (const auto* node : servers_to_revive(request))
+    proposal.steps.push_back("restart in its present role, because it admits no login: " +
+                             node->name);
+  if (!proposal.steps.empty()) {
+    proposal.preconditions = {names_are_known(request), no_failover_at_work(evidence)};
+    return proposal;
+  }
   proposal.preconditions = {
       names_are_known(request),     every_node_answers(evidence),
       one_primary(evidence),        others_stream_meanwhile(request, evidence),

@@ -28,6 +28,11 @@ struct RestartOrder {
   bool operator==(const RestartOrder&) const = default;
 };
 
+/// The wanted servers that run and admit no login, the primary last. Nothing can be checked of
+/// them, so a restart takes only these, each in the role that it has. A server that is starting
+/// counts only if it is named.
+[[nodiscard]] std::vector<const model::Node*> servers_to_revive(const RestartRequest& request);
+
 /// The order for the nodes' current state.
 [[nodiscard]] RestartOrder restart_order(const RestartRequest& request);
 

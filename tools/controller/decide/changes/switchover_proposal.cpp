@@ -21,6 +21,15 @@ Precondition candidate_is_known(const SwitchoverRequest& request, const model::N
                       {.node = request.to});
 }
 
+// Why that standby would make a poor primary, as its own node knows; empty if it is sound.
+std::string flaw_of(const Evidence& evidence, const model::Node& node) {
+  const auto* report = evidence.report(node);
+  for (const char* topic : {model::kHandoverTrouble, model::kPagesTrouble})
+    if (const auto* trouble = report == nullptr ? nullptr : report->trouble(topic))
+      return trouble->what;
+  return "";
+}
+
 // The user gets the node that was confirmed.
 const model::Node* candidate_of(const SwitchoverRequest& request, const Evidence& evidence) {
   if (!request.to.empty()) return request.cluster.find(request.to);
@@ -47,7 +56,8 @@ const model::Node* best_candidate(const Evidence& evidence) {
   const auto rank = [&](const model::Node& node) {
     const auto* row = evidence.row(node);
     const bool confirms = row->sync_state == "sync" || row->sync_state == "quorum";
-    return std::tuple(!confirms, row->lag_bytes.value_or(0) / kWalSegmentBytes, node.id);
+    return std::tuple(!flaw_of(evidence, node).empty(), !confirms,
+                      row->lag_bytes.value_or(0) / kWalSegmentBytes, node.id);
   };
   const model::Node* best = nullptr;
   for (const model::Node& node : evidence.cluster.nodes) {
@@ -81,6 +91,11 @@ model::Proposal propose_switchover(const SwitchoverRequest& request) {
   if (candidate != nullptr && candidate->may_lead() && candidate != evidence.primary)
     proposal.preconditions.push_back(
         candidate_is_near(evidence, *candidate, request.limits.lag_bytes));
+  // A primary with a flaw of its own may be the worse choice.
+  if (const auto flaw = candidate == nullptr ? "" : flaw_of(evidence, *candidate);
+      !flaw.empty() && evidence.primary != nullptr && flaw_of(evidence, *evidence.primary).empty())
+    proposal.preconditions.push_back(
+        holds_unless("candidate.sound", flaw, {.node = candidate->name}));
   return proposal;
 }
 

@@ -59,6 +59,8 @@ constexpr std::array kExplanations{
     Explanation{"failover.waits", "primary.none", kAny},
     Explanation{"primary.unreachable", "inventory.differs", kAny},
     Explanation{"primary.none", "inventory.differs", kAny},
+    Explanation{"primary.", "clients.cannot_write", kAny},
+    Explanation{"commits.too_few_standbys", "clients.cannot_write", kAny},
     Explanation{"watchdog.no_quorum", "vip.nowhere", kAny},
     Explanation{"watchdog.two_leaders", "vip.twice", kAny},
     // What stops the stream.

@@ -48,15 +48,10 @@ class Findings {
 
 // Servers.
 
-const model::Trouble* trouble_of(const model::NodeReport& report, std::string_view topic) {
-  const auto found = std::ranges::find(report.troubles, topic, &model::Trouble::topic);
-  return found == report.troubles.end() ? nullptr : &*found;
-}
-
 // Adds why the node's own services could not end that state, and what they advise.
 void explain(model::Finding& finding, const model::NodeReport& report, std::string_view topic,
              const std::string& lead) {
-  const auto* trouble = trouble_of(report, topic);
+  const auto* trouble = report.trouble(topic);
   if (trouble == nullptr) return;
   finding.what += "; " + lead + trouble->what;
   if (!trouble->next.empty()) finding.next = trouble->next;
@@ -73,7 +68,7 @@ void explain_missing_primary(const Evidence& evidence, model::Finding& finding) 
   const model::Node* refusing = nullptr;
   for (const model::Node& node : evidence.cluster.nodes)
     if (const auto* report = evidence.report(node);
-        report != nullptr && trouble_of(*report, model::kFailoverTrouble) &&
+        report != nullptr && report->trouble(model::kFailoverTrouble) &&
         (refusing == nullptr || &node == evidence.leader))
       refusing = &node;
   if (refusing != nullptr)
@@ -144,7 +139,7 @@ void add_witness(const Evidence& evidence, const model::Node& node, const model:
     auto& finding = findings.add("witness.not_vouching", node.name, report.server.error().what);
     explain(finding, report, model::kWitnessTrouble, "");
     finding.hinders = Hinders::failover;
-  } else if (const auto* trouble = trouble_of(report, model::kWitnessTrouble)) {
+  } else if (const auto* trouble = report.trouble(model::kWitnessTrouble)) {
     auto& finding = findings.add("witness.stuck", node.name, trouble->what);
     if (!trouble->next.empty()) finding.next = trouble->next;
     finding.hinders = Hinders::failover;
@@ -152,17 +147,17 @@ void add_witness(const Evidence& evidence, const model::Node& node, const model:
 }
 
 void add_troubles(const model::Node& node, const model::NodeReport& report, Findings& findings) {
-  if (const auto* disk = trouble_of(report, model::kDiskTrouble))
+  if (const auto* disk = report.trouble(model::kDiskTrouble))
     findings.add("disk.hangs", node.name, disk->what + ", since " + disk->since).hinders =
         Hinders::failover;
-  if (const auto* logins = trouble_of(report, model::kLoginsTrouble))
+  if (const auto* logins = report.trouble(model::kLoginsTrouble))
     findings
         .add("logins.broken", node.name, "it cannot put back the cluster's logins: " + logins->what)
         .hinders = Hinders::failover;
-  if (const auto* put_back = trouble_of(report, model::kPutBackTrouble))
+  if (const auto* put_back = report.trouble(model::kPutBackTrouble))
     findings.add("logins.put_back", node.name,
                  "at " + put_back->since + " it put back " + put_back->what);
-  if (const auto* files = trouble_of(report, model::kFilesTrouble))
+  if (const auto* files = report.trouble(model::kFilesTrouble))
     findings.add("data.stray_files", node.name, "postgres cannot read and write " + files->what)
         .hinders = Hinders::rejoin;
   if (!report.server || report.server->config_errors.empty()) return;
@@ -176,6 +171,24 @@ void add_troubles(const model::Node& node, const model::NodeReport& report, Find
       .hinders = std::ranges::any_of(errors, stops_reload) ? Hinders::failover : Hinders::rejoin;
 }
 
+void add_damage(const Evidence& evidence, const model::Node& node, const model::NodeReport& report,
+                Findings& findings) {
+  if (const auto* pages = report.trouble(model::kPagesTrouble)) {
+    auto& finding = findings.add("data.damaged", node.name, pages->what);
+    if (&node == evidence.primary)
+      finding.next = "pgmahout switchover; " + node.name + " is then copied afresh. Check its disk";
+  }
+  if (const auto* stuck = report.trouble(model::kStuckTrouble)) {
+    auto& finding = findings.add("node.stuck", node.name, stuck->what);
+    if (!stuck->next.empty()) finding.next = stuck->next;
+  }
+  if (const auto* kept = report.trouble(model::kKeptTrouble))
+    findings.add("data.kept", node.name,
+                 "it was copied afresh, and keeps its old data in " + kept->what);
+  if (const auto* locked = report.trouble(model::kLockedTrouble))
+    findings.add("server.locked", node.name, locked->what + ", since " + locked->since);
+}
+
 void find_in_servers(const Evidence& evidence, Findings& findings) {
   add_silent_nodes(evidence, findings);
   if (evidence.any_node_answers()) add_primaries(evidence, findings);
@@ -186,6 +199,7 @@ void find_in_servers(const Evidence& evidence, Findings& findings) {
       else
         add_stopped(node, *report, findings);
       add_troubles(node, *report, findings);
+      add_damage(evidence, node, *report, findings);
     }
 }
 
@@ -278,7 +292,7 @@ void find_in_upgrade(const Evidence& evidence, Findings& findings) {
   const auto add = [&](FindingId id, const char* topic) {
     for (const model::Node& node : evidence.cluster.nodes)
       if (const auto* report = evidence.report(node))
-        if (const auto* open = trouble_of(*report, topic)) {
+        if (const auto* open = report->trouble(topic)) {
           findings.add(id, "", open->what).next = open->next;
           return true;
         }
@@ -292,7 +306,7 @@ void find_in_logical_slots(const Evidence& evidence, Findings& findings) {
   for (const model::Node& node : evidence.cluster.nodes) {
     const auto* report = evidence.report(node);
     if (report == nullptr) continue;
-    if (const auto* lost = trouble_of(*report, model::kSlotsTrouble)) {
+    if (const auto* lost = report->trouble(model::kSlotsTrouble)) {
       auto& finding = findings.add(
           "logical.lost", node.name,
           "at " + lost->since + " it became primary without these logical slots: " + lost->what);
@@ -450,18 +464,84 @@ void find_in_vip(const Evidence& evidence, Findings& findings) {
   }
 }
 
+// Clients come to the holder of the address. Where there is none, they find any node that serves.
+const model::Node* closed_entrance(const Evidence& evidence) {
+  const auto is_closed = [](const Evidence& all, const model::Node& node) {
+    return !all.is_silent(node) && all.report(node)->trouble(model::kDoorTrouble) != nullptr;
+  };
+  const auto closed = evidence.nodes_where(is_closed);
+  for (const auto& name : closed)
+    if (const auto* node = evidence.cluster.find(name); evidence.holds_vip(*node)) return node;
+  const auto silent = evidence.nodes_where(&Evidence::is_silent);
+  const bool are_all =
+      !closed.empty() && (evidence.primary == nullptr ||
+                          closed.size() + silent.size() == evidence.cluster.nodes.size());
+  return are_all ? evidence.cluster.find(closed.front()) : nullptr;
+}
+
+// Every port leads to the primary in the end.
+std::string all_write_ports(const model::Cluster& cluster) {
+  std::vector<std::string> ports{std::to_string(cluster.postgresql.port)};
+  if (cluster.proxy.wanted) ports.push_back(std::to_string(cluster.proxy.write_port));
+  if (cluster.pooler.wanted) ports.push_back(std::to_string(cluster.pooler.port));
+  if (model::traits_of(cluster).has_pools) ports.push_back(std::to_string(cluster.pgpool.port));
+  return listed(ports);
+}
+
+// Why the primary itself lets no client commit, or empty.
+std::string primarys_obstacle(const Evidence& evidence) {
+  if (evidence.primary == nullptr) return "";
+  const auto& report = *evidence.report(*evidence.primary);
+  const auto* trouble = report.trouble(model::kServerTrouble);
+  if (trouble == nullptr) trouble = report.trouble(model::kClientsLockedTrouble);
+  return trouble == nullptr ? "" : trouble->what;
+}
+
+// The innermost fault is named. Returns whether there is one.
+bool add_closed_ports(const Evidence& evidence, Findings& findings) {
+  const std::string at_all_ports =
+      "no client can commit at the ports " + all_write_ports(evidence.cluster) + ": ";
+  if (const auto obstacle = primarys_obstacle(evidence); !obstacle.empty()) {
+    findings.add("clients.cannot_write", evidence.primary->name, at_all_ports + obstacle);
+    return true;
+  }
+  const auto* entrance = closed_entrance(evidence);
+  if (entrance == nullptr) return false;
+  const auto& door = *evidence.report(*entrance)->trouble(model::kDoorTrouble);
+  if (evidence.primary == nullptr) {
+    findings.add("clients.cannot_write", entrance->name, at_all_ports + "there is no primary");
+    return true;
+  }
+  auto& finding = findings.add("clients.cannot_write", entrance->name, door.what);
+  if (!door.next.empty()) finding.next = door.next + " on " + entrance->name;
+  return true;
+}
+
+// A node has one finding for all of its ports.
+const char* closed_port_topic(const model::NodeReport& report) {
+  for (const char* topic : {model::kDoorTrouble, model::kHandoverTrouble})
+    if (report.trouble(topic) != nullptr) return topic;
+  return model::kReadersTrouble;
+}
+
 void find_in_entrance(const Evidence& evidence, Findings& findings) {
   find_in_vip(evidence, findings);
+  const bool is_closed = add_closed_ports(evidence, findings);
+  const auto* entrance = closed_entrance(evidence);
+  // Then every node's ports fail, and would only repeat that.
+  const bool lacks_primary =
+      is_closed && (evidence.primary == nullptr || !primarys_obstacle(evidence).empty());
   for (const model::Node& node : evidence.cluster.nodes) {
     const auto* report = evidence.report(node);
     if (report == nullptr) continue;
     const auto add = [&](FindingId rule, const char* topic) {
-      const auto* trouble = trouble_of(*report, topic);
+      const auto* trouble = report->trouble(topic);
       if (trouble == nullptr) return;
       auto& finding = findings.add(rule, node.name, trouble->what);
       if (!trouble->next.empty()) finding.next = trouble->next + " on " + node.name;
     };
-    add("entrance.closed", model::kDoorTrouble);
+    if (&node != entrance && !lacks_primary) add("entrance.closed", closed_port_topic(*report));
+    add("entrance.untested", model::kUntestedTrouble);
     add("entrance.stuck", model::kEntranceTrouble);
     add("entrance.lookup", model::kLookupTrouble);
   }
@@ -512,7 +592,7 @@ void find_in_guard(const Evidence& evidence, Findings& findings) {
   for (const auto& name : evidence.nodes_where(&Evidence::is_unguarded))
     findings.add("node.unguarded", name,
                  "pgmahout-guard or pgmahout-heal does not run: a primary that is cut off is not "
-                 "stopped, and nothing is repaired");
+                 "stopped, its ports are not tested, and nothing is repaired");
   add_versions(evidence, findings);
   add_pauses(evidence, findings);
 }

@@ -2,6 +2,7 @@
 
 #include "decide/failover_decision.hpp"
 #include "decide/status/findings.hpp"
+#include "model/entrance.hpp"
 #include "model/layout.hpp"
 #include "model/stack.hpp"
 
@@ -50,26 +51,45 @@ std::string missing_votes(const Evidence& evidence) {
          std::to_string(voters.size()) + " votes, which is no quorum";
 }
 
+// Only most of the guards together move the clients' address away from a lost node.
+std::string missing_guards(const Evidence& evidence) {
+  if (!model::guards_move_entrance(evidence.cluster) || !evidence.holds_vip(*evidence.primary))
+    return "";
+  const auto guards = evidence.nodes_where([](const Evidence& all, const model::Node& node) {
+    return &node != all.primary &&
+           all.runs_unit(node, model::layout_of(all.cluster, node).guard_service);
+  });
+  if (2 * guards.size() >= evidence.cluster.nodes.size()) return "";
+  return "too few of the other nodes run pgmahout-guard to move the clients' address";
+}
+
 std::string no_failover(const Evidence& evidence, const std::vector<Finding>& findings) {
   if (evidence.primary == nullptr) return "there is no primary";
   if (!evidence.nodes_where(&Evidence::is_paused).empty()) return "automatic failover is paused";
+  if (std::ranges::count(findings, "clients.cannot_write", &Finding::id) > 0)
+    return "clients cannot write, and no failover has ended that";
   if (auto cause =
           first_cause(findings, [](const Finding& each) { return each.id == "logins.broken"; });
       !cause.empty())
     return cause;
   std::vector<std::string> obstacles;
+  std::string no_way = "there is no standby";
   bool has_candidate = false;
   for (const model::Node& node : evidence.cluster.nodes) {
     if (&node == evidence.primary || !evidence.cluster.confirms(node)) continue;
     auto cause = standby_obstacle(evidence, findings, node);
-    has_candidate = has_candidate || (cause.empty() && node.may_lead());
+    const auto* shut_in =
+        cause.empty() ? evidence.report(node)->trouble(model::kHandoverTrouble) : nullptr;
+    if (shut_in != nullptr) no_way = node.name + ": " + shut_in->what;
+    has_candidate = has_candidate || (cause.empty() && shut_in == nullptr && node.may_lead());
     if (!cause.empty()) obstacles.push_back(std::move(cause));
   }
   const int others = evidence.cluster.confirmers_beside(evidence.primary->id);
   if (!has_candidate || too_few_standbys(others - static_cast<int>(obstacles.size()), others,
                                          evidence.cluster.replication))
-    return obstacles.empty() ? "there is no standby" : obstacles.front();
-  return missing_votes(evidence);
+    return obstacles.empty() ? no_way : obstacles.front();
+  const auto votes = missing_votes(evidence);
+  return votes.empty() ? missing_guards(evidence) : votes;
 }
 
 // Any standby may be the next primary, from which the old one is rewound.

@@ -3,6 +3,7 @@
 #include <poll.h>
 
 #include <algorithm>
+#include <array>
 #include <sstream>
 #include <utility>
 #include <vector>
@@ -80,6 +81,44 @@ model::Error login_error(const PGconn* connection, const std::string& node) {
   return error;
 }
 
+// libpq changes the socket when it tries the next address or encryption method, so fetch it each
+// time. libpq requires that PQconnectPoll is called only when the socket is ready.
+class OpenLogin {
+ public:
+  OpenLogin(const SqlTarget& target, const Deadline& deadline)
+      : connection_(begin_login(target, deadline)), node_(target.node) {
+    PQsetErrorVerbosity(connection_.get(), PQERRORS_VERBOSE);
+  }
+
+  [[nodiscard]] bool has_succeeded() const { return status_ == PGRES_POLLING_OK; }
+  [[nodiscard]] bool has_failed() const {
+    return status_ == PGRES_POLLING_FAILED || PQstatus(connection_.get()) == CONNECTION_BAD;
+  }
+  [[nodiscard]] bool is_open() const { return !has_succeeded() && !has_failed(); }
+  [[nodiscard]] bool waits_for_server() const {
+    const auto state = PQstatus(connection_.get());
+    return state == CONNECTION_AWAITING_RESPONSE || state == CONNECTION_AUTH_OK;
+  }
+  [[nodiscard]] pollfd entry() const {
+    const short events = status_ == PGRES_POLLING_WRITING ? POLLOUT : POLLIN;
+    return {.fd = is_open() ? PQsocket(connection_.get()) : -1, .events = events, .revents = 0};
+  }
+  void go_on() { status_ = PQconnectPoll(connection_.get()); }
+
+  [[nodiscard]] LoginAttempt end(const Deadline& deadline) {
+    std::optional<model::Error> failure;
+    if (has_failed()) failure = login_error(connection_.get(), node_);
+    if (is_open()) failure = unanswered(node_, "connect", deadline);
+    PQsetErrorVerbosity(connection_.get(), PQERRORS_DEFAULT);
+    return {std::move(connection_), std::move(failure)};
+  }
+
+ private:
+  PgConnection connection_;
+  std::string node_;
+  PostgresPollingStatusType status_ = PGRES_POLLING_WRITING;
+};
+
 }  // namespace
 
 std::string on_one_line(const char* text) {
@@ -99,25 +138,28 @@ model::Error unanswered(const std::string& node, const std::string& command,
           .command = command};
 }
 
-// libpq changes the socket when it tries the next address or encryption method, so fetch it each
-// time. libpq requires that PQconnectPoll is called only when the socket is ready.
 LoginAttempt log_in(const SqlTarget& target, const Deadline& deadline) {
-  LoginAttempt attempt{.connection = begin_login(target, deadline)};
-  PGconn* connection = attempt.connection.get();
-  PQsetErrorVerbosity(connection, PQERRORS_VERBOSE);
-  PostgresPollingStatusType status = PGRES_POLLING_WRITING;
-  while (status != PGRES_POLLING_OK && !attempt.failure) {
-    const short events = status == PGRES_POLLING_WRITING ? POLLOUT : POLLIN;
-    pollfd entry{.fd = PQsocket(connection), .events = events, .revents = 0};
-    if (status == PGRES_POLLING_FAILED || PQstatus(connection) == CONNECTION_BAD)
-      attempt.failure = login_error(connection, target.node);
-    else if (deadline.over())
-      attempt.failure = unanswered(target.node, "connect", deadline);
-    else if (poll(&entry, 1, deadline.poll_timeout()) > 0)
-      status = PQconnectPoll(connection);
+  OpenLogin login(target, deadline);
+  while (login.is_open() && !deadline.over())
+    if (auto entry = login.entry(); poll(&entry, 1, deadline.poll_timeout()) > 0) login.go_on();
+  return login.end(deadline);
+}
+
+LoginAttempt log_in_either(const SqlTarget& first, const SqlTarget& second, Duration delay,
+                           const Deadline& deadline) {
+  OpenLogin login(first, deadline);
+  std::optional<OpenLogin> other;
+  const auto alone = deadline.within(delay);
+  while (login.is_open() && !deadline.over()) {
+    if (other && other->has_succeeded()) return other->end(deadline);
+    if (!other && alone.over() && login.waits_for_server()) other.emplace(second, deadline);
+    std::array entries{login.entry(), other ? other->entry() : pollfd{.fd = -1}};
+    if (poll(entries.data(), entries.size(), (alone.over() ? deadline : alone).poll_timeout()) <= 0)
+      continue;
+    if (entries[0].revents != 0) login.go_on();
+    if (entries[1].revents != 0) other->go_on();
   }
-  PQsetErrorVerbosity(connection, PQERRORS_DEFAULT);
-  return attempt;
+  return login.end(deadline);
 }
 
 }  // namespace pgmahout::ports::postgres

@@ -24,6 +24,11 @@ struct LoginAttempt {
 /// Opens every session of our programs. Does not outlive the deadline.
 [[nodiscard]] LoginAttempt log_in(const SqlTarget& target, const Deadline& deadline);
 
+/// Logs in as `first`. If the server has taken the connection and leaves it waiting for longer than
+/// `delay`, also logs in as `second`. The first that succeeds counts, and otherwise `first`.
+[[nodiscard]] LoginAttempt log_in_either(const SqlTarget& first, const SqlTarget& second,
+                                         Duration delay, const Deadline& deadline);
+
 /// A message of libpq as one line; null gives the empty text.
 [[nodiscard]] std::string on_one_line(const char* text);
 

@@ -7,6 +7,7 @@
 #include <iostream>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -180,14 +181,45 @@ bool is_about_user(const model::Error& error) {
          error.what.contains("no password supplied");
 }
 
+// A lock on a catalog holds up every login to its database, and reaches the standbys by replay.
+// Each login that gives up leaves a waiting backend there, so this process then begins with
+// template1 for a while.
+LoginAttempt log_in_past_locks(const SqlTarget& target, const Deadline& deadline) {
+  constexpr Duration kLockRemembered{10000};
+  constexpr Duration kLongestUsualLogin{2000};
+  static std::mutex mutex;
+  static std::map<std::string, TimePoint> locked_until;
+  if (target.spare_user.empty() || target.waits_for_database || target.database != "postgres")
+    return log_in(target, deadline);
+  SqlTarget spare = target;
+  spare.database = "template1";
+  const std::string server = target.host + ":" + std::to_string(target.port);
+  const auto delay = std::min(deadline.remaining() / 3, kLongestUsualLogin);
+  std::unique_lock lock(mutex);
+  const bool was_locked = deadline.clock().now() < locked_until[server];
+  lock.unlock();
+  auto login = was_locked ? log_in_either(spare, target, delay, deadline)
+                          : log_in_either(target, spare, delay, deadline);
+  const bool is_spare = !login.failure && PQdb(login.connection.get()) == spare.database;
+  lock.lock();
+  if (!is_spare) locked_until.erase(server);
+  if (is_spare && !was_locked) locked_until[server] = deadline.clock().now() + kLockRemembered;
+  return login;
+}
+
 }  // namespace
 
 // The error of the first login is reported: that login is the one to repair.
 model::Result<std::unique_ptr<SqlSession>> LibpqSql::connect(const SqlTarget& target,
                                                              const Deadline& deadline) {
   SqlTarget tried = target;
-  auto login = log_in(tried, deadline);
+  auto login = log_in_past_locks(tried, deadline);
   const auto first = login.failure;
+  if (first && first->kind == model::ErrorKind::failed && first->sqlstate.empty() &&
+      !target.spare_host.empty()) {
+    tried.host = target.spare_host;
+    login = log_in(tried, deadline);
+  }
   while (login.failure && !target.spare_user.empty()) {
     if (is_about_user(*login.failure) && tried.user != target.spare_user)
       tried.user = target.spare_user;
@@ -198,7 +230,9 @@ model::Result<std::unique_ptr<SqlSession>> LibpqSql::connect(const SqlTarget& ta
     login = log_in(tried, deadline);
   }
   if (login.failure) return std::unexpected(*first);
-  return std::make_unique<Connection>(std::move(login.connection), target.node, first.has_value());
+  const bool is_makeshift =
+      tried.user != target.user || PQdb(login.connection.get()) != target.database;
+  return std::make_unique<Connection>(std::move(login.connection), target.node, is_makeshift);
 }
 
 }  // namespace pgmahout::ports::postgres

@@ -220,6 +220,7 @@ model::Result<void> PrivateServer::start() {
 ports::SqlTarget PrivateServer::login() const {
   auto server = local_superuser(context_);
   server.host = home_;
+  server.spare_host.clear();
   return server;
 }
 

@@ -110,7 +110,9 @@ constexpr ports::Duration kLedgerTimeout{30000};
 // An idle cluster gets no row, because each row would cost a WAL file. The commit is local: with
 // the standbys down, a synchronous commit would leave one hanging session a minute.
 constexpr const char* kEnterMoment = R"(DO $$ BEGIN
-  IF current_setting('transaction_read_only')::bool THEN RETURN; END IF;
+  IF current_setting('transaction_read_only')::bool OR current_database() <> 'postgres' THEN
+    RETURN;
+  END IF;
   SET LOCAL synchronous_commit = local;
   SET LOCAL lock_timeout = '5s';
   IF to_regclass('pgmahout_backup.ledger') IS NULL THEN

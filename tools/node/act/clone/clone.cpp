@@ -4,6 +4,7 @@
 #include "node/act/clone/copy.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/arm_primary.hpp"
+#include "node/act/journal.hpp"
 #include "node/act/replication/streaming.hpp"
 #include "node/observe/data_directory.hpp"
 #include "node/observe/server.hpp"
@@ -18,6 +19,8 @@ decide::ExistingData existing_data(observe::DirectoryContent content) {
       return decide::ExistingData::cluster;
     case observe::DirectoryContent::other_files:
       return decide::ExistingData::other_files;
+    case observe::DirectoryContent::unreadable:
+      return decide::ExistingData::unreadable;
     case observe::DirectoryContent::absent:
     case observe::DirectoryContent::empty:
       break;
@@ -69,11 +72,37 @@ model::Result<void> start_and_watch(const Context& context, const Request& reque
   return done;
 }
 
+// Nothing shows that such data hold no commit that the primary lacks, so only a person removes
+// them.
+model::Result<void> set_aside_if_in_doubt(const Context& context, const Request& request,
+                                          const Workplace& workplace) {
+  const auto seen = observe::inspect_directory(context.shell, workplace.data(),
+                                               context.layout.postgresql_bin, context.deadline);
+  if (!seen) return std::unexpected(seen.error());
+  const bool is_in_doubt =
+      seen->content == observe::DirectoryContent::unreadable ||
+      (seen->content == observe::DirectoryContent::cluster && request.keeps_old);
+  if (!is_in_doubt) return {};
+  const auto kept = workplace.set_aside(ports::timestamp(context.deadline.clock()));
+  if (!kept) return std::unexpected(kept.error());
+  context.log.warn("the old data directory is kept as {}", *kept);
+  Journal(context, "clone").note({{"set_aside", *kept}});
+  return {};
+}
+
 // If the copy fails, the old standby is started again.
 model::Result<std::uint64_t> stop_and_copy(const Context& context, const Request& request,
                                            const Workplace& workplace, const UndoList& earlier) {
-  if (auto done = context.server.stop(ports::StopMode::orderly, context.deadline); !done)
-    return std::unexpected(done.error());
+  constexpr ports::Duration kShutdownTimeout{20000};
+  const auto stop = [&](ports::StopMode mode) {
+    return context.server.stop(mode, context.deadline.within(kShutdownTimeout));
+  };
+  // A server that needs a new copy may not shut down either.
+  auto stopped = stop(ports::StopMode::orderly);
+  if (!stopped && context.server.postmaster() && stop(ports::StopMode::immediate))
+    stopped = stop(ports::StopMode::orderly);
+  if (stopped) stopped = set_aside_if_in_doubt(context, request, workplace);
+  if (!stopped) return std::unexpected(stopped.error());
   auto copied = copy_from(context, request, workplace, earlier);
   if (copied) return copied;
   const Context fresh = uninterrupted(context, ports::Duration{30000});
@@ -90,6 +119,8 @@ model::Result<std::uint64_t> copy(const Context& context, const Request& request
   if (action == decide::CloneAction::stop_and_copy)
     return stop_and_copy(context, request, workplace, *earlier);
   if (auto done = context.server.keep_down(context.deadline); !done)
+    return std::unexpected(done.error());
+  if (auto done = set_aside_if_in_doubt(context, request, workplace); !done)
     return std::unexpected(done.error());
   return copy_from(context, request, workplace, *earlier);
 }

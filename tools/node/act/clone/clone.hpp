@@ -17,6 +17,7 @@ struct Request {
   bool start = false;         ///< start PostgreSQL and wait until it streams
   std::string max_rate;       ///< for pg_basebackup, e.g. "10M"; empty: unlimited
   bool from_backups = false;  ///< copy from the backups, to spare the primary
+  bool keeps_old = false;     ///< set the old data directory aside, even if it can be read
   OnProgress on_progress;
 };
 

@@ -14,6 +14,8 @@ namespace fs = std::filesystem;
 
 namespace {
 
+constexpr const char* kKeptMark = ".pgmahout-kept-";
+
 std::string real_path(const std::string& path) {
   std::error_code failure;
   const auto real = fs::weakly_canonical(path, failure);
@@ -98,6 +100,30 @@ model::Result<void> Workplace::clean(const UndoList& undo_list) const {
   for (const auto& leftover : {copy_, aside_})
     if (auto done = remove_cluster(leftover); !done) return done;
   return {};
+}
+
+// A link to the data directory must not be left dangling.
+model::Result<std::string> Workplace::set_aside(const std::string& moment) const {
+  std::string kept = data_ + kKeptMark;
+  std::ranges::copy_if(moment, std::back_inserter(kept), [](char each) { return each != ':'; });
+  std::error_code failure;
+  fs::rename(data_, kept, failure);
+  if (failure)
+    return std::unexpected(
+        model::Error{.what = "cannot rename " + data_ + " to " + kept + ": " + failure.message(),
+                     .hint = "move its content away by hand"});
+  if (auto done = ports::make_directories(data_); !done) return std::unexpected(done.error());
+  return kept;
+}
+
+std::vector<std::string> Workplace::kept_directories() const {
+  std::vector<std::string> kept;
+  std::error_code failure;
+  for (fs::directory_iterator entry(fs::path(data_).parent_path(), failure), none;
+       !failure && entry != none; entry.increment(failure))
+    if (entry->path().string().starts_with(data_ + kKeptMark)) kept.push_back(entry->path());
+  std::ranges::sort(kept);
+  return kept;
 }
 
 model::Result<void> Workplace::swap_in() const {

@@ -42,6 +42,12 @@ class Workplace {
   /// Restores the old data directory if a run stopped between the two renames. Removes every
   /// unfinished or replaced copy, and the tablespaces that only they use.
   [[nodiscard]] model::Result<void> clean(const UndoList& undo_list) const;
+  /// Renames the data directory for good, and leaves an empty one. Returns the new path.
+  [[nodiscard]] model::Result<std::string> set_aside(const std::string& moment) const;
+
+  /// The directories that set_aside() has left.
+  [[nodiscard]] std::vector<std::string> kept_directories() const;
+
   /// Makes the finished copy the data directory. This cannot be undone.
   [[nodiscard]] model::Result<void> swap_in() const;
 

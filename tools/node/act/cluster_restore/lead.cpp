@@ -94,22 +94,19 @@ class Lead {
   // No failover may promote a node meanwhile. An existing pause of ours comes from an interrupted
   // run, and ends with this run.
   [[nodiscard]] model::Result<void> pause_all() {
-    const auto here = pause(context_, kReason + moment_);
+    const auto here = pause(context_, model::kByRestore, kReason + moment_);
     if (!here) return std::unexpected(here.error());
-    const auto before = read_pause(context_);
-    paused_here_ = *here || (before && *before && is_ours((*before)->reason));
+    paused_here_ = is_paused_by(context_, model::kByRestore);
     for (const auto* node : others()) {
       const auto paused =
-          order(*node, {{"operation", "pause"}, {"reason", kReason + moment_}}, kRequestTimeout);
+          pause_at(within(context_, kRequestTimeout), *node, model::kByRestore, kReason + moment_);
       if (!paused && may_be_left_out(*node, paused.error())) {
         on_step_(node->name + " does not answer, and is left out");
         left_out_.push_back(node);
         continue;
       }
       if (!paused) return std::unexpected(paused.error());
-      if (model::field(*paused, "changed", false) ||
-          is_ours(model::field<std::string>(*paused, "reason", "")))
-        paused_.push_back(node);
+      if (*paused) paused_.push_back(node);
     }
     return {};
   }
@@ -118,10 +115,6 @@ class Lead {
   [[nodiscard]] bool may_be_left_out(const model::Node& node, const model::Error& error) const {
     return error.kind == model::ErrorKind::no_answer && (from_ != nullptr || leads_) &&
            &node != from_ && 2 * (left_out_.size() + 1) < context_.cluster.nodes.size();
-  }
-
-  [[nodiscard]] static bool is_ours(const std::string& reason) {
-    return reason.starts_with(kReason);
   }
 
   [[nodiscard]] model::Result<void> stop_others() {

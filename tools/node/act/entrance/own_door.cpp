@@ -6,6 +6,7 @@
 #include "node/act/entrance/doors.hpp"
 #include "node/act/entrance/movable.hpp"
 #include "node/act/fence.hpp"
+#include "node/act/ladder/port_notes.hpp"
 #include "node/act/troubles.hpp"
 
 namespace pgmahout::act {
@@ -15,7 +16,6 @@ namespace {
 using decide::Fitness;
 
 constexpr ports::Duration kRouteTimeout{1000};
-constexpr ports::Duration kDeadServiceGrace{5000};
 constexpr ports::Duration kCheckLifetime{5000};
 constexpr ports::Duration kLeaveTimeout{3000};
 constexpr ports::Duration kLeavePoll{50};
@@ -29,34 +29,30 @@ bool is_leaving(const Context& context) {
   return !free && free.error().kind == model::ErrorKind::refused;
 }
 
-// While the disk hangs, the guard kills Pgpool-II and systemd starts it again. It never serves.
-bool lacks_pgpool(const Context& context) {
-  return model::traits_of(context.cluster).has_pools &&
-         (!context.pgpool.runs() || !trouble_since(context, model::kDiskTrouble).empty());
-}
-
+// On a host whose disk hangs the proxies stall sooner or later, and Pgpool-II never serves.
 Fitness fitness_with(const Context& context, Route route) {
   if (is_leaving(context)) return Fitness::leaving;
-  if (route != Route::open) return Fitness::closed;
-  return lacks_pgpool(context) || context.self.witness ? Fitness::partly : Fitness::whole;
+  const auto probed = noted_door(context);
+  if (route != Route::open || probed.is_worse) return Fitness::closed;
+  const bool lacks_pgpool = probed.lacks_pgpool ||
+                            (model::traits_of(context.cluster).has_pools && !context.pgpool.runs());
+  const bool disk_hangs = !trouble_since(context, model::kDiskTrouble).empty();
+  return lacks_pgpool || disk_hangs || context.self.witness ? Fitness::partly : Fitness::whole;
 }
 
 }  // namespace
 
 Route ask_route(const Context& context, const std::string& address) {
   constexpr long kHttpOk = 200;
-  const auto answer =
-      context.http->send({.url = url_at(address, context.cluster.proxy.statistics_port, "/route")},
-                         context.deadline.within(kRouteTimeout));
+  const auto answer = context.http->send(
+      {.url = url_at(address, context.cluster.proxy.statistics_port, "/route?unprobed")},
+      context.deadline.within(kRouteTimeout));
   if (!answer) return Route::no_proxy;
-  if (answer->status == kHttpOk) return Route::open;
-  return answer->body == "no pooler" ? Route::no_pooler : Route::no_primary;
+  return answer->status == kHttpOk ? Route::open : Route::closed;
 }
 
 void OwnDoor::poll() {
-  const Route route = ask_route(context_);
-  const Fitness found = fitness_with(context_, route);
-  report(route);
+  const Fitness found = fitness_with(context_, ask_route(context_));
   const std::scoped_lock lock(mutex_);
   fitness_ = found;
   checked_ = context_.deadline.clock().now();
@@ -66,18 +62,6 @@ Fitness OwnDoor::fitness() const {
   const std::scoped_lock lock(mutex_);
   const bool is_stale = context_.deadline.clock().since(checked_) > kCheckLifetime;
   return is_stale ? std::min(fitness_, Fitness::closed) : fitness_;
-}
-
-void OwnDoor::report(Route route) {
-  const bool is_proxy = route == Route::no_proxy;
-  const bool is_dead = is_proxy || route == Route::no_pooler;
-  const auto dead_for = dead_.poll(is_dead, context_.deadline.clock().now());
-  if (!is_dead) end_trouble(context_, model::kDoorTrouble);
-  if (dead_for < kDeadServiceGrace) return;
-  const auto& unit = is_proxy ? context_.layout.proxy_service : context_.layout.pooler_service;
-  note_trouble(context_, model::kDoorTrouble,
-               {.what = is_proxy ? "its HAProxy does not answer" : "its PgBouncer does not answer",
-                .hint = "systemctl restart " + unit});
 }
 
 void leave_entrance(const Context& context) {

@@ -3,17 +3,16 @@
 #include <mutex>
 
 #include "node/act/context.hpp"
-#include "node/act/stopwatch.hpp"
 #include "node/decide/entrance_decision.hpp"
 
 namespace pgmahout::act {
 
-/// HAProxy's answer at /route.
-enum class Route : std::uint8_t { open, no_primary, no_pooler, no_proxy };
+/// HAProxy's own answer at /route, without the verdict of the probes.
+enum class Route : std::uint8_t { open, closed, no_proxy };
 
 [[nodiscard]] Route ask_route(const Context& context, const std::string& address = "127.0.0.1");
 
-/// Watches whether this node leads clients to the primary, and tells `status` of a dead service.
+/// Watches whether this node leads clients to the primary.
 class OwnDoor {
  public:
   explicit OwnDoor(const Context& context) : context_(context) {}
@@ -23,10 +22,7 @@ class OwnDoor {
   [[nodiscard]] decide::Fitness fitness() const;
 
  private:
-  void report(Route route);
-
   const Context& context_;
-  Stopwatch dead_;
   mutable std::mutex mutex_;
   decide::Fitness fitness_ = decide::Fitness::closed;
   ports::TimePoint checked_;

@@ -8,6 +8,7 @@
 #include "model/parse.hpp"
 #include "model/wal_file.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/expiring_notes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
@@ -127,6 +128,7 @@ std::optional<decide::CrashQuestion> CrashWatch::question() {
   if (changing) return std::nullopt;
   const auto fence = read_fence(bounded);
   if (!fence) return std::nullopt;
+  if (is_noted(context_, kStepsDownNote)) ended_ = true;
   decide::CrashQuestion question{
       // A server that this guard stopped to have it replaced may look cleanly stopped to systemd.
       .service = ended_ ? model::ServiceState::failed : *service,
@@ -134,7 +136,7 @@ std::optional<decide::CrashQuestion> CrashWatch::question() {
       .isolated = *fence && (*fence)->isolated,
       .released = *fence && (*fence)->released,
       .was_primary = last_observation_.get().is_primary,
-      .restart = context_.cluster.restart,
+      .restart = policy(),
       .has_room = true,
       .restart_ms = last_start_.value_or(ports::Duration{0}).count(),
       .handed_over = had_time_to_be_replaced()};
@@ -162,9 +164,13 @@ ports::Duration CrashWatch::time_to_restart(const Context& bounded) const {
 }
 
 bool CrashWatch::had_time_to_be_replaced() const {
-  const bool quickly = context_.cluster.restart == model::Restart::quickest;
+  const bool quickly = policy() == model::Restart::quickest;
   return handed_over_ &&
          now() - *handed_over_ > (quickly ? kQuickReplacementWait : kReplacementWait);
+}
+
+model::Restart CrashWatch::policy() const {
+  return is_noted(context_, kStepsDownNote) ? model::Restart::never : context_.cluster.restart;
 }
 
 bool CrashWatch::may_be_replaced() const {
@@ -237,8 +243,7 @@ void CrashWatch::hand_over() {
   // The manager's health checks will notice, or the server is started after all.
   context_.log.error("cannot detach the node: {}", to_string(sent.error()));
   const bool is_certain = sent.error().kind != model::ErrorKind::no_answer;
-  if (is_certain && context_.cluster.restart == model::Restart::quickest)
-    handed_over_ = now() - kReplacementWait;
+  if (is_certain && policy() == model::Restart::quickest) handed_over_ = now() - kReplacementWait;
 }
 
 }  // namespace pgmahout::act

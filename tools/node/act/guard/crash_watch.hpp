@@ -23,6 +23,9 @@ namespace pgmahout::act {
 /// Records the replay speed of a server that has just come up after replaying `bytes`.
 void note_replay(const Context& context, std::uint64_t bytes);
 
+/// While this note lasts, a primary that has ended is replaced, whatever pgmahout_restart says.
+inline constexpr const char* kStepsDownNote = ".pgmahout-steps-down";
+
 /// Restarts a crashed local server, or has it replaced, without waiting for health checks.
 class CrashWatch {
  public:
@@ -37,6 +40,7 @@ class CrashWatch {
   void add_control_data(const Context& bounded, decide::CrashQuestion& question);
   void learn_last_start();
   [[nodiscard]] ports::Duration time_to_restart(const Context& bounded) const;
+  [[nodiscard]] model::Restart policy() const;
   [[nodiscard]] bool may_be_replaced() const;
   [[nodiscard]] bool is_replaceable() const;
   [[nodiscard]] bool was_replaceable() const;

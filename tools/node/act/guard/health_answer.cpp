@@ -1,5 +1,6 @@
 #include "node/act/guard/health_answer.hpp"
 
+#include "node/observe/server.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::act {
@@ -23,6 +24,20 @@ std::optional<decide::Offer> answer_health_check(const Context& context,
                         .without_primary_ms = observed.without_primary_ms,
                         .serves_reads = context.self.serves_reads()},
                        most_behind);
+}
+
+// It takes as long as HAProxy's own check of a silent host would.
+std::optional<decide::Offer> answer_for_other(const Context& context, std::string_view name) {
+  constexpr ports::Duration kStandInTimeout{1000};
+  constexpr const char* kCommits =
+      "SELECT NOT pg_is_in_recovery() AND (current_setting('synchronous_standby_names') = '' OR"
+      " EXISTS (SELECT FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')))";
+  const auto node = std::ranges::find(context.cluster.nodes, name, &model::Node::slot_name);
+  if (node == context.cluster.nodes.end() || !node->has_server()) return std::nullopt;
+  const auto rows = ports::query(context.sql, superuser_at(context, *node), {.text = kCommits},
+                                 context.deadline.within(kStandInTimeout));
+  if (rows) return rows->rows.at(0).at(0) == "t" ? decide::Offer::yes : decide::Offer::no;
+  return observe::is_refused(rows.error()) ? decide::Offer::no : decide::Offer::unknown;
 }
 
 }  // namespace pgmahout::act

@@ -15,4 +15,9 @@ namespace pgmahout::act {
     const Context& context, const LastObservation& last_observation, std::string_view path,
     std::int64_t most_behind);
 
+/// Answers in place of another node's guard that is away: whether the server there is a primary
+/// that commits. `name` is the node's name in HAProxy's configuration. Nothing for an unknown name.
+[[nodiscard]] std::optional<decide::Offer> answer_for_other(const Context& context,
+                                                            std::string_view name);
+
 }  // namespace pgmahout::act

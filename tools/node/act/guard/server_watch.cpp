@@ -34,6 +34,8 @@ constexpr ports::Duration kStandbyReplyLifetime{2000};
 constexpr ports::Duration kFirstStandbyGrace{15000};
 
 constexpr ports::Duration kOvertakerTimeout{500};
+// A healthy postmaster waits for a disk too, but not at two looks in a row.
+constexpr ports::Duration kHeldPostmasterTime{500};
 
 constexpr const char* kStandbyReplies =
     "SELECT application_name, reply_time::text, flush_lsn, flush_lsn > pg_current_wal_lsn()"
@@ -115,8 +117,23 @@ void ServerWatch::poll() {
   if (answer && answer->is_overtaken)
     stop_if_gone_back(context_, poll_servers(context_, kOvertakerTimeout));
   if (!was_primary_) return;
+  look_for_life(answer.has_value());
   if (!decide::may_be_replaced(contact(bounded), context_.cluster.replication)) safe_ = now();
   act_on(decide::decide_vital(signs(), patience_));
+}
+
+// Without a login. While its clients may be committing, HAProxy goes on sending them there.
+void ServerWatch::look_for_life(bool has_answered) {
+  const auto held = held_.poll(!has_answered && context_.server.is_held(), now());
+  is_silent_ = !has_answered;
+  may_serve_ = held < kHeldPostmasterTime;
+  if (has_answered || !may_serve_) return wal_still_.restart();
+  wal_still_ms_ = wal_still_.poll(context_.server.wal_activity(), now()).count();
+  if (auto last = last_observation_.get(); last.postmaster == postmaster_ && held.count() == 0) {
+    last.when = now();
+    last.standbys_heard = standbys_heard();
+    last_observation_.set(last);
+  }
 }
 
 // A streaming standby is polled less often: nothing changes until it loses its primary or is
@@ -267,16 +284,36 @@ int ServerWatch::standbys_heard() const {
 decide::Contact ServerWatch::contact(const Context& bounded) const {
   decide::Contact contact{.standbys_heard = standbys_heard(),
                           .other_nodes = bounded.cluster.confirmers_beside(bounded.self.id)};
-  if (!decide::standbys_suffice(contact, context_.cluster.replication))
+  if (decide::standbys_suffice(contact, context_.cluster.replication)) return contact;
+  const auto ask_manager = [&] {
     contact.quorum = has_quorum_(within(context_, kServerAnswerTimeout));
+  };
+  if (may_serve_ && is_silent_)
+    context_.runner.run({ask_manager, [&] { contact.standbys_heard = standbys_that_hear_it(); }});
+  else
+    ask_manager();
   return contact;
+}
+
+// A silent server does not tell of its standbys' replies, so they are asked themselves.
+int ServerWatch::standbys_that_hear_it() const {
+  const auto answers =
+      ports::at_once(context_.runner, peers(context_), [&](const model::Node* node) {
+        const auto seen = poll_server(context_, *node, kServerAnswerTimeout);
+        return seen.confirms && seen.streams_from(context_.self.name) && !seen.server->frozen &&
+               seen.server->heard_ms_ago.value_or(kStandbyReplyLifetime.count()) <
+                   kStandbyReplyLifetime.count();
+      });
+  return static_cast<int>(std::ranges::count(answers, true));
 }
 
 decide::VitalSigns ServerWatch::signs() const {
   return {.silent_ms = since(answered_, now()).count(),
           .isolated_ms = since(safe_, now()).count(),
           .was_primary = was_primary_,
-          .found = is_found_};
+          .found = is_found_,
+          .may_serve = may_serve_,
+          .wal_still_ms = wal_still_ms_};
 }
 
 void ServerWatch::act_on(const decide::VitalDecision& decision) {

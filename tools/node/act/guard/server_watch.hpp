@@ -7,6 +7,7 @@
 #include "model/node_state.hpp"
 #include "node/act/context.hpp"
 #include "node/act/guard/last_observation.hpp"
+#include "node/act/stopwatch.hpp"
 #include "node/decide/isolation.hpp"
 #include "node/ports/session_pool.hpp"
 #include "settings/timers.hpp"
@@ -17,7 +18,7 @@ namespace pgmahout::act {
 [[nodiscard]] bool manager_has_quorum(const Context& context);
 
 /// Watches the running local server and records when it is primary. Stops a primary that is cut off
-/// and may be replaced, or whose postmaster is alive but does not answer.
+/// and may be replaced, or that does not answer and shows no sign of serving clients.
 class ServerWatch {
  public:
   /// Whether the cluster manager still backs this node.
@@ -39,10 +40,12 @@ class ServerWatch {
   [[nodiscard]] model::Result<model::ServerState> ask_state(ports::SqlSession& session,
                                                             const ports::Deadline& deadline) const;
   void record_answer(const Context& bounded, const Answer& answer);
+  void look_for_life(bool has_answered);
   void record_replies(const Answer& answer);
   [[nodiscard]] model::WalPosition confirmed_by(const Answer& answer) const;
   void note_heard(const model::ServerState& standby);
   [[nodiscard]] int standbys_heard() const;
+  [[nodiscard]] int standbys_that_hear_it() const;
   [[nodiscard]] decide::Contact contact(const Context& bounded) const;
   [[nodiscard]] decide::VitalSigns signs() const;
   void act_on(const decide::VitalDecision& decision);
@@ -73,6 +76,11 @@ class ServerWatch {
   int postmaster_ = 0;
   std::optional<model::ServerState> primary_;  ///< its state when it was accepted as primary
   bool is_found_ = true;  ///< a standby has connected since the start, or the start was not seen
+  Stopwatch held_;        ///< it is silent, and its postmaster is suspended or waits for a disk
+  bool is_silent_ = false;
+  bool may_serve_ = false;
+  Standstill<std::int64_t> wal_still_;
+  std::int64_t wal_still_ms_ = 0;
   std::map<std::string, Reply> replies_;
   ports::Duration heard_{0};  ///< uptime at which, as a standby, it last heard its primary
 };

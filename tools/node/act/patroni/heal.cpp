@@ -119,7 +119,7 @@ class Upkeep {
   // The delay lets pgmahout's own command write both.
   [[nodiscard]] model::Result<bool> mirror_pause(bool paused) {
     if (pause_differs_.poll(paused != is_paused(context_), now()) < kFollowGrace) return false;
-    return paused ? pause(context_, "Patroni is paused") : resume(context_);
+    return paused ? pause(context_, model::kByPerson, "Patroni is paused") : resume(context_);
   }
 
   [[nodiscard]] model::Result<void> name_standbys(bool strict) const {

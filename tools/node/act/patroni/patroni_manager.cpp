@@ -135,7 +135,8 @@ const Manager& patroni_manager() {
       .forget_leaders = patroni::forget_leaders,
       .reload = patroni::reload_service,
       .restart = patroni::restart_server,
-      .inspect = patroni::inspect};
+      .inspect = patroni::inspect,
+      .step_aside = patroni::give_up_key};
   return kManager;
 }
 

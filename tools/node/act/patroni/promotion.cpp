@@ -4,6 +4,7 @@
 
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/expiring_notes.hpp"
 #include "node/act/failover/failover_record.hpp"
 #include "node/act/failover/freeze.hpp"
 #include "node/act/failover/promote.hpp"
@@ -12,7 +13,6 @@
 #include "node/act/network/lost_hosts.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/line.hpp"
-#include "node/act/patroni/notes.hpp"
 #include "node/act/replication/repoint.hpp"
 #include "node/act/troubles.hpp"
 #include "node/decide/patroni_decision.hpp"
@@ -25,6 +25,8 @@ namespace {
 
 constexpr const char* kPromotionRecord = "promotion.json";
 constexpr const char* kLossNote = ".pgmahout-may-lose";
+constexpr const char* kGaveWayNote = ".pgmahout-gave-way";
+constexpr ports::Duration kGaveWayLifetime{60000};
 constexpr ports::Duration kRoundTimeout{1000};
 constexpr ports::Duration kReplayQuiet{250};
 constexpr ports::Duration kRoundInterval{20};
@@ -89,6 +91,7 @@ class PromotionGate {
       record_.verdict = decision.verdict;
       if (!decision.better.empty()) recommend(decision.better);
       if (decision.action == decide::Promotion::give_way) break;
+      if (decision.action == decide::Promotion::open && gives_way_to_sounder()) break;
       if (decision.action == decide::Promotion::open && open_line(context_, *self().server))
         return leave_record();
       repoint_standbys();
@@ -161,6 +164,17 @@ class PromotionGate {
     const auto session = context_.sql.connect(local_superuser(context_), deadline);
     const auto done = session ? freeze(**session, "", deadline) : std::unexpected(session.error());
     if (!done) context_.log.warn("{} is not frozen yet: {}", context_.self.name, done.error().what);
+  }
+
+  // Only once, because Patroni may not let the other one lead.
+  [[nodiscard]] bool gives_way_to_sounder() {
+    const auto sounder = decide::sounder_candidate(seen_, context_.self.id);
+    if (sounder.empty() || is_switchover_ || is_noted(context_, kGaveWayNote) ||
+        !note_until_deadline(within(context_, kGaveWayLifetime), kGaveWayNote))
+      return false;
+    record_.verdict.reason = sounder + " has as much WAL, and is in better order";
+    recommend(sounder);
+    return true;
   }
 
   // Names the better candidate. Patroni compares bare LSNs, so longer WAL on an abandoned timeline

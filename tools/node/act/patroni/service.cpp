@@ -2,11 +2,11 @@
 
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/expiring_notes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/local_wal.hpp"
 #include "node/act/logical/slot_keeper.hpp"
 #include "node/act/patroni/api.hpp"
-#include "node/act/patroni/notes.hpp"
 #include "node/decide/went_back.hpp"
 #include "node/observe/server.hpp"
 #include "ports/files.hpp"

@@ -206,14 +206,13 @@ class LeaseWatch {
   ports::TimePoint next_try_;
 };
 
-// Patroni would keep the key while it tries to restart the server.
+}  // namespace
+
 void give_up_key(const Context& context) {
   const auto key = read_key(context, "leader");
   if (key && key->value == context.self.name)
     std::ignore = ask_etcd(context, "lease/revoke", {{"ID", key->lease}});
 }
-
-}  // namespace
 
 model::Result<void> watch(const Context& context, ports::Echo& echo,
                           LastObservation& last_observation) {

@@ -29,6 +29,8 @@ constexpr ports::Duration kOldPrimaryPollTimeout{1000};
 constexpr const char* kWasJustMended =
     "SELECT size > 0 AND modification > now() - interval '20 s' FROM pg_stat_file($1, true)";
 
+constexpr const char* kHasNote = "SELECT size > 0 FROM pg_stat_file($1, true)";
+
 bool is_true_at(const Context& context, const model::Node& node, const ports::Query& question) {
   const auto rows = ports::query(context.sql, superuser_at(context, node), question,
                                  context.deadline.within(kSessionCountTimeout));
@@ -81,6 +83,10 @@ model::Result<void> check_admits_pgpool(const Context& context, const model::Nod
   if (!login && observe::rejects(login.error()))
     return std::unexpected(
         only_rejects(node, "rejected Pgpool-II: " + login.error().what, "see pgmahout status"));
+  // A lock on a catalog holds up Pgpool-II's login to postgres, and no client of another database.
+  if ((!login && login.error().kind == model::ErrorKind::no_answer) ||
+      is_true_at(context, node, {kHasNote, {trouble_path(context, model::kLockedTrouble)}}))
+    return std::unexpected(only_rejects(node, "let Pgpool-II's login wait", "see pgmahout status"));
   if (is_true_at(context, node, {kWasJustMended, {trouble_path(context, model::kPutBackTrouble)}}))
     return std::unexpected(
         only_rejects(node, "had a broken login, which is put back", "see pgmahout status"));

@@ -71,6 +71,12 @@ void end_pgpool(const Context& context) {
   if (context.pgpool.runs()) std::ignore = context.pgpool.end();
 }
 
+// The leader runs the failover, which must reach the standbys.
+void leave_lead_if_cut_off(const Context& context) {
+  if (std::ranges::none_of(poll_servers(context).nodes, &model::NodeState::is_candidate))
+    end_pgpool(context);
+}
+
 // The service pgmahout-guard. It never promotes. Until it is stopped, it
 // - restarts the local server after a crash, or has it replaced;
 // - stops a server that is cut off or hangs, or whose disk does;
@@ -226,7 +232,8 @@ const Manager& pgpool_manager() {
       .restart = stop_and_start,
       // observe::inspect() queries Pgpool-II, with the ports and passwords of the controller's
       // request.
-      .inspect = [](const Context& /*context*/, model::NodeInspection& /*node*/) {}};
+      .inspect = [](const Context& /*context*/, model::NodeInspection& /*node*/) {},
+      .step_aside = leave_lead_if_cut_off};
   return kManager;
 }
 

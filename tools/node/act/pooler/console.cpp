@@ -16,6 +16,17 @@ model::Result<ports::Rows> ask_pooler(const Context& context, const std::string&
   return ports::query(context.sql, console, {.text = command, .is_once = true}, context.deadline);
 }
 
+std::optional<std::int64_t> pooler_transactions(const Context& context) {
+  const auto databases = ask_pooler(context, "SHOW STATS");
+  if (!databases) return std::nullopt;
+  std::int64_t sum = 0;
+  for (const auto& row : databases->rows)
+    if (observe::cell(*databases, row, "database") != "pgbouncer")
+      sum += model::parse_number<std::int64_t>(observe::cell(*databases, row, "total_xact_count"))
+                 .value_or(0);
+  return sum;
+}
+
 model::PoolerLoad pooler_load(const Context& context) {
   const auto pools = ask_pooler(context, "SHOW POOLS");
   if (!pools) return {};

@@ -12,4 +12,7 @@ namespace pgmahout::act {
 /// The sums over its pools.
 [[nodiscard]] model::PoolerLoad pooler_load(const Context& context);
 
+/// How many transactions of clients the local PgBouncer has served; nothing if it does not answer.
+[[nodiscard]] std::optional<std::int64_t> pooler_transactions(const Context& context);
+
 }  // namespace pgmahout::act

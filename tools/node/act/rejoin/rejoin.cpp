@@ -29,6 +29,7 @@ using decide::RejoinAction;
 constexpr std::chrono::hours kLongest{24};
 constexpr ports::Duration kStopTimeout{60000};
 constexpr ports::Duration kStartTimeout{300000};
+constexpr const char* kCopiedNote = ".pgmahout-copied";
 
 bool undoes_something(RejoinAction action) {
   return action == RejoinAction::trim || action == RejoinAction::rewind ||
@@ -93,7 +94,7 @@ class Run {
   [[nodiscard]] model::Result<void> start_node(const RejoinState& observed);
   [[nodiscard]] model::Result<void> trim_node(const RejoinState& observed);
   [[nodiscard]] model::Result<void> rewind_node(const RejoinState& observed);
-  [[nodiscard]] model::Result<void> clone_node();
+  [[nodiscard]] model::Result<void> clone_node(const decide::RejoinFacts& facts);
   [[nodiscard]] model::Result<void> write_files() const;
   [[nodiscard]] model::Result<void> release_and_start() const;
   [[nodiscard]] model::Result<void> release() const;
@@ -209,7 +210,7 @@ model::Result<void> Run::perform(const RejoinState& observed) {
     case RejoinAction::rewind:
       return rewind_node(observed);
     case RejoinAction::clone:
-      return clone_node();
+      return clone_node(observed.facts);
     case RejoinAction::fence:
       break;
   }
@@ -299,12 +300,19 @@ model::Result<void> Run::rewind_node(const RejoinState& observed) {
   return start_node(observed);
 }
 
-model::Result<void> Run::clone_node() {
-  const clone::Request wanted{
-      .primary = request_.primary, .replace = true, .on_progress = request_.on_progress};
+model::Result<void> Run::clone_node(const decide::RejoinFacts& facts) {
+  const bool keeps_old = decide::may_hold_only_copy(facts);
+  const clone::Request wanted{.primary = request_.primary,
+                              .replace = true,
+                              .keeps_old = keeps_old,
+                              .on_progress = request_.on_progress};
   const auto copied = clone::run_locked(context_, workplace_, wanted);
-  if (!copied) return std::unexpected(copied.error());
-  return release_and_start();
+  if (copied && facts.is_stuck) std::ignore = context_.server.leave_note(kCopiedNote, "as stuck");
+  if (copied) return release_and_start();
+  // The old standby is intact. It may serve in part, and a failover may need its answer.
+  if (facts.is_stuck && facts.control && !keeps_old && release())
+    std::ignore = context_.server.start(steady_.deadline.within(kStopTimeout));
+  return std::unexpected(copied.error());
 }
 
 model::Result<void> Run::write_files() const {
@@ -337,6 +345,14 @@ void Run::prepare_primary() const {
 }
 
 }  // namespace
+
+bool was_copied_as_stuck(const Context& context) {
+  return !context.server.note(kCopiedNote).empty();
+}
+
+void forget_copy_as_stuck(const Context& context) {
+  if (was_copied_as_stuck(context)) std::ignore = context.server.leave_note(kCopiedNote, "");
+}
 
 model::Result<decide::RejoinDecision> preview(const Context& context, const Request& request) {
   if (auto free = check_not_held(context); !free) return std::unexpected(free.error());

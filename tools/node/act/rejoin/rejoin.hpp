@@ -28,6 +28,11 @@ struct Outcome {
 /// failed, incomplete.
 [[nodiscard]] model::Result<Outcome> run(const Context& context, const Request& request);
 
+/// Whether a rejoin has copied this node because it was stuck. If it is stuck again before it has
+/// worked, the fault lies outside its data, and no further copy helps.
+[[nodiscard]] bool was_copied_as_stuck(const Context& context);
+void forget_copy_as_stuck(const Context& context);
+
 /// What a rejoin would do first, and why; changes nothing.
 [[nodiscard]] model::Result<decide::RejoinDecision> preview(const Context& context,
                                                             const Request& request);

@@ -19,13 +19,6 @@ namespace {
 
 constexpr const char* kMarker = "rewinding.json";
 
-// The inode number reveals a clone that has replaced the data directory under the same name.
-std::uint64_t file_number(const Context& context) {
-  struct stat status {};
-  if (stat(context.cluster.postgresql.data_directory.c_str(), &status) != 0) return 0;
-  return status.st_ino;
-}
-
 std::optional<std::uint64_t> optional_number(const nlohmann::json& record, const char* name) {
   const auto found = record.find(name);
   return found == record.end() ? std::nullopt : model::exactly<std::uint64_t>(*found);
@@ -33,9 +26,15 @@ std::optional<std::uint64_t> optional_number(const nlohmann::json& record, const
 
 }  // namespace
 
+std::uint64_t directory_number(const Context& context) {
+  struct stat status {};
+  if (stat(context.cluster.postgresql.data_directory.c_str(), &status) != 0) return 0;
+  return status.st_ino;
+}
+
 model::Result<void> mark_rewind(const Context& context, const Lost& lost) {
   nlohmann::json record{
-      {"directory", file_number(context)}, {"bytes", lost.bytes}, {"kept", lost.kept}};
+      {"directory", directory_number(context)}, {"bytes", lost.bytes}, {"kept", lost.kept}};
   if (lost.transactions) record["transactions"] = *lost.transactions;
   return context.store.write(kMarker, model::to_line(record) + "\n");
 }
@@ -48,7 +47,7 @@ model::Result<std::optional<Lost>> find_cut_off_rewind(const Context& context) {
   const auto record = model::parse_json(**text);
   const auto directory = optional_number(record, "directory");
   if (!directory) return Lost{.transactions = std::nullopt};
-  if (*directory != file_number(context)) return std::nullopt;
+  if (*directory != directory_number(context)) return std::nullopt;
   return Lost{.bytes = model::field<std::uint64_t>(record, "bytes", 0),
               .transactions = optional_number(record, "transactions"),
               .kept = model::field<std::string>(record, "kept", "")};
@@ -103,10 +102,14 @@ model::Result<void> add_node_facts(const Context& context, RejoinState& observed
                                                context.layout.postgresql_bin, context.deadline);
   if (!seen) return std::unexpected(seen.error());
   facts.other_files = seen->content == observe::DirectoryContent::other_files;
-  if (seen->content != observe::DirectoryContent::cluster) return {};
-  const auto control = context.server.control_data(context.deadline);
-  if (!control) return std::unexpected(control.error());
-  facts.control = *control;
+  facts.is_unreadable = seen->content == observe::DirectoryContent::unreadable;
+  if (seen->content == observe::DirectoryContent::cluster) {
+    const auto control = context.server.control_data(context.deadline);
+    if (!control) return std::unexpected(control.error());
+    facts.control = *control;
+  } else if (!facts.is_unreadable) {
+    return {};
+  }
   facts.unused_copy = fs::exists(fs::path(directory) / "backup_label");
   if (context.server.postmaster()) facts.server = ask_patiently(context);
   facts.postmaster_runs = context.server.postmaster().has_value();
@@ -115,6 +118,7 @@ model::Result<void> add_node_facts(const Context& context, RejoinState& observed
   if (!fence) return std::unexpected(fence.error());
   facts.gives_way = *fence && (*fence)->gives_way;
   facts.went_back = *fence && (*fence)->needs_copy;
+  facts.is_stuck = *fence && (*fence)->is_stuck;
   const auto cut_off = find_cut_off_rewind(context);
   if (!cut_off) return std::unexpected(cut_off.error());
   observed.before = *cut_off;

@@ -12,6 +12,10 @@ struct Lost {
   std::string kept;  ///< where the WAL was saved; empty: there was none
 };
 
+/// The inode number of the data directory. It reveals a clone that has replaced the directory under
+/// the same name.
+[[nodiscard]] std::uint64_t directory_number(const Context& context);
+
 /// Records that pg_rewind is modifying the data directory, and what it discards.
 [[nodiscard]] model::Result<void> mark_rewind(const Context& context, const Lost& lost);
 

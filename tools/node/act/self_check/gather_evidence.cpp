@@ -196,6 +196,16 @@ std::string last_fatal(const Context& context) {
   return "";
 }
 
+std::string last_damaged_page(const Context& context) {
+  constexpr std::string_view kLead = "ERROR:  invalid page in ";
+  const auto tail = postgresql_tail(context);
+  if (!tail) return "";
+  for (const auto& line : tail->lines | std::views::reverse)
+    if (const auto at = line.find(kLead); at != std::string::npos)
+      return line.substr(at + kLead.size());
+  return "";
+}
+
 void note_failed_rejoin(const Context& context, model::Error error) {
   if (const auto fatal = error.kind == model::ErrorKind::refused ? "" : last_fatal(context);
       !fatal.empty())

@@ -21,6 +21,10 @@ namespace pgmahout::act {
 /// if there is none.
 [[nodiscard]] std::string last_fatal(const Context& context);
 
+/// "block 7 of relation base/5/16384", as the end of PostgreSQL's log names it; empty if it does
+/// not.
+[[nodiscard]] std::string last_damaged_page(const Context& context);
+
 /// Tells `status` why this node is no standby yet.
 void note_failed_rejoin(const Context& context, model::Error error);
 

@@ -5,11 +5,13 @@
 #include <functional>
 #include <string_view>
 
+#include "decide/status/evidence.hpp"
 #include "model/backup.hpp"
 #include "model/deployed.hpp"
 #include "model/json.hpp"
 #include "model/server_certificate.hpp"
 #include "node/act/backup/note.hpp"
+#include "node/act/clone/clone.hpp"
 #include "node/act/cluster_restore/prepare.hpp"
 #include "node/act/entrance/movable.hpp"
 #include "node/act/fence.hpp"
@@ -71,10 +73,18 @@ std::optional<int> sessions_left(const Context& context) {
   return std::max(0, *free - static_cast<int>(settings::reserved_sessions(context.cluster)));
 }
 
+bool ran_as_primary(const Context& context) {
+  constexpr ports::Duration kControlFileTimeout{300};
+  const auto control = context.server.control_data(context.deadline.within(kControlFileTimeout));
+  return control && !control->was_standby;
+}
+
 // If the gate has let the server pass, only its log says why it does not run.
 std::vector<model::Trouble> troubles_of(const Context& context, const model::NodeReport& report) {
   auto troubles = noted_troubles(context);
   if (auto open = upgrade::as_trouble(context)) troubles.push_back(std::move(*open));
+  if (const auto kept = clone::workplace_of(context).kept_directories(); !kept.empty())
+    troubles.push_back({.topic = model::kKeptTrouble, .what = decide::listed(kept)});
   if (report.postmaster || report.fence || context.self.witness ||
       std::ranges::count(troubles, model::kStartTrouble, &model::Trouble::topic) > 0)
     return troubles;
@@ -132,6 +142,7 @@ void renew_report(const Context& context, model::NodeReport& report, ports::Dura
   context.runner.run({[&] { report.server = report_server(bounded); },
                       [&] { report.watchdog = context.manager.leadership(bounded); }});
   report.rejects = report.postmaster && !report.server && observe::rejects(report.server.error());
+  report.ran_as_primary = report.postmaster && !report.server && ran_as_primary(context);
   report.troubles = troubles_of(context, report);
 }
 

@@ -98,7 +98,7 @@ Done ready(const Step& step) {
       if (const auto made = ask_column(server, {.text = "CHECKPOINT"}); !made)
         server.log.warn("{}", to_string(made.error()));
   if (done) done = serving.manager.set_paused(serving, true);
-  return done ? model::without_value(pause(serving, kSwitchReason)) : done;
+  return done ? model::without_value(pause(serving, model::kByUpgrade, kSwitchReason)) : done;
 }
 
 Done still(const Step& step) { return stop_manager(step.serving()); }
@@ -197,8 +197,7 @@ Done settle(const Step& step) {
 
 Done end_pause(const Step& step) {
   const Context serving = step.serving();
-  const auto paused = read_pause(serving).value_or(std::nullopt);
-  if (!paused || paused->reason != kSwitchReason) return {};
+  if (!is_paused_by(serving, model::kByUpgrade)) return {};
   const auto done = serving.manager.set_paused(serving, false);
   return done ? model::without_value(resume(serving)) : done;
 }
@@ -219,7 +218,7 @@ Done remove_other(const Step& step) {
 }
 
 Done pause_witness(const Step& step) {
-  return model::without_value(pause(step.serving(), kSwitchReason));
+  return model::without_value(pause(step.serving(), model::kByUpgrade, kSwitchReason));
 }
 
 // Its guard starts again with the new files, and begins anew once the standby streams.

@@ -92,13 +92,17 @@ model::Result<nlohmann::json> fence(const Request& request, const Session& sessi
 model::Result<nlohmann::json> pause(const Request& request, const Session& session) {
   const auto reason = request.text("reason");
   if (!reason) return std::unexpected(reason.error());
+  auto owner = request.text("owner");
+  if (!owner) return std::unexpected(owner.error());
+  if (owner->empty()) owner = model::owner_by_reason(*reason);
   if (auto done = session.context.manager.set_paused(session.context, true); !done)
     return std::unexpected(done.error());
-  const auto changed = act::pause(session.context, *reason);
+  const auto changed = act::pause(session.context, *owner, *reason);
   if (!changed) return std::unexpected(changed.error());
-  const auto standing = act::read_pause(session.context);
-  return nlohmann::json{{"changed", *changed},
-                        {"reason", standing && *standing ? (*standing)->reason : ""}};
+  const auto standing =
+      act::read_pause(session.context).value_or(std::nullopt).value_or(model::Pause{});
+  return nlohmann::json{
+      {"changed", *changed}, {"reason", standing.reason}, {"owner", standing.owner}};
 }
 
 model::Result<nlohmann::json> resume(const Request& /*request*/, const Session& session) {

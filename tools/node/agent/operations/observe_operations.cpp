@@ -82,6 +82,9 @@ model::Result<nlohmann::json> observe_node(const Request& /*request*/, const Ses
   const auto seen = observe::inspect_directory(context.shell, directory,
                                                context.layout.postgresql_bin, context.deadline);
   if (!seen) return std::unexpected(seen.error());
+  // It may have been promoted, so it must not count as a node without data.
+  if (seen->content == observe::DirectoryContent::unreadable)
+    return std::unexpected(model::Error{.what = "its data cannot be read: " + seen->damage});
   model::StoppedServer server{.system_identifier = seen->system_identifier,
                               .has_data = seen->content == observe::DirectoryContent::cluster,
                               .standby_signal = context.server.has_standby_signal()};

@@ -126,6 +126,12 @@ namespace pgmahout::agent {
 /// pause keeps its reason.
 [[nodiscard]] model::Result<nlohmann::json> pause(const Request& request, const Session& session);
 
+/// Takes, renews or gives back the cluster's lease: see LeaseRequest.
+[[nodiscard]] model::Result<nlohmann::json> lease(const Request& request, const Session& session);
+
+/// Restarts a server that runs and admits no login, in the role that it has.
+[[nodiscard]] model::Result<nlohmann::json> revive(const Request& request, const Session& session);
+
 /// {} -> {"changed"}
 [[nodiscard]] model::Result<nlohmann::json> resume(const Request& request, const Session& session);
 

@@ -1,3 +1,4 @@
+#include "node/act/lease.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/reload.hpp"
 #include "node/act/restart.hpp"
@@ -31,6 +32,17 @@ model::Result<nlohmann::json> restart(const Request& request, const Session& ses
   if (auto done = act::restart_standby(session.context, **primary); !done)
     return std::unexpected(done.error());
   return nlohmann::json::object();
+}
+
+model::Result<nlohmann::json> revive(const Request& /*request*/, const Session& session) {
+  if (auto done = act::revive(session.context); !done) return std::unexpected(done.error());
+  return nlohmann::json::object();
+}
+
+model::Result<nlohmann::json> lease(const Request& request, const Session& session) {
+  const auto wish = request.as<LeaseRequest>();
+  if (!wish) return std::unexpected(wish.error());
+  return act::answer_lease(session.context, *wish);
 }
 
 model::Result<nlohmann::json> reload(const Request& /*request*/, const Session& session) {

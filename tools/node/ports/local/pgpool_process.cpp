@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "node/ports/local/proc_files.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::ports::local {
@@ -25,15 +26,6 @@ std::optional<int> pgpool_process(const model::Layout& layout) {
   std::ifstream file(layout.pgpool_pid_file);
   int pid = 0;
   return file >> pid && pid > 1 && is_pgpool(pid) ? std::optional(pid) : std::nullopt;
-}
-
-// proc(5): the list is reliable only while no child exits. An exiting child needs no signal.
-std::vector<int> children_of(int pid) {
-  const auto process = std::to_string(pid);
-  std::ifstream file("/proc/" + process + "/task/" + process + "/children");
-  std::vector<int> children;
-  for (int child = 0; file >> child;) children.push_back(child);
-  return children;
 }
 
 // Pgpool-II's processes show their role in their titles.

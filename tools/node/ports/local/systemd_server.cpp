@@ -14,13 +14,16 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <ranges>
 #include <set>
 #include <vector>
 
 #include "model/parse.hpp"
 #include "model/wal_file.hpp"
+#include "node/ports/local/proc_files.hpp"
 #include "node/ports/local/wal_end.hpp"
 #include "ports/files.hpp"
+#include "ports/process.hpp"
 
 namespace pgmahout::ports::local {
 
@@ -61,12 +64,48 @@ bool SystemdServer::ends_within(const Deadline& deadline) {
   return wait_until([&] { return !postmaster(); }, deadline, kProcessPoll);
 }
 
-// proc(5): the state is the first letter behind the name, which stands in brackets.
 bool SystemdServer::is_held() {
   const auto pid = postmaster();
-  const auto status = pid ? read_file(fmt::format("/proc/{}/stat", *pid)).value_or("") : "";
-  const auto name_end = status.rfind(") ");
-  return name_end != std::string::npos && std::string_view("TtD").contains(status.at(name_end + 2));
+  return pid && std::string_view("TtD").contains(process_state(*pid));
+}
+
+// In single-user mode postmaster.pid has the negative id. The first children are the oldest.
+std::optional<ServerProcess> SystemdServer::replayer() {
+  constexpr std::size_t kBackgroundProcesses = 12;
+  const auto pid = postmaster();
+  if (!pid) {
+    const int single = -model::leading_number<int>(data_file("postmaster.pid")).value_or(0);
+    if (single <= 0 || !works_in(single, place_.data_directory)) return std::nullopt;
+    return describe_process(single);
+  }
+  for (const int child : children_of(*pid) | std::views::take(kBackgroundProcesses))
+    if (const auto title = process_title(child);
+        title.contains(": startup ") || title.ends_with(": startup"))
+      return describe_process(child);
+  return std::nullopt;
+}
+
+// Such a backend is not in pg_stat_activity yet. Only its title names its role.
+std::vector<ServerProcess> SystemdServer::waiting_logins() {
+  constexpr std::size_t kNewest = 32;
+  std::vector<ServerProcess> found;
+  const auto pid = postmaster();
+  const auto children = pid ? children_of(*pid) : std::vector<int>{};
+  for (const int child : children | std::views::reverse | std::views::take(kNewest))
+    if (auto title = process_title(child);
+        title.ends_with(" startup waiting") && !title.ends_with(": startup waiting"))
+      found.push_back({.pid = child, .title = std::move(title)});
+  return found;
+}
+
+void SystemdServer::end_backend(int pid) {
+  if (works_in(pid, place_.data_directory)) kill(pid, SIGTERM);
+}
+
+std::int64_t SystemdServer::wal_activity() {
+  std::error_code failure;
+  const auto file = fs::path(place_.data_directory) / "pg_wal" / newest_wal_file();
+  return fs::last_write_time(file, failure).time_since_epoch().count();
 }
 
 model::Result<model::ControlData> SystemdServer::control_data(const Deadline& deadline) {
@@ -171,8 +210,7 @@ model::Result<void> SystemdServer::stop_at_once(StopMode mode, const Deadline& d
   if (const auto pid = postmaster()) {
     if (mode != StopMode::kill) kill(*pid, SIGQUIT);
     if (mode == StopMode::kill || !gone_within(deadline.within(deadline.remaining() / 2))) {
-      std::ifstream list(fmt::format("/proc/{0}/task/{0}/children", *pid));
-      const std::vector<int> children(std::istream_iterator<int>(list), {});
+      const auto children = children_of(*pid);
       kill(*pid, SIGKILL);
       for (const int child : children) kill(child, SIGKILL);
     }
@@ -276,6 +314,14 @@ std::string SystemdServer::data_file(const std::string& name) {
 
 model::Result<void> SystemdServer::leave_note(const std::string& name, std::string_view content) {
   return write_file(fs::path(place_.socket) / name, content);
+}
+
+model::Result<bool> SystemdServer::replace_note(const std::string& name, std::string_view before,
+                                                std::string_view after) {
+  const auto lock = lock_file(place_.socket + "/" + name + ".lock", "change");
+  if (lock) return LocalServer::replace_note(name, before, after);
+  if (lock.error().kind == model::ErrorKind::refused) return false;
+  return std::unexpected(lock.error());
 }
 
 std::string SystemdServer::note(const std::string& name) {

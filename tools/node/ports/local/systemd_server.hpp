@@ -30,6 +30,10 @@ class SystemdServer : public LocalServer {
   [[nodiscard]] std::optional<int> postmaster() override;
   [[nodiscard]] bool ends_within(const Deadline& deadline) override;
   [[nodiscard]] bool is_held() override;
+  [[nodiscard]] std::optional<ServerProcess> replayer() override;
+  [[nodiscard]] std::vector<ServerProcess> waiting_logins() override;
+  void end_backend(int pid) override;
+  [[nodiscard]] std::int64_t wal_activity() override;
   [[nodiscard]] model::Result<model::ControlData> control_data(const Deadline& deadline) override;
   [[nodiscard]] model::Result<model::ServiceState> service_state(const Deadline& deadline) override;
   [[nodiscard]] std::optional<Duration> last_start(const Deadline& deadline) override;
@@ -50,6 +54,8 @@ class SystemdServer : public LocalServer {
   [[nodiscard]] model::Result<void> leave_note(const std::string& name,
                                                std::string_view content) override;
   [[nodiscard]] std::string note(const std::string& name) override;
+  [[nodiscard]] model::Result<bool> replace_note(const std::string& name, std::string_view before,
+                                                 std::string_view after) override;
 
  private:
   [[nodiscard]] model::Result<std::string> show(const std::string& properties,

@@ -6,10 +6,10 @@
 
 #include "node/act/context.hpp"
 
-namespace pgmahout::act::patroni {
+namespace pgmahout::act {
 
-// Patroni passes nothing from a request to the hooks that it calls, so a command leaves them a
-// note. The note expires with the command's deadline, in case the command is killed.
+// One process leaves another a note, such as a command for the hooks that Patroni calls. The note
+// expires with the writer's deadline, in case the writer is killed.
 
 [[nodiscard]] inline model::Result<void> note_until_deadline(const Context& context,
                                                              const std::string& name) {
@@ -28,4 +28,4 @@ inline void drop_note(const Context& context, const std::string& name) {
     context.log.warn("{}", to_string(done.error()));
 }
 
-}  // namespace pgmahout::act::patroni
+}  // namespace pgmahout::act

@@ -1,9 +1,0 @@
----
-row: ""
-stack: patroni
-fault: HAProxy beside the primary is killed
-break:
-  - primary: systemctl kill --signal=KILL pgmahout-proxy
-expect:
-  promoted: false
-  calm: true

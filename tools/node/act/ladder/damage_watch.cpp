@@ -1,0 +1,61 @@
+#include "node/act/ladder/damage_watch.hpp"
+
+#include "model/json.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/rejoin/rejoin_state.hpp"
+#include "node/act/self_check/gather_evidence.hpp"
+#include "node/act/troubles.hpp"
+#include "node/observe/sql_values.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+constexpr const char* kDamageRecord = "damage.json";
+constexpr ports::Duration kDamageQueryTimeout{2000};
+
+// The row without a name counts the shared catalogs.
+constexpr const char* kFailedChecksums = R"(
+  SELECT string_agg(coalesce('the database ' || datname, 'the shared catalogs'), ', ' ORDER BY datname)
+           FILTER (WHERE checksum_failures > 0),
+         extract(epoch FROM max(stats_reset))::bigint, extract(epoch FROM now())::bigint
+    FROM pg_stat_database)";
+
+}  // namespace
+
+void DamageWatch::poll() {
+  auto record = context_.store.read(kDamageRecord);
+  if (!record) return;
+  if (const auto done = update_record(*record); !done)
+    context_.log.warn("damaged pages: {}", to_string(done.error()));
+  if (!*record) return end_trouble(context_, model::kPagesTrouble);
+  note_trouble(context_, model::kPagesTrouble,
+               {.what = model::field<std::string>(model::parse_json(**record), "what",
+                                                  "its server has seen a damaged page")});
+}
+
+model::Result<void> DamageWatch::update_record(std::optional<std::string>& record) {
+  const auto directory = rejoin::directory_number(context_);
+  const auto noted = model::parse_json(record.value_or(""));
+  const auto rows = ports::query(sessions_, local_superuser(context_), {.text = kFailedChecksums},
+                                 context_.deadline.within(kDamageQueryTimeout));
+  const ports::Row cells = rows && !rows->rows.empty() ? rows->rows.front() : ports::Row{};
+  observe::RowReader row(cells);
+  const std::string where = row.text();
+  const bool was_reset = where.empty() && row.number() > model::field<std::int64_t>(noted, "at", 0);
+  if (record && (was_reset || model::field<std::uint64_t>(noted, "directory", 0) != directory)) {
+    record.reset();
+    return context_.store.remove(kDamageRecord);
+  }
+  if (record || where.empty()) return {};
+  const std::string page = last_damaged_page(context_);
+  const std::string what =
+      "its server has seen a damaged page in " + where + (page.empty() ? "" : ": " + page);
+  context_.log.error("{}", what);
+  Journal(context_, "ladder").note({{"damage", what}});
+  std::ignore = row.number();
+  record = model::to_line({{"what", what}, {"directory", directory}, {"at", row.number()}}) + "\n";
+  return context_.store.write(kDamageRecord, *record);
+}
+
+}  // namespace pgmahout::act

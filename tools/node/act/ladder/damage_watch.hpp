@@ -1,0 +1,24 @@
+#pragma once
+
+#include "node/act/context.hpp"
+#include "node/ports/session_pool.hpp"
+
+namespace pgmahout::act {
+
+/// Tells `status`, the election and the ladder that the local server has seen a damaged page. A
+/// crash resets the server's statistics, so a record keeps that until the data directory is
+/// replaced, or a person calls pg_stat_reset().
+class DamageWatch {
+ public:
+  explicit DamageWatch(const Context& context) : context_(context), sessions_(context.sql) {}
+
+  void poll();
+
+ private:
+  [[nodiscard]] model::Result<void> update_record(std::optional<std::string>& record);
+
+  const Context& context_;
+  ports::SessionPool sessions_;
+};
+
+}  // namespace pgmahout::act

@@ -1,0 +1,148 @@
+#include "node/act/ladder/primary_ladder.hpp"
+
+#include "decide/failover_decision.hpp"
+#include "node/act/ask_nodes.hpp"
+#include "node/act/entrance/doors.hpp"
+#include "node/act/expiring_notes.hpp"
+#include "node/act/guard/crash_watch.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/lease.hpp"
+#include "node/act/manager.hpp"
+#include "node/act/pause.hpp"
+#include "node/act/restart.hpp"
+#include "node/act/troubles.hpp"
+#include "node/observe/server.hpp"
+#include "node/ports/http.hpp"
+
+namespace pgmahout::act {
+
+namespace {
+
+using decide::PrimaryStep;
+
+constexpr ports::Duration kLadderPollTimeout{2000};
+constexpr ports::Duration kLadderStopTimeout{3000};
+// Longer than the guard waits for a failover before it starts the server again.
+constexpr ports::Duration kStepsDownLifetime{40000};
+constexpr ports::Duration kLadderSwitchoverTimeout{150000};
+// A restore may hold the lease for hours, and clients must not wait for that.
+constexpr std::int64_t kLongestWaitForLeaseMs = 120000;
+
+}  // namespace
+
+void PrimaryLadder::poll() {
+  const auto begun = now();
+  decide::PrimaryQuestion question{
+      .ports = watch_.latest().ports,
+      .replication = context_.cluster.replication,
+      .disk_hangs = !trouble_since(context_, model::kDiskTrouble).empty(),
+      .others = context_.cluster.confirmers_beside(context_.self.id)};
+  const bool is_in_question = decide::is_primary_in_question(question.ports);
+  rung_.note_outcome(!is_in_question, begun);
+  // The probes know nothing of a server that has started or been promoted since they began to fail.
+  const bool is_primary = is_in_question && runs_as_primary();
+  const auto age = primary_.poll(is_primary ? context_.server.postmaster() : std::nullopt, begun);
+  if (!is_primary || is_paused(context_)) {
+    wal_.restart();
+    return standbys_.restart();
+  }
+  question.ports.server.limit_to(age.count());
+  question.ports.writes.limit_to(age.count());
+  question.wal_still_ms = wal_.poll(context_.server.wal_activity(), begun).count();
+  ask_standbys(question);
+  const auto decision = decide::decide_primary(question);
+  if (decision.step == PrimaryStep::nothing || !rung_.is_due(now())) return;
+  const auto alone =
+      with_lease(context_, "replaces or restarts the primary", begun, [&] { take(decision); });
+  if (alone) return;
+  if (question.ports.server.failing_ms >= kLongestWaitForLeaseMs) return take(decision);
+  context_.log.info("{}, but {}", decision.reason, alone.error().what);
+}
+
+// By its files, because it may admit no login.
+bool PrimaryLadder::runs_as_primary() const {
+  if (!context_.server.postmaster()) return false;
+  const auto control = context_.server.control_data(context_.deadline.within(kLadderPollTimeout));
+  return control && !control->was_standby;
+}
+
+void PrimaryLadder::ask_standbys(decide::PrimaryQuestion& question) {
+  const auto seen = poll_servers(context_, kLadderPollTimeout);
+  const auto is_ready = ports::at_once(context_.runner, seen.nodes, [&](const auto& node) {
+    if (node.id == context_.self.id || !node.confirms) return false;
+    if (node.server)
+      return node.is_standby() && !decide::is_part_of_failover(*node.server) &&
+             node.server->follows == context_.self.name;
+    return observe::is_out_of_reach(*node.silence) &&
+           is_ready_by_its_guard(context_.cluster.at(node.id));
+  });
+  std::string mark;
+  for (const auto& node : seen.nodes) {
+    if (node.id == context_.self.id) continue;
+    question.standby_runs |= node.may_lead && !observe::refuses_connections(node);
+    if (!is_ready.at(static_cast<std::size_t>(node.id))) continue;
+    ++question.ready;
+    question.has_candidate |= node.may_lead;
+    if (node.may_lead && node.server && !node.server->is_shut_in &&
+        (!std::exchange(question.has_open_candidate, true) || node.server->is_sound()))
+      successor_ = node.name;
+    mark += node.name + (node.server ? to_string(node.server->replay) : "");
+  }
+  question.unchanged_ms = standbys_.poll(mark, now()).count();
+}
+
+// Its question and its answer fit into small packets, and need no login.
+bool PrimaryLadder::is_ready_by_its_guard(const model::Node& node) const {
+  constexpr long kHttpYes = 200;
+  if (!context_.cluster.proxy.wanted) return false;
+  const auto answer = context_.http->send(
+      {.url = url_at(node.address, context_.cluster.proxy.health_port, "/standby")},
+      context_.deadline.within(kLadderPollTimeout));
+  return answer && (node.witness || answer->status == kHttpYes);
+}
+
+// Taking the lease may have taken seconds.
+void PrimaryLadder::take(const decide::PrimaryDecision& decision) {
+  if (!decide::is_primary_in_question(watch_.latest().ports)) return;
+  const char* name = decision.step == PrimaryStep::switch_over ? "switch over"
+                     : decision.step == PrimaryStep::step_down ? "step down"
+                                                               : "restart";
+  context_.log.error("the primary must {}: {}", name, decision.reason);
+  const Journal journal(context_, "ladder");
+  journal.note({{"primary", name}, {"reason", decision.reason}});
+  const auto done = decision.step == PrimaryStep::switch_over ? switch_over()
+                    : decision.step == PrimaryStep::step_down ? step_down()
+                                                              : restart_unasked(context_);
+  if (!done) context_.log.error("it could not {}: {}", name, to_string(done.error()));
+  rung_.note_try(now());
+}
+
+model::Result<void> PrimaryLadder::switch_over() const {
+  const Context bounded = within(context_, kLadderSwitchoverTimeout);
+  const auto view = context_.manager.leadership(bounded);
+  if (!view) return std::unexpected(view.error());
+  const auto* leader = context_.cluster.find(observe::name_at(context_.cluster, view->leader_host));
+  return model::without_value(ask_agent(bounded, leader == nullptr ? context_.self : *leader,
+                                        {{"operation", "switchover"},
+                                         {"from", context_.self.name},
+                                         {"to", successor_},
+                                         {"asked_by", "pgmahout-heal on " + context_.self.name},
+                                         {"end_transactions", true}}));
+}
+
+// A clean shutdown is tried first, because it spares the rewind and proves that nothing is lost.
+model::Result<void> PrimaryLadder::step_down() const {
+  if (auto done = note_until_deadline(within(context_, kStepsDownLifetime), kStepsDownNote); !done)
+    return done;
+  const auto postmaster = context_.server.postmaster();
+  context_.server.ask_to_stop();
+  model::Result<void> done;
+  if (!context_.server.ends_within(context_.deadline.within(kLadderStopTimeout)) &&
+      context_.server.postmaster() == postmaster)
+    done = context_.server.stop(ports::StopMode::immediate,
+                                context_.deadline.within(kLadderStopTimeout));
+  context_.manager.step_aside(within(context_, 2 * kLadderPollTimeout));
+  return done;
+}
+
+}  // namespace pgmahout::act
