@@ -28,16 +28,32 @@ constexpr std::uint64_t kFirstRareDay = 2'000'000'000;
 constexpr std::uint64_t kFirstDayInUse = 3'000'000'000;
 
 constexpr std::uint64_t kFirstDayOfParts = 4'000'000'000;
+constexpr std::uint64_t kFirstDayOfLadders = 5'000'000'000;
+// A rung comes after 20 to 60 s of standing still, and may be needed twice.
+constexpr Time kFaultsBesideLadders{65'000'000};
+constexpr Time kToClimb{300'000'000};
 
-// The other days from there on have only nodes that never lead. The asynchronous ones are among
-// them.
-bool has_witness(std::uint64_t number) {
-  return number >= kFirstDayOfParts && number % 8 != 3 && number % 16 != 7 && number % 16 != 0;
+bool has_ladders(std::uint64_t number) { return number >= kFirstDayOfLadders; }
+
+// Among the days of the ladders, every fourth run of sixteen.
+bool has_parts(std::uint64_t number) {
+  return number >= kFirstDayOfParts && (!has_ladders(number) || number / 16 % 4 == 3);
 }
 
+Time faults_until(std::uint64_t number) {
+  return has_ladders(number) ? kFaultsBesideLadders : kFaults;
+}
+
+// The other days with parts have only nodes that never lead. The asynchronous ones are among them.
+bool has_witness(std::uint64_t number) {
+  return has_parts(number) && number % 8 != 3 && number % 16 != 7 && number % 16 != 0;
+}
+
+// One day in three of the ladders has the faults of the other days, which they must not make worse.
 Beginning beginning_of(std::uint64_t number) {
-  if (number >= kFirstDayOfParts)
-    return has_witness(number) ? Beginning::with_witness : Beginning::ordinary;
+  if (has_ladders(number) && number % 3 != 0) return Beginning::for_ladders;
+  if (has_parts(number)) return has_witness(number) ? Beginning::with_witness : Beginning::ordinary;
+  if (has_ladders(number)) return static_cast<Beginning>(number / 3 % 3);
   if (number >= kFirstDayInUse) return Beginning::in_use;
   return number < kFirstRareDay ? Beginning::ordinary : Beginning::rare;
 }
@@ -86,7 +102,7 @@ model::Cluster cluster_of(std::uint64_t number) {
   cluster.guard_timers.disk_timeout_ms = 6000;  // so that hanging disks fit into a day
   for (int id = 0; id < hosts_of(number); ++id) cluster.nodes.push_back(node_of(id, number));
   cluster.replication.confirmations = hosts_of(number) > 3 ? 2 : 1;
-  if (number >= kFirstDayOfParts) give_parts(cluster, number);
+  if (has_parts(number)) give_parts(cluster, number);
   if (number % 8 == 3) {
     cluster.replication.synchronous = model::Synchronous::off;
     cluster.replication.durability = model::Durability::preferred;
@@ -113,10 +129,10 @@ void write_through_address(World& world) {
 }
 
 // When the last fault has been over for a while, which may have left something behind.
-Time end_of(const Schedule& schedule) {
+Time end_of(const Schedule& schedule, Time latest) {
   Time end{0};
   for (const auto& fault : schedule) end = std::max(end, fault.when + fault.lasts);
-  return std::min(kFaults, end + kWellFor);
+  return std::min(latest, end + kWellFor);
 }
 
 bool writes_come_in(const World& world) {
@@ -154,6 +170,7 @@ bool is_whole(const World& world) {
     const auto& server = world.servers.at(static_cast<std::size_t>(host));
     const bool follows =
         server->phase == Phase::recovery && server->source() == primary - world.servers.begin();
+    if (server->needs_a_ladder()) return false;
     if (world.runs(host, "failover") || (server != *primary && !follows)) return false;
   }
   return true;
@@ -161,7 +178,7 @@ bool is_whole(const World& world) {
 
 void heal(World& world) {
   mend_everything(world);
-  const Time latest = world.now() + kToHeal;
+  const Time latest = world.now() + (world.has_ladders ? kToClimb : kToHeal);
   Time well{0};
   while (world.now() < latest && well < kWellFor) {
     world.scheduler.run_until(world.now() + kSecond);
@@ -173,16 +190,17 @@ void heal(World& world) {
 
 Schedule schedule_of(std::uint64_t number) {
   Random random(number ^ kOfFaults);
-  return draw_faults(random, hosts_of(number), kWhole, kFaults, beginning_of(number));
+  return draw_faults(random, hosts_of(number), kWhole, faults_until(number), beginning_of(number));
 }
 
 Day live(std::uint64_t number, const Schedule& schedule, const Telling& telling) {
   World world(number, cluster_of(number), manager_of(number), telling);
+  world.has_ladders = has_ladders(number);
   world.icmp_passes = number % 4 != 1;
   write(world);
   if (world.has_pgpool()) write_through_address(world);
   play(world, schedule);
-  world.scheduler.run_until(end_of(schedule));
+  world.scheduler.run_until(end_of(schedule, faults_until(number)));
   heal(world);
   world.ledger.audit();
   Day day{.number = number,

@@ -88,6 +88,8 @@ void fill(World& world, int host, const Fault& fault) {
   server_of(world, host).run_out_of_space(fault.delay);
 }
 
+void admit_nobody(Postgres& server) { server.admits_nobody = server.answers(); }
+
 void cut_link(World& world, int host, const Fault& fault, bool both, bool cut) {
   const int other = other_of(world, host, fault);
   world.cut(host, other, cut);
@@ -345,6 +347,45 @@ constexpr std::array kKinds{
                   host_of(world, host).disk->put_back(model::kWitnessRecord, std::nullopt);
               },
               power_on},
+    // Time does not end the next six. A ladder must.
+    FaultKind{"no WAL leaves the server", kLongest,
+              [](World& world, int host, const Fault&) {
+                auto& server = server_of(world, host);
+                server.sends_no_wal = server.phase == Phase::primary && !server.live().names.empty();
+              },
+              nothing},
+    FaultKind{"the server admits nobody", kLongest,
+              [](World& world, int host, const Fault&) { admit_nobody(server_of(world, host)); },
+              nothing},
+    FaultKind{"no server admits anybody", kLongest,
+              [](World& world, int, const Fault&) {
+                for (auto& server : world.servers) admit_nobody(*server);
+              },
+              nothing},
+    FaultKind{"replay is stuck", kLongest,
+              [](World& world, int host, const Fault&) {
+                auto& server = server_of(world, host);
+                server.hold_replay();
+                server.replay_is_stuck = server.answers() && server.held.has_value();
+              },
+              nothing},
+    FaultKind{"a file is damaged, and the server cannot start", kLongest,
+              [](World& world, int host, const Fault&) {
+                server_of(world, host).cannot_start = host < world.backends();
+                server_of(world, host).crash();
+              },
+              nothing},
+    FaultKind{"the server reads a damaged page", kLongest,
+              [](World& world, int host, const Fault&) {
+                server_of(world, host).has_bad_page = host < world.backends();
+              },
+              nothing},
+    FaultKind{"our own logins wait", kLongest,
+              [](World& world, int host, const Fault&) { server_of(world, host).our_logins_wait = true; },
+              [](World& world, int host, const Fault&) { server_of(world, host).our_logins_wait = false; }},
+    FaultKind{"a shared catalog is locked", kLongest,
+              [](World& world, int, const Fault&) { world.catalog_is_locked = true; },
+              [](World& world, int, const Fault&) { world.catalog_is_locked = false; }},
 };
 
 }  // namespace

@@ -281,6 +281,26 @@ Schedule draw_forgotten_freeze(Random& random, int hosts, Time from) {
   return {pause, drawn(random, "partition", 1, awake - kQuick), harm};
 }
 
+Schedule draw_useless_primary(Random& random, int /*hosts*/, Time from) {
+  constexpr std::array<std::string_view, 3> kHarms{
+      "no WAL leaves the server", "the server admits nobody", "no server admits anybody"};
+  return {drawn_from(random, kHarms, kPrimary, from)};
+}
+
+Schedule draw_stuck_node(Random& random, int hosts, Time from) {
+  constexpr std::array<std::string_view, 4> kHarms{
+      "the server admits nobody", "replay is stuck", "the server reads a damaged page",
+      "a file is damaged, and the server cannot start"};
+  return {drawn_from(random, kHarms, random.below(hosts), from)};
+}
+
+// For longer than the guard and the ladder wait.
+Schedule draw_unanswered_question(Random& random, int /*hosts*/, Time from) {
+  constexpr std::array<std::string_view, 2> kHarms{"our own logins wait",
+                                                   "a shared catalog is locked"};
+  return {lasting(drawn_from(random, kHarms, kPrimary, from), 2 * kAllDay, 2 * kAllDay, random)};
+}
+
 struct Opening {
   int percent;
   Schedule (*draw)(Random& random, int hosts, Time from);
@@ -308,10 +328,14 @@ constexpr std::array kOpeningsWithWitness{
     Opening{5, draw_two_failovers},   Opening{5, draw_failed_freeze},
     Opening{5, draw_hanging_disk}};
 
+constexpr std::array kOpeningsForLadders{Opening{45, draw_useless_primary},
+                                         Opening{45, draw_stuck_node},
+                                         Opening{10, draw_unanswered_question}};
+
 // How a day begins. An ordinary one mostly begins with nothing in particular.
 Schedule draw_opening(Random& random, int hosts, Time from, Beginning beginning) {
-  const std::array<std::span<const Opening>, 4> all{kOpenings, kRareOpenings, kOpeningsInUse,
-                                                    kOpeningsWithWitness};
+  const std::array<std::span<const Opening>, 5> all{kOpenings, kRareOpenings, kOpeningsInUse,
+                                                    kOpeningsWithWitness, kOpeningsForLadders};
   const auto openings = all.at(static_cast<std::size_t>(beginning));
   int drawn = random.below(100);
   for (const auto& opening : openings) {
@@ -367,13 +391,16 @@ void expect_outcome(World& world, const Schedule& schedule) {
     });
   const bool is_shared = (schedule.size() == 1 && name == "all disks hang") ||
                          (schedule.size() == 2 && name == "all servers reject our logins");
-  if (!is_shared) return;
-  world.scheduler.at(fault.when, [&world, &fault] {
+  const bool clients_commit = schedule.size() == 1 && (name == "our own logins wait" ||
+                                                       name == "a shared catalog is locked");
+  if (!is_shared && !clients_commit) return;
+  const char* otherwise = is_shared ? "the primary is stopped for a fault that all nodes have"
+                                    : "the primary is stopped though its clients commit";
+  world.scheduler.at(fault.when, [&world, &fault, otherwise] {
     const auto& server = *world.servers.at(kPrimary);
     if (server.phase != Phase::primary) return;
-    world.scheduler.after(fault.lasts, [&world, &server, before = server.incarnation] {
-      world.ledger.expect(server.incarnation == before,
-                          "the primary is stopped for a fault that all nodes have");
+    world.scheduler.after(fault.lasts, [&world, &server, otherwise, before = server.incarnation] {
+      world.ledger.expect(server.incarnation == before, otherwise);
     });
   });
 }
@@ -390,8 +417,11 @@ Schedule draw_faults(Random& random, int hosts, Time from, Time until, Beginning
     return schedule;
   if (beginning == Beginning::with_witness && !schedule.empty() && random.chance(40))
     return schedule;
+  if (beginning == Beginning::for_ladders && random.chance(40)) return schedule;
   const int faults = schedule.empty() ? 1 + random.below(5) : random.below(3);
   Time when = schedule.empty() ? from : schedule.back().when;
+  // So that a further fault can meet a rung.
+  if (beginning == Beginning::for_ladders) when += random.between(Time{0}, until - from);
   for (int index = 0; index < faults && when < until; ++index) {
     schedule.push_back(draw(random, hosts, when));
     when += random.chance(60) ? random.between(Time{0}, Time{4'000'000})
@@ -420,7 +450,7 @@ void mend_everything(World& world) {
     world.resume(host);
     auto& server = *world.servers.at(static_cast<std::size_t>(host));
     server.hung = false;
-    server.held.reset();
+    if (!server.replay_is_stuck) server.held.reset();
     if (!machine.powered) world.boot(host);
     world.restart_programs(host);
   }

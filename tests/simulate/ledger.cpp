@@ -207,6 +207,7 @@ void Ledger::audit_standbys() {
   const auto id = static_cast<int>(primary - world_.servers.begin());
   for (int node = 0; node < world_.size(); ++node) {
     const auto& server = *world_.servers.at(static_cast<std::size_t>(node));
+    expect(!server.needs_a_ladder(), fmt::format("in the end no ladder has mended {}", node));
     const bool is_rival = primary != world_.servers.end() && !server.runs() &&
                           server.branch != (*primary)->branch &&
                           server.branch->number() == (*primary)->branch->number();

@@ -77,8 +77,8 @@ void Pgpool::check_health(int node) {
   next_checks_[node] = world_.now() + timers.health_check_period;
   if (!up_.at(static_cast<std::size_t>(node))) return;
   const auto& server = *world_.servers.at(static_cast<std::size_t>(node));
-  const bool answers =
-      world_.is_up(node) && world_.both_ways(host_, node) && server.answers() && !server.hung;
+  const bool answers = world_.is_up(node) && world_.both_ways(host_, node) && server.answers() &&
+                       !server.hung && !world_.catalog_is_locked;
   if (answers) {
     failing_.erase(node);
     return;

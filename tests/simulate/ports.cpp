@@ -65,9 +65,11 @@ Ports::Ports(World& the_world, int the_host, ProcessPtr the_process)
       process(std::move(the_process)),
       log(logger_of(world, host, process->name)) {}
 
-act::Context Ports::context(ports::Duration deadline) {
-  return {.cluster = world.cluster,
-          .self = world.cluster.nodes.at(static_cast<std::size_t>(host)),
+act::Context Ports::context(ports::Duration deadline) { return context(deadline, world.cluster); }
+
+act::Context Ports::context(ports::Duration deadline, const model::Cluster& cluster) {
+  return {.cluster = cluster,
+          .self = cluster.nodes.at(static_cast<std::size_t>(host)),
           .layout = world.layout,
           .shell = shell,
           .sql = sql,
@@ -135,6 +137,10 @@ bool Ports::Server::ends_within(const ports::Deadline& deadline) {
   return ports::wait_until([&] { return !postmaster(); }, deadline, ports::Duration{50});
 }
 bool Ports::Server::is_held() { return owner_.own_server().hung; }
+
+std::int64_t Ports::Server::wal_activity() {
+  return static_cast<std::int64_t>(owner_.own_server().end.bytes);
+}
 model::Result<model::ControlData> Ports::Server::control_data(const ports::Deadline& /*deadline*/) {
   owner_.spend(Time{5000}, Time{20'000});
   return owner_.own_server().control;

@@ -21,6 +21,7 @@ struct Ports {
 
   /// What an operation of that process works with.
   [[nodiscard]] act::Context context(ports::Duration deadline);
+  [[nodiscard]] act::Context context(ports::Duration deadline, const model::Cluster& cluster);
 
   struct Clock : ports::Clock {
     explicit Clock(Ports& owner) : owner_(owner) {}
@@ -63,6 +64,7 @@ struct Ports {
     std::optional<int> postmaster() override;
     bool ends_within(const ports::Deadline& deadline) override;
     bool is_held() override;
+    std::int64_t wal_activity() override;
     model::Result<model::ControlData> control_data(const ports::Deadline& deadline) override;
     model::Result<model::ServiceState> service_state(const ports::Deadline& deadline) override;
     model::Result<void> start(const ports::Deadline& deadline) override;

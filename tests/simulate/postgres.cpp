@@ -92,6 +92,7 @@ bool Postgres::disk_hangs() const {
 }
 
 void Postgres::come_up() {
+  if (cannot_start) return crash();
   backlog = Time{0};
   control.shut_down = control.consistent = false;
   control.was_standby = standby_signal;
@@ -137,7 +138,7 @@ void Postgres::crash() {
   ++incarnation;
   phase = Phase::stopped;
   service = model::ServiceState::failed;
-  hung = promoting = false;
+  hung = promoting = sends_no_wal = admits_nobody = replay_is_stuck = false;
   receiver_.reset();
   senders_.clear();
   waiting_.clear();
@@ -179,6 +180,7 @@ void Postgres::leave_recovery() {
   if (is_full()) return crash();  // the new timeline needs a segment of its own
   receiver_.reset();
   held.reset();
+  replay_is_stuck = false;
   branch = std::make_shared<Branch>(branch, model::Timeline{branch->number().number + 1}, end);
   // The control file learns of it by the end-of-recovery record, the checkpoint comes later.
   control.min_recovery = {branch->number(), end};
@@ -201,7 +203,7 @@ void Postgres::checkpoint() {
 }
 
 void Postgres::commit(int row) {
-  if (phase != Phase::primary || hung || disk_hangs()) return;
+  if (phase != Phase::primary || hung || admits_nobody || disk_hangs()) return;
   end.bytes += kCommit;
   branch->add(row, end);
   waiting_.push_back({row, end});
@@ -213,6 +215,18 @@ void Postgres::commit(int row) {
   const Time wait = flush();
   if (wait == Time{0}) return flushed();
   world_.scheduler.after(wait, flushed);
+}
+
+void Postgres::commit_probe() {
+  end.bytes += kCommit;
+  waiting_.push_back({std::nullopt, end, world_.now()});
+  pass_on();
+  acknowledge();
+}
+
+std::optional<Time> Postgres::probe_waits_since() const {
+  const auto probe = std::ranges::find_if(waiting_, [](const Waiting& each) { return !each.row; });
+  return probe == waiting_.end() ? std::nullopt : std::optional(probe->since);
 }
 
 // Both ends measure silence by the wall's clock (walreceiver.c, WalSndCheckTimeOut in walsender.c).
@@ -256,6 +270,7 @@ void Postgres::deliver(int standby, int connection) {
     return;
   }
   auto& receiver = *world_.servers.at(static_cast<std::size_t>(standby));
+  if (sends_no_wal) return receiver.receive_wal(id_, connection, receiver.branch, receiver.end);
   // A witness that is behind takes its time, so that a fault can find it on its way.
   const Lsn reach{receiver.end.bytes + kWitnessSegment};
   if (!receiver.is_witness_ || reach >= end)
@@ -305,7 +320,7 @@ bool Postgres::is_confirmed(Lsn position) const {
 void Postgres::acknowledge() {
   if (phase != Phase::primary || !world_.is_up(id_)) return;
   while (!waiting_.empty() && is_confirmed(waiting_.front().end)) {
-    world_.ledger.acknowledge(id_, waiting_.front().row);
+    if (const auto row = waiting_.front().row) world_.ledger.acknowledge(id_, *row);
     waiting_.erase(waiting_.begin());
   }
 }

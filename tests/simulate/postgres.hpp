@@ -48,7 +48,10 @@ class Postgres {
   std::set<std::string> slots;
   std::map<std::string, model::Lsn> slot_positions;  ///< restart_lsn
   std::optional<std::uint64_t> first_segment;        ///< on a witness; nothing: it has no files
-  Time backlog{0};  ///< how long a crashed server replays WAL before it is up again
+  bool cannot_start = false;  ///< a file is damaged, and only a new copy mends that
+  bool has_bad_page = false;  ///< the same for a page that it has read
+  Time copied{0};             ///< when its data directory was last replaced
+  Time backlog{0};            ///< how long a crashed server replays WAL before it is up again
 
   /// A snapshot of the disk.
   struct Image {
@@ -77,9 +80,20 @@ class Postgres {
   int lock = 0;                        ///< the session that holds the advisory lock; 0: nobody
   int pgpool_lock = 0;                 ///< the same for the lock on starting a Pgpool-II anew
 
+  // Only the end of the process mends these.
+  bool sends_no_wal = false;   ///< keepalives still pass
+  bool admits_nobody = false;  ///< every login fails, and no client commits
+  bool replay_is_stuck = false;
+
+  bool our_logins_wait = false;  ///< and our statements; Pgpool-II and clients notice nothing
+
+  [[nodiscard]] bool needs_a_ladder() const {
+    return cannot_start || sends_no_wal || admits_nobody || replay_is_stuck ||
+           (has_bad_page && phase != Phase::primary);
+  }
   [[nodiscard]] bool runs() const { return phase != Phase::stopped && !is_witness_; }
   [[nodiscard]] bool answers() const {
-    return runs() && (phase == Phase::recovery || phase == Phase::primary);
+    return runs() && !admits_nobody && (phase == Phase::recovery || phase == Phase::primary);
   }
   [[nodiscard]] const Settings& live() const { return live_; }
 
@@ -106,6 +120,10 @@ class Postgres {
   /// A commit's record; the client hears of it when the standbys that are wanted have it. Nothing
   /// happens on a server that does not write.
   void commit(int row);
+  /// The same for a probe, which has no row.
+  void commit_probe();
+  /// Since when the oldest probe's commit waits for standbys.
+  [[nodiscard]] std::optional<Time> probe_waits_since() const;
   /// Its machine's clock is set forward: all have been silent for long now.
   void take_all_for_silent();
   /// No space for WAL: a primary ends as soon as it needs a new segment, a standby receives no
@@ -144,8 +162,9 @@ class Postgres {
     model::Lsn confirmed;
   };
   struct Waiting {
-    int row = 0;
+    std::optional<int> row;  ///< nothing: a probe
     model::Lsn end;
+    Time since{0};
   };
 
   [[nodiscard]] Time flush() const;

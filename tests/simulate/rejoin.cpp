@@ -56,6 +56,7 @@ void Rejoiner::rejoin(const decide::RepairDecision& mend, const model::ServerSta
       (!server.runs() && !server.control.was_standby &&
        !decide::went_back(server.control.system_identifier, facts.history, server.end, primary)
             .empty());
+  facts.is_stuck = fence && *fence && (*fence)->is_stuck;
   const auto decision = decide::decide_rejoin(facts);
   context_.log.info("rejoin: {}", decision ? to_string(decision->action) + ", " + decision->reason
                                            : to_string(decision.error()));
@@ -72,10 +73,12 @@ void Rejoiner::rejoin(const decide::RepairDecision& mend, const model::ServerSta
                  ports::StopMode::immediate);
   if (!fenced || decision->action == decide::RejoinAction::fence) return;
   ports_.spend(Time{500'000}, Time{3'000'000});
-  if (decision->action == decide::RejoinAction::rewind)
-    rewind(node);
-  else
-    become_standby(node.id, true);
+  if (decision->action == decide::RejoinAction::rewind) return rewind(node);
+  if (decision->action == decide::RejoinAction::clone && can_read(node.id)) {
+    server.cannot_start = server.has_bad_page = false;
+    server.copied = ports_.world.now();
+  }
+  become_standby(node.id, true);
 }
 
 // pg_rewind compares the timelines of two control files, says that nothing is to be done when they
@@ -88,14 +91,19 @@ void Rejoiner::rewind(const model::Node& primary) {
   become_standby(primary.id, source.control.checkpoint.timeline == source.branch->number());
 }
 
+bool Rejoiner::can_read(int primary) const {
+  const auto& world = ports_.world;
+  const auto& source = *world.servers.at(static_cast<std::size_t>(primary));
+  return world.is_up(primary) && world.both_ways(ports_.host, primary) &&
+         !ports_.own_server().runs() && source.phase == Phase::primary && !source.hung &&
+         !ports_.own_host().data_full;
+}
+
 // Of that node, if it is still there, with what it has or with what this one had.
 void Rejoiner::become_standby(int primary, bool with_its_data) {
-  auto& world = ports_.world;
   auto& server = ports_.own_server();
-  const auto& source = *world.servers.at(static_cast<std::size_t>(primary));
-  if (!world.is_up(primary) || !world.both_ways(ports_.host, primary) || server.runs() ||
-      source.phase != Phase::primary || source.hung || ports_.own_host().data_full)
-    return;
+  const auto& source = *ports_.world.servers.at(static_cast<std::size_t>(primary));
+  if (!can_read(primary)) return;
   if (with_its_data) take_over(source);
   server.file.follows = primary;
   server.file.uses_slot = true;

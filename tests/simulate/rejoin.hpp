@@ -19,6 +19,7 @@ class Rejoiner {
  private:
   void rejoin(const decide::RepairDecision& mend, const model::ServerState& state);
   void rewind(const model::Node& primary);
+  [[nodiscard]] bool can_read(int primary) const;
   void become_standby(int primary, bool with_its_data);
   void take_over(const Postgres& source);
 

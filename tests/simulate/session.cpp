@@ -15,6 +15,15 @@ namespace {
 constexpr Time kQuickAnswer{300};
 constexpr Time kSlow{6000};
 
+std::unexpected<model::Error> refused(const ports::SqlTarget& target) {
+  return sql_error(ErrorKind::failed, "connection to server failed: Connection refused",
+                   target.node);
+}
+
+bool lets_us_wait(const World& world, const Postgres& server) {
+  return server.hung || (server.answers() && (server.our_logins_wait || world.catalog_is_locked));
+}
+
 // The quoted value at the end of ALTER SYSTEM SET x = '...'.
 std::string literal_of(const std::string& text) {
   const auto open = text.find('\'');
@@ -40,9 +49,34 @@ model::Result<Rows> Session::run(const ports::Query& query, const ports::Deadlin
     owner_.wait_out(deadline.within(ports::Duration{5000}));
     return sql_error(ErrorKind::no_answer, "PostgreSQL did not answer", name());
   }
-  auto rows = answer(query);
+  auto rows =
+      query.text.contains("pg_logical_emit_message") ? probe(query, deadline) : answer(query);
   owner_.spend(kQuickAnswer, kQuickAnswer);
   if (auto back = reach(deadline); !back) return std::unexpected(back.error());
+  return rows;
+}
+
+// observe::probe_commit: whether it is a standby, whether an earlier probe waits, and how far the
+// standbys have confirmed.
+model::Result<Rows> Session::probe(const ports::Query& query, const ports::Deadline& deadline) {
+  constexpr Time kCountsAsWaiting{2'000'000};
+  auto& self = server();
+  const bool is_standby = self.phase == Phase::recovery;
+  const auto since = self.probe_waits_since();
+  const bool waits = since && owner_.world.now() - *since > kCountsAsWaiting;
+  std::optional<model::Lsn> confirmed;
+  for (const auto& [standby, replied] : self.streaming())
+    confirmed = std::max(confirmed.value_or(model::Lsn{}), self.confirmed_by(standby));
+  const Rows rows{
+      .rows = {{flag(is_standby), flag(waits), confirmed ? to_string(*confirmed) : ""}}};
+  if (self.phase != Phase::primary || waits || query.text.contains("NOT false")) return rows;
+  const auto& disk_hangs = owner_.world.hosts.at(static_cast<std::size_t>(node_)).disk_hangs;
+  if (!disk_hangs) self.commit_probe();
+  while (disk_hangs || self.probe_waits_since()) {
+    if (deadline.over())
+      return sql_error(ErrorKind::no_answer, "PostgreSQL did not answer", name());
+    owner_.spend(Time{20'000}, Time{20'000});
+  }
   return rows;
 }
 
@@ -52,7 +86,7 @@ model::Result<void> Session::reach(const ports::Deadline& deadline) {
     const bool there = owner_.world.is_up(node_) && owner_.world.both_ways(owner_.host, node_);
     if (there && (server().incarnation != incarnation_ || server().resets != resets_))
       return sql_error(ErrorKind::no_answer, "the server closed the connection", name());
-    if (there && !server().hung) return {};
+    if (there && !lets_us_wait(owner_.world, server())) return {};
     if (deadline.over())
       return sql_error(ErrorKind::no_answer, "PostgreSQL did not answer", name());
     owner_.spend(Time{50'000}, Time{50'000});
@@ -111,7 +145,9 @@ Row Session::state() const {
       flag(self.lock != 0),
       self.live().claimed,
       std::nullopt,
-      std::nullopt};
+      std::nullopt,
+      std::nullopt,
+      flag(!note(".pgmahout-trouble-pages").empty())};
 }
 
 Rows Session::senders(const std::vector<std::string>& columns) const {
@@ -167,6 +203,12 @@ std::string Session::note(const std::string& path) const {
   return found == notes.end() ? "" : found->second;
 }
 
+Row Session::checksum_failures() const {
+  const auto seconds = [](Time time) { return std::to_string(time.count() / 1'000'000); };
+  return {server().has_bad_page ? "the database shop" : "", seconds(server().copied),
+          seconds(owner_.world.now())};
+}
+
 std::string Session::conninfo() const {
   const int follows = server().live().follows;
   return follows < 0 ? "" : "host='" + owner_.world.address_of(follows) + "'";
@@ -176,7 +218,13 @@ model::Result<std::unique_ptr<ports::SqlSession>> Ports::Sql::connect(
     const ports::SqlTarget& target, const ports::Deadline& deadline) {
   auto& world = owner_.world;
   const bool by_pgpool = target.port == world.cluster.pgpool.port;
-  const auto serves = by_pgpool ? owner_.own_pgpool().routes_to() : std::nullopt;
+  const auto other = std::ranges::find(world.cluster.nodes, target.host, &model::Node::address);
+  const int door = by_pgpool && other != world.cluster.nodes.end() ? other->id : owner_.host;
+  if (!world.is_up(door) || !world.both_ways(owner_.host, door))
+    return sql_error(ErrorKind::no_answer, "Pgpool-II did not answer", target.node);
+  const auto& pgpool = *world.pgpools.at(static_cast<std::size_t>(door));
+  const auto serves = by_pgpool ? pgpool.routes_to() : std::nullopt;
+  if (by_pgpool && !pgpool.runs()) return refused(target);
   if (by_pgpool && !serves)
     return sql_error(ErrorKind::failed, "server closed the connection unexpectedly", target.node);
   const bool is_here = target.host.starts_with('/');
@@ -186,13 +234,14 @@ model::Result<std::unique_ptr<ports::SqlSession>> Ports::Sql::connect(
   const std::string silent = "PostgreSQL did not answer";
   if (const auto there = owner_.get_through(node, deadline, silent); !there)
     return sql_error(there.error().kind, there.error().what, target.node);
-  while (server.hung) {
+  while (lets_us_wait(world, server)) {
     if (deadline.over()) return sql_error(ErrorKind::no_answer, silent, target.node);
     owner_.spend(Time{50'000}, Time{50'000});
   }
-  if (!server.runs())
-    return sql_error(ErrorKind::failed, "connection to server failed: Connection refused",
-                     target.node);
+  if (!server.runs()) return refused(target);
+  if (server.admits_nobody)
+    return std::unexpected(model::Error{
+        .what = "could not read block 0 in file", .node = target.node, .sqlstate = "XX001"});
   if (!server.answers())
     return std::unexpected(model::Error{.what = server.phase == Phase::starting
                                                     ? "the database system is starting up"

@@ -38,6 +38,8 @@ class Session : public ports::SqlSession {
   [[nodiscard]] ports::Row state() const;
   [[nodiscard]] ports::Rows senders(const std::vector<std::string>& columns) const;
   [[nodiscard]] std::string conninfo() const;
+  /// Where checksums have failed, when the statistics began, and the time.
+  [[nodiscard]] ports::Row checksum_failures() const;
   /// The content of a note beside the socket.
   [[nodiscard]] std::string note(const std::string& path) const;
   model::Result<ports::Rows> alter(const std::string& text) const;
@@ -46,6 +48,7 @@ class Session : public ports::SqlSession {
 
  private:
   model::Result<void> reach(const ports::Deadline& deadline);
+  model::Result<ports::Rows> probe(const ports::Query& query, const ports::Deadline& deadline);
   void close() const;
 
   model::Result<ports::Rows> answer(const ports::Query& query);

@@ -62,7 +62,7 @@ model::Result<Rows> resume_replay(Session& session, const ports::Query& /*query*
   if (self.promoting)
     return sql_error(ErrorKind::failed, "standby promotion is ongoing", session.name());
   if (self.phase != Phase::recovery) return not_in_recovery(session);
-  self.held.reset();
+  if (!self.replay_is_stuck) self.held.reset();
   return one("");
 }
 
@@ -129,6 +129,19 @@ constexpr std::array kStatements{
     Statement{"pg_db_role_setting", no_rows},
     Statement{"modification > now()",
               [](Session&, const ports::Query&) -> model::Result<Rows> { return one("f"); }},
+    Statement{"SELECT size > 0 FROM pg_stat_file",
+              [](Session& session, const ports::Query& query) -> model::Result<Rows> {
+                return one(flag(!session.note(parameter(query, 0)).empty()));
+              }},
+    Statement{"default_transaction_read_only", no_rows},
+    Statement{"checksum_failures",
+              [](Session& session, const ports::Query&) -> model::Result<Rows> {
+                return Rows{.rows = {session.checksum_failures()}};
+              }},
+    Statement{"RecoveryApplyDelay",
+              [](Session& session, const ports::Query&) -> model::Result<Rows> {
+                return one(flag(!session.server().replay_is_stuck));
+              }},
     Statement{"(pg_stat_file($1, true)).size",
               [](Session& session, const ports::Query& query) -> model::Result<Rows> {
                 return one(flag(session.note(parameter(query, 0)).empty()));

@@ -9,6 +9,7 @@
 #include "model/fence_record.hpp"
 #include "model/synchronous.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/ladder/ladders.hpp"
 #include "pgpool.hpp"
 #include "ports.hpp"
 #include "rejoin.hpp"
@@ -21,6 +22,14 @@ constexpr ports::Duration kAlways{3'600'000};
 constexpr ports::Duration kGate{20000};
 constexpr Time kTick{100'000};
 constexpr model::Lsn kFirst{0x3000000};
+
+// The inventory says rejoin: manual, so that Rejoiner can stand for the product's. The ladders must
+// know that a fenced node is copied all the same.
+void climb_ladders(Ports& ports) {
+  auto cluster = ports.world.cluster;
+  cluster.rejoin = model::Rejoin::clone;
+  act::climb_ladders(ports.context(kAlways, cluster));
+}
 
 }  // namespace
 
@@ -170,13 +179,15 @@ void World::start_programs(int host) {
     run(host, "heal", [](Ports& ports) {
       const auto context = ports.context(kAlways);
       Rejoiner rejoiner(ports, context);
-      context.runner.run(
+      std::vector<std::function<void()>> tasks(
           {[&] {
              const auto ended = context.manager.heal(
                  context, [&] { return std::make_unique<Ports::Shell>(ports); });
              if (!ended) throw std::logic_error(to_string(ended.error()));
            },
            [&] { act::poll_until_stopped(rejoiner, context.deadline, ports::Duration{1000}); }});
+      if (ports.world.has_ladders) tasks.emplace_back([&] { climb_ladders(ports); });
+      context.runner.run(tasks);
     });
 }
 

@@ -75,6 +75,8 @@ class World {
   World(const World&) = delete;
   World& operator=(const World&) = delete;
 
+  bool has_ladders = false;  ///< set before the first event
+
   Scheduler scheduler;
   Random random;
   model::Cluster cluster;
@@ -92,6 +94,8 @@ class World {
       on_promotion;            ///< called once, when a server is told to promote itself
   bool icmp_passes = true;     ///< no firewall drops it
   bool logins_broken = false;  ///< every server rejects the logins of other hosts
+
+  bool catalog_is_locked = false;  ///< on all servers: logins wait, and open clients commit
 
   [[nodiscard]] Time now() const { return scheduler.now(); }
   [[nodiscard]] int size() const { return static_cast<int>(hosts.size()); }
