@@ -32,7 +32,7 @@ def played(cluster, scenario, directory, routes=("haproxy",)):
     is_healthy(cluster)
     outcome = trial.play(cluster, f"{scenario.__name__}-{time.time():.0f}", scenario, directory / str(time.time()),
                          routes=routes)
-    print(f"      {scenario.__name__}: {trial.told(outcome.figures)}", flush=True)
+    print(f"      {scenario.__name__}: {'; '.join([*outcome.wrong, trial.told(outcome.figures)])}", flush=True)
     if outcome.wrong:
         lab.keep_logs(cluster, scenario.__name__)
     assert not outcome.wrong

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from drawlib import judge
 from failoverlib import (
     address,
     administered,
@@ -52,6 +53,8 @@ WITHOUT_HAPROXY = "pgmahout_haproxy: false\npgmahout_pgbouncer: false\n"
 SCENARIOS = (
     Case(scenarios.lost_rows_are_seen, must_say=("1 acknowledged rows lost", "1 rows twice")),
     Case(scenarios.two_writers_are_seen, must_say=("two writers",)),
+    # PgBouncer hangs where clients come in, and the primary's HAProxy is stopped. tests/drawn plays other seeds.
+    *(Case(judge.drawn(seed), called=f"drawn_{seed}") for seed in (577, 167)),
     Case(scenarios.postmaster_killed),
     Case(scenarios.postmaster_killed_with_backlog),
     Case(scenarios.postmaster_killed_where_postgres_may_not_log_in),
@@ -165,8 +168,8 @@ ON_REQUEST = (Case(remedies.remedies_pgpool_claim, "standby", called="five_hosts
 
 # The scenarios that run for each commit, in this order, so that the lab is not needed after the tests of the tests have
 # damaged it. Each adds about a minute to every run of ./test.
-EACH_COMMIT = ("postmaster_killed", "switchover", "power_loss_primary_and_leader", "partition_primary",
-               "f06_standby_promoted_by_hand", "lost_rows_are_seen", "two_writers_are_seen")
+EACH_COMMIT = ("drawn_577", "drawn_167", "postmaster_killed", "switchover", "power_loss_primary_and_leader",
+               "partition_primary", "f06_standby_promoted_by_hand", "lost_rows_are_seen", "two_writers_are_seen")
 
 # Scenarios with these prefixes apply only to the stack pgpool.
 OF_PGPOOL = ("failover_killed", "failover_by_two", "escalation", "vip_left", "online_recovery", "attached_by_hand",

@@ -164,7 +164,7 @@ def play(cluster: Cluster, name: str, scenario: Scenario, directory: Path,
         trial = Trial(cluster, watch, patience)
         time.sleep(max(0.0, LOAD_SECONDS - STEADY_SECONDS))
         scenario(trial)
-        left = health.wait_healthy(cluster, patience.heal)
+        left = health.wait_healthy(cluster, trial.patience.heal)
         healed = None if left else time.monotonic()
         trial.note("not healed" if left else "healed")
         trial.wait_for_writes(0 if healed else 10)

@@ -44,10 +44,10 @@ def refresh(cluster: Cluster) -> None:
 
 
 @contextmanager
-def writer(cluster: Cluster, notes: Path, run_name: str, host: str, port: int) -> Iterator[None]:
+def writer(cluster: Cluster, notes: Path, run_name: str, host: str, port: int, *options: str) -> Iterator[None]:
     """One more client that writes meanwhile, by another route."""
     words = cluster.argv("run", "--", LEDGER, "write", notes, "--host", host, "--port", port, "--run", run_name,
-                         *cluster.ledger_options)
+                         *cluster.ledger_options, *options)
     with subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL,
                           env=dict(os.environ, LEDGER_PASSWORD=LEDGER_PASSWORD)) as process:
         try:

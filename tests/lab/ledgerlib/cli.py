@@ -23,6 +23,8 @@ def _parser() -> argparse.ArgumentParser:
     verbs = top.add_subparsers(dest="verb", required=True)
     write = verbs.add_parser("write", help="write numbers until the standard input ends")
     write.set_defaults(client=client.Client)
+    write.add_argument("--newcomer", action="store_const", dest="client", const=client.Newcomer,
+                       default=client.Client, help="log in for each number")
     read = verbs.add_parser("read", help="read until the standard input ends")
     read.set_defaults(client=client.Reader)
     for verb in (write, read):

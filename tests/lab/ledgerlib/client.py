@@ -105,6 +105,15 @@ class Client:
         os.write(self._out, f"{line}\n".encode())
 
 
+class Newcomer(Client):
+    """Logs in for each number. An open session goes on writing where no new one gets in."""
+
+    def _one(self) -> bool:
+        done = super()._one()
+        self._hang_up()
+        return done
+
+
 class Reader(Client):
     """The same for reads. Whether a read failed or none could be had without a connection is noted
     apart."""
