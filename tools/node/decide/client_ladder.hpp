@@ -6,8 +6,8 @@
 #include "model/replication.hpp"
 #include "node/model/port_outcome.hpp"
 
-// What a node does while clients cannot commit. No rung needs the cause. A part is blamed when the
-// same probe passes without it: further in, or on another node.
+// A node climbs this ladder while clients cannot commit. No rung needs the cause. A part is blamed
+// when the same probe passes without it: further in, or on another node.
 
 namespace pgmahout::decide {
 

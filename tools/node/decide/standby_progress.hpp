@@ -2,8 +2,8 @@
 
 #include <cstdint>
 
-// What a node does while its server does not work as a standby. The rejoin repoints and rewinds.
-// This ladder acts when that, or anything else, has stopped making progress.
+// A node climbs this ladder while its server does not work as a standby. The rejoin repoints and
+// rewinds. This ladder acts when that, or anything else, has stopped making progress.
 
 namespace pgmahout::decide {
 

@@ -6,7 +6,7 @@
 
 namespace pgmahout::model {
 
-/// What became of a login and a commit at one port.
+/// The result of a login and a commit at one port.
 enum class Probe : std::uint8_t {
   passes,
   untested,  ///< our own role is kept out, or the port visibly serves others: clients may be fine

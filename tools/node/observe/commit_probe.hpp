@@ -5,7 +5,7 @@
 
 namespace pgmahout::observe {
 
-/// What the client of a port expects.
+/// The service that a port promises to its clients.
 enum class Expects : std::uint8_t {
   reads,
   writes,
@@ -32,7 +32,7 @@ struct ProbeAnswer {
 [[nodiscard]] ProbeAnswer probe_commit(ports::Sql& sql, const ports::SqlTarget& target,
                                        const ProbeWish& wish, const ports::Deadline& deadline);
 
-/// What an error of a login or a statement means for the clients of that port.
+/// Judges an error of a login or a statement by its meaning for the clients of that port.
 [[nodiscard]] model::Probe probe_with(const model::Error& error);
 
 }  // namespace pgmahout::observe

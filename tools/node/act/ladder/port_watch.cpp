@@ -44,7 +44,7 @@ PortWatch::PortWatch(const Context& context) : context_(context), sessions_(cont
   if (model::traits_of(cluster).has_pools) pgpool_ = {cluster.pgpool.port};
 }
 
-// What this process has noted would never be ended.
+// At the end it clears its notes, because no other process would.
 void PortWatch::run() {
   while (!context_.deadline.over()) {
     poll();

@@ -5,7 +5,7 @@
 
 #include "node/ports/local_server.hpp"
 
-// What /proc says of a process. A process that has ended has no state, title or children.
+// These functions read /proc. A process that has ended has no state, title or children.
 
 namespace pgmahout::ports::local {
 
