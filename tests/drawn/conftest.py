@@ -27,6 +27,9 @@ def built(request):
     has_witness = request.config.getoption("--witness")
     made = InitialCluster("drawn", ("--vip", Cluster.vip, *(("--witness", "postgres3") if has_witness else ())), reuse=REUSES)
     made.witness = "postgres3" if has_witness else ""
+    # Nothing here measures fractions of a second, and the usual load takes more than one processor.
+    made.ledger_options += ("--interval", "0.1", "--reconnect", "0.3")
+    made.probe_options = ("--period", "0.1")
     made.configure(f"pgmahout_repository: none\npgmahout_postgresql_version: {SYSTEM.postgresql}\n")
     with standing(made):
         if REUSES:

@@ -37,6 +37,7 @@ def test_draw_is_safe_and_honest(cluster, seed, tmp_path):
     if failed:
         lab.keep_logs(cluster, f"draw-{seed}")
     cluster.hurt = bool(failed) or fault.leaves_damage
+    fault.tidy()
     assert not failed & {"safe", "honest"}, outcome.wrong
 
 

@@ -7,7 +7,8 @@ from dataclasses import dataclass, replace
 
 from drawlib import objects
 from drawlib.objects import Dice
-from failoverlib.cluster import LEDGER_PASSWORD, Cluster
+from failoverlib import watch
+from failoverlib.cluster import LEDGER_PASSWORD, Cluster, Failed, wait_for
 
 # "$1" is the path. A folder is emptied of its entries, and one file in it is overwritten.
 FILE_VERBS = {
@@ -31,9 +32,17 @@ LINK_RULES = """table inet drawn {{
   chain leaving {{ type filter hook postrouting priority 400; {leaving}
   }}
 }}"""
-HOARD = """for each in $(seq "$1"); do
-  (sleep 600 | psql -XAtq "host=127.0.0.1 dbname=ledger user=ledger password=$2" >/dev/null 2>&1) & sleep 0.03
-done; wait"""
+# It also takes every session that somebody else gives up.
+HOARD = f"""import sys, time
+sys.path.insert(0, "{watch.INSIDE}")
+from ledgerlib.wire import Connection, Target, WireError
+kept = []
+while True:
+    try:
+        kept.append(Connection(Target("/run/postgresql", 5432, "ledger", "ledger", "{LEDGER_PASSWORD}"), 10))
+    except WireError as error:
+        open("/run/drawn", "w").write(str(error))
+        time.sleep(0.2)"""
 WEIGHTS = {"file": 6, "process": 6, "link": 4, "catalog": 2, "sessions": 1, "disk": 1}
 
 
@@ -46,6 +55,7 @@ class Fault:
     end: Callable[[], object] | None = None
     is_of_one_node: bool = True
     leaves_damage: bool = False  # that may show only after the next start
+    tidy: Callable[[], object] = lambda: None  # after the verdict, so that the next draw needs no restore
 
 
 @dataclass(frozen=True)
@@ -101,7 +111,7 @@ def _of_a_process(cluster: Cluster, place: Place, dice: Dice) -> Fault:
     is_alone = len(place.hosts) == 1
     if verb == "stop":
         return Fault(f"stop {unit} on {place}", _script(cluster, place.hosts, 'systemctl stop "$1"', unit),
-                     is_of_one_node=is_alone, leaves_damage=True)
+                     is_of_one_node=is_alone, tidy=_script(cluster, place.hosts, 'systemctl start "$1"', unit))
     kind = dice.pick("process", objects.processes_of(cluster, place.hosts[0], unit))
 
     def strike(host: str) -> None:
@@ -109,7 +119,8 @@ def _of_a_process(cluster: Cluster, place: Place, dice: Dice) -> Fault:
             cluster.try_on(host, "sh", "-c", PROCESS_VERBS[verb], "drawn", pid)
 
     return Fault(f'{verb} "{kind}" of {unit} on {place}', lambda: cluster.everywhere(strike, place.hosts),
-                 _end_unit(cluster, place.hosts) if verb == "slow down" else None, is_alone, verb == "suspend")
+                 _end_unit(cluster, place.hosts) if verb == "slow down" else None, is_alone,
+                 tidy=_script(cluster, place.hosts, 'systemctl kill --signal=CONT "$1"', unit))
 
 
 def _of_a_link(cluster: Cluster, place: Place, dice: Dice) -> Fault:
@@ -158,11 +169,15 @@ def locked(cluster: Cluster, host: str, database: str, catalog: str) -> Fault:
 
 def _of_sessions(cluster: Cluster, place: Place, _: Dice) -> Fault:
     hosts = [host for host in place.hosts if host != cluster.witness] or [cluster.primary()]
-    words = ("sh", "-c", HOARD.replace("$", "$$"), "drawn", cluster.sql(hosts[0], "SHOW max_connections"), LEDGER_PASSWORD)
-    return Fault(f"use up the sessions of {place}",
-                 lambda: cluster.everywhere(lambda host: cluster.on(
-                     host, "systemd-run", "--collect", "--unit=drawn", "-p", "TasksMax=infinity", *words), hosts),
-                 _end_unit(cluster, hosts), len(hosts) == 1)
+
+    def hoard(host: str) -> None:
+        cluster.on(host, "rm", "-f", "/run/drawn")
+        cluster.on(host, "systemd-run", "--collect", "--unit=drawn", "python3", "-c", HOARD)
+        if not wait_for(lambda: "connection slots" in cluster.try_on(host, "cat", "/run/drawn"), 60):
+            raise Failed(f"the sessions of {host} are not used up: {cluster.try_on(host, 'cat', '/run/drawn')}")
+
+    return Fault(f"use up the sessions of {place}", lambda: cluster.everywhere(hoard, hosts), _end_unit(cluster, hosts),
+                 len(hosts) == 1)
 
 
 def _of_a_disk(cluster: Cluster, place: Place, dice: Dice) -> Fault:

@@ -27,9 +27,14 @@ HONEST_AFTER = 30.0
 SERVING_WITHIN = 60.0
 WHOLE_WITHIN = 300.0
 # Longer than the cluster takes to notice a fault at all.
-NOTICED_WITHIN = 25.0
+NOTICED_WITHIN = 20.0
+# Longer than a ladder waits before a rung.
+CLIMBED_WITHIN = 40.0
 # The cluster heals nearly everything sooner, and waiting out the five minutes would double a run.
 PERSON_AFTER = 100.0
+# No ladder waits that long between two rungs.
+STANDS_STILL = 130.0
+STAYS = ("server.stopped", "node.stuck", "slot.inactive", "vip.nowhere", "data.stray_files", "way.orders", "way.questions")
 UNITS = re.compile(r"systemctl (start|restart|enable --now)((?: (?:pgmahout-[\w-]+|pgpool2))+)")
 COMMAND = re.compile(r"pgmahout ((?:clone \S+ --replace|(?:rejoin|restart|unfence|attach) postgres\d|switchover))")
 
@@ -51,8 +56,10 @@ def failed(wrong: list[str]) -> set[str]:
 def judge(trial: Trial, fault: Fault, power_loss: bool = False, with_person: bool = True) -> None:
     with Clients(trial) as clients:
         trial.fault(fault.text + (", and the primary loses power a minute later" if power_loss else ""), fault.begin)
-        least = SERVING_WITHIN if power_loss or fault.end else NOTICED_WITHIN
-        if (closed := clients.watch(least)) and fault.is_of_one_node:
+        closed = clients.watch(SERVING_WITHIN if power_loss else NOTICED_WITHIN)
+        if fault.end and not closed and _findings(_status(trial)):
+            closed = clients.watch(CLIMBED_WITHIN)
+        if closed and fault.is_of_one_node:
             trial.wrong.append(f"serving: no write at {closed} within {SERVING_WITHIN:.0f} s")
         if power_loss:
             _lose_primary(trial, clients)
@@ -84,8 +91,9 @@ class Clients(ExitStack):
                 for port in self.ports}
 
     def watch(self, least: float) -> list[int]:
-        """Holds status to the truth until all ports serve, for at least that long. Returns the ports that stay closed."""
-        begun = time.monotonic()
+        """Holds status to the truth until all ports serve, for at least that long after the last fault. Returns the ports
+        that stay closed."""
+        begun = self.trial.broken
         longest = 0.0
         while True:
             idle, passed = self._idle(), time.monotonic() - begun
@@ -113,6 +121,10 @@ def _status(trial: Trial) -> dict:
     return pgmahout(trial.cluster, "status", "--json").document()
 
 
+def _findings(status: dict) -> list[dict]:
+    return [each for each in status.get("findings", []) if each["severity"] != "note"]
+
+
 def _in_short(findings: list[dict]) -> str:
     return "; ".join(f"{each['severity']} {each['id']} {each['node'] or ''}: {each['what'][:160]}" for each in findings) or "nothing"
 
@@ -135,22 +147,26 @@ def _expect_whole(trial: Trial, with_person: bool) -> None:
 
     def is_whole() -> bool:
         status = _status(trial)
-        findings[:] = [each for each in status.get("findings", []) if each["severity"] != "note"]
+        findings[:] = _findings(status)
         return bool(status) and not findings and not health.complaints(trial.cluster)
 
     def needs_person() -> bool:
         """These findings say that nothing will come by itself."""
         return with_person and bool(findings) and time.monotonic() - begun > 20 and all(
-            UNITS.match(each["next"]) or each["id"] in ("server.stopped", "node.stuck", "slot.inactive") for each in findings)
+            UNITS.match(each["next"]) or each["id"] in STAYS for each in findings)
 
     if wait_for(lambda: is_whole() or needs_person(), PERSON_AFTER, 3) and not findings:
         return trial.note("whole by itself")
     trial.note(f"status says: {_in_short(findings)}")
     followed: set[str] = set()
-    while time.monotonic() - begun < WHOLE_WITHIN:
+    seen, changed = set(), begun
+    while time.monotonic() - begun < WHOLE_WITHIN and time.monotonic() - changed < STANDS_STILL:
+        if (present := {(each["id"], each["node"]) for each in findings}) != seen:
+            seen, changed = present, time.monotonic() if seen else begun
         advice = [each for each in filter(None, (_remedy(trial, each) for each in findings)) if each[0] not in followed]
         for text, action in advice[:1] if with_person else ():
             followed.add(text)
+            changed = time.monotonic() - STANDS_STILL / 2
             try:
                 trial.repair("", f"as status advises: {text}", action)
             except Failed as error:

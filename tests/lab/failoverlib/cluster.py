@@ -88,6 +88,7 @@ class Cluster:
         self.stack = STACK
         self.other_port = 0
         self.ledger_options: tuple[str, ...] = ()
+        self.probe_options: tuple[str, ...] = ()
         self.snapshot = "healthy"
         self.hurt = False  # and not yet put back from the snapshot
         self.nodes = tuple(Node(f"postgres{n + 1}", f"10.0.0.{181 + n}", n) for n in range(hosts))

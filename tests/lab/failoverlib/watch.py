@@ -51,7 +51,7 @@ def writer(cluster: Cluster, notes: Path, run_name: str, host: str, port: int, *
     with subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL,
                           env=dict(os.environ, LEDGER_PASSWORD=LEDGER_PASSWORD)) as process:
         try:
-            if not wait_for(lambda: notes.exists() and bool(receipts.read(notes).acknowledged), HANGS):
+            if not wait_for(lambda: notes.exists() and bool(receipts.read(notes).acknowledged), HANGS, 0.1):
                 raise Failed(f"no writes at {host}:{port}")
             yield
         finally:
@@ -96,7 +96,7 @@ class Watch:
         if host == self.cluster.witness:
             return
         words = self.cluster.argv("exec", host, "--", *AS_POSTGRES, "python3", INSIDE, "probe",
-                                  host)
+                                  host, *self.cluster.probe_options)
         with (self.directory / f"{host}.samples").open("ab") as samples:
             self._probes[host] = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=samples,
                                                   stderr=samples)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import errno
 import json
+import os
 import shutil
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -12,6 +14,8 @@ from lablib.errors import LabError
 from lablib.inventory import Host
 from lablib.lab import Lab, State
 from lablib.shell import progress, run
+
+CHUNK_BYTES = 1 << 18
 
 
 def _path(lab: Lab, name: str) -> Path:
@@ -58,11 +62,34 @@ def put_back(lab: Lab, state: State, name: str) -> list[Host]:
     """Replace the disks of hosts that are off; returns the hosts that were on back then."""
     path = _path(lab, name)
     for host in state.plan.hosts:
-        fresh = _disk(lab, host).with_suffix(".new")
-        _copy(path / f"{host.name}.img", fresh)
-        fresh.replace(_disk(lab, host))
+        _rewrite_what_differs(path / f"{host.name}.img", _disk(lab, host))
     names = json.loads((path / "on.json").read_text(encoding="utf-8"))
     return [host for host in state.plan.hosts if host.name in names]
+
+
+def _rewrite_what_differs(source: Path, target: Path) -> None:
+    """A test changes a tenth of a disk, and writing the rest would take most of a restore."""
+    target.touch()
+    with source.open("rb") as kept, target.open("r+b") as present:
+        present.truncate(source.stat().st_size)
+        for offset in sorted(_chunks_with_data(kept.fileno()) | _chunks_with_data(present.fileno())):
+            wanted = os.pread(kept.fileno(), CHUNK_BYTES, offset)
+            if wanted != os.pread(present.fileno(), CHUNK_BYTES, offset):
+                os.pwrite(present.fileno(), wanted, offset)
+
+
+def _chunks_with_data(file: int) -> set[int]:
+    offsets: set[int] = set()
+    end = 0
+    while True:
+        try:
+            begin = os.lseek(file, end, os.SEEK_DATA)
+        except OSError as error:
+            if error.errno == errno.ENXIO:
+                return offsets
+            raise
+        end = os.lseek(file, begin, os.SEEK_HOLE)
+        offsets.update(range(begin - begin % CHUNK_BYTES, end, CHUNK_BYTES))
 
 
 def _disk(lab: Lab, host: Host) -> Path:

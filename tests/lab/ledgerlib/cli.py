@@ -35,6 +35,7 @@ def _parser() -> argparse.ArgumentParser:
     watch.add_argument("--sockets", default="/run/postgresql")
     watch.add_argument("--port", type=int, default=5432)
     watch.add_argument("--database", default="ledger")
+    watch.add_argument("--period", type=float, default=probe.PERIOD, metavar="SECONDS")
     report = verbs.add_parser("report", help="tell gaps and errors of a file of receipts")
     report.set_defaults(handler=_report)
     report.add_argument("file", type=Path)
@@ -68,7 +69,7 @@ def _work(options: argparse.Namespace) -> int:
 
 
 def _probe(options: argparse.Namespace) -> int:
-    probe.watch(options.node, Target(options.sockets, options.port, database=options.database))
+    probe.watch(options.node, Target(options.sockets, options.port, database=options.database), options.period)
     return 0
 
 

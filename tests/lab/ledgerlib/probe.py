@@ -28,8 +28,9 @@ class Sampler(threading.Thread):
     """One statement, again and again, over one connection."""
 
     def __init__(self, kind: str, target: Target, statement: str,
-                 note: Callable[[str], None]) -> None:
+                 note: Callable[[str], None], period: float) -> None:
         super().__init__(daemon=True)
+        self._period = period
         self._kind = kind
         self._target = target
         self._statement = statement
@@ -40,7 +41,7 @@ class Sampler(threading.Thread):
         while True:
             begun = time.monotonic()
             self._sample(begun)
-            time.sleep(max(0.0, PERIOD - (time.monotonic() - begun)))
+            time.sleep(max(0.0, self._period - (time.monotonic() - begun)))
 
     def _sample(self, begun: float) -> None:
         try:
@@ -53,7 +54,7 @@ class Sampler(threading.Thread):
             self._hang_up()
 
     def _awaited(self, connection: Connection, begun: float) -> Answer:
-        while (answer := connection.answer(PERIOD)) is None:
+        while (answer := connection.answer(self._period)) is None:
             self._tell(begun, "waiting")
         return answer
 
@@ -73,7 +74,7 @@ class Sampler(threading.Thread):
                    f"{' '.join(text.split())}".rstrip())
 
 
-def watch(node: str, target: Target) -> None:
+def watch(node: str, target: Target, period: float = PERIOD) -> None:
     """Prints a line for each sample until the standard input ends."""
     lock = threading.Lock()
 
@@ -81,7 +82,7 @@ def watch(node: str, target: Target) -> None:
         with lock:
             os.write(1, f"{line}\n".encode())
 
-    Sampler("write", target, WRITE.format(node=node), note).start()
-    Sampler("role", target, ROLE, note).start()
+    Sampler("write", target, WRITE.format(node=node), note, period).start()
+    Sampler("role", target, ROLE, note, period).start()
     while os.read(0, 1):
         pass

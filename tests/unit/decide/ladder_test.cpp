@@ -116,6 +116,14 @@ TEST_CASE("a primary that no port leads to is switched over, to a node that they
   CHECK(decide_primary(question).step == PrimaryStep::nothing);
 }
 
+TEST_CASE("a primary on a full disk is switched over, but only to a node that has room") {
+  auto question = primary_whose_probe(port_failing(Probe::declined, 20000));
+  question.disk_is_full = true;
+  CHECK(decide_primary(question).step == PrimaryStep::switch_over);
+  question.has_open_candidate = false;
+  CHECK(decide_primary(question).step == PrimaryStep::nothing);
+}
+
 TEST_CASE("a standby that stands still is restarted, then copied, then left to a person") {
   for (const auto answer :
        {OwnAnswer::stopped, OwnAnswer::silent, OwnAnswer::fails, OwnAnswer::answers}) {

@@ -45,6 +45,17 @@ TEST_CASE("each obstacle to a failover is named as its cause") {
     reported.node(1).troubles = {{.topic = model::kDiskTrouble, .what = "no end"}};
     cause = "n1: no end";
   }
+  SUBCASE("its disk is full") {
+    reported.node(1).troubles = {{.topic = model::kFullTrouble, .what = "no room"}};
+    cause = "n1: no room";
+  }
+  SUBCASE("the standbys do not reach each other") {
+    for (const auto& [from, to] : {std::pair{1, "n2"}, std::pair{2, "n1"}})
+      for (const char* by : {"ssh", "sql"})
+        reported.node(from).links.push_back(
+            {.to = to, .by = by, .obstacle = "dark", .silent = true});
+    cause = "dark";
+  }
   SUBCASE("it cannot reload") {
     reported.server(1).config_errors = {"a.conf:3: syntax error"};
     cause = "a.conf:3";

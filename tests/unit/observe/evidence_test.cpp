@@ -32,6 +32,14 @@ TEST_CASE("the end of a long file, and one that cannot be read") {
   CHECK_FALSE(observe::log_tail(directory / "nothing"));
 }
 
+TEST_CASE("an error is found behind more lines than a tail has") {
+  const test::TemporaryDirectory directory;
+  const auto path =
+      directory.write("log", "a: old\na: new\n" + std::string(2 * observe::kTailBytes, '\n'));
+  CHECK(observe::after_last(path, "a: ") == "new");
+  CHECK(observe::after_last(path, "b: ").empty());
+}
+
 TEST_CASE("where PostgreSQL's log is") {
   const test::TemporaryDirectory directory;
   CHECK(observe::postgresql_log(directory / "data", directory / "log", "15-main").empty());

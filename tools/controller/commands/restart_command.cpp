@@ -101,8 +101,9 @@ class Restart {
       if (!answer) return std::unexpected(with_rest(answer.error(), node->name, !names.empty()));
       names.push_back(node->name);
     }
-    return model::ChangeResult{.what = decide::listed(names, "admits", "admit") +
-                                       " logins again; no other node was restarted"};
+    return model::ChangeResult{
+        .what = decide::listed(names, "admits", "admit") +
+                " logins again, or will as a standby; no other node was restarted"};
   }
 
   [[nodiscard]] model::Result<model::ChangeResult> restart_in_place(const model::Node& primary,

@@ -26,10 +26,10 @@ struct DiagnosisRule {
 /// diagnose/consequences.cpp).
 inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
     // Machines.
-    {"disk.full", "", model::Severity::critical, "a disk of {node} is full",
+    {"disk.full", "disk.full", model::Severity::critical, "a disk of {node} is full",
      "less than 3 % is free on the filesystem of the data or the WAL",
      "PostgreSQL stops when it cannot write WAL, and does not start again",
-     "make room on {node} (df -h), then start PostgreSQL with systemctl"},
+     "make room on {node} (df -h); if its PostgreSQL then stays down, start it with systemctl"},
     {"disk.nearly_full", "", model::Severity::warning, "a disk of {node} is nearly full",
      "less than 10 % is free under the data, WAL, archive, log or state directory",
      "PostgreSQL stops when the disk is full", "make room on {node}: df -h"},

@@ -72,6 +72,9 @@ inline constexpr const char* kPgpoolCertificateFile = "/pgpool.pem";
 inline constexpr const char* kMembersAuthorityFile = "/members.crt";
 inline constexpr const char* kMemberCertificateFile = "/member.pem";
 
+/// While this note lasts, a primary that has ended is replaced, whatever pgmahout_restart says.
+inline constexpr const char* kStepsDownNote = ".pgmahout-steps-down";
+
 inline constexpr const char* kPatroniService = "pgmahout-patroni";
 inline constexpr const char* kEtcdService = "pgmahout-etcd";
 

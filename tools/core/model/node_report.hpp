@@ -128,6 +128,7 @@ inline constexpr const char* kFailoverTrouble = "failover";
 inline constexpr const char* kRejoinTrouble = "rejoin";
 inline constexpr const char* kStartTrouble = "start";
 inline constexpr const char* kDiskTrouble = "disk";
+inline constexpr const char* kFullTrouble = "full";
 inline constexpr const char* kFilesTrouble = "files";
 inline constexpr const char* kLoginsTrouble = "logins";
 inline constexpr const char* kPutBackTrouble = "put-back";

@@ -41,7 +41,7 @@ struct ServerState {
   /// It has an apply delay, and WAL still to replay. It connects to a primary only after that.
   bool has_backlog = false;
   bool is_held_back = false;  ///< it has an apply delay, and a person has paused its replay
-  bool is_shut_in = false;    ///< the other nodes' ports would not lead clients to it
+  bool is_shut_in = false;    ///< as primary it would not serve: no port leads to it, or no room
   bool is_damaged = false;    ///< it has seen a damaged page
 
   /// Whether it would make a good primary, as far as its own node knows.

@@ -118,6 +118,7 @@ Files patroni_files(const Subject& subject) {
   TemplateData data;
   data.set("mounts", *data_directory + " " + *archive + " " + layout.state);
   data.set("guard", layout.libexec + "/guard");
+  data.set("steps_down", layout.postgresql_socket + "/" + model::kStepsDownNote);
   data.set("configuration", configuration);
   data.set("log",
            fmt::format("/var/log/postgresql/postgresql-{}-{}.log",

@@ -198,7 +198,10 @@ model::Result<void> revive(const Context& context) {
   Journal(context, "restart").note({{"reason", state.error().what}});
   // The guard may have a primary replaced meanwhile. It then returns as a standby.
   auto restarted = restart_unasked(context);
-  if (ports::wait_until(answers, context.deadline.within(kRestartStopTimeout),
+  const auto is_done = [&] {
+    return answers() || read_fence(context).value_or(std::nullopt).has_value();
+  };
+  if (ports::wait_until(is_done, context.deadline.within(kRestartStopTimeout),
                         ports::Duration{250}))
     return {};
   if (!restarted) return restarted;

@@ -20,6 +20,7 @@ std::vector<const char*> watched_topics(const Context& context) {
       std::pair{model::kRejoinTrouble, true},
       std::pair{model::kStartTrouble, has_server},
       std::pair{model::kDiskTrouble, true},
+      std::pair{model::kFullTrouble, has_server},
       std::pair{model::kFilesTrouble, has_server},
       std::pair{model::kLoginsTrouble, has_server},
       std::pair{model::kPutBackTrouble, has_server},

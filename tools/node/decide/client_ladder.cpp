@@ -25,8 +25,8 @@ bool turns_away(const model::PortOutcome& port) {
          (port.is_closed() && port.probe != Probe::silent && port.probe != Probe::declined);
 }
 
-// A server that is starting, full or read-only by a setting is left alone. So is one that writes
-// WAL while our login hangs: its clients commit.
+// A server that is starting, out of connections or read-only by a setting is left alone. So is one
+// that writes WAL while our login hangs: its clients commit.
 bool is_at_fault(const PrimaryQuestion& question) {
   const auto& server = question.ports.server;
   if (question.disk_hangs) return false;
@@ -38,6 +38,8 @@ bool is_at_fault(const PrimaryQuestion& question) {
 // a standby admits the same login. Commits that wait have no such counterpart.
 PrimaryDecision about_server(const PrimaryQuestion& question) {
   const auto& server = question.ports.server;
+  if (server.probe == Probe::declined && question.disk_is_full && question.has_open_candidate)
+    return {PrimaryStep::switch_over, server.reason};
   if (!is_at_fault(question)) return {};
   const bool waits = server.probe == Probe::waits;
   if (!waits && !server.passes_elsewhere && question.standby_runs) return {};

@@ -42,7 +42,7 @@ struct DoorVerdict {
 /// The last rungs, which the primary's own node takes.
 enum class PrimaryStep : std::uint8_t {
   nothing,
-  switch_over,  ///< it commits, but no node's port leads to it
+  switch_over,  ///< it commits, but no node's port leads to it, or its tables cannot grow
   step_down,    ///< stop it, and let the failover replace it as after a crash
   restart,      ///< in place, because nobody could take over
 };
@@ -50,8 +50,9 @@ enum class PrimaryStep : std::uint8_t {
 struct PrimaryQuestion {
   model::PortOutcomes ports;
   model::Replication replication;
-  std::int64_t wal_still_ms = 0;    ///< since the server last wrote WAL
-  bool disk_hangs = false;          ///< that has a timeout of its own
+  std::int64_t wal_still_ms = 0;  ///< since the server last wrote WAL
+  bool disk_hangs = false;        ///< that has a timeout of its own
+  bool disk_is_full = false;
   int others = 0;                   ///< nodes that can confirm its commits
   int ready = 0;                    ///< of those: they follow it and answer
   bool has_candidate = false;       ///< one of those may lead

@@ -31,6 +31,18 @@ std::string bearable(std::string_view line) {
   return text;
 }
 
+std::optional<std::string> end_of(const fs::path& path, std::size_t most_bytes) {
+  std::ifstream file(path, std::ios::binary | std::ios::ate);
+  const auto size = file ? static_cast<std::streamoff>(file.tellg()) : -1;
+  if (size < 0) return std::nullopt;
+  const auto bytes = std::min(size, static_cast<std::streamoff>(most_bytes));
+  file.seekg(size - bytes);
+  std::string text(static_cast<std::size_t>(bytes), '\0');
+  file.read(text.data(), bytes);
+  text.resize(static_cast<std::size_t>(std::max<std::streamsize>(file.gcount(), 0)));
+  return text;
+}
+
 }  // namespace
 
 std::vector<std::string> last_lines(std::string_view text, bool torn) {
@@ -47,17 +59,21 @@ std::vector<std::string> last_lines(std::string_view text, bool torn) {
 }
 
 model::Result<model::LogTail> log_tail(const fs::path& path) {
-  std::ifstream file(path, std::ios::binary | std::ios::ate);
-  const auto size = file ? static_cast<std::streamoff>(file.tellg()) : -1;
-  if (size < 0)
+  const auto text = end_of(path, kTailBytes + 1);
+  if (!text)
     return std::unexpected(model::Error{.what = "cannot read the log " + path.string(),
                                         .hint = "the OS user postgres must be able to read it"});
-  const auto bytes = std::min(size, static_cast<std::streamoff>(kTailBytes));
-  file.seekg(size - bytes);
-  std::string text(static_cast<std::size_t>(bytes), '\0');
-  file.read(text.data(), bytes);
-  text.resize(static_cast<std::size_t>(std::max<std::streamsize>(file.gcount(), 0)));
-  return model::LogTail{.source = path.string(), .lines = last_lines(text, bytes < size)};
+  return model::LogTail{.source = path.string(),
+                        .lines = last_lines(*text, text->size() > kTailBytes)};
+}
+
+std::string after_last(const fs::path& path, std::string_view lead) {
+  constexpr std::size_t kSearchedBytes = std::size_t{8} << 20U;
+  const std::string text = end_of(path, kSearchedBytes).value_or("");
+  const auto at = text.rfind(lead);
+  if (at == std::string::npos) return "";
+  const auto rest = std::string_view(text).substr(at + lead.size());
+  return bearable(rest.substr(0, rest.find('\n')));
 }
 
 fs::path postgresql_log(const fs::path& data_directory, const fs::path& log_directory,

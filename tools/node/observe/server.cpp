@@ -76,8 +76,9 @@ SELECT in_recovery,
                 NOT IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream', 'RecoveryWalAll'))
        END AS has_backlog,
        CASE WHEN is_delayed THEN pg_is_wal_replay_paused() END AS is_held_back,
-         (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-handover', true)).size > 0 AS is_shut_in,
-         (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-pages', true)).size > 0 AS is_damaged
+       (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-handover', true)).size > 0 OR
+         (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-full', true)).size > 0 AS is_shut_in,
+       (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-pages', true)).size > 0 AS is_damaged
   FROM state)";
 
 // Also parses LSNs and similar values, and remembers the first malformed cell.

@@ -86,19 +86,20 @@ struct Verb {
 
 // "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services, and site.yml runs
 // "logins". The others are for Patroni and its unit.
-constexpr std::array<Verb, 9> kVerbs{{{"gate",
-                                       [](const act::Context& context) {
-                                         return context.manager.pass_gate(
-                                             act::within(context, kGate));
-                                       }},
-                                      {"promotion", act::patroni::pass_promotion_gate},
-                                      {"stopping", act::patroni::stop_for_switchover},
-                                      {"started", act::patroni::await_server},
-                                      {"restart", act::patroni::restart_server},
-                                      {"reload", act::patroni::reload_service},
-                                      {"watch", watch},
-                                      {"heal", heal},
-                                      {"logins", put_back_logins}}};
+constexpr std::array<Verb, 10> kVerbs{{{"gate",
+                                        [](const act::Context& context) {
+                                          return context.manager.pass_gate(
+                                              act::within(context, kGate));
+                                        }},
+                                       {"promotion", act::patroni::pass_promotion_gate},
+                                       {"stopping", act::patroni::stop_for_switchover},
+                                       {"starting", act::patroni::allow_server_start},
+                                       {"started", act::patroni::await_server},
+                                       {"restart", act::patroni::restart_server},
+                                       {"reload", act::patroni::reload_service},
+                                       {"watch", watch},
+                                       {"heal", heal},
+                                       {"logins", put_back_logins}}};
 
 model::Result<void> run(const act::Context& context, const std::vector<std::string>& arguments) {
   if (arguments.front() == "leave") return leave(context, arguments.size() > 1);
@@ -108,7 +109,7 @@ model::Result<void> run(const act::Context& context, const std::vector<std::stri
       model::Error{.kind = model::ErrorKind::usage,
                    .what = "unknown command: " + arguments.front(),
                    .hint = "the commands are gate, watch, heal, logins and leave; with Patroni "
-                           "also promotion, stopping, started, restart and reload"});
+                           "also promotion, stopping, starting, started, restart and reload"});
 }
 
 }  // namespace

@@ -43,9 +43,11 @@ void add_state(const NodeMetrics& values, NodeMetricsWriter& writer) {
   writer.of_node("node_fenced", report.fence.has_value());
   writer.of_node("node_guarded", values.guarded);
   writer.of_node("node_paused", report.pause.has_value());
-  writer.of_node("node_commits", report.trouble(model::kDoorTrouble) == nullptr &&
-                                     (server == nullptr || server->in_recovery ||
-                                      report.trouble(model::kServerTrouble) == nullptr));
+  // Without pgmahout-heal nobody tries.
+  const bool commits = report.trouble(model::kDoorTrouble) == nullptr &&
+                       (server == nullptr || server->in_recovery ||
+                        report.trouble(model::kServerTrouble) == nullptr);
+  if (values.guarded || !commits) writer.of_node("node_commits", commits);
   if (values.may_hold_vip) writer.of_node("node_vip", report.holds_vip);
   if (server != nullptr && server->timeline.number != 0)
     writer.of_node("node_timeline", static_cast<std::int64_t>(server->timeline.number));

@@ -24,7 +24,7 @@ Precondition candidate_is_known(const SwitchoverRequest& request, const model::N
 // Why that standby would make a poor primary, as its own node knows; empty if it is sound.
 std::string flaw_of(const Evidence& evidence, const model::Node& node) {
   const auto* report = evidence.report(node);
-  for (const char* topic : {model::kHandoverTrouble, model::kPagesTrouble})
+  for (const char* topic : {model::kHandoverTrouble, model::kFullTrouble, model::kPagesTrouble})
     if (const auto* trouble = report == nullptr ? nullptr : report->trouble(topic))
       return trouble->what;
   return "";

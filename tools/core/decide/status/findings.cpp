@@ -150,6 +150,9 @@ void add_troubles(const model::Node& node, const model::NodeReport& report, Find
   if (const auto* disk = report.trouble(model::kDiskTrouble))
     findings.add("disk.hangs", node.name, disk->what + ", since " + disk->since).hinders =
         Hinders::failover;
+  if (const auto* full = report.trouble(model::kFullTrouble))
+    findings.add("disk.full", node.name, full->what + ", since " + full->since).hinders =
+        Hinders::failover;
   if (const auto* logins = report.trouble(model::kLoginsTrouble))
     findings
         .add("logins.broken", node.name, "it cannot put back the cluster's logins: " + logins->what)
@@ -446,6 +449,14 @@ std::string next_for_missing_address(const Evidence& evidence) {
   return next + "; if not: systemctl restart pgpool2 on " + evidence.leader->name;
 }
 
+std::vector<std::string> client_ports(const model::Cluster& cluster) {
+  std::vector<std::string> ports;
+  if (cluster.proxy.wanted) ports.push_back(std::to_string(cluster.proxy.write_port));
+  if (cluster.pooler.wanted) ports.push_back(std::to_string(cluster.pooler.port));
+  if (model::traits_of(cluster).has_pools) ports.push_back(std::to_string(cluster.pgpool.port));
+  return ports;
+}
+
 void find_in_vip(const Evidence& evidence, Findings& findings) {
   const auto& cluster = evidence.cluster;
   if (!evidence.any_node_answers() || !model::entrance_moves(cluster)) return;
@@ -453,8 +464,11 @@ void find_in_vip(const Evidence& evidence, Findings& findings) {
   const std::string address =
       (cluster.vip.empty() ? "the address " : "the virtual IP ") + model::entrance_address(cluster);
   if (holders.empty()) {
-    findings.add("vip.nowhere", "", "no node that answers has " + address).next =
-        next_for_missing_address(evidence);
+    findings
+        .add("vip.nowhere", "",
+             "no node that answers has " + address + ", where clients use port " +
+                 listed(client_ports(cluster)))
+        .next = next_for_missing_address(evidence);
   } else if (holders.size() > 1) {
     findings.add("vip.twice", "", listed(holders) + " have " + address);
   } else if (model::entrance_follows_leader(cluster) && evidence.leader != nullptr &&
@@ -481,10 +495,8 @@ const model::Node* closed_entrance(const Evidence& evidence) {
 
 // Every port leads to the primary in the end.
 std::string all_write_ports(const model::Cluster& cluster) {
-  std::vector<std::string> ports{std::to_string(cluster.postgresql.port)};
-  if (cluster.proxy.wanted) ports.push_back(std::to_string(cluster.proxy.write_port));
-  if (cluster.pooler.wanted) ports.push_back(std::to_string(cluster.pooler.port));
-  if (model::traits_of(cluster).has_pools) ports.push_back(std::to_string(cluster.pgpool.port));
+  auto ports = client_ports(cluster);
+  ports.insert(ports.begin(), std::to_string(cluster.postgresql.port));
   return listed(ports);
 }
 
@@ -597,16 +609,29 @@ void find_in_guard(const Evidence& evidence, Findings& findings) {
   add_pauses(evidence, findings);
 }
 
+bool hears_nothing_of(const model::NodeReport& from, const model::Node& to) {
+  return !from.links.empty() && std::ranges::all_of(from.links, [&](const model::Link& each) {
+    return each.to != to.name || each.silent || (each.by == "sql" && !to.has_server());
+  });
+}
+
+// A node that has just booted has no such record. The primary's links show in its replication.
+bool are_cut_off(const Evidence& evidence, const model::Node& one, const model::Node& other) {
+  return evidence.primary != nullptr && &one != evidence.primary && &other != evidence.primary &&
+         !evidence.is_silent(other) && hears_nothing_of(*evidence.report(one), other) &&
+         hears_nothing_of(*evidence.report(other), one);
+}
+
 // An unreachable host and a stopped server have their own findings, and may be back by now. A
-// timeout counts only if the other route to the same node gets an answer.
-bool has_own_finding(const Evidence& evidence, const model::NodeReport& from, const model::Node& to,
+// timeout counts only if the other route to the same node gets an answer, or if two standbys tell
+// the same of each other.
+bool has_own_finding(const Evidence& evidence, const model::Node& from, const model::Node& to,
                      const model::Link& link) {
   if (link.by == "sql" && evidence.server(to) == nullptr &&
       (link.silent || !evidence.is_silent(to)))
     return true;
-  return link.silent && std::ranges::all_of(from.links, [&](const model::Link& each) {
-           return each.to != link.to || each.silent;
-         });
+  return link.silent && hears_nothing_of(*evidence.report(from), to) &&
+         !are_cut_off(evidence, from, to);
 }
 
 // The nodes that cannot use a route, and the oldest failure: usually all report the same.
@@ -622,7 +647,7 @@ ClosedLink closed_to(const Evidence& evidence, const model::Node& to, std::strin
     if (report == nullptr) continue;
     for (const model::Link& link : report->links) {
       if (link.to != to.name || link.by != by || link.is_open() ||
-          has_own_finding(evidence, *report, to, link))
+          has_own_finding(evidence, node, to, link))
         continue;
       if (closed.from.empty() || link.since < closed.link.since) closed.link = link;
       closed.from.push_back(node.name);

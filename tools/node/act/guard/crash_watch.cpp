@@ -128,7 +128,7 @@ std::optional<decide::CrashQuestion> CrashWatch::question() {
   if (changing) return std::nullopt;
   const auto fence = read_fence(bounded);
   if (!fence) return std::nullopt;
-  if (is_noted(context_, kStepsDownNote)) ended_ = true;
+  if (is_noted(context_, model::kStepsDownNote)) ended_ = true;
   decide::CrashQuestion question{
       // A server that this guard stopped to have it replaced may look cleanly stopped to systemd.
       .service = ended_ ? model::ServiceState::failed : *service,
@@ -170,7 +170,8 @@ bool CrashWatch::had_time_to_be_replaced() const {
 }
 
 model::Restart CrashWatch::policy() const {
-  return is_noted(context_, kStepsDownNote) ? model::Restart::never : context_.cluster.restart;
+  return is_noted(context_, model::kStepsDownNote) ? model::Restart::never
+                                                   : context_.cluster.restart;
 }
 
 bool CrashWatch::may_be_replaced() const {

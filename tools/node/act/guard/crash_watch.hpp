@@ -23,9 +23,6 @@ namespace pgmahout::act {
 /// Records the replay speed of a server that has just come up after replaying `bytes`.
 void note_replay(const Context& context, std::uint64_t bytes);
 
-/// While this note lasts, a primary that has ended is replaced, whatever pgmahout_restart says.
-inline constexpr const char* kStepsDownNote = ".pgmahout-steps-down";
-
 /// Restarts a crashed local server, or has it replaced, without waiting for health checks.
 class CrashWatch {
  public:

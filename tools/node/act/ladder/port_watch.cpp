@@ -5,6 +5,7 @@
 #include "node/act/login_keeper.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/pooler/console.hpp"
+#include "node/act/troubles.hpp"
 #include "settings/derived.hpp"
 
 namespace pgmahout::act {
@@ -24,11 +25,25 @@ constexpr int kRoundsForEachRead = 3;
 // More than the probes of all nodes and their lookups make between two rounds.
 constexpr std::int64_t kOthersTransactions = 20;
 
-// Our roles override the parameter, so the files are read.
-constexpr const char* kIsReadOnly = R"(
-  SELECT lower(setting) IN ('on', 'true', 'yes', '1') FROM pg_file_settings
-   WHERE lower(name) = 'default_transaction_read_only' AND NOT pg_is_in_recovery()
-   ORDER BY seqno DESC LIMIT 1)";
+// Less than a few pages of tables and indexes.
+constexpr std::uint64_t kNoRoomBytes = 256U << 10U;
+
+// What keeps clients from committing though our own commit passes.
+// - Our roles override default_transaction_read_only, so the files are read.
+// - A statement that waits for a catalog holds up nearly all others of its database.
+constexpr const char* kClientsObstacle = R"(
+  SELECT coalesce(
+    (SELECT CASE WHEN lower(setting) IN ('on', 'true', 'yes', '1')
+                 THEN 'default_transaction_read_only is on' END
+       FROM pg_file_settings WHERE lower(name) = 'default_transaction_read_only'
+      ORDER BY seqno DESC LIMIT 1),
+    (SELECT 'the sessions of the database ' || min(datname) || ' wait for a lock on a catalog'
+       FROM pg_stat_activity AS session
+      WHERE wait_event = 'relation' AND query_start < now() - interval '6 s'
+        AND usename NOT IN (session_user, $1, $2, $3, $4)
+        AND session.pid IN (SELECT pid FROM pg_locks
+                             WHERE NOT granted AND mode = 'AccessShareLock' AND relation < 16384)))
+   WHERE NOT pg_is_in_recovery())";
 
 }  // namespace
 
@@ -51,6 +66,7 @@ void PortWatch::run() {
     context_.deadline.sleep(pause());
   }
   note_ports(context_, {});
+  end_trouble(context_, model::kFullTrouble);
 }
 
 PortWatch::Round PortWatch::latest() const {
@@ -81,6 +97,7 @@ void PortWatch::poll() {
     server_.failing_since = handover_.failing_since;
   }
   excuse_what_serves();
+  if (context_.self.has_server()) add_what_probes_miss();
   round.ports = states();
   note_ports(context_, round.ports);
   const std::scoped_lock lock(mutex_);
@@ -156,8 +173,18 @@ void PortWatch::excuse_what_serves() {
       context_.pgpool.free_sessions().value_or(1 << 20) <=
           settings::reserved_sessions(context_.cluster))
     pgpool_.state = {};
-  if (server_.number != 0 && server_.state.passes() && is_read_only())
-    server_.state = {Probe::declined, "default_transaction_read_only is on"};
+}
+
+// The probe needs no table and no database of the clients. So it passes where they may fail.
+void PortWatch::add_what_probes_miss() {
+  const bool is_full = context_.server.free_bytes().value_or(kNoRoomBytes) < kNoRoomBytes;
+  if (is_full)
+    note_trouble(context_, model::kFullTrouble, {.what = "its disk is full"});
+  else
+    end_trouble(context_, model::kFullTrouble);
+  if (!server_.state.passes()) return;
+  if (auto obstacle = is_full ? "its disk is full" : clients_obstacle(); !obstacle.empty())
+    server_.state = {Probe::declined, std::move(obstacle)};
 }
 
 bool PortWatch::pooler_serves_others() {
@@ -166,10 +193,14 @@ bool PortWatch::pooler_serves_others() {
   return before && pooler_transactions_ && *pooler_transactions_ - *before > kOthersTransactions;
 }
 
-bool PortWatch::is_read_only() {
-  const auto rows = ports::query(sessions_, local_superuser(context_), {.text = kIsReadOnly},
+std::string PortWatch::clients_obstacle() {
+  const auto& cluster = context_.cluster;
+  const auto rows = ports::query(sessions_, local_superuser(context_),
+                                 {kClientsObstacle,
+                                  {cluster.postgresql.superuser, cluster.pgpool.user,
+                                   cluster.monitoring.user, model::kPoolerRole}},
                                  context_.deadline.within(kProbeTimeout));
-  return rows && !rows->rows.empty() && rows->rows.front().front() == "t";
+  return rows && !rows->rows.empty() ? rows->rows.front().front().value_or("") : "";
 }
 
 model::PortOutcomes PortWatch::states() const {

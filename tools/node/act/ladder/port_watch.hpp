@@ -45,8 +45,9 @@ class PortWatch {
                                          bool& used_spare) const;
   [[nodiscard]] bool passes_elsewhere(const Port& port) const;
   void excuse_what_serves();
+  void add_what_probes_miss();
   [[nodiscard]] bool pooler_serves_others();
-  [[nodiscard]] bool is_read_only();
+  [[nodiscard]] std::string clients_obstacle();
   [[nodiscard]] model::PortOutcomes states() const;
   [[nodiscard]] ports::Duration pause() const;
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }

@@ -4,7 +4,6 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/entrance/doors.hpp"
 #include "node/act/expiring_notes.hpp"
-#include "node/act/guard/crash_watch.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/lease.hpp"
 #include "node/act/manager.hpp"
@@ -36,6 +35,7 @@ void PrimaryLadder::poll() {
       .ports = watch_.latest().ports,
       .replication = context_.cluster.replication,
       .disk_hangs = !trouble_since(context_, model::kDiskTrouble).empty(),
+      .disk_is_full = !trouble_since(context_, model::kFullTrouble).empty(),
       .others = context_.cluster.confirmers_beside(context_.self.id)};
   const bool is_in_question = decide::is_primary_in_question(question.ports);
   rung_.note_outcome(!is_in_question, begun);
@@ -132,7 +132,8 @@ model::Result<void> PrimaryLadder::switch_over() const {
 
 // A clean shutdown is tried first, because it spares the rewind and proves that nothing is lost.
 model::Result<void> PrimaryLadder::step_down() const {
-  if (auto done = note_until_deadline(within(context_, kStepsDownLifetime), kStepsDownNote); !done)
+  if (auto done = note_until_deadline(within(context_, kStepsDownLifetime), model::kStepsDownNote);
+      !done)
     return done;
   const auto postmaster = context_.server.postmaster();
   context_.server.ask_to_stop();

@@ -5,6 +5,7 @@
 #include "model/json.hpp"
 #include "model/synchronous.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/expiring_notes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/back_off.hpp"
 #include "node/act/guard/crash_watch.hpp"
@@ -79,6 +80,8 @@ class Upkeep {
     if (leads || streams(self)) end_trouble(context_, model::kRejoinTrouble);
     const bool keeps_removed = drop_slots_of_removed(bounded);
     if (!leads) first_postmaster_ = std::nullopt;
+    if (!leads && is_noted(context_, model::kStepsDownNote))
+      drop_note(context_, model::kStepsDownNote);
     if (leads) {
       report(hand_over_if_full(bounded));
       report(keep_line(bounded, *self.server));

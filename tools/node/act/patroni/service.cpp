@@ -130,6 +130,13 @@ model::Result<void> pass_start_gate(const Context& context) {
                                       .hint = "see pgmahout status"});
 }
 
+model::Result<void> allow_server_start(const Context& context) {
+  if (!is_noted(context, model::kStepsDownNote)) return {};
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::refused,
+                   .what = "PostgreSQL has stepped down, and waits for its successor"});
+}
+
 // A paused Patroni starts no server by itself. Only a standby is started explicitly: a primary may
 // have been replaced. Without a quorum Patroni starts nothing, and a boot must not wait for that.
 model::Result<void> await_server(const Context& context) {

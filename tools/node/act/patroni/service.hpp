@@ -15,6 +15,9 @@ inline constexpr const char* kStrictSetting = "synchronous_mode_strict";
 /// Runs before Patroni starts. Error refused: the node is fenced. Other errors: it has no data.
 [[nodiscard]] model::Result<void> pass_start_gate(const Context& context);
 
+/// Runs before Patroni starts the server, while there is a note that it has stepped down.
+[[nodiscard]] model::Result<void> allow_server_start(const Context& context);
+
 /// After Patroni has started: waits until the server answers.
 [[nodiscard]] model::Result<void> await_server(const Context& context);
 

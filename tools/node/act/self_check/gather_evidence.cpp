@@ -22,11 +22,15 @@ namespace {
 // Leaves time for the answer to reach the caller.
 constexpr ports::Duration kEvidenceCommandTimeout{3000};
 
-model::Result<model::LogTail> postgresql_tail(const Context& context) {
+std::filesystem::path server_log(const Context& context) {
   const auto& postgresql = context.cluster.postgresql;
-  const auto path = observe::postgresql_log(
+  return observe::postgresql_log(
       postgresql.data_directory, context.layout.pgpool_log,
       std::to_string(postgresql.version.major_number) + "-" + postgresql.instance);
+}
+
+model::Result<model::LogTail> postgresql_tail(const Context& context) {
+  const auto path = server_log(context);
   if (!path.empty()) return observe::log_tail(path);
   return std::unexpected(model::Error{
       .what = "PostgreSQL here has no log file of its own",
@@ -197,13 +201,7 @@ std::string last_fatal(const Context& context) {
 }
 
 std::string last_damaged_page(const Context& context) {
-  constexpr std::string_view kLead = "ERROR:  invalid page in ";
-  const auto tail = postgresql_tail(context);
-  if (!tail) return "";
-  for (const auto& line : tail->lines | std::views::reverse)
-    if (const auto at = line.find(kLead); at != std::string::npos)
-      return line.substr(at + kLead.size());
-  return "";
+  return observe::after_last(server_log(context), "ERROR:  invalid page in ");
 }
 
 void note_failed_rejoin(const Context& context, model::Error error) {
