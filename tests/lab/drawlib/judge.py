@@ -34,7 +34,8 @@ CLIMBED_WITHIN = 40.0
 PERSON_AFTER = 100.0
 # No ladder waits that long between two rungs.
 STANDS_STILL = 130.0
-STAYS = ("server.stopped", "node.stuck", "slot.inactive", "vip.nowhere", "data.stray_files", "way.orders", "way.questions")
+STAYS = ("server.stopped", "node.silent", "node.stuck", "slot.inactive", "vip.nowhere", "data.stray_files", "way.orders",
+         "way.questions")
 UNITS = re.compile(r"systemctl (start|restart|enable --now)((?: (?:pgmahout-[\w-]+|pgpool2))+)")
 COMMAND = re.compile(r"pgmahout ((?:clone \S+ --replace|(?:rejoin|restart|unfence|attach) postgres\d|switchover))")
 

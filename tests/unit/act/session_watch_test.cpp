@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "fake_node.hpp"
-#include "node/act/journal.hpp"
 
 using namespace pgmahout;
 using ports::Duration;
@@ -37,13 +36,9 @@ auto detached(const FakeNode& node) {
                                [](const auto& each) { return each.starts_with("pcp_detach"); });
 }
 
-bool is_killed(FakeNode& node) {
-  return node.store.records[act::kJournalRecord].contains("terminates every session");
-}
-
 }  // namespace
 
-TEST_CASE("a Pgpool-II that terminates every session has a standby reattached, then is killed") {
+TEST_CASE("a Pgpool-II that terminates every session has a standby reattached") {
   auto node = with_sessions_that_end(kMiscounted);
   look_for(node, Duration{3000});
   CHECK(detached(node) == 0);
@@ -51,9 +46,6 @@ TEST_CASE("a Pgpool-II that terminates every session has a standby reattached, t
   CHECK(detached(node) == 1);
   // The first node is the primary: it is not touched.
   CHECK(std::ranges::find(node.shell.ran, "pcp_detach_node 1") != node.shell.ran.end());
-  CHECK_FALSE(is_killed(node));
-  look_for(node, Duration{40000});
-  CHECK(is_killed(node));
 }
 
 TEST_CASE("a Pgpool-II that works, or has an error that attaching cannot repair, is left alone") {
@@ -63,7 +55,6 @@ TEST_CASE("a Pgpool-II that works, or has an error that attaching cannot repair,
     auto node = with_sessions_that_end(how);
     look_for(node, Duration{60000});
     CHECK(detached(node) == 0);
-    CHECK_FALSE(is_killed(node));
   }
 }
 

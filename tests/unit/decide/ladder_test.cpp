@@ -63,6 +63,16 @@ TEST_CASE(
     CHECK(decide::decide_helper({.ports = {.pgpool = port}}) == HelperStep::nothing);
 }
 
+TEST_CASE("of Pgpool-IIs that all fail, one is restarted if the servers are not to blame") {
+  decide::HelperQuestion question{.ports = {.pgpool = port_failing(Probe::fails, 20000)},
+                                  .tries_first = true};
+  REQUIRE(decide::decide_helper(question) == HelperStep::restart_pgpool);
+  SUBCASE("another node tries") { question.tries_first = false; }
+  SUBCASE("the primary is full") { question.ports.writes = port_failing(Probe::declined, 20000); }
+  SUBCASE("it waits, as for a lock") { question.ports.pgpool.probe = Probe::silent; }
+  CHECK(decide::decide_helper(question) == HelperStep::nothing);
+}
+
 TEST_CASE("the address moves only to a node that does better, and overload turns no client away") {
   CHECK(decide::judge_door({.pooler = port_failing(Probe::silent, 6000, true)}) ==
         decide::DoorVerdict{.is_worse = true, .turns_away = true});
@@ -116,10 +126,10 @@ TEST_CASE("a primary that no port leads to is switched over, to a node that they
   CHECK(decide_primary(question).step == PrimaryStep::nothing);
 }
 
-TEST_CASE("a primary on a full disk is switched over, but only to a node that has room") {
+TEST_CASE("a primary on a full disk steps down, but only for a node that has room") {
   auto question = primary_whose_probe(port_failing(Probe::declined, 20000));
   question.disk_is_full = true;
-  CHECK(decide_primary(question).step == PrimaryStep::switch_over);
+  CHECK(decide_primary(question).step == PrimaryStep::step_down);
   question.has_open_candidate = false;
   CHECK(decide_primary(question).step == PrimaryStep::nothing);
 }

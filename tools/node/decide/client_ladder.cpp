@@ -38,16 +38,19 @@ bool is_at_fault(const PrimaryQuestion& question) {
 // a standby admits the same login. Commits that wait have no such counterpart.
 PrimaryDecision about_server(const PrimaryQuestion& question) {
   const auto& server = question.ports.server;
-  if (server.probe == Probe::declined && question.disk_is_full && question.has_open_candidate)
-    return {PrimaryStep::switch_over, server.reason};
+  const bool is_replaceable =
+      question.has_candidate &&
+      !too_few_standbys(question.ready, question.others, question.replication);
+  // A switchover would need room for its records.
+  if (question.disk_is_full && is_replaceable && question.has_open_candidate)
+    return {PrimaryStep::step_down, server.reason};
   if (!is_at_fault(question)) return {};
   const bool waits = server.probe == Probe::waits;
   if (!waits && !server.passes_elsewhere && question.standby_runs) return {};
   const bool is_settled = question.unchanged_ms >= kStandbysSettledMs;
   const std::string reason = "no client has committed there for " +
                              std::to_string(server.failing_ms / 1000) + " s: " + server.reason;
-  if (question.has_candidate &&
-      !too_few_standbys(question.ready, question.others, question.replication))
+  if (is_replaceable)
     return {!waits || is_settled ? PrimaryStep::step_down : PrimaryStep::nothing, reason};
   return {!waits && is_settled ? PrimaryStep::restart : PrimaryStep::nothing, reason};
 }
@@ -63,8 +66,10 @@ HelperStep decide_helper(const HelperQuestion& question) {
     return HelperStep::reload_proxy;
   // A Pgpool-II that does not run was stopped by a person or a playbook, or systemd restarts it.
   const auto& pgpool = ports.pgpool;
+  const bool is_worth_a_try = question.tries_first && pgpool.probe == Probe::fails &&
+                              ports.writes.passes() && ports.server.passes();
   if (pgpool.is_failing() && pgpool.probe != Probe::absent && pgpool.probe != Probe::declined &&
-      pgpool.failing_ms >= kPgpoolPatienceMs && pgpool.passes_elsewhere)
+      pgpool.failing_ms >= kPgpoolPatienceMs && (pgpool.passes_elsewhere || is_worth_a_try))
     return HelperStep::restart_pgpool;
   return HelperStep::nothing;
 }

@@ -24,6 +24,7 @@ struct HelperQuestion {
   model::PortOutcomes ports;
   bool proxy_answers = true;   ///< at its port for statistics
   bool pooler_answers = true;  ///< at its console
+  bool tries_first = false;    ///< this node makes the experiment if all have the same fault
 };
 
 [[nodiscard]] HelperStep decide_helper(const HelperQuestion& question);
@@ -42,7 +43,7 @@ struct DoorVerdict {
 /// The last rungs, which the primary's own node takes.
 enum class PrimaryStep : std::uint8_t {
   nothing,
-  switch_over,  ///< it commits, but no node's port leads to it, or its tables cannot grow
+  switch_over,  ///< it commits, but no node's port leads to it
   step_down,    ///< stop it, and let the failover replace it as after a crash
   restart,      ///< in place, because nobody could take over
 };

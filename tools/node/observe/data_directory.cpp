@@ -82,6 +82,13 @@ model::Result<DataDirectory> inspect_directory(ports::Shell& shell, const std::s
   DataDirectory seen;
   std::error_code failure;
   seen.content = content_of(directory, failure);
+  if (std::error_code above;
+      failure == std::errc::permission_denied && fs::is_directory(directory, above)) {
+    seen.content = DirectoryContent::unreadable;
+    seen.is_mount_point = is_mount_point(directory);
+    seen.damage = "the user postgres may not read it";
+    return seen;
+  }
   if (failure)
     return std::unexpected(
         model::Error{.what = "cannot read " + directory + ": " + failure.message(),

@@ -5,6 +5,7 @@
 
 #include "model/json.hpp"
 #include "node/act/clone/tablespaces.hpp"
+#include "node/observe/stray_files.hpp"
 #include "ports/files.hpp"
 #include "ports/process.hpp"
 
@@ -85,7 +86,13 @@ model::Result<void> Workplace::remove_cluster(const std::string& directory) cons
   for (const auto& location : used_locations(directory))
     if (!contains(in_use, location))
       if (auto done = clear_location(location, major_); !done) return done;
-  return ports::remove_tree(directory);
+  auto removed = ports::remove_tree(directory);
+  if (removed || observe::stray_files(directory).empty()) return removed;
+  // Only root can remove the rest, which must not stand in the way of this copy or the next.
+  std::error_code failure;
+  fs::rename(directory, data_ + kKeptMark + "rest-" + std::to_string(kept_directories().size()),
+             failure);
+  return failure ? removed : model::Result<void>{};
 }
 
 model::Result<void> Workplace::clean(const UndoList& undo_list) const {

@@ -83,8 +83,9 @@ HelperStep HelperLadder::decide_now(const model::PortOutcomes& ports) const {
   return decide::decide_helper(
       {.ports = ports,
        .proxy_answers = !ports.writes.is_closed() || ask_route(context_) != Route::no_proxy,
-       .pooler_answers = !ports.pooler.is_closed() ||
-                         pooler_transactions(within(context_, kHelperAnswerTimeout))});
+       .pooler_answers =
+           !ports.pooler.is_closed() || pooler_transactions(within(context_, kHelperAnswerTimeout)),
+       .tries_first = context_.self.id == context_.cluster.nodes.back().id});
 }
 
 void HelperLadder::take(HelperStep step, const PortWatch::Round& round) {

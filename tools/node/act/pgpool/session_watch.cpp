@@ -13,7 +13,6 @@ constexpr ports::Duration kTestSessionTimeout{4000};
 constexpr ports::Duration kViewQueryTimeout{6000};
 // A running failover may fix the count by itself.
 constexpr ports::Duration kRecountDelay{3000};
-constexpr ports::Duration kStableSessionInterval{120000};
 constexpr ports::Duration kSinceLastChange{60000};
 // During a failover Pgpool-II does not replace children that exit.
 constexpr ports::Duration kWakeDelay{1000};
@@ -30,22 +29,14 @@ ports::SqlTarget through_pgpool(const Context& context) {
 }  // namespace
 
 void SessionWatch::poll() {
-  const bool calm = is_calm();
-  if (calm && now() < next_poll_) return;
-  const bool wrong = miscounts();
-  next_poll_ = wrong ? now() : now() + kStableSessionInterval;
-  const auto since = miscounting_.poll(wrong, now());
-  if (!wrong) {
-    next_.reset();
-    was_logged_ = false;
-  }
-  if (!wrong || since < kRecountDelay || !next_.is_due(now())) return;
+  const bool wrong = !is_calm() && miscounts();
+  if (!wrong) next_.reset();
+  if (miscounting_.poll(wrong, now()) < kRecountDelay || !next_.is_due(now())) return;
   next_.failed(now());
   force_recount();
 }
 
-// Test sessions are rare while the cluster is stable, since each costs every server a process. A
-// miscount happens only when a node is attached or detached, or returns while shown as down.
+// A miscount happens only when a node is attached or detached, or returns while shown as down.
 bool SessionWatch::is_calm() {
   const auto nodes = context_.pgpool.noted_nodes();
   if (!nodes) return false;
@@ -77,12 +68,6 @@ void SessionWatch::force_recount() {
   const auto* primary = decide::present_primary(seen, context_.cluster.replication);
   const auto views = ask_pgpool_view(within(context_, kViewQueryTimeout));
   if (primary == nullptr || !views) return;
-  if (was_logged_) {
-    (void)kill_and_restart_pgpool(context_,
-                                  "Pgpool-II terminates every session, and attaching did not help");
-    return;
-  }
-  was_logged_ = true;
   context_.log.error(
       "Pgpool-II terminates every session because it has miscounted its nodes: reattaching a "
       "standby to make it recount");

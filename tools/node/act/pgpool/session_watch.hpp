@@ -8,8 +8,8 @@
 
 namespace pgmahout::act {
 
-/// Periodically opens a session through the local Pgpool-II, and repairs a Pgpool-II that
-/// terminates every session because it has miscounted its nodes.
+/// After a change of the nodes, repairs a Pgpool-II that terminates every session because it has
+/// miscounted them. That is quicker than the ladder, which restarts it.
 ///
 /// A Pgpool-II child that was connecting to a node when it was detached marks it as up as soon as
 /// it answers again (new_connection() in pool_connection_pool.c). The main node, the first that is
@@ -33,10 +33,8 @@ class SessionWatch {
   const Context& context_;
   Stopwatch miscounting_;
   BackOff next_{ports::Duration{15000}, ports::Duration{600000}};
-  ports::TimePoint next_poll_;  ///< applies while the cluster is stable
   std::filesystem::file_time_type last_change_;
   int halves_to_wake_ = 0;
-  bool was_logged_ = false;
 };
 
 }  // namespace pgmahout::act

@@ -87,6 +87,8 @@ LocalNode::LocalNode(model::Cluster cluster, std::size_t self, spdlog::logger& l
 model::Result<std::unique_ptr<LocalNode>> LocalNode::open(const LocalNodeOptions& options,
                                                           spdlog::logger& log) {
   auto cluster = observe::load_description(options.description);
+  if (!cluster && cluster.error().hint.empty())
+    cluster.error().hint = "run site.yml, which writes it";
   if (!cluster) return std::unexpected(cluster.error());
   ports::slow_clocks_down(cluster->slowness);
   const auto self = find_self(*cluster, options.node);
