@@ -110,7 +110,8 @@ model::Result<void> add_node_facts(const Context& context, RejoinState& observed
   } else if (!facts.is_unreadable) {
     return {};
   }
-  facts.unused_copy = fs::exists(fs::path(directory) / "backup_label");
+  std::error_code unreadable;
+  facts.unused_copy = fs::exists(fs::path(directory) / "backup_label", unreadable);
   if (context.server.postmaster()) facts.server = ask_patiently(context);
   facts.postmaster_runs = context.server.postmaster().has_value();
   if (!facts.postmaster_runs) facts.server.reset();
