@@ -136,7 +136,7 @@ const Manager& patroni_manager() {
       .reload = patroni::reload_service,
       .restart = patroni::restart_server,
       .inspect = patroni::inspect,
-      .step_aside = patroni::give_up_key};
+      .step_aside = patroni::step_aside};
   return kManager;
 }
 

@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/failover/brake.hpp"
 #include "node/act/guard/disk_watch.hpp"
@@ -13,6 +14,7 @@
 #include "node/act/network/lost_hosts.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/hung_stop.hpp"
+#include "node/act/patroni/service.hpp"
 #include "node/act/pause.hpp"
 #include "node/decide/patroni_decision.hpp"
 #include "node/observe/server.hpp"
@@ -206,12 +208,29 @@ class LeaseWatch {
   ports::TimePoint next_try_;
 };
 
-}  // namespace
-
+// Patroni would keep the key while it restarts the server.
 void give_up_key(const Context& context) {
   const auto key = read_key(context, "leader");
   if (key && key->value == context.self.name)
     std::ignore = ask_etcd(context, "lease/revoke", {{"ID", key->lease}});
+}
+
+}  // namespace
+
+// Patroni strikes standbys that have stopped streaming off its list, and elects only from that
+// list. In strict mode no commit was acknowledged meanwhile. Without the key any standby may stand,
+// and the gate demands the proof of all that could have confirmed a commit.
+void step_aside(const Context& context) {
+  const auto read = [&](const char* name) {
+    return model::parse_json(read_key(context, name).value_or(Key{}).value);
+  };
+  const auto sync = read("sync");
+  if (model::field<std::string>(sync, "leader", "") == context.self.name &&
+      model::field<std::string>(sync, "sync_standby", "").empty() &&
+      model::field(read("config"), kStrictSetting, false))
+    if (const auto done = delete_key(context, "sync"); !done)
+      context.log.warn("{}", to_string(done.error()));
+  give_up_key(context);
 }
 
 model::Result<void> watch(const Context& context, ports::Echo& echo,

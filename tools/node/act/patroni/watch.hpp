@@ -13,7 +13,7 @@ namespace pgmahout::act::patroni {
 [[nodiscard]] model::Result<void> watch(const Context& context, ports::Echo& echo,
                                         LastObservation& last_observation);
 
-/// Ends this node's lease on the leader's key. Patroni would keep it while it restarts the server.
-void give_up_key(const Context& context);
+/// Lets another node win the leader's key, after this node's primary was stopped to be replaced.
+void step_aside(const Context& context);
 
 }  // namespace pgmahout::act::patroni
