@@ -37,6 +37,7 @@ STANDS_STILL = 130.0
 STAYS = ("server.stopped", "node.silent", "node.stuck", "slot.inactive", "vip.nowhere", "data.stray_files", "way.orders",
          "way.questions")
 UNITS = re.compile(r"systemctl (start|restart|enable --now)((?: (?:pgmahout-[\w-]+|pgpool2))+)")
+FOR_EACH_FILE = re.compile(r"chown postgres: FILE.*FILE")
 COMMAND = re.compile(r"pgmahout ((?:clone \S+ --replace|(?:rejoin|restart|unfence|attach) postgres\d|switchover))")
 
 
@@ -187,6 +188,10 @@ def _remedy(trial: Trial, finding: dict) -> tuple[str, Callable[[], object]] | N
         return f"{' '.join(words)} on {' '.join(hosts)}", lambda: [cluster.on(host, *words, seconds=120) for host in hosts]
     if command := COMMAND.search(advice):
         return command[0], lambda: trial.note(pgmahout(cluster, *command[1].split(), "--yes").said.strip()[-200:])
+    if script := FOR_EACH_FILE.search(advice):
+        files = finding["what"].partition(" write ")[2].split(", ")
+        return f"{script[0]} for {' '.join(files)} on {node}", lambda: [
+            cluster.on(node, "sh", "-c", script[0].replace("FILE", '"$0"'), file) for file in files]
     if "start its service" in advice:
         return f"start PostgreSQL on {node}", lambda: cluster.on(node, "systemctl", "start", cluster.unit, seconds=120)
     if "site.yml" in advice:

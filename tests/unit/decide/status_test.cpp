@@ -314,6 +314,15 @@ TEST_CASE("an unreachable host or a stopped server causes no findings about rout
   CHECK_FALSE(severity_of(judged(reported), "way.questions", "n1"));
 }
 
+TEST_CASE("a refused PCP login is reported, and a PCP process that is being replaced is not") {
+  Reported reported;
+  reported.node(1).beliefs = std::unexpected(model::Error{.what = "Connection refused"});
+  CHECK_FALSE(severity_of(judged(reported), "pgpool.silent", "n1"));
+  reported.node(1).beliefs =
+      std::unexpected(model::Error{.what = "FATAL:  authentication failed for user"});
+  CHECK(severity_of(judged(reported), "pgpool.silent", "n1"));
+}
+
 TEST_CASE("a Pgpool-II without a free session is reported") {
   Reported reported;
   reported.node(1).pool_free = 1;

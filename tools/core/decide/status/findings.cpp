@@ -160,9 +160,12 @@ void add_troubles(const model::Node& node, const model::NodeReport& report, Find
   if (const auto* put_back = report.trouble(model::kPutBackTrouble))
     findings.add("logins.put_back", node.name,
                  "at " + put_back->since + " it put back " + put_back->what);
-  if (const auto* files = report.trouble(model::kFilesTrouble))
-    findings.add("data.stray_files", node.name, "postgres cannot read and write " + files->what)
-        .hinders = Hinders::rejoin;
+  if (const auto* files = report.trouble(model::kFilesTrouble)) {
+    auto& finding = findings.add("data.stray_files", node.name,
+                                 "postgres cannot read and write " + files->what);
+    finding.hinders = Hinders::rejoin;
+    finding.next += ": chown postgres: FILE && chmod u+rwX FILE";
+  }
   if (!report.server || report.server->config_errors.empty()) return;
   // These two make a reload apply nothing at all.
   const auto stops_reload = [](const std::string& error) {
@@ -338,6 +341,11 @@ void find_in_replication(const Evidence& evidence, const StatusLimits& limits, F
 
 // The cluster manager and the virtual IP.
 
+// PCP's other errors pass: its process is replaced at every failover.
+bool is_login_refused(const model::Error& error) {
+  return error.what.contains("authentication failed");
+}
+
 void add_watchdogs(const Evidence& evidence, Findings& findings) {
   std::vector<std::string> without_quorum;
   std::set<std::string> leaders;
@@ -349,6 +357,11 @@ void add_watchdogs(const Evidence& evidence, Findings& findings) {
                    "its Pgpool-II does not answer: " + report->watchdog.error().what);
       continue;
     }
+    if (!report->beliefs && is_login_refused(report->beliefs.error()))
+      findings
+          .add("pgpool.silent", node.name,
+               "its Pgpool-II refuses the cluster's PCP login: " + report->beliefs.error().what)
+          .next = "run site.yml: it writes ~postgres/.pcppass and pcp.conf there";
     if (!report->watchdog->quorum) without_quorum.push_back(node.name);
     if (!report->watchdog->leader_host.empty()) leaders.insert(report->watchdog->leader_host);
   }

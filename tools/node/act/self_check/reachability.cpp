@@ -7,6 +7,7 @@
 #include "observe/links_json.hpp"
 #include "ports/agent/client.hpp"
 #include "ports/clock.hpp"
+#include "ports/ssh/session.hpp"
 
 namespace pgmahout::act {
 
@@ -23,6 +24,8 @@ std::string remedy(const model::Error& error) {
   if (error.kind == model::ErrorKind::refused)
     return "if that machine's host keys were changed on purpose, run site.yml to distribute them; "
            "if not, find out which machine answers at that address";
+  if (error.what.starts_with(ports::ssh::kUnreadableKey))
+    return "run site.yml, which installs that key";
   if (!error.hint.empty()) return error.hint;
   return "sshd there must accept the user postgres with the nodes' key, which site.yml installs: "
          "look for AllowUsers and the like in /etc/ssh/sshd_config and sshd_config.d";
