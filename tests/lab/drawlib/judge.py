@@ -28,7 +28,7 @@ SERVING_WITHIN = 60.0
 WHOLE_WITHIN = 300.0
 # Longer than the cluster takes to notice a fault at all.
 NOTICED_WITHIN = 20.0
-# Longer than a ladder waits before a rung.
+# The first rungs come within this time. A fault that clients do not feel ends before the last ones.
 CLIMBED_WITHIN = 40.0
 # The cluster heals nearly everything sooner, and waiting out the five minutes would double a run.
 PERSON_AFTER = 100.0

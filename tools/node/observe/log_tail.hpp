@@ -21,8 +21,8 @@ inline constexpr std::size_t kTailBytes = std::size_t{64} << 10U;
 /// read.
 [[nodiscard]] model::Result<model::LogTail> log_tail(const std::filesystem::path& path);
 
-/// What follows the last `lead` in its line; empty if the last megabytes of the file have none. A
-/// busy server writes more lines in a second than a tail has.
+/// Returns the rest of the line after the last `lead`, or nothing. It searches the last megabytes,
+/// because a busy server writes more lines in a second than a tail has.
 [[nodiscard]] std::string after_last(const std::filesystem::path& path, std::string_view lead);
 
 /// The path of PostgreSQL's log: the logging collector's current file, or else the file of Debian's

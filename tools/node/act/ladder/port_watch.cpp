@@ -28,7 +28,7 @@ constexpr std::int64_t kOthersTransactions = 20;
 // Less than a few pages of tables and indexes.
 constexpr std::uint64_t kNoRoomBytes = 256U << 10U;
 
-// What keeps clients from committing though our own commit passes.
+// This query names an obstacle to the clients that our own commit does not meet.
 // - Our roles override default_transaction_read_only, so the files are read.
 // - A statement that waits for a catalog holds up nearly all others of its database.
 constexpr const char* kClientsObstacle = R"(
