@@ -32,6 +32,8 @@ struct Diagnosed : Reported {
   void darken(int id) {
     silence(id);
     forget(id);
+    for (auto& report : reports.nodes)
+      if (id == 0 && report && report->server) report->server->state.receiving = false;
     evidences.nodes.at(static_cast<std::size_t>(id)) = std::unexpected(
         pgmahout::model::Error{.kind = pgmahout::model::ErrorKind::no_answer, .what = "no answer"});
   }

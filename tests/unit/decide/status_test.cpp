@@ -62,6 +62,34 @@ TEST_CASE("a silent host does not hide the other nodes' answers") {
   CHECK(node_in(status, 2).expected == model::Role::standby);
 }
 
+TEST_CASE("a primary that only we cannot reach is no outage") {
+  Reported reported;
+  reported.silence(0);
+  const auto status = judged(reported);
+  CHECK(status.findings.size() == 1);
+  CHECK(severity_of(status, "node.silent", "n0") == Severity::warning);
+  SUBCASE("unless a node's ports are closed") {
+    reported.node(2).troubles.push_back({.topic = model::kDoorTrouble, .what = "port 5000"});
+  }
+  SUBCASE("unless nobody tests the ports") {
+    for (const int id : {1, 2}) reported.node(id).units.clear();
+  }
+  SUBCASE("unless the standbys have lost it") {
+    for (const int id : {1, 2}) reported.server(id).state.receiving = false;
+  }
+  CHECK(severity_of(judged(reported), "primary.none") == Severity::critical);
+  CHECK(severity_of(judged(reported), "vip.nowhere") == Severity::critical);
+}
+
+TEST_CASE("a silent standby that streams may have the address") {
+  Reported reported;
+  reported.node(0).holds_vip = false;
+  reported.silence(1);
+  CHECK_FALSE(severity_of(judged(reported), "vip.nowhere"));
+  reported.forget(1);
+  CHECK(severity_of(judged(reported), "vip.nowhere") == Severity::critical);
+}
+
 TEST_CASE("the status is unknown when no node answers") {
   Reported reported;
   for (int id = 0; id < 3; ++id) reported.silence(id);

@@ -85,6 +85,19 @@ bool Evidence::any_node_answers() const {
   return std::ranges::any_of(reports.nodes, [](const auto& each) { return each.has_value(); });
 }
 
+const model::Node* Evidence::silent_primary() const {
+  if (primary != nullptr) return nullptr;
+  const model::Node* sender = nullptr;
+  for (const model::Node& node : cluster.nodes) {
+    if (is_silent(node)) continue;
+    if (accepts_writes(node) || report(node)->trouble(model::kDoorTrouble) != nullptr)
+      return nullptr;
+    const auto& own = seen.at(node.id).server;
+    if (own && own->receiving && !is_unguarded(node)) sender = cluster.find(own->sender);
+  }
+  return sender != nullptr && is_silent(*sender) ? sender : nullptr;
+}
+
 bool Evidence::accepts_writes(const model::Node& node) const {
   return seen.at(node.id).accepts_writes();
 }

@@ -36,6 +36,9 @@ struct Evidence {
   [[nodiscard]] bool is_idle_standby(const model::Node& node) const;
   [[nodiscard]] bool is_silent(const model::Node& node) const { return report(node) == nullptr; }
   [[nodiscard]] bool any_node_answers() const;
+  /// A silent node that a standby streams from while that standby's ports commit, or null. Only our
+  /// way to it is broken.
+  [[nodiscard]] const model::Node* silent_primary() const;
 
   // These are false for a silent node.
   [[nodiscard]] bool accepts_writes(const model::Node& node) const;

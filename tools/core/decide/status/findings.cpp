@@ -82,6 +82,8 @@ void add_silent_nodes(const Evidence& evidence, Findings& findings) {
     const auto& error = evidence.reports.at(node.id).error();
     auto& finding =
         findings.add("node.silent", node.name, "it does not report its state: " + error.what);
+    if (&node == evidence.silent_primary())
+      finding.what += "; it is still the primary, and the other nodes' ports commit there";
     if (!error.hint.empty()) finding.next = error.hint;
     if (!evidence.any_node_answers()) finding.severity = Severity::unknown;
   }
@@ -95,7 +97,7 @@ void add_primaries(const Evidence& evidence, Findings& findings) {
         listed(writers) + " accept writes" +
             (evidence.primary == nullptr ? ""
                                          : "; the current primary is " + evidence.primary->name));
-  else if (evidence.primary == nullptr) {
+  else if (evidence.primary == nullptr && evidence.silent_primary() == nullptr) {
     auto& finding =
         findings.add("primary.none", "",
                      writers.empty() ? "no node that answers is primary: clients cannot write"
@@ -470,6 +472,11 @@ std::vector<std::string> client_ports(const model::Cluster& cluster) {
   return ports;
 }
 
+// Replication shows that it lives. If its ports failed, the others would take the address from it.
+bool may_hold_address_in_silence(const Evidence& evidence, const model::Node& node) {
+  return evidence.is_silent(node) && (evidence.streams(node) || &node == evidence.silent_primary());
+}
+
 void find_in_vip(const Evidence& evidence, Findings& findings) {
   const auto& cluster = evidence.cluster;
   if (!evidence.any_node_answers() || !model::entrance_moves(cluster)) return;
@@ -477,6 +484,7 @@ void find_in_vip(const Evidence& evidence, Findings& findings) {
   const std::string address =
       (cluster.vip.empty() ? "the address " : "the virtual IP ") + model::entrance_address(cluster);
   if (holders.empty()) {
+    if (!evidence.nodes_where(may_hold_address_in_silence).empty()) return;
     findings
         .add("vip.nowhere", "",
              "no node that answers has " + address + ", where clients use port " +
