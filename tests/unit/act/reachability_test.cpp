@@ -23,6 +23,7 @@ namespace {
 struct Sudo : ports::Shell {
   std::string listed;
   std::string allowed;
+  bool stalls = false;
   int asked = 0;
 
   model::Result<ports::ShellResult> run(const ports::Target& /*target*/,
@@ -31,6 +32,7 @@ struct Sudo : ports::Shell {
     const std::vector<std::string> question{"sudo", "-n", "-l"};
     REQUIRE(std::ranges::equal(question, std::span(command.argv).first(3)));
     ++asked;
+    if (stalls) return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer});
     const bool about_one = command.argv.size() > question.size();
     if (listed.empty() || (about_one && !command.argv.at(3).contains(allowed)))
       return ports::ShellResult{.exit_status = 1, .errors = "sudo: a password is required\n"};
@@ -139,6 +141,16 @@ TEST_CASE("a rehearsal reports every obstacle to receiving orders") {
   CHECK(done.error().what.contains("sudo /bin/systemctl start postgresql@15-main"));
   CHECK(done.error().what.contains("a password is required"));
   CHECK(done.error().hint.contains("sudoers.d/pgmahout"));
+}
+
+TEST_CASE("a rehearsal that stalls blames no missing right") {
+  auto node = a_node();
+  Sudo sudo;
+  sudo.stalls = true;
+  const auto done = act::rehearse(with(node, node.store, sudo));
+  REQUIRE_FALSE(done);
+  CHECK(done.error().kind == model::ErrorKind::no_answer);
+  CHECK_FALSE(done.error().hint.contains("sudoers"));
 }
 
 TEST_CASE(

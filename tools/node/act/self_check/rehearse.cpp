@@ -76,7 +76,8 @@ model::Result<void> may_act_as_root(const Context& context) {
     if (!is_ordered(context, command) || (listed && lists(*listed, command))) continue;
     if (const auto allowed = ask_sudo(context, command); !allowed)
       return std::unexpected(
-          model::Error{.what = fmt::format("the user postgres may not run \"sudo {}\": {}",
+          model::Error{.kind = allowed.error().kind,
+                       .what = fmt::format("the user postgres may not run \"sudo {}\": {}",
                                            fmt::join(command, " "), allowed.error().what),
                        .hint = "run site.yml: it writes /etc/sudoers.d/pgmahout"});
   }
@@ -96,6 +97,11 @@ model::Result<void> rehearse(const Context& context) {
   for (const auto& part : {write_test_record, may_act_as_root, read_control_file}) {
     const auto done = part(context);
     if (done) continue;
+    // A stall proves nothing about rights, and a node that was silent is soon asked again.
+    if (context.deadline.over() || done.error().kind == model::ErrorKind::no_answer)
+      return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
+                                          .what = "its agent did not finish a test in time",
+                                          .hint = "check its disk and its load"});
     all.what += (all.what.empty() ? "" : "; ") + done.error().what;
     if (!done.error().hint.empty()) all.hint += (all.hint.empty() ? "" : "; ") + done.error().hint;
   }
