@@ -33,7 +33,8 @@ class LocalPgpool {
   virtual int wake_idle_half() = 0;
   /// Triggers the health check of that node now, without waiting for health_check_period.
   virtual void check_health(int node) = 0;
-  /// How many of its processes wait for a client; nothing when it does not run.
+  /// How many of its processes wait for a client. Nothing when none waits and none has a session:
+  /// it does not run, is starting or hangs.
   [[nodiscard]] virtual std::optional<int> free_sessions() = 0;
   /// Stops the replication check process (sr_check_period). A new one starts at once or after the
   /// next failover.

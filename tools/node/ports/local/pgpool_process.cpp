@@ -30,9 +30,7 @@ std::optional<int> pgpool_process(const model::Layout& layout) {
 
 // Pgpool-II's processes show their role in their titles.
 bool is_called(int pid, std::string_view beginning) {
-  std::ifstream file("/proc/" + std::to_string(pid) + "/cmdline");
-  std::string title;
-  return std::getline(file, title) && title.starts_with(beginning);
+  return process_title(pid).starts_with(beginning);
 }
 
 // See pcp_do_accept in pcp_child.c.
@@ -40,6 +38,13 @@ bool takes_pcp_connections(int pid) { return is_called(pid, "pgpool: PCP:"); }
 
 // See wait_for_new_connections in child.c.
 bool waits_for_session(int pid) { return is_called(pid, "pgpool: wait for connection request"); }
+
+// After a login the title has the client's address: "host(port)" or "[local]".
+bool serves_session(int pid) {
+  const auto title = process_title(pid);
+  return (title.contains('(') || title.contains("[local]")) &&
+         !title.starts_with("pgpool: health check");
+}
 
 // See do_worker_child in pool_worker_child.c.
 bool compares_servers(int pid) { return is_called(pid, "pgpool: worker process"); }
@@ -105,7 +110,10 @@ void PgpoolProcess::check_health(int node) {
 std::optional<int> PgpoolProcess::free_sessions() {
   const auto pgpool = pgpool_process(layout_);
   if (!pgpool) return std::nullopt;
-  return static_cast<int>(std::ranges::count_if(children_of(*pgpool), waits_for_session));
+  const auto children = children_of(*pgpool);
+  const auto free = std::ranges::count_if(children, waits_for_session);
+  if (free == 0 && std::ranges::none_of(children, serves_session)) return std::nullopt;
+  return static_cast<int>(free);
 }
 
 // Pgpool-II itself stops the worker with SIGUSR1 after each failover.
