@@ -653,6 +653,19 @@ TEST_CASE(
   CHECK(attached());
 }
 
+TEST_CASE("a standby is attached only once Pgpool-II can log in there") {
+  FakeNode node;
+  node.shell.down_at["127.0.0.1"] = "0";
+  node.sql.locked_out = {node.cluster.pgpool.user};
+  const auto context = node.context();
+  act::SelfAttach self_attach(context);
+  self_attach.poll(Duration{10000}, 1);
+  CHECK(std::ranges::count(node.shell.ran, "pcp_attach_node 0") == 0);
+  node.sql.locked_out.clear();
+  self_attach.poll(Duration{10000}, 1);
+  CHECK(std::ranges::count(node.shell.ran, "pcp_attach_node 0") > 0);
+}
+
 TEST_CASE(
     "a host that answers again counts as evidence only after its server has had time to start") {
   const auto seen = [](const char* silence) {

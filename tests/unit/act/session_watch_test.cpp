@@ -58,6 +58,13 @@ TEST_CASE("a Pgpool-II that works, or has an error that attaching cannot repair,
   }
 }
 
+TEST_CASE("Pgpool-II is not blamed for a server that turns it away") {
+  auto node = with_sessions_that_end(kMiscounted);
+  node.sql.locked_out = {node.cluster.pgpool.user};
+  look_for(node, Duration{60000});
+  CHECK(detached(node) == 0);
+}
+
 TEST_CASE("without a primary nothing is detached") {
   auto node = with_sessions_that_end(kMiscounted);
   node.sql.in_recovery = true;

@@ -178,6 +178,7 @@ void LeaderRepair::repair_view(const model::Observation& seen) {
 void LeaderRepair::attach_standby(const model::Node* detached_standby) {
   if (standby_detached_.poll(detached_standby != nullptr, now()) < kStandbyAttachGrace) return;
   standby_detached_.restart();
+  if (!lets_pgpool_in(context_, *detached_standby)) return;
   const auto attached = attach(within(context_, kStandbyAttachTimeout), *detached_standby);
   if (attached) return;
   context_.log.error("{}", to_string(attached.error()));

@@ -97,6 +97,13 @@ model::Result<model::BackendViews> ask_pgpool_view_of(const Context& context,
   return observe::views_from_json(*answer);
 }
 
+bool lets_pgpool_in(const Context& context, const model::Node& node) {
+  return context.sql
+      .connect(role_at(context, node, context.cluster.pgpool.user),
+               context.deadline.within(kPcpTimeout))
+      .has_value();
+}
+
 model::Result<void> attach(const Context& context, const model::Node& node,
                            const std::function<bool()>& may_be) {
   if (!node.is_backend()) return {};

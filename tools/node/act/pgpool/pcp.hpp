@@ -41,6 +41,10 @@ inline constexpr const char* kLoopback = "127.0.0.1";
 [[nodiscard]] model::Result<model::BackendView> parse_health_check_stats(int id,
                                                                          std::string_view output);
 
+/// Whether Pgpool-II's role can log in at that server. Each session of Pgpool-II needs all attached
+/// servers, so one that cannot be used closes the port for everybody.
+[[nodiscard]] bool lets_pgpool_in(const Context& context, const model::Node& node);
+
 /// Attaches a node to the local Pgpool-II by PCP and verifies that it shows as up: the command's
 /// success only means that the request was queued. Before each attempt `may_be` says whether the
 /// node may still be attached.

@@ -41,7 +41,7 @@ void SelfAttach::poll(ports::Duration settled, int primary) {
   if (view->up) return attach_.reset();
   if (leads && left_out < patience) return;
   if (!attach_.is_due(now()) || !has_quorum(bounded)) return;
-  if (!leads && pgpool_calls_down(primary)) return;
+  if (!leads && (pgpool_calls_down(primary) || !lets_pgpool_in(context_, context_.self))) return;
   const auto done = attach(within(context_, kSelfAttachTimeout), context_.self);
   if (!done)
     context_.log.warn("not attached, retrying in {} ms: {}", attach_.failed(now()).count(),

@@ -68,6 +68,9 @@ void SessionWatch::force_recount() {
   const auto* primary = decide::present_primary(seen, context_.cluster.replication);
   const auto views = ask_pgpool_view(within(context_, kViewQueryTimeout));
   if (primary == nullptr || !views) return;
+  // A server without a free connection causes the same error.
+  for (const auto& view : *views)
+    if (view.up && !lets_pgpool_in(context_, context_.cluster.at(view.id))) return;
   context_.log.error(
       "Pgpool-II terminates every session because it has miscounted its nodes: reattaching a "
       "standby to make it recount");
