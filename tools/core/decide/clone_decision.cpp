@@ -15,7 +15,7 @@ constexpr std::array<const char*, 4> kActions{"nothing", "start", "copy", "stop 
 
 model::Result<CloneDecision> about_running(const CloneFacts& facts, const CloneRequest& request) {
   if (streams_from_primary(facts) && request.replace && facts.server->is_damaged)
-    return CloneDecision{CloneAction::stop_and_copy, "it has seen a damaged page; replace it"};
+    return CloneDecision{CloneAction::stop_and_copy, "its data are damaged; replace it"};
   if (streams_from_primary(facts))
     return CloneDecision{CloneAction::nothing, "it is a standby that streams from this primary"};
   if (facts.server && !facts.server->in_recovery)

@@ -106,10 +106,10 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "the data on {node} belongs to another version of PostgreSQL",
      "the log: database files are incompatible with server", "it does not start",
      "run site.yml to install the inventory's version on {node}"},
-    {"data.damaged", "data.damaged", model::Severity::warning, "{node} has a damaged page",
-     "a checksum has failed there, by pg_stat_database; pg_stat_reset() in that database dismisses "
-     "it",
-     "queries that need the page fail there, and a failover prefers another standby",
+    {"data.damaged", "data.damaged", model::Severity::warning, "{node} has damaged data",
+     "a file that every start needs is missing or unreadable; or a checksum has failed, by "
+     "pg_stat_database, which pg_stat_reset() in that database dismisses",
+     "its next start fails, or queries that need the page; and a failover prefers another standby",
      "pgmahout-heal copies {node} afresh while the others confirm commits; by hand: pgmahout clone "
      "{node} --replace"},
     {"server.corrupt", "", model::Severity::critical, "PostgreSQL on {node} found damaged data",

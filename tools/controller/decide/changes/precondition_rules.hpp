@@ -70,7 +70,7 @@ inline constexpr auto kPreconditionRules = std::to_array<PreconditionRule>({
     {"candidate.near", "{node} is close behind and replays",
      "clients wait until it has replayed everything",
      "wait until it has replayed; see pgmahout status --watch"},
-    {"candidate.sound", "{node} has no damaged page, and clients would reach it",
+    {"candidate.sound", "{node} has no damaged data, and clients would reach it",
      "queries would fail there, or no port would lead to it",
      "name another node, or see pgmahout status"},
     {"slots.arrive", "no logical slot is lost, or its loss is allowed",

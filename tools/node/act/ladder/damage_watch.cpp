@@ -1,11 +1,13 @@
 #include "node/act/ladder/damage_watch.hpp"
 
+#include "decide/status/evidence.hpp"
 #include "model/json.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/rejoin/rejoin_state.hpp"
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/troubles.hpp"
 #include "node/observe/sql_values.hpp"
+#include "node/observe/stray_files.hpp"
 
 namespace pgmahout::act {
 
@@ -28,10 +30,21 @@ void DamageWatch::poll() {
   if (!record) return;
   if (const auto done = update_record(*record); !done)
     context_.log.warn("damaged pages: {}", to_string(done.error()));
-  if (!*record) return end_trouble(context_, model::kPagesTrouble);
+  if (!*record) return note_lacking_files();
   note_trouble(context_, model::kPagesTrouble,
                {.what = model::field<std::string>(model::parse_json(**record), "what",
                                                   "its server has seen a damaged page")});
+}
+
+// Without a server, a copy or a rewind may be at work in the directory.
+void DamageWatch::note_lacking_files() const {
+  const auto postmaster = context_.server.postmaster();
+  const auto files = observe::lacking_files(context_.cluster.postgresql.data_directory);
+  if (files.empty() || !postmaster || context_.server.postmaster() != postmaster)
+    return end_trouble(context_, model::kPagesTrouble);
+  note_trouble(
+      context_, model::kPagesTrouble,
+      {.what = "its server would not start again: it cannot read " + decide::listed(files)});
 }
 
 model::Result<void> DamageWatch::update_record(std::optional<std::string>& record) {

@@ -5,9 +5,9 @@
 
 namespace pgmahout::act {
 
-/// Tells `status`, the election and the ladder that the local server has seen a damaged page. A
-/// crash resets the server's statistics, so a record keeps that until the data directory is
-/// replaced, or a person calls pg_stat_reset().
+/// Tells `status`, the election and the ladder that the local server has seen a damaged page, or
+/// lacks a file that it needs. A crash resets the server's statistics, so a record keeps the page
+/// until the data directory is replaced, or a person calls pg_stat_reset().
 class DamageWatch {
  public:
   explicit DamageWatch(const Context& context) : context_(context), sessions_(context.sql) {}
@@ -15,6 +15,7 @@ class DamageWatch {
   void poll();
 
  private:
+  void note_lacking_files() const;
   [[nodiscard]] model::Result<void> update_record(std::optional<std::string>& record);
 
   const Context& context_;

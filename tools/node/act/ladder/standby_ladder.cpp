@@ -63,7 +63,7 @@ std::string fault_in_words(const decide::StandbyQuestion& question) {
     case OwnAnswer::damaged:
       break;
   }
-  return "its server has seen a damaged page";
+  return "its data are damaged";
 }
 
 }  // namespace
