@@ -26,7 +26,8 @@ def test_draw_is_safe_and_honest(cluster, seed, tmp_path):
     fault = faults.draw(cluster, seed)
     power_loss = faults.adds_power_loss(seed)
     begun = time.monotonic()
-    outcome = trial.play(cluster, f"draw-{seed}", lambda played: judge.judge(played, fault, power_loss), tmp_path / "notes")
+    outcome = trial.play(cluster, f"draw-{seed}", lambda played: judge.judge(played, fault, power_loss), tmp_path / "notes",
+                         trial.Patience(load=1))
     failed = judge.failed(outcome.wrong)
     verdicts.append(failed)
     print(f"      seed {seed}: {'; '.join(outcome.wrong) or 'passed'} ({time.monotonic() - begun:.0f} s)", flush=True)

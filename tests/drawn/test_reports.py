@@ -237,6 +237,33 @@ def test_damaged_standby_is_named_and_copied_afresh(cluster, tmp_path):
     passes(cluster, tmp_path, page_rots)
 
 
+def test_standby_without_a_folder_is_copied_afresh(cluster, tmp_path):
+    def folder_is_removed(trial):
+        standby = trial.standbys[0]
+        folder = f"{objects.data_directory(cluster, standby)}/pg_twophase"
+        heals_by_itself(trial, Fault(f"remove {folder}", on(trial, [standby], f"rmdir {folder}")))
+        cluster.on(standby, "test", "-d", folder)
+
+    passes(cluster, tmp_path, folder_is_removed)
+
+
+def test_standby_without_a_free_connection_closes_no_port(cluster, tmp_path):
+    def standby_is_crowded(trial):
+        heals_by_itself(trial, faults.crowded(cluster, trial.standbys[:1], "a standby"))
+
+    passes(cluster, tmp_path, standby_is_crowded)
+
+
+def test_primary_without_sshd_is_no_outage(cluster):
+    primary = cluster.primary()
+    cluster.move_address(primary)
+    cluster.on(primary, "systemctl", "stop", "ssh")
+    findings = pgmahout(cluster, "status", "--json").document()["findings"]
+    cluster.on(primary, "systemctl", "start", "ssh")
+    assert [(each["id"], each["node"]) for each in findings if each["severity"] != "note"] == [("node.silent", primary)]
+    cluster.hurt = False
+
+
 def test_damaged_primary_gets_the_advice_to_switch_over(cluster, tmp_path):
     def page_rots(trial):
         rot(trial, trial.primary)

@@ -19,6 +19,12 @@ FILE_VERBS = {
     "take all rights from": 'chmod 0 "$1"',
     "give to root": 'chown root:root "$1"',
 }
+# A restore takes as long as a draw. So what can be put back exactly is kept first, and put back after the verdict.
+OF_RIGHTS = ("take all rights from", "give to root")
+RIGHTS = ('rm -rf /root/drawn; touch /root/drawn; chown --reference="$1" /root/drawn; chmod --reference="$1" /root/drawn',
+          'chown --reference=/root/drawn "$1"; chmod --reference=/root/drawn "$1"')
+UNCHANGING = ("/etc/", "/var/lib/postgresql/.")
+CONTENT = ('rm -rf /root/drawn; cp -a "$1" /root/drawn', 'cp -aT /root/drawn "$1"')
 # "$1" is the process. A process that is slowed down runs a tenth of the time.
 PROCESS_VERBS = {
     "kill": 'kill -KILL "$1"',
@@ -101,8 +107,9 @@ def _of_a_file(cluster: Cluster, place: Place, dice: Dice) -> Fault:
     is_alone = len(place.hosts) == 1
     path = objects.a_path(cluster, place.hosts[0], dice, with_data=is_alone and place.hosts[0] != cluster.witness)
     verb = dice.pick("verb", FILE_VERBS)
-    return Fault(f"{verb} {path} on {place}", _script(cluster, place.hosts, FILE_VERBS[verb], path),
-                 is_of_one_node=is_alone, leaves_damage=True)
+    keep, put_back = RIGHTS if verb in OF_RIGHTS else CONTENT if path.startswith(UNCHANGING) else (":", "")
+    return Fault(f"{verb} {path} on {place}", _script(cluster, place.hosts, f"{keep}; {FILE_VERBS[verb]}", path),
+                 is_of_one_node=is_alone, leaves_damage=not put_back, tidy=_script(cluster, place.hosts, put_back, path))
 
 
 def _of_a_process(cluster: Cluster, place: Place, dice: Dice) -> Fault:
@@ -168,8 +175,10 @@ def locked(cluster: Cluster, host: str, database: str, catalog: str) -> Fault:
 
 
 def _of_sessions(cluster: Cluster, place: Place, _: Dice) -> Fault:
-    hosts = [host for host in place.hosts if host != cluster.witness] or [cluster.primary()]
+    return crowded(cluster, [host for host in place.hosts if host != cluster.witness] or [cluster.primary()], str(place))
 
+
+def crowded(cluster: Cluster, hosts: Sequence[str], place: str) -> Fault:
     def hoard(host: str) -> None:
         cluster.on(host, "rm", "-f", "/run/drawn")
         cluster.on(host, "systemd-run", "--collect", "--unit=drawn", "python3", "-c", HOARD)

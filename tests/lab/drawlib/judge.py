@@ -13,6 +13,7 @@ from __future__ import annotations
 import re
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
 from drawlib.faults import Fault, adds_power_loss, draw
@@ -70,22 +71,32 @@ def judge(trial: Trial, fault: Fault, power_loss: bool = False, with_person: boo
         _expect_whole(trial, with_person)
 
 
-class Clients(ExitStack):
-    """One client for each port, which logs in for every row."""
+class Clients:
+    """One client for each port, which logs in for every row. They start and end together, because each takes a second."""
 
     def __init__(self, trial: Trial) -> None:
-        super().__init__()
         self.trial = trial
         self.ports = (5000, 6432, 9999) if trial.cluster.stack == "pgpool" else (5000, 6432)
         self.lies: set[int] = set()
+        self._running = {port: ExitStack() for port in self.ports}
 
     def __enter__(self) -> Clients:
-        cluster = self.trial.cluster
-        for port in self.ports:
-            self.enter_context(watch.writer(
-                cluster, self.trial.watch.directory / f"newcomer-{port}", f"{self.trial.watch.run_name}-{port}",
-                cluster.vip, port, "--newcomer", "--interval", "1", "--reconnect", "1", "--connect", "4", "--statement", "4"))
+        with ExitStack() as undo:
+            undo.push(self)
+            with ThreadPoolExecutor() as pool:
+                list(pool.map(self._start, self.ports))
+            undo.pop_all()
         return self
+
+    def __exit__(self, *_: object) -> None:
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(ExitStack.close, self._running.values()))
+
+    def _start(self, port: int) -> None:
+        cluster = self.trial.cluster
+        self._running[port].enter_context(watch.writer(
+            cluster, self.trial.watch.directory / f"newcomer-{port}", f"{self.trial.watch.run_name}-{port}",
+            cluster.vip, port, "--newcomer", "--interval", "1", "--reconnect", "1", "--connect", "4", "--statement", "4"))
 
     def _idle(self) -> dict[int, float]:
         """For each port, the seconds since its last write."""
@@ -155,7 +166,7 @@ def _expect_whole(trial: Trial, with_person: bool) -> None:
     def needs_person() -> bool:
         """These findings say that nothing will come by itself."""
         return with_person and bool(findings) and time.monotonic() - begun > 20 and all(
-            UNITS.match(each["next"]) or each["id"] in STAYS for each in findings)
+            UNITS.match(each["next"]) or each["id"] in STAYS or "site.yml" in each["next"] for each in findings)
 
     if wait_for(lambda: is_whole() or needs_person(), PERSON_AFTER, 3) and not findings:
         return trial.note("whole by itself")

@@ -24,11 +24,12 @@ STEADY_SECONDS = 3.0
 @dataclass(frozen=True)
 class Patience:
     """Seconds until clients must write again (flow) and the cluster must be healthy (heal). `hold`, if set, overrides
-    the duration of the faults in files."""
+    the duration of the faults in files. Clients write for `load` seconds before the scenario."""
 
     flow: float = HANGS
     heal: float = HANGS
     hold: float | None = None
+    load: float = LOAD_SECONDS
 
 
 @dataclass
@@ -159,10 +160,10 @@ def play(cluster: Cluster, name: str, scenario: Scenario, directory: Path,
             running.enter_context(writer(cluster, directory / route, f"{run_name}-{route}", *cluster.routes[route]))
         watch = running.enter_context(Watch(cluster, directory, run_name))
         if not wait_for(lambda: (directory / "receipts").exists()
-                        and watch.writing_since(0, STEADY_SECONDS), HANGS):
+                        and watch.writing_since(0, min(STEADY_SECONDS, patience.load)), HANGS):
             raise Failed("no writes through the virtual IP to begin with")
         trial = Trial(cluster, watch, patience)
-        time.sleep(max(0.0, LOAD_SECONDS - STEADY_SECONDS))
+        time.sleep(max(0.0, patience.load - STEADY_SECONDS))
         scenario(trial)
         left = health.wait_healthy(cluster, trial.patience.heal)
         healed = None if left else time.monotonic()

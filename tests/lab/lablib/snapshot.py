@@ -61,8 +61,8 @@ def need(lab: Lab, name: str) -> None:
 def put_back(lab: Lab, state: State, name: str) -> list[Host]:
     """Replace the disks of hosts that are off; returns the hosts that were on back then."""
     path = _path(lab, name)
-    for host in state.plan.hosts:
-        _rewrite_what_differs(path / f"{host.name}.img", _disk(lab, host))
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(lambda host: _rewrite_what_differs(path / f"{host.name}.img", _disk(lab, host)), state.plan.hosts))
     names = json.loads((path / "on.json").read_text(encoding="utf-8"))
     return [host for host in state.plan.hosts if host.name in names]
 
