@@ -11,7 +11,7 @@ using namespace pgmahout;
 
 TEST_CASE("a data directory lacks only what every start needs") {
   const test::TemporaryDirectory directory;
-  const std::filesystem::path data = directory.path();
+  const auto& data = directory.path();
   const auto lacks = [&](const char* name) {
     return std::ranges::count(observe::lacking_files(data), name) == 1;
   };

@@ -15,7 +15,7 @@ namespace {
 
 std::optional<int> free_sessions_among(const std::vector<std::string>& titles) {
   const test::TemporaryDirectory directory;
-  const std::filesystem::path folder = directory.path();
+  const auto& folder = directory.path();
   std::filesystem::create_symlink("/bin/bash", folder / "pgpool");
   model::Layout layout;
   layout.pgpool_pid_file = folder / "pid";
