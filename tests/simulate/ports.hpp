@@ -73,6 +73,7 @@ struct Ports {
     bool has_standby_signal() override;
     bool is_fresh_copy() override { return false; }
     std::optional<std::uint64_t> free_bytes() override;
+    std::vector<std::string> lacking_files() override { return {}; }
     std::string newest_wal_file() override;
     model::Lsn wal_end(const model::WalPosition& from, std::uint64_t segment_bytes) override;
     void write_to_disks() override;

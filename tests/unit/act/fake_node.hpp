@@ -108,6 +108,7 @@ class FakeNode {
     }
     bool is_fresh_copy() override { return false; }
     std::optional<std::uint64_t> free_bytes() override { return free; }
+    std::vector<std::string> lacking_files() override { return {}; }
     std::string newest_wal_file() override { return wal_file; }
     pgmahout::model::Lsn end{0x3000000};  ///< of its WAL
     pgmahout::model::Lsn wal_end(const pgmahout::model::WalPosition& /*from*/,

@@ -231,3 +231,21 @@ TEST_CASE("a standby's rest ends when its standby.signal is removed") {
   server.rest_until_promoted(brief);
   CHECK(brief.remaining() <= std::chrono::milliseconds(1));
 }
+
+TEST_CASE("a data directory lacks only what every start needs") {
+  const test::TemporaryDirectory data;
+  Printing shell;
+  pgmahout::ports::local::SystemdServer server(shell, {.data_directory = data.path().string()});
+  const auto lacks = [&](const char* name) {
+    return std::ranges::count(server.lacking_files(), name) == 1;
+  };
+  CHECK(lacks("PG_VERSION"));
+  CHECK(lacks("pg_twophase"));
+  CHECK_FALSE(lacks("pg_stat_tmp"));
+  data.write("PG_VERSION", "15\n");
+  std::filesystem::create_directory(data / "pg_twophase");
+  std::filesystem::create_directory_symlink(data / "elsewhere", data / "pg_wal");
+  CHECK_FALSE(lacks("PG_VERSION"));
+  CHECK_FALSE(lacks("pg_twophase"));
+  CHECK(lacks("pg_wal"));
+}

@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include <array>
 #include <cerrno>
 
 namespace pgmahout::observe {
@@ -12,21 +11,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::size_t kMostStrayFiles = 5;
-
-constexpr std::array kNeededFiles{"PG_VERSION", "global/pg_control", "global/pg_filenode.map"};
-constexpr std::array kNeededFolders{"base",
-                                    "pg_commit_ts",
-                                    "pg_logical/mappings",
-                                    "pg_logical/snapshots",
-                                    "pg_multixact/members",
-                                    "pg_multixact/offsets",
-                                    "pg_notify",
-                                    "pg_replslot",
-                                    "pg_subtrans",
-                                    "pg_tblspc",
-                                    "pg_twophase",
-                                    "pg_wal",
-                                    "pg_xact"};
 
 // There may be millions, and only the server makes them.
 bool is_table_file(const fs::directory_entry& entry) {
@@ -63,18 +47,6 @@ void look_below(const fs::path& directory, std::vector<std::string>& found) {
 std::vector<std::string> stray_files(const fs::path& data_directory) {
   std::vector<std::string> found;
   look_below(data_directory, found);
-  return found;
-}
-
-std::vector<std::string> lacking_files(const fs::path& data_directory) {
-  std::vector<std::string> found;
-  const auto look_for = [&](const char* name, int rights) {
-    if (access((data_directory / name).c_str(), rights) != 0 &&
-        (errno == ENOENT || errno == EACCES))
-      found.emplace_back(name);
-  };
-  for (const char* name : kNeededFiles) look_for(name, R_OK);
-  for (const char* name : kNeededFolders) look_for(name, R_OK | X_OK);
   return found;
 }
 

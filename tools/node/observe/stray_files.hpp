@@ -10,8 +10,4 @@ namespace pgmahout::observe {
 /// fails pg_rewind, pg_basebackup and every backup.
 [[nodiscard]] std::vector<std::string> stray_files(const std::filesystem::path& data_directory);
 
-/// The entries without which a server neither starts nor ends a promotion, and that this user
-/// cannot use. A running server may not miss them for weeks.
-[[nodiscard]] std::vector<std::string> lacking_files(const std::filesystem::path& data_directory);
-
 }  // namespace pgmahout::observe

@@ -76,6 +76,9 @@ class LocalServer {
   /// The space available to the OS user postgres for the data directory or pg_wal, whichever is
   /// less; nullopt if unknown.
   [[nodiscard]] virtual std::optional<std::uint64_t> free_bytes() = 0;
+  /// The entries of the data directory that every start needs, and that postgres cannot read. A
+  /// running server may not miss them for weeks.
+  [[nodiscard]] virtual std::vector<std::string> lacking_files() = 0;
   /// The name of the WAL file that was written last; empty if unknown.
   [[nodiscard]] virtual std::string newest_wal_file() = 0;
   /// How far the WAL of a stopped server reaches on that timeline. A record begins at `from`.

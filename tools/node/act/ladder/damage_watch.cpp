@@ -7,7 +7,6 @@
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/troubles.hpp"
 #include "node/observe/sql_values.hpp"
-#include "node/observe/stray_files.hpp"
 
 namespace pgmahout::act {
 
@@ -39,7 +38,7 @@ void DamageWatch::poll() {
 // Without a server, a copy or a rewind may be at work in the directory.
 void DamageWatch::note_lacking_files() const {
   const auto postmaster = context_.server.postmaster();
-  const auto files = observe::lacking_files(context_.cluster.postgresql.data_directory);
+  const auto files = context_.server.lacking_files();
   if (files.empty() || !postmaster || context_.server.postmaster() != postmaster)
     return end_trouble(context_, model::kPagesTrouble);
   note_trouble(

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
@@ -263,6 +264,23 @@ std::optional<std::uint64_t> SystemdServer::free_bytes() {
   const auto of_wal = fs::space(data / "pg_wal", failure);
   if (failure) return std::nullopt;
   return std::min(of_files.available, of_wal.available);
+}
+
+std::vector<std::string> SystemdServer::lacking_files() {
+  std::vector<std::string> found;
+  const auto look_for = [&](const char* name, int rights) {
+    const auto path = fs::path(place_.data_directory) / name;
+    if (access(path.c_str(), rights) != 0 && (errno == ENOENT || errno == EACCES))
+      found.emplace_back(name);
+  };
+  for (const char* file : {"PG_VERSION", "global/pg_control", "global/pg_filenode.map"})
+    look_for(file, R_OK);
+  for (const char* folder :
+       {"base", "pg_commit_ts", "pg_logical/mappings", "pg_logical/snapshots",
+        "pg_multixact/members", "pg_multixact/offsets", "pg_notify", "pg_replslot", "pg_subtrans",
+        "pg_tblspc", "pg_twophase", "pg_wal", "pg_xact"})
+    look_for(folder, R_OK | X_OK);
+  return found;
 }
 
 // By modification time: recycled files have the names of future segments but are old.

@@ -45,6 +45,7 @@ class SystemdServer : public LocalServer {
   void rest_until_promoted(const Deadline& deadline) override;
   [[nodiscard]] bool is_fresh_copy() override;
   [[nodiscard]] std::optional<std::uint64_t> free_bytes() override;
+  [[nodiscard]] std::vector<std::string> lacking_files() override;
   [[nodiscard]] std::string newest_wal_file() override;
   [[nodiscard]] model::Lsn wal_end(const model::WalPosition& from,
                                    std::uint64_t segment_bytes) override;
