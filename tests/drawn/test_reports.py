@@ -247,7 +247,7 @@ def test_standby_without_a_folder_is_copied_afresh(cluster, tmp_path):
     passes(cluster, tmp_path, folder_is_removed)
 
 
-def test_standby_without_a_free_connection_closes_no_port(cluster, tmp_path):
+def test_clients_write_beside_a_standby_without_a_free_connection(cluster, tmp_path):
     def standby_is_crowded(trial):
         heals_by_itself(trial, faults.crowded(cluster, trial.standbys[:1], "a standby"))
 

@@ -54,7 +54,7 @@ WEIGHTS = {"file": 6, "process": 6, "link": 4, "catalog": 2, "sessions": 1, "dis
 
 @dataclass(frozen=True)
 class Fault:
-    """`end` is for a fault that somebody goes on causing, and stops in the end. Other faults are never undone."""
+    """`end` is for a fault that somebody goes on causing, and stops in the end. Other faults last until the verdict."""
 
     text: str
     begin: Callable[[], object]
