@@ -247,6 +247,14 @@ def test_standby_without_a_folder_is_copied_afresh(cluster, tmp_path):
     passes(cluster, tmp_path, folder_is_removed)
 
 
+def test_primary_whose_wal_is_deleted_keeps_every_commit(cluster, tmp_path):
+    def wal_is_deleted(trial):
+        folder = f"{objects.data_directory(cluster, trial.primary)}/pg_wal"
+        heals_by_itself(trial, Fault(f"empty {folder}", on(trial, [trial.primary], f"find {folder} -mindepth 1 -delete")))
+
+    passes(cluster, tmp_path, wal_is_deleted)
+
+
 def test_clients_write_beside_a_standby_without_a_free_connection(cluster, tmp_path):
     def standby_is_crowded(trial):
         heals_by_itself(trial, faults.crowded(cluster, trial.standbys[:1], "a standby"))

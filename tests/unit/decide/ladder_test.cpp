@@ -173,6 +173,15 @@ TEST_CASE("a standby with a damaged page is copied while commits go on without i
   CHECK(decide_standby(question) == StandbyStep::wait);
 }
 
+TEST_CASE("a damaged standby that stands still is copied without a restart") {
+  auto question = standby_that_stands_still(OwnAnswer::answers);
+  question.is_damaged = true;
+  question.others_confirm = false;
+  CHECK(decide_standby(question) == StandbyStep::copy);
+  question.has_source = false;
+  CHECK(decide_standby(question) == StandbyStep::restart);
+}
+
 TEST_CASE("an error about our own role says nothing of the clients") {
   const auto probe = [](const char* sqlstate) {
     return observe::probe_with({.what = "x", .sqlstate = sqlstate});

@@ -74,6 +74,9 @@ TEST_CASE("a primary that only we cannot reach is no outage") {
   SUBCASE("unless nobody tests the ports") {
     for (const int id : {1, 2}) reported.node(id).units.clear();
   }
+  SUBCASE("unless the probes are turned away") {
+    for (const int id : {1, 2}) reported.node(id).troubles = {{.topic = model::kUntestedTrouble}};
+  }
   SUBCASE("unless the standbys have lost it") {
     for (const int id : {1, 2}) reported.server(id).state.receiving = false;
   }

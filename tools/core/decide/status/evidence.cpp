@@ -93,7 +93,9 @@ const model::Node* Evidence::silent_primary() const {
     if (accepts_writes(node) || report(node)->trouble(model::kDoorTrouble) != nullptr)
       return nullptr;
     const auto& own = seen.at(node.id).server;
-    if (own && own->receiving && !is_unguarded(node)) sender = cluster.find(own->sender);
+    const bool probes =
+        !is_unguarded(node) && report(node)->trouble(model::kUntestedTrouble) == nullptr;
+    if (own && own->receiving && probes) sender = cluster.find(own->sender);
   }
   return sender != nullptr && is_silent(*sender) ? sender : nullptr;
 }

@@ -82,7 +82,8 @@ void PrimaryLadder::ask_standbys(decide::PrimaryQuestion& question) {
     question.standby_runs |= node.may_lead && !observe::refuses_connections(node);
     if (!is_ready.at(static_cast<std::size_t>(node.id))) continue;
     ++question.ready;
-    question.has_candidate |= node.may_lead;
+    // A standby that has lost WAL would crash in its promotion.
+    question.has_candidate |= node.may_lead && !(node.server && node.server->is_damaged);
     if (node.may_lead && node.server && !node.server->is_shut_in &&
         (!std::exchange(question.has_open_candidate, true) || node.server->is_sound()))
       successor_ = node.name;

@@ -95,6 +95,7 @@ void StandbyLadder::poll() {
       .answer = *answer,
       .still_ms = still.count(),
       .starts = starts_,
+      .is_damaged = own_ && own_->is_damaged && !context_.self.is_delayed(),
       .was_restarted = was_restarted_ || restarts_.is_spent(),
       .was_copied = rejoin::was_copied_as_stuck(context_) || copies_.is_spent(),
       .may_copy = may_copy,
