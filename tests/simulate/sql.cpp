@@ -123,7 +123,7 @@ constexpr std::array kStatements{
               }},
     Statement{"pg_try_advisory_lock", try_lock},
     // No WAL file is deleted under a server.
-    Statement{"WITH needed(lsn)", no_rows},
+    Statement{"WITH needed(lsn", no_rows},
     Statement{"pg_current_wal_flush_lsn", wal_and_slot},
     Statement{"pg_wal_replay_resume", resume_replay},
     // No reader holds up a replay, every role waits for standbys, and no login is put back.

@@ -175,7 +175,7 @@ TEST_CASE("a standby with a damaged page is copied while commits go on without i
 
 TEST_CASE("a damaged standby that stands still is copied without a restart") {
   auto question = standby_that_stands_still(OwnAnswer::answers);
-  question.is_damaged = true;
+  question.is_beyond_restart = true;
   question.others_confirm = false;
   CHECK(decide_standby(question) == StandbyStep::copy);
   question.has_source = false;

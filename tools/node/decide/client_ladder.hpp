@@ -56,7 +56,7 @@ struct PrimaryQuestion {
   bool disk_is_full = false;
   int others = 0;                   ///< nodes that can confirm its commits
   int ready = 0;                    ///< of those: they follow it and answer
-  bool has_candidate = false;       ///< one of those may lead, and is not damaged
+  bool has_candidate = false;       ///< one of those may lead
   bool has_open_candidate = false;  ///< and the other nodes' ports would lead to it
   bool standby_runs = false;        ///< one that may lead answers, be it with an error
   std::int64_t unchanged_ms = 0;    ///< since the standbys last came, went or made progress

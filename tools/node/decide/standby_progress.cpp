@@ -28,8 +28,8 @@ StandbyStep decide_standby(const StandbyQuestion& question) {
     return question.may_copy && question.has_source && question.others_confirm ? StandbyStep::copy
                                                                                : StandbyStep::wait;
   if (!stands_still(question)) return StandbyStep::wait;
-  // A damaged server may not start again.
-  if (question.is_damaged && question.may_copy && !question.was_copied && question.has_source)
+  if (question.is_beyond_restart && question.may_copy && !question.was_copied &&
+      question.has_source)
     return StandbyStep::copy;
   // If all servers have the same error, no primary can be seen. The restart is an experiment then.
   if (!question.was_restarted && (question.has_primary || question.answer == OwnAnswer::fails))

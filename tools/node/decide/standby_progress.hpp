@@ -21,7 +21,7 @@ struct StandbyQuestion {
   std::int64_t still_ms =
       0;           ///< since anything moved: WAL, replay, or the replaying process's work
   int starts = 0;  ///< of the server, since it last worked
-  bool is_damaged = false;
+  bool is_beyond_restart = false;  ///< it is damaged, or the WAL that it needs is
   bool was_restarted = false;
   bool was_copied = false;
   bool may_copy = false;     ///< by pgmahout_rejoin

@@ -8,6 +8,7 @@
 #include "node/act/rejoin/rejoin_state.hpp"
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/troubles.hpp"
+#include "node/observe/lost_wal.hpp"
 #include "node/observe/sql_values.hpp"
 
 namespace pgmahout::act {
@@ -24,24 +25,6 @@ constexpr const char* kFailedChecksums = R"(
            FILTER (WHERE checksum_failures > 0),
          extract(epoch FROM max(stats_reset))::bigint, extract(epoch FROM now())::bigint
     FROM pg_stat_database)";
-
-// A start reads WAL from the last checkpoint on, and a promotion reads the last record again. A
-// server that has lost its present file makes it anew, with zeros in place of what it had written.
-// Its standbys then fetch those zeros over their own copies.
-constexpr const char* kLostWal = R"(
-  WITH needed(lsn) AS (
-    SELECT redo_lsn FROM pg_control_checkpoint()
-    UNION SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn()
-                      ELSE pg_current_wal_flush_lsn() END - 1)
-  SELECT pg_is_in_recovery()
-    FROM needed, pg_size_bytes(current_setting('wal_segment_size')) AS bytes,
-         CAST(lsn - '0/0' AS bigint) AS place
-   WHERE NOT EXISTS (
-     SELECT FROM pg_ls_waldir()
-      WHERE CASE WHEN substr(name, 9) = upper(lpad(to_hex(place >> 32), 8, '0') ||
-                                              lpad(to_hex((place & 4294967295) / bytes), 8, '0'))
-                 THEN pg_read_binary_file('pg_wal/' || name, 0, 2, true) > decode('0000', 'hex')
-            END))";
 
 }  // namespace
 
@@ -60,22 +43,16 @@ void DamageWatch::poll() {
 void DamageWatch::note_lacking_files() {
   const auto postmaster = context_.server.postmaster();
   auto files = context_.server.lacking_files();
-  // A checkpoint may recycle the file in the middle of one question.
-  const auto lost = postmaster && lost_wal() != LostWal::none ? lost_wal() : LostWal::none;
-  if (lost != LostWal::none) files.emplace_back("its latest WAL");
+  const auto lost = postmaster ? observe::lost_wal(sessions_, local_superuser(context_),
+                                                   context_.deadline.within(kDamageQueryTimeout))
+                               : observe::LostWal::none;
+  if (lost != observe::LostWal::none) files.emplace_back("its latest WAL");
   if (files.empty() || !postmaster || context_.server.postmaster() != postmaster)
     return end_trouble(context_, model::kPagesTrouble);
   note_trouble(
       context_, model::kPagesTrouble,
       {.what = "its server would not start again: it cannot read " + decide::listed(files)});
-  if (lost == LostWal::of_primary) leave_lost_wal_behind();
-}
-
-DamageWatch::LostWal DamageWatch::lost_wal() {
-  const auto rows = ports::query(sessions_, local_superuser(context_), {.text = kLostWal},
-                                 context_.deadline.within(kDamageQueryTimeout));
-  if (!rows || rows->rows.empty()) return LostWal::none;
-  return rows->rows.front().at(0) == "t" ? LostWal::of_standby : LostWal::of_primary;
+  if (lost == observe::LostWal::of_primary) leave_lost_wal_behind();
 }
 
 // The last commits may be nowhere but in the primary's memory. So a pause does not hold this up.

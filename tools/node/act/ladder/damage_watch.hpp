@@ -16,10 +16,7 @@ class DamageWatch {
   void poll();
 
  private:
-  enum class LostWal : std::uint8_t { none, of_standby, of_primary };
-
   void note_lacking_files();
-  [[nodiscard]] LostWal lost_wal();
   void leave_lost_wal_behind() const;
   [[nodiscard]] model::Result<void> update_record(std::optional<std::string>& record);
 

@@ -10,6 +10,7 @@
 #include "node/act/pause.hpp"
 #include "node/act/restart.hpp"
 #include "node/act/troubles.hpp"
+#include "node/observe/lost_wal.hpp"
 #include "node/observe/server.hpp"
 #include "node/ports/http.hpp"
 
@@ -82,14 +83,21 @@ void PrimaryLadder::ask_standbys(decide::PrimaryQuestion& question) {
     question.standby_runs |= node.may_lead && !observe::refuses_connections(node);
     if (!is_ready.at(static_cast<std::size_t>(node.id))) continue;
     ++question.ready;
-    // A standby that has lost WAL would crash in its promotion.
-    question.has_candidate |= node.may_lead && !(node.server && node.server->is_damaged);
+    question.has_candidate |= node.may_lead && !lacks_what_it_confirmed(node, question);
     if (node.may_lead && node.server && !node.server->is_shut_in &&
         (!std::exchange(question.has_open_candidate, true) || node.server->is_sound()))
       successor_ = node.name;
     mark += node.name + (node.server ? to_string(node.server->replay) : "");
   }
   question.unchanged_ms = standbys_.poll(mark, now()).count();
+}
+
+// The election cannot see that. A server whose commits only wait answers our question.
+bool PrimaryLadder::lacks_what_it_confirmed(const model::NodeState& standby,
+                                            const decide::PrimaryQuestion& question) const {
+  return standby.server && question.ports.server.probe == model::Probe::waits &&
+         observe::sends_zeros(context_.sql, local_superuser(context_), standby.server->replay,
+                              context_.deadline.within(kLadderPollTimeout));
 }
 
 // Its question and its answer fit into small packets, and need no login.

@@ -20,6 +20,8 @@ class PrimaryLadder {
  private:
   [[nodiscard]] bool runs_as_primary() const;
   void ask_standbys(decide::PrimaryQuestion& question);
+  [[nodiscard]] bool lacks_what_it_confirmed(const model::NodeState& standby,
+                                             const decide::PrimaryQuestion& question) const;
   [[nodiscard]] bool is_ready_by_its_guard(const model::Node& node) const;
   void take(const decide::PrimaryDecision& decision);
   [[nodiscard]] model::Result<void> switch_over() const;

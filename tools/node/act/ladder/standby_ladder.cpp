@@ -16,6 +16,7 @@
 #include "node/act/restart.hpp"
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/troubles.hpp"
+#include "node/observe/lost_wal.hpp"
 #include "node/observe/server.hpp"
 #include "settings/timers.hpp"
 
@@ -95,13 +96,14 @@ void StandbyLadder::poll() {
       .answer = *answer,
       .still_ms = still.count(),
       .starts = starts_,
-      .is_damaged = own_ && own_->is_damaged && !context_.self.is_delayed(),
       .was_restarted = was_restarted_ || restarts_.is_spent(),
       .was_copied = rejoin::was_copied_as_stuck(context_) || copies_.is_spent(),
       .may_copy = may_copy,
       .has_primary = primary != nullptr,
       .has_source = true,
       .others_confirm = true};
+  if (primary != nullptr && decide::decide_standby(question) == StandbyStep::restart)
+    question.is_beyond_restart = is_beyond_restart(*primary);
   // The source is asked only if a copy is due.
   if (primary != nullptr && decide::decide_standby(question) == StandbyStep::copy)
     add_source(seen, *primary, question);
@@ -172,6 +174,13 @@ ports::Duration StandbyLadder::measure_standstill(OwnAnswer answer, int primary)
   return progress_.poll(fmt::format("{} {} {} {}", primary, postmaster_, newest_file_,
                                     own_ ? to_string(own_->replay) : ""),
                         now());
+}
+
+bool StandbyLadder::is_beyond_restart(const model::NodeState& primary) const {
+  if (!own_ || context_.self.is_delayed()) return false;
+  return own_->is_damaged ||
+         observe::sends_zeros(context_.sql, superuser_at(context_, context_.cluster.at(primary.id)),
+                              own_->replay, context_.deadline.within(kOwnAnswerTimeout));
 }
 
 void StandbyLadder::add_source(const model::Observation& seen, const model::NodeState& primary,

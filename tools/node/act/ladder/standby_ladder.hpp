@@ -24,6 +24,7 @@ class StandbyLadder {
   [[nodiscard]] std::optional<decide::OwnAnswer> without_answer(const model::Error& error) const;
   [[nodiscard]] bool replay_is_stuck(const model::ServerState& own);
   [[nodiscard]] ports::Duration measure_standstill(decide::OwnAnswer answer, int primary);
+  [[nodiscard]] bool is_beyond_restart(const model::NodeState& primary) const;
   void add_source(const model::Observation& seen, const model::NodeState& primary,
                   decide::StandbyQuestion& question) const;
   void note_well();
