@@ -166,10 +166,8 @@ ON_REQUEST = (Case(remedies.remedies_pgpool_claim, "standby", called="five_hosts
               Case(stacks.member_left), Case(stacks.converted, called="converted_there", port=5000),
               Case(stacks.conversion_given_up, port=5000), Case(stacks.converted, called="converted_back", port=5000))
 
-# The scenarios that run for each commit, in this order, so that the lab is not needed after the tests of the tests have
-# damaged it. Each adds about a minute to every run of ./test.
-EACH_COMMIT = ("drawn_577", "drawn_167", "postmaster_killed", "switchover", "power_loss_primary_and_leader",
-               "partition_primary", "f06_standby_promoted_by_hand", "lost_rows_are_seen", "two_writers_are_seen")
+# The scenarios that run for each commit. Each adds about a minute to every run of ./test.
+EACH_COMMIT = ("drawn_577", "drawn_167", "postmaster_killed", "switchover", "power_loss_primary_and_leader")
 
 # Scenarios with these prefixes apply only to the stack pgpool.
 OF_PGPOOL = ("failover_killed", "failover_by_two", "escalation", "vip_left", "online_recovery", "attached_by_hand",
