@@ -25,7 +25,7 @@ struct SqlTarget {
   std::string authorities_file;  ///< CA file; empty: unverified TLS if the server offers it
   std::string options;  ///< settings::session_options(); empty: the role's own settings apply
   /// Tried if the server rejects `user`. With it, template1 stands in for a database that is gone
-  /// or closed, and for postgres while logins there wait for a lock.
+  /// or closed, and for postgres while one of its catalogs is locked.
   std::string spare_user;
   std::string spare_host;           ///< tried if `host` is a socket that cannot be used
   bool waits_for_database = false;  ///< the session is about that database, and waits for the lock

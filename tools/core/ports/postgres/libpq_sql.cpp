@@ -181,7 +181,32 @@ bool is_about_user(const model::Error& error) {
          error.what.contains("no password supplied");
 }
 
-// A lock on a catalog holds up every login to its database, and reaches the standbys by replay.
+bool may_avoid_locks(const SqlTarget& target) {
+  return !target.spare_user.empty() && !target.waits_for_database && target.database == "postgres";
+}
+
+// A login reads only a few catalogs. A lock on one of these would hold up the statements after it.
+constexpr const char* kTryCatalogs =
+    "SET LOCAL lock_timeout = 20; LOCK pg_aggregate, pg_am, pg_amop, pg_amproc, pg_attribute,"
+    " pg_cast, pg_class, pg_collation, pg_constraint, pg_event_trigger, pg_index, pg_inherits,"
+    " pg_language, pg_namespace, pg_opclass, pg_operator, pg_opfamily, pg_proc, pg_range,"
+    " pg_rewrite, pg_statistic, pg_statistic_ext, pg_type IN ACCESS SHARE MODE";
+
+model::Result<std::unique_ptr<SqlSession>> past_locked_catalogs(std::unique_ptr<SqlSession> session,
+                                                                SqlTarget target,
+                                                                const Deadline& deadline) {
+  constexpr std::string_view kLockNotAvailable = "55P03";
+  const auto tried = session->run({.text = kTryCatalogs}, deadline);
+  if (!tried && tried.error().kind == model::ErrorKind::no_answer)
+    return std::unexpected(tried.error());
+  if (tried || tried.error().sqlstate != kLockNotAvailable) return session;
+  target.database = "template1";
+  auto spare = log_in(target, deadline);
+  if (spare.failure) return session;
+  return std::make_unique<Connection>(std::move(spare.connection), target.node, true);
+}
+
+// A lock on a catalog may hold up every login to its database, and reaches the standbys by replay.
 // Each login that gives up leaves a waiting backend there, so this process then begins with
 // template1 for a while.
 LoginAttempt log_in_past_locks(const SqlTarget& target, const Deadline& deadline) {
@@ -189,8 +214,7 @@ LoginAttempt log_in_past_locks(const SqlTarget& target, const Deadline& deadline
   constexpr Duration kLongestUsualLogin{2000};
   static std::mutex mutex;
   static std::map<std::string, TimePoint> locked_until;
-  if (target.spare_user.empty() || target.waits_for_database || target.database != "postgres")
-    return log_in(target, deadline);
+  if (!may_avoid_locks(target)) return log_in(target, deadline);
   SqlTarget spare = target;
   spare.database = "template1";
   const std::string server = target.host + ":" + std::to_string(target.port);
@@ -230,9 +254,11 @@ model::Result<std::unique_ptr<SqlSession>> LibpqSql::connect(const SqlTarget& ta
     login = log_in(tried, deadline);
   }
   if (login.failure) return std::unexpected(*first);
-  const bool is_makeshift =
-      tried.user != target.user || PQdb(login.connection.get()) != target.database;
-  return std::make_unique<Connection>(std::move(login.connection), target.node, is_makeshift);
+  const bool is_elsewhere = PQdb(login.connection.get()) != target.database;
+  auto session = std::make_unique<Connection>(std::move(login.connection), target.node,
+                                              is_elsewhere || tried.user != target.user);
+  if (is_elsewhere || !may_avoid_locks(target)) return session;
+  return past_locked_catalogs(std::move(session), tried, deadline);
 }
 
 }  // namespace pgmahout::ports::postgres
