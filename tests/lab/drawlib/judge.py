@@ -36,7 +36,7 @@ PERSON_AFTER = 100.0
 # No ladder waits that long between two rungs.
 STANDS_STILL = 130.0
 STAYS = ("server.stopped", "node.silent", "node.stuck", "slot.inactive", "vip.nowhere", "data.stray_files", "way.orders",
-         "way.questions")
+         "way.questions", "server.socket")
 UNITS = re.compile(r"systemctl (start|restart|enable --now)((?: (?:pgmahout-[\w-]+|pgpool2))+)")
 FOR_EACH_FILE = re.compile(r"chown postgres: FILE.*FILE")
 COMMAND = re.compile(r"pgmahout ((?:clone \S+ --replace|(?:rejoin|restart|unfence|attach) postgres\d|switchover))")

@@ -130,6 +130,7 @@ inline constexpr const char* kStartTrouble = "start";
 inline constexpr const char* kDiskTrouble = "disk";
 inline constexpr const char* kFullTrouble = "full";
 inline constexpr const char* kFilesTrouble = "files";
+inline constexpr const char* kSocketTrouble = "socket";
 inline constexpr const char* kLoginsTrouble = "logins";
 inline constexpr const char* kPutBackTrouble = "put-back";
 inline constexpr const char* kDoorTrouble = "door";      ///< no commit at one of its client ports

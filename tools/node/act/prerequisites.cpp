@@ -3,6 +3,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <filesystem>
+#include <optional>
+#include <utility>
+
 #include "model/logical_slots.hpp"
 #include "node/act/failover/brake.hpp"
 #include "node/act/guard/poll_until_stopped.hpp"
@@ -18,6 +22,7 @@ namespace {
 
 constexpr ports::Duration kLoginsInterval{2000};
 constexpr ports::Duration kStrayFilesInterval{15000};
+constexpr ports::Duration kSocketInterval{3000};
 constexpr ports::Duration kSlotsInterval{1000};
 
 struct StrayFileWatch {
@@ -31,18 +36,37 @@ struct StrayFileWatch {
   }
 };
 
+// Our own sessions go by TCP then. A server has no socket for a moment when it starts and stops.
+struct SocketWatch {
+  const Context& context;
+  std::optional<int> lacked_it = std::nullopt;  ///< the postmaster at the last look
+
+  void poll() {
+    const std::string socket = fmt::format("{}/.s.PGSQL.{}", context.layout.postgresql_socket,
+                                           context.cluster.postgresql.port);
+    std::error_code unknown;
+    const bool is_there = std::filesystem::exists(socket, unknown) || unknown;
+    const auto lacks_it = is_there ? std::nullopt : context.server.postmaster();
+    if (std::exchange(lacked_it, lacks_it) != lacks_it || !lacks_it)
+      return end_trouble(context, model::kSocketTrouble);
+    note_trouble(context, model::kSocketTrouble, {.what = socket});
+  }
+};
+
 }  // namespace
 
 void keep_prerequisites(const Context& context) {
   if (!context.self.has_server()) return;
   LoginKeeper logins(context);
   StrayFileWatch files{context};
+  SocketWatch socket{context};
   LookupKeeper lookup(context);
   ChangeCounter changes{context};
   SlotKeeper slots(context);
   std::vector<std::function<void()>> tasks{
       [&] { poll_until_stopped(logins, context.deadline, kLoginsInterval); },
-      [&] { poll_until_stopped(files, context.deadline, kStrayFilesInterval); }};
+      [&] { poll_until_stopped(files, context.deadline, kStrayFilesInterval); },
+      [&] { poll_until_stopped(socket, context.deadline, kSocketInterval); }};
   if (context.cluster.pooler.wanted)
     tasks.emplace_back([&] { poll_until_stopped(lookup, context.deadline, kLoginsInterval); });
   if (context.cluster.guard_timers.brake_ms > 0)

@@ -22,6 +22,7 @@ std::vector<const char*> watched_topics(const Context& context) {
       std::pair{model::kDiskTrouble, true},
       std::pair{model::kFullTrouble, has_server},
       std::pair{model::kFilesTrouble, has_server},
+      std::pair{model::kSocketTrouble, has_server},
       std::pair{model::kLoginsTrouble, has_server},
       std::pair{model::kPutBackTrouble, has_server},
       std::pair{model::kDoorTrouble, true},

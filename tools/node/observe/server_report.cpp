@@ -122,13 +122,17 @@ model::Result<model::ServerReport> ask_server_report(ports::Sql& sql,
   const auto in_clear = (*session)->run({.text = kInClear}, deadline);
   if (!in_clear) return std::unexpected(in_clear.error());
   const auto errors = (*session)->run({.text = kErrorsBeforeReload}, deadline);
-  if (!errors) return std::unexpected(errors.error());
+  // A file that cannot be read is such an error too, and the server goes on without it.
+  if (!errors && !errors.error().sqlstate.starts_with("58") && errors.error().sqlstate != "42501")
+    return std::unexpected(errors.error());
   const auto unconfirmed = ask_unconfirmed(**session, deadline);
   if (!unconfirmed) return std::unexpected(unconfirmed.error());
-  model::ServerReport report{.state = *state,
-                             .in_clear = first_column(*in_clear),
-                             .config_errors = first_column(*errors),
-                             .unconfirmed = *unconfirmed};
+  model::ServerReport report{
+      .state = *state,
+      .in_clear = first_column(*in_clear),
+      .config_errors =
+          errors ? first_column(*errors) : std::vector{"pg_hba.conf:0: " + errors.error().what},
+      .unconfirmed = *unconfirmed};
   read_self(*self, report);
   report.standbys = read_standbys(*standbys);
   report.slots = read_slots_in_use(*slots);

@@ -166,6 +166,7 @@ std::vector<Broken> broken_in_use() {
       troubled("disk.hangs", model::kDiskTrouble),
       troubled("logins.broken", model::kLoginsTrouble),
       troubled("logins.put_back", model::kPutBackTrouble),
+      troubled("server.socket", model::kSocketTrouble),
       troubled("data.stray_files", model::kFilesTrouble),
       {"server.config_errors", "n1",
        [](Diagnosed& reported) { reported.server(1).config_errors = {"a.conf:3: syntax error"}; }},

@@ -89,6 +89,21 @@ void add_silent_nodes(const Evidence& evidence, Findings& findings) {
   }
 }
 
+std::vector<std::string> client_ports(const model::Cluster& cluster) {
+  std::vector<std::string> ports;
+  if (cluster.proxy.wanted) ports.push_back(std::to_string(cluster.proxy.write_port));
+  if (cluster.pooler.wanted) ports.push_back(std::to_string(cluster.pooler.port));
+  if (model::traits_of(cluster).has_pools) ports.push_back(std::to_string(cluster.pgpool.port));
+  return ports;
+}
+
+// Every port leads to the primary in the end.
+std::string all_write_ports(const model::Cluster& cluster) {
+  auto ports = client_ports(cluster);
+  ports.insert(ports.begin(), std::to_string(cluster.postgresql.port));
+  return listed(ports);
+}
+
 void add_primaries(const Evidence& evidence, Findings& findings) {
   const auto writers = evidence.nodes_where(&Evidence::accepts_writes);
   if (writers.size() > 1)
@@ -98,10 +113,11 @@ void add_primaries(const Evidence& evidence, Findings& findings) {
             (evidence.primary == nullptr ? ""
                                          : "; the current primary is " + evidence.primary->name));
   else if (evidence.primary == nullptr && evidence.silent_primary() == nullptr) {
-    auto& finding =
-        findings.add("primary.none", "",
-                     writers.empty() ? "no node that answers is primary: clients cannot write"
-                                     : writers.front() + " accepts writes, but is a stale primary");
+    auto& finding = findings.add(
+        "primary.none", "",
+        writers.empty() ? "no node that answers is primary: clients cannot write at the ports " +
+                              all_write_ports(evidence.cluster)
+                        : writers.front() + " accepts writes, but is a stale primary");
     explain_missing_primary(evidence, finding);
   }
 }
@@ -168,6 +184,8 @@ void add_troubles(const model::Node& node, const model::NodeReport& report, Find
     finding.hinders = Hinders::rejoin;
     finding.next += ": chown postgres: FILE && chmod u+rwX FILE";
   }
+  if (const auto* socket = report.trouble(model::kSocketTrouble))
+    findings.add("server.socket", node.name, "its server runs without its socket " + socket->what);
   if (!report.server || report.server->config_errors.empty()) return;
   // These two make a reload apply nothing at all.
   const auto stops_reload = [](const std::string& error) {
@@ -355,8 +373,12 @@ void add_watchdogs(const Evidence& evidence, Findings& findings) {
     const auto* report = evidence.report(node);
     if (report == nullptr) continue;
     if (!report->watchdog) {
-      findings.add("pgpool.silent", node.name,
-                   "its Pgpool-II does not answer: " + report->watchdog.error().what);
+      auto& finding =
+          findings.add("pgpool.silent", node.name,
+                       "its Pgpool-II does not answer: " + report->watchdog.error().what);
+      // A start would change nothing.
+      if (evidence.runs_unit(node, model::layout_of(evidence.cluster, node).pgpool_service))
+        finding.next = "if that lasts, systemctl restart pgpool2 on " + node.name;
       continue;
     }
     if (!report->beliefs && is_login_refused(report->beliefs.error()))
@@ -464,14 +486,6 @@ std::string next_for_missing_address(const Evidence& evidence) {
   return next + "; if not: systemctl restart pgpool2 on " + evidence.leader->name;
 }
 
-std::vector<std::string> client_ports(const model::Cluster& cluster) {
-  std::vector<std::string> ports;
-  if (cluster.proxy.wanted) ports.push_back(std::to_string(cluster.proxy.write_port));
-  if (cluster.pooler.wanted) ports.push_back(std::to_string(cluster.pooler.port));
-  if (model::traits_of(cluster).has_pools) ports.push_back(std::to_string(cluster.pgpool.port));
-  return ports;
-}
-
 // Replication shows that it lives. If its ports failed, the others would take the address from it.
 bool may_hold_address_in_silence(const Evidence& evidence, const model::Node& node) {
   return evidence.is_silent(node) && (evidence.streams(node) || &node == evidence.silent_primary());
@@ -512,13 +526,6 @@ const model::Node* closed_entrance(const Evidence& evidence) {
       !closed.empty() && (evidence.primary == nullptr ||
                           closed.size() + silent.size() == evidence.cluster.nodes.size());
   return are_all ? evidence.cluster.find(closed.front()) : nullptr;
-}
-
-// Every port leads to the primary in the end.
-std::string all_write_ports(const model::Cluster& cluster) {
-  auto ports = client_ports(cluster);
-  ports.insert(ports.begin(), std::to_string(cluster.postgresql.port));
-  return listed(ports);
 }
 
 // Why the primary itself lets no client commit, or empty.
