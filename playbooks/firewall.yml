@@ -28,6 +28,7 @@
         firewall_internal_tcp_ports: >-
           {{ cluster_state_seen.ports.internal_tcp + upgrade_ports | default([]) | map('int') | list }}
         firewall_internal_udp_ports: "{{ cluster_state_seen.ports.internal_udp }}"
+        firewall_clients: "{{ cluster_state_seen.ports.clients | default([]) }}"
         firewall_watched_tcp_ports: "{{ cluster_state_seen.ports.watched_tcp }}"
         firewall_watchers: "{{ cluster_facts_result.msg.cluster.monitoring.network | default('') }}"
         # A node may send from the virtual IP while it holds it.

@@ -1,5 +1,5 @@
 ---
-# Installs the available minor releases of PostgreSQL, the cluster manager and pgmahout, node by node:
+# Installs the available minor releases of PostgreSQL, the cluster manager, the proxies and pgmahout, node by node:
 #   ansible-playbook -i INVENTORY playbooks/rolling_update.yml [--check]
 # "pgmahout update" lists them, asks, and runs this. It stops at the first unhealthy node; a second run resumes.
 - name: Check the arguments

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 import pytest
 from driverlib import clients
 from failoverlib import address, lab, site
-from failoverlib.cluster import AS_POSTGRES, HANGS, ROOT, run, wait_for
+from failoverlib.cluster import AS_POSTGRES, HANGS, ROOT, STACK, run, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.newer_packages import CLIENT, MANAGER, SERVER, Releases
 from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
@@ -21,6 +21,7 @@ create or replace function ballast(client text) returns text language sql as $$ 
 UNPREPARED = {"Java": "&prepareThreshold=0", "Go": "&statement_cache_mode=describe",
               "asyncpg": ", statement_cache_size=0"}
 SWITCHOVERS = 20
+CLIENT_PORTS = (5432, 5000, 5001, 6432, 8404, *((9999,) if STACK == "pgpool" else ()))
 KILL_AGENTS = "for id in $(ps -C node -o pid=); do kill -9 $id || :; done"
 
 
@@ -121,6 +122,45 @@ def test_a_stranger_stays_out(cluster, pooled):
     assert "FATAL" in said and "password" not in said, said
 
 
+def test_a_stranger_reaches_no_client_port(cluster, pooled):
+    def open_ports(source):
+        knock = (f"import socket\nfor port in {CLIENT_PORTS}:\n    with socket.socket() as s: s.settimeout(3); "
+                 f"s.bind(('{source}', 0)); s.connect_ex(('{cluster.node(host).address}', port)) or print(port)")
+        return tuple(map(int, run(*cluster.argv("run", "--", "python3", "-c", knock)).stdout.split()))
+
+    host, stranger = cluster.names[0], "198.51.100.8"
+    run(*cluster.argv("run", "--", "ip", "address", "replace", f"{stranger}/32", "dev", "lo"))
+    cluster.on(host, "ip", "route", "replace", stranger, "via", "10.0.0.1")
+    assert (open_ports("10.0.0.1"), open_ports(stranger)) == (CLIENT_PORTS, ())
+    cluster.on(host, "systemctl", "stop", "pgmahout-internal-ports")
+    unguarded = open_ports(stranger)
+    cluster.on(host, "systemctl", "start", "pgmahout-internal-ports")
+    assert {5432, 6432} <= set(unguarded)
+
+
+def test_no_foreign_client_confirms_a_commit(cluster, pooled):
+    """Without a standby, Patroni asks for the confirmation of anybody."""
+    def names():
+        return cluster.sql(primary, "show synchronous_standby_names")
+
+    primary = cluster.primary()
+    cluster.on(primary, "systemd-run", "--collect", "--unit=foreign", "--uid=postgres", "-p", "RuntimeDirectory=foreign",
+               "pg_receivewal", "--synchronous", "-D", "/run/foreign", "-h", cluster.node(primary).address, "-U", "repl")
+    assert wait_for(lambda: cluster.sql(primary, "select count(flush_lsn) from pg_stat_replication") == "3", 30)
+    cluster.everywhere(lambda host: cluster.on(host, "systemctl", "stop", cluster.unit), cluster.others(primary))
+    try:
+        assert STACK == "pgpool" or wait_for(lambda: "*" in names() or "any_pgmahout_node" in names(), 60), names()
+        commit = run(*cluster.argv("exec", primary, "--", *AS_POSTGRES, "timeout", "5", "psql", "-Xc",
+                                   "select pg_logical_emit_message(true, 'test', '')"))
+    finally:
+        cluster.on(primary, "systemctl", "stop", "foreign")
+        cluster.everywhere(lambda host: cluster.on(host, "systemctl", "start", cluster.unit), cluster.others(primary))
+    assert commit.returncode == 124, commit.stdout
+    is_healthy(cluster)
+    assert cluster.primary() == primary
+    site.verified(cluster)
+
+
 def test_a_database_that_a_user_makes(cluster, pooled):
     """From template0 and closed to PUBLIC. Its dump has nothing of ours."""
     primary, name = cluster.primary(), "odd name"
@@ -206,6 +246,29 @@ def test_an_update(cluster, pooled, tmp_path):
     assert cluster.primary() != primary
     for package in (SERVER, MANAGER[0], "pgmahout-node"):
         assert all(mark in cluster.on(host, "dpkg-query", "-W", package) for host in cluster.names)
+
+
+def test_an_update_of_the_proxies(cluster, pooled, tmp_path):
+    """On one host they have come by apt already, which restarts nothing."""
+    def replaced():
+        return re.findall(r"(\w+): process \d+: \S*/(\w+) was replaced", pgmahout(cluster, "verify").said)
+
+    def started():
+        return cluster.everywhere(lambda host: cluster.on(host, "systemctl", "show", "-P", "MainPID", "pgmahout-proxy", "pgmahout-pooler"))
+
+    releases, early = Releases(cluster, tmp_path), cluster.names[1]
+    mark = f"newer{time.time():.0f}"
+    releases.open_source()
+    releases.publish(("haproxy", "pgbouncer"), mark)
+    assert replaced() == []
+    cluster.on(early, "sh", "-ec", "apt-get -qq update; apt-get -qq -y install haproxy pgbouncer", seconds=300)
+    assert set(replaced()) == {(early, "haproxy"), (early, "pgbouncer")}
+    primary, before = cluster.primary(), started()
+    ended = pgmahout(cluster, "update", "--yes", seconds=1800)
+    assert ended.code == 0, ended.said
+    assert all(cluster.on(host, "dpkg-query", "-W", "haproxy", "pgbouncer").count(mark) == 2 for host in cluster.names)
+    assert all(set(old.split()).isdisjoint(new.split()) for old, new in zip(before, started()))
+    assert (replaced(), cluster.primary(), ask(cluster, pooled, "select 1")) == ([], primary, "1")
 
 
 def test_new_passwords_lock_out_a_stolen_node(cluster, pooled):

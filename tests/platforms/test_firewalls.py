@@ -29,6 +29,10 @@ table inet wall {
 }
 END
 systemctl enable --now nftables && nft add table ip another_program"""}
+# The users' own, and equal to one of ours.
+THEIRS = {UFW: f"ufw allow from {CLIENTS} to any port 5001 proto tcp comment reports",
+          FIREWALLD: f"firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address={CLIENTS} port port=5001 "
+                     "protocol=tcp accept' && firewall-cmd --reload"}
 SETTINGS = {"firewall_nftables_table": "inet wall", "firewall_nftables_chain": "incoming",
             "pgmahout_client_networks": f"10.0.0.0/24, {CLIENTS}"}
 RULES = {UFW: "ufw status", FIREWALLD: "firewall-cmd --list-rich-rules; firewall-cmd --permanent --list-rich-rules",
@@ -85,6 +89,8 @@ def nodes_are_not_throttled(cluster):
 
 def test_firewalls(cluster, scratch):
     cluster.everywhere(lambda host: cluster.on(host, "sh", "-ec", f"apt-get -qq update\n{SWITCH_ON[host]}", seconds=600))
+    for host, words in THEIRS.items():
+        cluster.on(host, "sh", "-ec", words, seconds=120)
     for host in cluster.names:
         cluster.put(host, "/etc/sudoers.d/00-hardened", b"Defaults requiretty\nDefaults:root !requiretty\n", "0440")
     story = Story(cluster, new_controller("debian12", scratch))
@@ -115,5 +121,6 @@ def test_firewalls(cluster, scratch):
     story.play("--tags", "firewall")
     for node in cluster.nodes:
         assert not client.open_ports(node.address)
-        assert "192.168.77" not in cluster.on(node.name, "sh", "-ec", RULES[node.name])
+        left = {line for line in cluster.on(node.name, "sh", "-ec", RULES[node.name]).splitlines() if CLIENTS in line}
+        assert ["5001" in line and "pgmahout" not in line for line in left] == [True] * (node.name in THEIRS)
     trial.settle(cluster, "")

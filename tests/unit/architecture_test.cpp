@@ -272,6 +272,7 @@ TEST_CASE("the wall clock is read only for people, certificates, backups and tho
                          "node/act/cluster_restore/lead.cpp",
                          "node/act/guard/reachability_watch.cpp",
                          "node/act/self_check/report_self.cpp",
+                         "node/observe/inspect_programs.cpp",
                          "node/programs/metrics_program.cpp"});
 }
 

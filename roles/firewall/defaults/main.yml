@@ -19,5 +19,6 @@ firewall_watchers: ""
 firewall_members: []
 firewall_internal_tcp_ports: []
 firewall_internal_udp_ports: []
+firewall_clients: []
 firewall_files_known: {}
 firewall_other_networks: []

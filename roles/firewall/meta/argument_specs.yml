@@ -112,6 +112,11 @@ argument_specs:
         elements: int
         default: []
         description: UDP ports that only the members use, the heartbeat's.
+      firewall_clients:
+        type: list
+        elements: dict
+        default: []
+        description: TCP ports that answer only the members and some networks, as mappings of port and networks.
       firewall_files_known:
         type: dict
         default: {}

@@ -7,6 +7,15 @@
   changed_when: false
   check_mode: false
 
+- name: Look for the user's own rules that equal ours
+  ansible.builtin.command:
+    argv: "{{ ['sh', '-s', '--', __firewall_backend, __firewall_record] + __firewall_wanted + __firewall_former }}"
+    stdin: "{{ lookup('ansible.builtin.file', 'their_rules') }}"
+  register: __firewall_found
+  changed_when: false
+  check_mode: false
+  when: __firewall_backend != 'nftables'
+
 - name: Change the firewall
   ansible.builtin.include_tasks: "{{ __firewall_backend }}.yml"
 
@@ -34,4 +43,4 @@
 
 - name: Note whether former ports are still open
   ansible.builtin.set_fact:
-    firewall_has_former: "{{ __firewall_rules != __firewall_wanted }}"
+    firewall_has_former: "{{ __firewall_rules != __firewall_needed }}"

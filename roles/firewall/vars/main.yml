@@ -16,8 +16,12 @@ __firewall_wanted: >-
   | map('join', ' ') | list + __firewall_ssh_rules) | unique | sort }}
 __firewall_record: /etc/pgmahout/firewall_rules
 __firewall_former: "{{ __firewall_recorded.stdout_lines | default([]) }}"
-__firewall_rules: "{{ (__firewall_wanted + (__firewall_former if firewall_keeps_former else [])) | unique | sort }}"
-__firewall_stale: "{{ __firewall_former | reject('in', __firewall_rules) | list }}"
+# ufw and firewalld keep one copy of a rule. If it is the user's, it is neither changed, recorded nor removed.
+__firewall_theirs: "{{ __firewall_found.stdout_lines | default([]) }}"
+__firewall_needed: "{{ __firewall_wanted | reject('in', __firewall_theirs) | list }}"
+__firewall_ours: "{{ __firewall_former | reject('in', __firewall_theirs) | list }}"
+__firewall_rules: "{{ (__firewall_needed + (__firewall_ours if firewall_keeps_former else [])) | unique | sort }}"
+__firewall_stale: "{{ __firewall_ours | reject('in', __firewall_rules) | list }}"
 __firewall_service_file: >-
   {{ '/etc/sysconfig/nftables.conf' if ansible_facts['os_family'] | default('') == 'RedHat'
   and firewall_nftables_conf == '/etc/nftables.conf' else firewall_nftables_conf }}
@@ -45,6 +49,7 @@ __firewall_internal_written: >-
 # Sources that are not listed are rejected on both IPv4 and IPv6.
 __firewall_internal_rules: |
   # Written by pgmahout: what the nodes need among themselves answers them only.
+  # A client port answers only them and its clients.
   table inet pgmahout
   delete table inet pgmahout
   table inet pgmahout {
@@ -52,6 +57,12 @@ __firewall_internal_rules: |
       type filter hook input priority filter - 10; policy accept;
       iif "lo" accept
       {{ __firewall_nft_family }} saddr { {{ firewall_members | join(', ') }} } accept
+  {% for each in firewall_clients %}
+  {% for network in each.networks %}
+      {{ 'ip6' if ':' in network else 'ip' }} saddr {{ network }} tcp dport {{ each.port }} accept
+  {% endfor %}
+      tcp dport {{ each.port }} reject with tcp reset
+  {% endfor %}
       {{ __firewall_watched ~ '; ' if firewall_watched_tcp_ports | length > 0 else '' -}}
       tcp dport { {{ (firewall_internal_tcp_ports + firewall_watched_tcp_ports) | join(', ') }} } reject with tcp reset
       {{ 'udp dport { ' ~ firewall_internal_udp_ports | join(', ') ~ ' } reject'

@@ -40,6 +40,13 @@
     - __postgresql_was_running | bool
     - __postgresql_is_run_by_manager | bool
 
+- name: Say which roles the new access rules shut out
+  ansible.builtin.include_tasks: shut_out.yml
+  when:
+    - __postgresql_is_primary | bool
+    - __postgresql_was_running | bool
+    - __postgresql_refused_groups | length > 0
+
 - name: Copy PostgreSQL's configuration
   ansible.builtin.include_role:
     name: rendered_files

@@ -24,6 +24,28 @@ __postgresql_configuration: >-
 __postgresql_known_configuration: >-
   {{ (postgresql_files_known[__postgresql_configuration.destination | default('')] | default({})).checksum
   | default('') }}
+__postgresql_refused_groups: >-
+  {{ postgresql_manifest | selectattr('destination', 'search', '/pg_hba[.]conf$') | map(attribute='content') | join
+  | regex_findall('[+]pgmahout_(?:superusers|replicators)') | unique | list }}
+__postgresql_own_roles:
+  - "{{ postgresql_cluster.postgresql.superuser }}"
+  - "{{ postgresql_cluster.postgresql.replication_user }}"
+  - "{{ postgresql_layout.node_role | default('') }}"
+# Only for a group that the present file does not name. A member of such a role is refused with it.
+__postgresql_shut_out_query: |
+  select format(sentence, string_agg(distinct quote_ident(member.rolname), ', '))
+    from (values ('+pgmahout_superusers', true, 'These superusers will be refused at the ports of HAProxy, and at '
+                  'all others unless a rule of pgmahout_postgresql_hba admits them: %s. Take SUPERUSER from them, '
+                  'add such a rule, or set pgmahout_superuser_from_network: true.'),
+                 ('+pgmahout_replicators', false, 'These roles with REPLICATION will be refused at the ports of '
+                  'HAProxy: %s. Send them to the port of PostgreSQL, or set pgmahout_logical_slots: true.'))
+           as kinds (token, super, sentence)
+    join pg_roles kind on kind.rolsuper = super and (super or kind.rolreplication)
+    join pg_roles member on member.rolcanlogin and (super or not member.rolsuper)
+     and pg_has_role(member.oid, kind.oid, 'member')
+   where :'groups'::jsonb ? token and not :'own'::jsonb ? member.rolname
+     and not exists (select from pg_hba_file_rules where token = any (user_name))
+   group by sentence;
 __postgresql_unit: "{{ postgresql_layout.postgresql_service }}.service"
 __postgresql_unit_state: "{{ postgresql_units[postgresql_layout.postgresql_service] | default({}) }}"
 __postgresql_is_in_service: >-

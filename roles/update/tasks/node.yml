@@ -78,6 +78,23 @@
     mode: "0600"
   when: __update_packages | select('match', 'pgpool2=') | list | length > 0
 
+# Each unit lets the clients' address leave before it stops.
+- name: Restart HAProxy and PgBouncer
+  ansible.builtin.systemd:
+    name: "{{ update_layout[__update_proxies[item]] }}.service"
+    state: restarted
+  loop: "{{ update_node.restarts | select('in', __update_proxies) | list }}"
+
+- name: Wait until this node leads clients to the primary again
+  ansible.builtin.uri:
+    url: http://127.0.0.1:{{ update_cluster.proxy.statistics_port }}/route
+    use_proxy: false
+  register: __update_route
+  until: __update_route.status == 200
+  retries: 60
+  delay: 1
+  when: update_node.restarts | select('in', __update_proxies) | list | length > 0
+
 - name: Restart PostgreSQL, and wait until it streams and the cluster manager uses it
   ansible.builtin.include_role:
     name: operation

@@ -7,6 +7,7 @@ __update_packages: >-
   {%- endfor -%}
   {{- names -}}
 __update_ours: "{{ update_node.packages | selectattr('name', 'equalto', 'pgmahout-node') | list | length > 0 }}"
+__update_proxies: {haproxy: proxy_service, pgbouncer: pooler_service}
 __update_is_in_recovery:
   - env
   - "PGOPTIONS={{ update_layout.session_options | default('') }}"

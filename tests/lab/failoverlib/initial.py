@@ -6,6 +6,7 @@ import os
 import shutil
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
+from pathlib import Path
 
 from failoverlib import lab, watch
 from failoverlib.cluster import LAB, LEDGER_PASSWORD, ROOT, STACK, Cluster, Failed, Node, run
@@ -23,9 +24,16 @@ pgmahout_memory_mb: 2048
 """
 
 
+def open_all_ports(inventory: Path) -> None:
+    """`init` keeps clients off a Pgpool-II or a PgBouncer with a known defect. The lab tests those too."""
+    ports = inventory / "group_vars/postgres/ports.yml"
+    ports.write_text(ports.read_text(encoding="utf-8").replace("\npgmahout_pgpool_networks: none", "")
+                     .replace("pgmahout_pgbouncer: false", "pgmahout_pgbouncer: true"), encoding="utf-8")
+
+
 class InitialCluster(Cluster):
-    """Only the lab's keys, the hosts' memory and the ledger's user and database are added. The inventory stays in the
-    build directory, so that a kept lab can be used again."""
+    """Only the lab's keys, the hosts' memory and the ledger's user and database are added, and all ports are open. The
+    inventory stays in the build directory, so that a kept lab can be used again."""
 
     def __init__(self, name: str, options: Sequence[str] = ("--vip", Cluster.vip), addresses: Sequence[str] = (),
                  reuse: bool = False) -> None:
@@ -46,6 +54,7 @@ class InitialCluster(Cluster):
                    "--ssh-user", "debian", *options)
         if done.returncode != 0:
             raise Failed(f"init ended with {done.returncode}: {done.stdout}")
+        open_all_ports(self.inventory)
 
     def configure(self, more: str = "") -> None:
         (self.inventory / "group_vars/postgres/zz_lab.yml").write_text(

@@ -11,7 +11,7 @@ namespace {
 std::string only(Program program, const char* version,
                  const std::vector<std::string>& in_changelog = {}) {
   const auto open = open_holes(program, version, in_changelog);
-  return open.size() == 1 ? open.front() : std::to_string(open.size());
+  return open.size() == 1 ? open.front().text : std::to_string(open.size());
 }
 
 }  // namespace
@@ -34,16 +34,38 @@ TEST_CASE("a version without a known vulnerability is not reported") {
 }
 
 TEST_CASE("a vulnerability named in the package's changelog counts as fixed") {
-  std::vector<std::string> names(decide::known_holes().back().names.begin(),
-                                 decide::known_holes().back().names.end());
+  std::vector<std::string> names(decide::known_holes()[1].names.begin(),
+                                 decide::known_holes()[1].names.end());
   CHECK(open_holes(Program::pgpool, "4.3.5-1+deb12u2", names).empty());
   names.pop_back();
   const auto left = only(Program::pgpool, "4.3.5-1+deb12u2", names);
   CHECK(left.contains("(CVE-2026-92873, published"));
 }
 
+TEST_CASE("PgBouncer's holes are closed by a changelog, and its crash only by a release") {
+  const std::vector<std::string> names{"CVE-2026-107350", "CVE-2026-19888", "CVE-2026-6668"};
+  CHECK(only(Program::pgbouncer, "1.24.1-1+deb13u2").contains("repaired in 1.26.1;"));
+  CHECK(only(Program::pgbouncer, "1.24.1-1+deb13u3", names) == "0");
+  CHECK(only(Program::pgbouncer, "1.18.0-1+deb12u2", names).contains("cancels a query"));
+  CHECK(only(Program::pgbouncer, "1.16.1", names) == "0");
+  CHECK(only(Program::pgbouncer, "1.26.1-1") == "0");
+}
+
+TEST_CASE("a hole is exposed to those who reach its port") {
+  using decide::Exposure;
+  model::Cluster cluster;
+  const auto exposure = [&](Program program, const char* version) {
+    return exposure_in(cluster, program, open_holes(program, version, {}).at(0));
+  };
+  CHECK(exposure(Program::haproxy, "2.6.12-1+deb12u4") == Exposure::nobody);
+  CHECK(exposure(Program::etcd, "3.4.23-4+b4") == Exposure::nodes);
+  CHECK(exposure(Program::pgpool, "4.3.5") == Exposure::clients);
+  cluster.pgpool.is_for_nodes_only = true;
+  CHECK(exposure(Program::pgpool, "4.3.5") == Exposure::nodes);
+}
+
 TEST_CASE("an outdated list of vulnerabilities is reported") {
   CHECK(decide::age_of_holes(0).empty());
-  CHECK(decide::age_of_holes(20807 + 179).empty());
-  CHECK(decide::age_of_holes(20807 + 200).contains("200 days old"));
+  CHECK(decide::age_of_holes(20822 + 179).empty());
+  CHECK(decide::age_of_holes(20822 + 200).contains("200 days old"));
 }

@@ -142,6 +142,16 @@ TEST_CASE("a service that was updated but not restarted is restarted") {
   CHECK(proposal.update->gives_place.empty());
 }
 
+TEST_CASE("a new HAProxy or PgBouncer restarts on each node, and no server does") {
+  Sources sources;
+  sources.at("n0").pooler.outdated = true;
+  sources.at("n1").proxy.outdated = sources.at("n1").pooler.outdated = true;
+  const auto proposal = sources.propose();
+  CHECK(order_of(proposal) == std::vector<std::string>{"n1", "n0"});
+  CHECK(proposal.update->gives_place.empty());
+  CHECK(proposal.steps.at(1) == "restart HAProxy and PgBouncer, whose clients must reconnect: n1");
+}
+
 TEST_CASE("a standby may be away when its update had begun") {
   Sources sources;
   sources.offer_all("postgresql-15", kNew);

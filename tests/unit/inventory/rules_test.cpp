@@ -356,14 +356,7 @@ std::vector<Violation> about_access() {
        "rejects every client of Pgpool-II"},
       {"pool-hba-well-formed", pool("type: hostgssenc, address: all, method: md5"), "has the type"},
       {"pool-hba-well-formed", pool("type: host, address: all, method: gss"), "has the method"},
-      {"hba-behind-haproxy",
-       with("    pgmahout_haproxy: true\n    pgmahout_postgresql_hba: [{type: host, database: all, "
-            "user: all, address: 127.0.0.0/8, method: trust}]\n"),
-       "lets every client of HAProxy in without a password"},
-      {"hba-behind-haproxy",
-       with("    pgmahout_haproxy: true\n    pgmahout_postgresql_hba: [{type: host, database: all, "
-            "user: all, address: 10.0.0.7/32, method: reject}]\n"),
-       "cannot reject clients of HAProxy"},
+      {"pool-or-proxy", with("    pgmahout_pgpool_networks: none\n"), "leaves clients no port"},
       {"distinct-ports", with("    pgmahout_haproxy: true\n    pgmahout_write_port: 9999\n"),
        "9999 is the port of pgmahout_pgpool_port too"},
       {"hba-trusts-few", hba("type: host, address: 0.0.0.0/0, method: trust"), "lets everybody in"},
@@ -540,8 +533,9 @@ TEST_CASE("each rule, broken alone, is reported alone, with position, node or ke
 }
 
 TEST_CASE("every rule that refuses has a violation above") {
-  std::set<std::string_view> tested{"maintained", "heartbeat-works", "distinct-priorities",
-                                    "room-beside-data"};  // they only warn
+  std::set<std::string_view> tested{
+      "maintained",       "heartbeat-works",         "distinct-priorities",
+      "room-beside-data", "hba-client-certificates", "pool-new-sessions"};  // they only warn
   const auto all = violations();
   for (const auto& violation : all) tested.insert(violation.rule);
   std::set<std::string_view> known;
@@ -558,6 +552,19 @@ TEST_CASE("the good inventory breaks no rule and warns of nothing") {
   const auto loaded = load_sample({});
   REQUIRE(loaded.has_value());
   CHECK(loaded->warnings.empty());
+}
+
+TEST_CASE("an access rule that cannot hold gets a warning") {
+  const auto warning = [](const std::string& variables) {
+    const auto loaded = load_sample(with(variables));
+    REQUIRE(loaded.has_value());
+    REQUIRE(loaded->warnings.size() == 1);
+    return loaded->warnings.front();
+  };
+  CHECK(warning("    pgmahout_postgresql_hba: [{type: hostssl, database: all, user: app, "
+                "address: all, method: cert}]\n")
+            .contains("pgmahout_tls_client_ca"));
+  CHECK(warning("    pgmahout_pgpool_settings: {connection_cache: on}\n").contains("reuses"));
 }
 
 TEST_CASE("settings within the rules of replication and fencing are accepted") {

@@ -140,7 +140,7 @@ class Cluster:
         end = time.monotonic() + patience
         while True:
             report = self.verify()
-            if report.exit_code == 0 and set(report.having("ok")) >= set(report.verdicts) - {"node.holes"}:
+            if report.exit_code == 0 and set(report.having("ok")) >= set(report.verdicts) - {"node.holes", "node.helper_holes"}:
                 return
             if time.monotonic() > end:
                 raise TestError(f"not healthy again: {report.bad()[:600]}")

@@ -3,6 +3,7 @@
 #include "controller/agent/ask_agents.hpp"
 #include "controller/agent/today.hpp"
 #include "controller/decide/verify/heartbeat.hpp"
+#include "controller/decide/verify/logins.hpp"
 #include "model/entrance.hpp"
 #include "model/json.hpp"
 #include "model/stack.hpp"
@@ -37,7 +38,8 @@ void add_vip_logins(const model::Cluster& cluster, const Node& node,
   add(cluster.postgresql.superuser, cluster.postgresql.superuser_password);
   add(cluster.pgpool.user, cluster.pgpool.password);
   for (const model::DatabaseUser& user : cluster.postgresql.users)
-    if (!user.password.empty()) add(user.name, user.password);
+    if (!user.password.empty() && decide::is_tried_by_password(cluster, user.name))
+      add(user.name, user.password);
   request.logins.push_back({LoginKind::wrong_password, cluster.pgpool.user, host, port,
                             model::Secret("not the password of anybody")});
   if (!cluster.entrance.address.empty())

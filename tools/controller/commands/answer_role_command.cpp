@@ -11,6 +11,7 @@
 #include "controller/observe/role_facts.hpp"
 #include "model/description.hpp"
 #include "model/json.hpp"
+#include "render/client_ports.hpp"
 
 // The roles collect facts and act; their decisions are made here. The action pgmahout_decide sends
 // a question's facts as JSON, with "nodes": [{"name", "value"}] for a variable of every node.
@@ -36,8 +37,13 @@ RoleJson deployed_members(const RoleJson& nodes, const std::vector<std::string>&
   return members;
 }
 
-RoleJson firewall_json(const decide::FirewallPorts& ports) {
-  return {{"tcp", ports.tcp},
+RoleJson firewall_json(const model::SiteRun& run) {
+  const auto ports = decide::firewall_ports(run);
+  RoleJson clients = RoleJson::array();
+  for (const auto& [port, networks] : render::networks_by_client_port(run.cluster))
+    clients.push_back({{"port", port}, {"networks", networks}});
+  return {{"clients", clients},
+          {"tcp", ports.tcp},
           {"udp", ports.udp},
           {"internal_tcp", ports.internal_tcp},
           {"internal_udp", ports.internal_udp},
@@ -68,7 +74,7 @@ RoleAnswer answer_state(const RoleJson& given) {
                   {"primaries", plan->writers},
                   {"missing", plan->missing},
                   {"narrows", plan->narrows},
-                  {"ports", firewall_json(decide::firewall_ports(run))},
+                  {"ports", firewall_json(run)},
                   {"known", deployed_members(given["nodes"], plan->holders)}};
 }
 

@@ -8,6 +8,7 @@
 #include "controller/inventory/load.hpp"
 #include "inventory_options.hpp"
 #include "render/manifest.hpp"
+#include "render/proxied_access.hpp"
 #include "render_manifests.hpp"
 
 namespace pgmahout::cli {
@@ -102,6 +103,8 @@ ExitCode render_cluster(const RenderOptions& options) {
   if (!options.load.facts) mark_unknown(loaded->cluster);
   auto hosts = render::render_hosts(loaded->cluster, options.host);
   if (!hosts) return refuse({hosts.error()});
+  for (const auto& sentence : render::shut_out_clients(loaded->cluster))
+    std::cerr << "pgmahout: " << sentence << "\n";
   // Only the facts show which servers already have a usable certificate.
   if (options.load.facts)
     if (const auto renewed = act::renew_certificates(loaded->cluster, *hosts, std::time(nullptr));

@@ -125,7 +125,7 @@ void add_users(const FoundServer& found, const AdoptionRequest& request,
   if (!left_out.empty())
     adopted.notes.push_back(joined(left_out) +
                             ": can connect directly to the servers as before; to connect through "
-                            "the virtual IP, add the password to pgmahout_users");
+                            "Pgpool-II, add the password to pgmahout_users");
 }
 
 void add_rules(const FoundServer& found, model::AdoptedServer& adopted) {
@@ -137,8 +137,7 @@ void add_rules(const FoundServer& found, model::AdoptedServer& adopted) {
   if (std::cmp_less(adopted.pool_rules.size(), std::ranges::count_if(found.rules, is_remote)))
     adopted.notes.emplace_back(
         "some pg_hba.conf rules cannot be carried over to Pgpool-II (groups, host names, TLS, "
-        "methods without a password): review pgmahout_pool_hba, which controls access through the "
-        "virtual IP");
+        "methods without a password): review pgmahout_pool_hba, which controls access at its port");
 }
 
 int number_in(const std::string& text) { return model::leading_number<int>(text).value_or(0); }

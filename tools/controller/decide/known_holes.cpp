@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace pgmahout::decide {
 
@@ -13,8 +14,8 @@ namespace {
 using model::Version;
 
 // When the table was last compared with its sources, and the same as days since 1970.
-constexpr std::string_view kCompared = "2026-12-20";
-constexpr std::int64_t kComparedDay = 20807;
+constexpr std::string_view kCompared = "2027-01-04";
+constexpr std::int64_t kComparedDay = 20822;
 constexpr std::int64_t kOldAfterDays = 180;
 
 // https://jvn.jp/en/jp/JVN22475874/ and https://pgpool.net/news/2026-09-29/
@@ -30,7 +31,25 @@ constexpr std::array<std::string_view, 1> kPostgresqlNames{"CVE-2026-6460"};
 constexpr std::array<Version, 5> kPostgresqlRepaired{
     {{14, 25}, {15, 20}, {16, 16}, {17, 12}, {18, 7}}};
 
-constexpr std::array<KnownHole, 2> kKnownHoles{{
+// https://www.pgbouncer.org/changelog.html, for 1.26.0 and 1.26.1. The crash of 1.18 has no CVE, so
+// no changelog closes it.
+constexpr std::array<std::string_view, 3> kPgbouncerNames{"CVE-2026-6668", "CVE-2026-19888",
+                                                          "CVE-2026-107350"};
+constexpr std::array<Version, 1> kPgbouncerRepaired{{{1, 26, 1}}};
+constexpr std::array<std::string_view, 1> kCancelNames{"no CVE"};
+constexpr std::array<Version, 1> kCancelRepaired{{{1, 21, 0}}};
+
+// Debian's changelog of haproxy 3.2.20-1.
+constexpr std::array<std::string_view, 1> kHaproxyNames{"CVE-2026-55204"};
+constexpr std::array<Version, 1> kHaproxyRepaired{{{3, 2, 20}}};
+
+// https://github.com/etcd-io/etcd/security/advisories/GHSA-6vch-q96h-7gc3. The other holes of that
+// year are in etcd's own users and roles, which we do not use.
+constexpr std::array<std::string_view, 1> kEtcdNames{"CVE-2026-73500"};
+constexpr std::array<Version, 3> kEtcdRepaired{{{3, 5, 33}, {3, 6, 14}, {3, 7, 1}}};
+
+// Patroni's release notes name no hole of a release that we accept.
+constexpr std::array<KnownHole, 6> kKnownHoles{{
     {.program = Program::postgresql,
      .published = "2026-11-12",
      .names = kPostgresqlNames,
@@ -42,12 +61,43 @@ constexpr std::array<KnownHole, 2> kKnownHoles{{
      .names = kPgpoolNames,
      .harm = "a logged-in user can run programs as Pgpool-II's user, and anybody at the watchdog's "
              "port can end the watchdog or make another node the leader",
-     .limit = "until then the closed internal ports keep all but the nodes from the watchdog",
+     .limit = "until then pgmahout_pgpool_networks: none keeps clients off it, and the closed "
+              "internal ports keep all but the nodes from the watchdog",
      .repaired = kPgpoolRepaired},
+    {.program = Program::pgbouncer,
+     .published = "2026-10-14",
+     .names = kPgbouncerNames,
+     .harm = "a client without a password can end or hang it, and one with the password of its "
+             "lookup can log in as any role",
+     .limit = "until then keep pgmahout_client_networks narrow",
+     .repaired = kPgbouncerRepaired},
+    {.program = Program::pgbouncer,
+     .published = "2023-10-16",
+     .names = kCancelNames,
+     .harm = "a client that cancels a query and does not wait for the answer ends it",
+     .limit = "drivers that are built on libpq wait",
+     .repaired = kCancelRepaired,
+     .since = {1, 18, 0}},
+    {.program = Program::haproxy,
+     .published = "2026-06-26",
+     .names = kHaproxyNames,
+     .harm = "a client of HTTP/2 can end it",
+     .limit = "HTTP/2 is switched off",
+     .repaired = kHaproxyRepaired,
+     .exposure = Exposure::nobody},
+    {.program = Program::etcd,
+     .published = "2026-07-23",
+     .names = kEtcdNames,
+     .harm = "anybody at its ports can use up its memory",
+     .limit = "the closed internal ports keep all but the nodes from them",
+     .repaired = kEtcdRepaired,
+     .exposure = Exposure::nodes},
 }};
 
 std::string_view program_name(Program program) {
-  return program == Program::postgresql ? "PostgreSQL" : "Pgpool-II";
+  constexpr std::array kProgramNames{"PostgreSQL", "Pgpool-II", "PgBouncer",
+                                     "HAProxy",    "Patroni",   "etcd"};
+  return kProgramNames.at(std::to_underlying(program));
 }
 
 // "15.20-0+deb12u1", "1:4.3.5", "18.6 (Debian 18.6-1)": the numbers in front, without the epoch.
@@ -66,10 +116,11 @@ Version leading_version(std::string_view text) {
   return {numbers[0], numbers[1], numbers[2]};
 }
 
-// A release series is one number for PostgreSQL, and two for Pgpool-II.
+// A release series is one number for PostgreSQL and PgBouncer, and two for the others.
 bool same_series(Program program, const Version& one, const Version& other) {
   return one.major_number == other.major_number &&
-         (program == Program::postgresql || one.minor_number == other.minor_number);
+         (program == Program::postgresql || program == Program::pgbouncer ||
+          one.minor_number == other.minor_number);
 }
 
 std::string where_repaired(const KnownHole& hole, const Version& version) {
@@ -82,16 +133,17 @@ std::string where_repaired(const KnownHole& hole, const Version& version) {
 bool is_open(const KnownHole& hole, const Version& version) {
   const auto series = std::ranges::find_if(
       hole.repaired, [&](const Version& each) { return same_series(hole.program, each, version); });
-  return version < (series == hole.repaired.end() ? hole.repaired.front() : *series);
+  return version >= hole.since &&
+         version < (series == hole.repaired.end() ? hole.repaired.front() : *series);
 }
 
 }  // namespace
 
 std::span<const KnownHole> known_holes() { return kKnownHoles; }
 
-std::vector<std::string> open_holes(Program program, std::string_view text,
-                                    const std::vector<std::string>& in_changelog) {
-  std::vector<std::string> open;
+std::vector<OpenHole> open_holes(Program program, std::string_view text,
+                                 const std::vector<std::string>& in_changelog) {
+  std::vector<OpenHole> open;
   const Version version = leading_version(text);
   if (version == Version{}) return open;
   for (const KnownHole& hole : kKnownHoles) {
@@ -101,11 +153,17 @@ std::vector<std::string> open_holes(Program program, std::string_view text,
       return std::ranges::find(in_changelog, name) != in_changelog.end();
     });
     if (names.empty()) continue;
-    open.push_back(fmt::format("{} {}: {} ({}, published {}); {}; {}", program_name(program),
-                               text.substr(0, text.find(' ')), hole.harm, fmt::join(names, ", "),
-                               hole.published, where_repaired(hole, version), hole.limit));
+    open.push_back({fmt::format("{} {}: {} ({}, published {}); {}; {}", program_name(program),
+                                text.substr(0, text.find(' ')), hole.harm, fmt::join(names, ", "),
+                                hole.published, where_repaired(hole, version), hole.limit),
+                    hole.exposure});
   }
   return open;
+}
+
+Exposure exposure_in(const model::Cluster& cluster, Program program, const OpenHole& hole) {
+  return program == Program::pgpool && cluster.pgpool.is_for_nodes_only ? Exposure::nodes
+                                                                        : hole.exposure;
 }
 
 std::string age_of_holes(std::int64_t today) {

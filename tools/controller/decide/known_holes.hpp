@@ -6,12 +6,16 @@
 #include <string_view>
 #include <vector>
 
+#include "model/cluster.hpp"
 #include "model/version.hpp"
 
 namespace pgmahout::decide {
 
 /// The programs whose security holes are tracked.
-enum class Program : std::uint8_t { postgresql, pgpool };
+enum class Program : std::uint8_t { postgresql, pgpool, pgbouncer, haproxy, patroni, etcd };
+
+/// Who can use a hole, as we configure the program.
+enum class Exposure : std::uint8_t { clients, nodes, nobody };
 
 /// A published security hole, or several that the same releases repair.
 struct KnownHole {
@@ -21,15 +25,26 @@ struct KnownHole {
   std::string_view harm;                     ///< what an attacker can do
   std::string_view limit;                    ///< what keeps the harm small until it is repaired
   std::span<const model::Version> repaired;  ///< the first release of each series without it
+  model::Version since = {};                 ///< the first release with it
+  Exposure exposure = Exposure::clients;
+};
+
+struct OpenHole {
+  std::string text;
+  Exposure exposure = Exposure::clients;
 };
 
 /// The table, which known_holes.cpp holds together with its sources.
 [[nodiscard]] std::span<const KnownHole> known_holes();
 
-/// One sentence for each hole that is open in that version. Distributions fix a package without
+/// Each hole that is open in that version. Distributions fix a package without
 /// changing the version, so a hole counts as closed if the changelog has all its names.
-[[nodiscard]] std::vector<std::string> open_holes(Program program, std::string_view version,
-                                                  const std::vector<std::string>& in_changelog);
+[[nodiscard]] std::vector<OpenHole> open_holes(Program program, std::string_view version,
+                                               const std::vector<std::string>& in_changelog);
+
+/// A Pgpool-II without clients is exposed to the nodes only.
+[[nodiscard]] Exposure exposure_in(const model::Cluster& cluster, Program program,
+                                   const OpenHole& hole);
 
 /// A warning if the table is old on that day (days since 1970); else empty.
 [[nodiscard]] std::string age_of_holes(std::int64_t today);

@@ -54,6 +54,8 @@ struct NewInventory {
   Repository repository = Repository::pgdg;
   std::string pgpool_version = "4.7";
   bool has_monitoring = true;
+  bool pgpool_has_hole = false;  ///< so clients are kept off it
+  bool pgbouncer_crashes = false;
   std::vector<std::string> cautions;     ///< about the choice of packages
   std::optional<AdoptedServer> adopted;  ///< nullopt: a new server is created
   std::optional<NewProxmox> proxmox;     ///< nullopt: the machines exist

@@ -22,7 +22,9 @@ struct Platform {
   Maturity maturity = Maturity::untested;
   std::string_view postgresql;  ///< of the system's own packages, if they are tested
   std::string_view pgpool;
-  bool has_patroni = false;  ///< of a version that works
+  bool has_patroni = false;        ///< of a version that works
+  bool pgpool_has_hole = false;    ///< one of decide::known_holes(), which a client can reach
+  bool pgbouncer_crashes = false;  ///< likewise
 };
 
 /// The system of nodes that do not all run the same one.
@@ -44,6 +46,8 @@ struct Combination {
   std::string postgresql;  ///< major version
   std::string pgpool;      ///< branch
   bool ipv6 = false;
+  bool pgpool_has_hole = false;  ///< as in Platform; pgdg has the newest releases
+  bool pgbouncer_crashes = false;
 };
 
 /// Completes a wish, whose system and PostgreSQL may be empty. The result is a tested combination

@@ -43,6 +43,8 @@ struct PackageReport {
   ServicePackages postgresql;
   ServicePackages arbiter;  ///< Pgpool-II, or etcd
   ServicePackages pgmahout;
+  ServicePackages proxy;
+  ServicePackages pooler;
   bool whole = false;  ///< the query ran to completion
 };
 
@@ -63,6 +65,8 @@ struct NodeUpdate {
   bool postgresql = false;
   bool arbiter = false;
   bool pgmahout = false;
+  bool proxy = false;
+  bool pooler = false;
 };
 
 /// New packages for a cluster: the nodes in their order, the primary last.

@@ -52,6 +52,8 @@ void read_change(PackageReport& packages, PackageText line) {
 model::ServicePackages* service_of(PackageReport& packages, PackageText name) {
   if (name == "postgresql") return &packages.postgresql;
   if (name == "arbiter") return &packages.arbiter;
+  if (name == "haproxy") return &packages.proxy;
+  if (name == "pgbouncer") return &packages.pooler;
   return name == "pgmahout" ? &packages.pgmahout : nullptr;
 }
 
@@ -115,10 +117,12 @@ constexpr std::array kPackageKeys{
 
 ports::Command package_question(const model::Cluster& cluster, const model::Node& node) {
   const auto layout = model::layout_of(cluster, node);
-  return root_script(std::string(scripts::describe_packages()),
-                     {std::to_string(cluster.postgresql.version.major_number),
-                      layout.postgresql_service, layout.arbiter_service, layout.guard_service,
-                      layout.heal_service, model::traits_of(cluster).package});
+  return root_script(
+      std::string(scripts::describe_packages()),
+      {std::to_string(cluster.postgresql.version.major_number), layout.postgresql_service,
+       layout.arbiter_service, layout.guard_service, layout.heal_service,
+       model::traits_of(cluster).package, cluster.proxy.wanted ? layout.proxy_service : "-",
+       cluster.pooler.wanted ? layout.pooler_service : "-"});
 }
 
 PackageReport read_package_report(std::string_view output) {

@@ -77,6 +77,8 @@ std::vector<std::string> restarts_of(const model::Update& update, const model::N
   if (node.postgresql) services.emplace_back("postgresql");
   if (node.arbiter) services.push_back(update.arbiter);
   if (node.pgmahout) services.emplace_back("pgmahout");
+  if (node.proxy) services.emplace_back("haproxy");
+  if (node.pooler) services.emplace_back("pgbouncer");
   return services;
 }
 

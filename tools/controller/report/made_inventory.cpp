@@ -49,6 +49,20 @@ std::string adopted_text(const model::NewInventory& asked) {
          list_of("Notes:", asked.adopted->notes);
 }
 
+std::string closed_ports_text(const model::NewInventory& asked) {
+  std::vector<std::string> lines;
+  if (asked.pgpool_has_hole)
+    lines.insert(lines.end(),
+                 {"9999: this system's Pgpool-II has a security hole. To open it all the same,",
+                  "      name the clients' networks in pgmahout_pgpool_networks."});
+  if (asked.pgbouncer_crashes)
+    lines.insert(lines.end(),
+                 {"6432: this system's PgBouncer crashes when some drivers cancel a query. To use",
+                  "      it all the same, set pgmahout_pgbouncer: true."});
+  return list_of("\nClients use port 5000. These are closed, in group_vars/postgres/ports.yml:",
+                 lines);
+}
+
 std::string advice_on_the_vault(const model::MadeInventory& made) {
   if (!made.vault_password_is_new)
     return "All secrets of the cluster are new and stored in the vault: "
@@ -71,7 +85,7 @@ std::string made_inventory_text(const model::MadeInventory& made) {
       (asked.nodes.back().witness ? " with the witness " + asked.nodes.back().name : "") +
       (asked.vip.empty() ? "" : ", virtual IP " + asked.vip) + " in " + asked.network + "\n";
   for (const auto& file : made.files) text += "  " + file + "\n";
-  text += adopted_text(asked);
+  text += adopted_text(asked) + closed_ports_text(asked);
   text += "\n" + advice_on_the_vault(made) + "\nNext:\n";
   for (const auto& command : next_commands(made)) text += "  " + command + "\n";
   return text + "pgmahout also accepts --vault-password-file instead of the variable.\n";

@@ -1,19 +1,22 @@
 #!/bin/sh
 # Arguments: PostgreSQL's major version, then the units of PostgreSQL, the arbiter, the guard and
-# the repair service, then the manager's package. It prints one "key=value" per line.
+# the repair service, then the manager's package, then the units of HAProxy and PgBouncer, or "-" for one
+# that is not ours. It prints one "key=value" per line.
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
-major=$1 manager=$6
+major=$1 manager=$6 proxy=$7 pooler=$8
 say() { printf '%s=%s\n' "$1" "$(printf '%s' "$2" | tr '\n\t' '  ')"; }
 
-# The installed packages of PostgreSQL, its extensions, the cluster manager and pgmahout. A Patroni or
-# etcd beside the other stack is not ours.
+# The installed packages of PostgreSQL, its extensions, the cluster manager, the proxies and pgmahout.
+# A Patroni or etcd beside the other stack is not ours.
 installed() {
   dpkg-query -W -f '${db:Status-Abbrev} ${Package} ${Version}\n' | while read -r state name version; do
     case $name in
       "postgresql-$major" | "postgresql-$major-"* | "postgresql-"*"-$major" | postgresql-common | \
         postgresql-client-common | libpq5 | pgpool2 | libpgpool* | pgmahout | pgmahout-node) ;;
       patroni | etcd-server | etcd-client) [ "$manager" = patroni ] || continue ;;
+      haproxy) [ "$proxy" != - ] || continue ;;
+      pgbouncer) [ "$pooler" != - ] || continue ;;
       *) continue ;;
     esac
     case $state in ?n | ?c) continue ;; esac
@@ -41,6 +44,8 @@ service() {
   say runs "$1"
   files=$({
     readlink "/proc/$pid/exe"
+    # After a reload the old workers keep their clients.
+    [ "$1" != haproxy ] || for each in $(ps -o pid= --ppid "$pid"); do readlink "/proc/$each/exe"; done
     sed -n 's/^[^ ]* ..x[^ ]* [^ ]* [^ ]* [^ ]* *\(\/usr\/.*\)/\1/p' "/proc/$pid/maps"
   } | sort -u)
   # One call for all files, because each call is slow.
@@ -49,6 +54,7 @@ service() {
     package=${package%%:*}
     case $1:$package in
       postgresql:postgresql-* | arbiter:pgpool2 | arbiter:libpgpool* | arbiter:etcd-* | pgmahout:pgmahout*) ;;
+      haproxy:haproxy | pgbouncer:pgbouncer) ;;
       *) continue ;;
     esac
     say uses "$1 $package"
@@ -98,6 +104,8 @@ main() {
     service arbiter "$3"
     service pgmahout "$4"
     service pgmahout "$5"
+    [ "$proxy" = - ] || service haproxy "$proxy"
+    [ "$pooler" = - ] || service pgbouncer "$pooler"
     free_space /usr
     free_space /var/cache/apt
     changes

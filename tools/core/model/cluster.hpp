@@ -59,6 +59,7 @@ struct Tls {
   std::string authorities;  ///< trusted CAs as PEM, the signing CA first
   Secret authority_key;     ///< of the first CA; empty: certificates are supplied or self-signed
   std::vector<std::string> names;  ///< further names and addresses that clients use
+  std::string client_authorities;  ///< CAs of the clients' certificates as PEM; empty: none
 };
 
 /// The user's overrides of the guard's timers, in milliseconds; 0: the profile's value. See
@@ -153,6 +154,11 @@ struct Extension {
 /// settings are ours.
 inline constexpr const char* kNodeRole = "pgmahout_node";
 
+/// pg_hba.conf cannot name an attribute. So pgmahout-heal keeps all superusers in the first group,
+/// and all other roles with REPLICATION in the second.
+inline constexpr const char* kSuperusersGroup = "pgmahout_superusers";
+inline constexpr const char* kReplicatorsGroup = "pgmahout_replicators";
+
 /// The PostgreSQL configuration of all nodes. Only the fields of Node differ between them.
 struct Postgresql {
   Version version{15, 0, 0};
@@ -193,9 +199,11 @@ struct Pgpool {
   Secret password_key;  ///< what .pgpoolkey holds: encrypts the AES entries of pool_passwd
   int num_init_children = 32;
   int max_pool = 2;
-  bool balance_reads = true;       ///< send reads to standbys too, which may lag
-  Parameters settings;             ///< user-defined; they override ours
-  std::vector<HbaRule> hba_rules;  ///< user-defined, after ours in pool_hba.conf
+  bool balance_reads = true;          ///< send reads to standbys too, which may lag
+  Parameters settings;                ///< user-defined; they override ours
+  std::vector<HbaRule> hba_rules;     ///< user-defined, after ours in pool_hba.conf
+  std::vector<std::string> networks;  ///< of its clients; empty: as the rules say
+  bool is_for_nodes_only = false;
 };
 
 /// Patroni on every node, and etcd on the first three or five.

@@ -101,6 +101,8 @@ void stored_fields(Pgpool& pgpool, auto& visit) {
   visit("max_pool", pgpool.max_pool);
   visit("settings", pgpool.settings);
   visit("hba_rules", pgpool.hba_rules);
+  visit.optional("networks", pgpool.networks, !pgpool.networks.empty());
+  visit.optional("for_nodes_only", pgpool.is_for_nodes_only, pgpool.is_for_nodes_only);
 }
 
 void stored_fields(Proxy& proxy, auto& visit) {

@@ -150,6 +150,8 @@ struct NodeInspection {
   std::vector<FileState> files;  ///< of the expectation and the layout, our executables
   std::map<std::string, std::string> pool_passwords;  ///< user: AES, TEXT, md5, other
   std::vector<std::string> repaired;  ///< vulnerabilities fixed according to the changelogs
+  std::map<std::string, std::string> packages;  ///< the versions of the helpers, by package
+  std::vector<std::string> replaced;            ///< "process 812: /usr/sbin/pgbouncer"
   /// Whether the firewall rules for the internal ports are loaded; nullopt if the node has none.
   std::optional<bool> internal_ports_closed;
   Equipment equipment;

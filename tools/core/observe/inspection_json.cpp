@@ -51,6 +51,8 @@ void each_later_inspected_part(Inspection& node, const Visit& visit) {
   visit("ports", node.ports);
   visit("internal_ports_closed", node.internal_ports_closed);
   visit("equipment", node.equipment);
+  visit("packages", node.packages);
+  visit("replaced", node.replaced);
 }
 
 // Gives read_part() a type for the answer of "inspect".

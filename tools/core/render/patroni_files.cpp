@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "model/lower_case.hpp"
+#include "model/quoted_name.hpp"
 #include "model/server_certificate.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
@@ -18,6 +19,7 @@ using nlohmann::json;
 
 constexpr const char* kEtcdCertificateFile = "/etcd.pem";
 constexpr const char* kServerScript = "/patroni_server";
+constexpr const char* kControlScript = "/patroni_control";
 constexpr const char* kBaseFile = "/patroni_base.conf";
 
 // Patroni passes these on the server's command line, where they win over postgresql.conf.
@@ -54,7 +56,8 @@ json patroni_server(const Subject& subject) {
           {"connect_address", place(node.address, cluster.postgresql.port)},
           {"data_dir", cluster.postgresql.data_directory},
           {"bin_dir", layout.postgresql_bin},
-          {"bin_name", {{"postgres", layout.etc + kServerScript}}},
+          {"bin_name",
+           {{"postgres", layout.etc + kServerScript}, {"pg_ctl", layout.etc + kControlScript}}},
           {"config_dir", layout.postgresql_conf},
           {"config_base_name", "patroni"},
           {"custom_conf", layout.postgresql_conf + kBaseFile},
@@ -107,6 +110,30 @@ json patroni_configuration(const Subject& subject) {
   return configuration;
 }
 
+// As they stand between the quotes of a parameter, each after a comma.
+model::Result<std::string> other_confirmers(const Subject& subject) {
+  std::string names;
+  for (const auto& node : subject.cluster.servers())
+    if (node.id != subject.node.id && subject.cluster.confirms(node))
+      names += ", " + model::quoted_name(node.name);
+  const auto value = quote_postgresql(names);
+  return value ? quote_sh(value->substr(1, value->size() - 2)) : value;
+}
+
+model::Result<RenderedFile> control_script(const Subject& subject) {
+  const auto& [cluster, node, layout] = subject;
+  const auto names = other_confirmers(subject);
+  if (!names) return std::unexpected(names.error());
+  TemplateData data;
+  data.set("file", layout.postgresql_conf + "/patroni.conf");
+  data.set("names", *names);
+  data.set("confirmations", std::to_string(cluster.replication.confirmations));
+  data.set("pg_ctl", layout.postgresql_bin + "/pg_ctl");
+  return RenderedFile{.destination = layout.etc + kControlScript,
+                      .mode = "0755",
+                      .content = fill("patroni_control", data)};
+}
+
 Files patroni_files(const Subject& subject) {
   const auto& [cluster, node, layout] = subject;
   const auto data_directory = quote_systemd_value(cluster.postgresql.data_directory);
@@ -114,8 +141,11 @@ Files patroni_files(const Subject& subject) {
   const auto name = quote_postgresql(node.name);
   for (const auto* word : {&data_directory, &archive, &name})
     if (!*word) return std::unexpected(word->error());
+  const auto control = control_script(subject);
+  if (!control) return std::unexpected(control.error());
   const std::string configuration = layout.etc + "/patroni.yml";
   TemplateData data;
+  data.set("control", control->destination);
   data.set("mounts", *data_directory + " " + *archive + " " + layout.state);
   data.set("guard", layout.libexec + "/guard");
   data.set("steps_down", layout.postgresql_socket + "/" + model::kStepsDownNote);
@@ -129,6 +159,7 @@ Files patroni_files(const Subject& subject) {
   data.set("node", *name);
   data.set("standby_names", layout.state + "/" + kStandbyNamesRecord);
   return std::vector<RenderedFile>{
+      *control,
       {.destination = layout.etc + kServerScript,
        .mode = "0755",
        .content = fill("patroni_server", data)},

@@ -4,6 +4,8 @@
 #include <array>
 
 #include "model/logical_slots.hpp"
+#include "model/private_value.hpp"
+#include "render/proxied_access.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
 #include "settings/address.hpp"
@@ -111,39 +113,45 @@ HbaBlock nodes(const model::Cluster& cluster, const Roles& role) {
   return block;
 }
 
-// After the user's rules, so that those may be stricter than the network as a whole.
-HbaBlock network(const model::Cluster& cluster, const std::string& superuser) {
-  HbaBlock block{.title = "Everybody else: from the cluster's network and the node itself",
-                 .lines = {}};
-  for (const auto& each : cluster.networks()) {
-    if (!cluster.postgresql.superuser_from_network)
-      block.lines.push_back({"host", "all", superuser, each, "reject", ""});
-    block.lines.push_back({"host", "all", "all", each, kScram, ""});
-  }
-  for (const auto& address : loopback_addresses())
-    block.lines.push_back({"host", "all", "all", address, kScram, ""});
-  return block;
-}
+std::string members_of(const char* group) { return std::string("+") + group; }
 
-HbaBlock pools(const model::Cluster& cluster) {
-  HbaBlock block{.title = "Everybody who comes through Pgpool-II: from the nodes", .lines = {}};
-  for (const auto& address : cluster_addresses(cluster))
-    block.lines.push_back({"host", "all", "all", address, kScram, ""});
+// After the user's rules, so that those may be stricter than the network as a whole. Pgpool-II's
+// clients come from the nodes, so only the superuser with a rule of its own logs in from there.
+HbaBlock network(const model::Cluster& cluster, const std::string& superuser) {
+  HbaBlock block = by_password(loopback_addresses());
+  block.title = "Everybody else: from the node itself and the networks";
+  if (has_local_rules(cluster)) block.lines.insert(block.lines.begin(), local_users());
+  if (!cluster.postgresql.superuser_from_network)
+    for (const auto& role : {superuser, members_of(model::kSuperusersGroup)})
+      block.lines.push_back({"host", "all", role, "all", "reject", ""});
+  for (auto& line : by_password(password_networks(cluster)).lines) block.lines.push_back(line);
   return block;
 }
 
 // The server cannot see the address of a client behind HAProxy. Such clients must not get the
-// access reserved for nodes, which a user's rule for localhost could otherwise grant.
+// access reserved for nodes, nor that of a user's rule for localhost.
 HbaBlock kept_from_proxy(const model::Cluster& cluster, const Roles& role) {
   HbaBlock block{.title = "Whoever comes through HAProxy is no node", .lines = {}};
-  if (!cluster.proxy.wanted) return block;
-  const std::string source = host_network(kProxySource);
-  if (!cluster.postgresql.superuser_from_network)
-    block.lines.push_back({"host", "all", role.superuser, source, "reject", ""});
-  block.lines.push_back({"host", "replication", "all", source, "reject", ""});
-  // Before the inventory's rules, which could lock all of PgBouncer's clients out with it.
-  if (cluster.pooler.wanted)
-    block.lines.push_back({"host", "all", model::kPoolerRole, source, kScram, ""});
+  const auto add = [&](const char* database, const std::string& user, const char* method) {
+    block.lines.push_back({"host", database, user, host_network(kProxySource), method, ""});
+  };
+  if (!cluster.postgresql.superuser_from_network) {
+    add("all", role.superuser, "reject");
+    add("all", members_of(model::kSuperusersGroup), "reject");
+  }
+  add("replication", "all", "reject");
+  // A session for logical replication may ask for physical replication too.
+  if (!model::decodes_wal(cluster)) add("all", members_of(model::kReplicatorsGroup), "reject");
+  // Before the inventory's rules, which could lock PgBouncer's lookup and the probes out.
+  if (cluster.pooler.wanted) add("all", model::kPoolerRole, kScram);
+  add("postgres,template1", role.pgpool, kScram);
+  return block;
+}
+
+HbaBlock clients_of_proxy(const model::Cluster& cluster, const std::vector<HbaLine>& clients) {
+  HbaBlock block{.title = "The clients of HAProxy: what holds in all parts of their networks",
+                 .lines = lines_of(behind_proxy(cluster, access_list(clients)).rules)};
+  for (auto& line : block.lines) line.address = host_network(kProxySource);
   return block;
 }
 
@@ -156,20 +164,28 @@ HbaBlock replica_in_kubernetes(const model::Cluster& cluster) {
   return block;
 }
 
-// An adopted server admits no client that it did not admit before. The exception is Pgpool-II: its
-// clients all come from the nodes' addresses, whatever the old rules say about those.
-Result<std::vector<HbaBlock>> of_users(const model::Cluster& cluster, const Roles& role) {
+// An adopted server admits no client that it did not admit before.
+Result<std::vector<HbaBlock>> of_users(const model::Cluster& cluster) {
+  const auto role = roles(cluster);
+  if (!role) return std::unexpected(role.error());
   const auto users = user_rules(cluster.postgresql.hba_rules, "pgmahout_postgresql_hba");
   if (!users) return std::unexpected(users.error());
-  const bool is_adopted = !cluster.adopt.empty();
-  HbaBlock ours = is_adopted ? pools(cluster) : network(cluster, role.superuser);
-  if (cluster.proxy.wanted)
-    ours.lines.push_back({"host", "all", "all", host_network(kProxySource), kScram, ""});
-  if (!is_adopted && has_local_rules(cluster)) ours.lines.insert(ours.lines.begin(), local_users());
-  const auto others = with_hashed_roles(ours, cluster);
+  if (!cluster.adopt.empty()) return std::vector{*users};
+  const auto others = with_hashed_roles(network(cluster, role->superuser), cluster);
   if (!others) return std::unexpected(others.error());
-  if (is_adopted) return std::vector{*others, *users};
   return std::vector{*users, *others};
+}
+
+// A session from a node may be Pgpool-II's, which has judged its client.
+Result<HbaBlock> pools_of_nodes(const model::Cluster& cluster, const char* title) {
+  HbaBlock block = by_password(cluster_addresses(cluster));
+  block.title = title;
+  return with_hashed_roles(block, cluster);
+}
+
+bool holds_secret(const std::vector<model::HbaRule>& rules) {
+  return std::ranges::any_of(
+      rules, [](const auto& rule) { return model::shown_options(rule.options) != rule.options; });
 }
 
 RenderedFile hba_file(const Subject& subject, const std::string& name, std::string content) {
@@ -288,47 +304,80 @@ const std::vector<std::string>& loopback_addresses() {
   return addresses;
 }
 
+std::vector<std::string> password_networks(const model::Cluster& cluster) {
+  auto networks = cluster.networks();
+  for (const auto& more :
+       {cluster.proxy.wanted ? client_networks(cluster) : networks, cluster.pgpool.networks})
+    for (const auto& each : more)
+      if (std::ranges::none_of(networks, [&](const std::string& known) {
+            return address_field(known).covers(address_field(each));
+          }))
+        networks.push_back(each);
+  return networks;
+}
+
+HbaBlock by_password(const std::vector<std::string>& networks) {
+  HbaBlock block;
+  for (const auto& each : networks)
+    block.lines.push_back(
+        {"host", "all", "all", each.contains('/') ? each : host_network(each), kScram, ""});
+  return block;
+}
+
+Result<std::vector<HbaLine>> rules_for_clients(const model::Cluster& cluster) {
+  const auto blocks = of_users(cluster);
+  if (!blocks) return std::unexpected(blocks.error());
+  std::vector<HbaLine> lines;
+  for (const auto& block : encrypted(*blocks, cluster))
+    lines.insert(lines.end(), block.lines.begin(), block.lines.end());
+  return lines;
+}
+
 Files pg_hba(const Subject& subject) {
   const auto& cluster = subject.cluster;
   const auto role = roles(cluster);
   if (!role) return std::unexpected(role.error());
-  auto blocks = of_users(cluster, *role);
-  if (!blocks) return std::unexpected(blocks.error());
-  blocks->insert(blocks->begin(),
-                 {local(cluster, *role), nodes(cluster, *role), kept_from_proxy(cluster, *role),
-                  replica_in_kubernetes(cluster)});
-  const auto data = hba_data(encrypted(*std::move(blocks), cluster));
+  const auto users = of_users(cluster);
+  const auto clients = rules_for_clients(cluster);
+  if (!users || !clients) return std::unexpected(users ? clients.error() : users.error());
+  const auto pools =
+      pools_of_nodes(cluster, "Everybody who comes through Pgpool-II: from the nodes");
   const auto map = ident(cluster, *role);
-  if (!map) return std::unexpected(map.error());
-  return std::vector{hba_file(subject, "pg_hba.conf", fill("pg_hba.conf", data)),
-                     hba_file(subject, "pg_ident.conf", *map)};
+  if (!pools || !map) return std::unexpected(pools ? map.error() : pools.error());
+  std::vector blocks{local(cluster, *role), nodes(cluster, *role), replica_in_kubernetes(cluster)};
+  if (cluster.proxy.wanted)
+    blocks.insert(blocks.end(),
+                  {kept_from_proxy(cluster, *role), clients_of_proxy(cluster, *clients)});
+  if (!cluster.adopt.empty()) blocks.push_back(*pools);
+  blocks.insert(blocks.end(), users->begin(), users->end());
+  auto rules = hba_file(subject, "pg_hba.conf",
+                        fill("pg_hba.conf", hba_data(encrypted(std::move(blocks), cluster))));
+  rules.secret = holds_secret(cluster.postgresql.hba_rules);
+  return std::vector{std::move(rules), hba_file(subject, "pg_ident.conf", *map)};
 }
 
 Files pool_hba(const Subject& subject) {
   const auto& cluster = subject.cluster;
-  const auto superuser = quote_hba(cluster.postgresql.superuser);
-  if (!superuser) return std::unexpected(superuser.error());
-  const auto users = user_rules(cluster.pgpool.hba_rules, "pgmahout_pool_hba");
-  if (!users) return std::unexpected(users.error());
-  HbaBlock own{.title = "The cluster's own connections: from the nodes, by address", .lines = {}};
-  for (const auto& address : cluster_addresses(cluster))
-    own.lines.push_back({"host", "all", "all", address, kScram, ""});
-  HbaBlock rest = cluster.adopt.empty() ? network(cluster, *superuser) : HbaBlock{own.title, {}};
-  rest.lines.insert(rest.lines.begin(), local_users());
-  std::vector<HbaBlock> blocks;
-  for (const HbaBlock& block : {own, *users, rest}) {
-    auto all = with_hashed_roles(block, cluster);
-    if (!all) return std::unexpected(all.error());
-    blocks.push_back(*std::move(all));
-  }
-  return std::vector{RenderedFile{
-      .stage = Stage::pgpool,
-      .destination = subject.layout.pgpool_conf + "/pool_hba.conf",
-      .owner = "root",
-      .group = subject.layout.pgpool_conf_group,
-      .mode = "0640",
-      .content = fill("pool_hba.conf", hba_data(encrypted(std::move(blocks), cluster))),
-      .on_change = OnChange::reload_pgpool}};
+  const auto server = rules_for_clients(cluster);
+  const auto clients =
+      server ? at_pgpool(cluster, access_list(*server)) : std::unexpected(server.error());
+  if (!clients) return std::unexpected(clients.error());
+  auto socket = user_rules(cluster.pgpool.hba_rules, "pgmahout_pool_hba").value_or(HbaBlock{});
+  std::erase_if(socket.lines, [](const HbaLine& line) { return line.type != "local"; });
+  socket.title = "The node's own users";
+  socket.lines.push_back(local_users());
+  const auto users = with_hashed_roles(socket, cluster);
+  const auto own = pools_of_nodes(cluster, "The nodes, by address");
+  if (!users || !own) return std::unexpected(users ? own.error() : users.error());
+  const auto blocks = encrypted({*users, *own, clients_of_pool(*clients)}, cluster);
+  return std::vector{RenderedFile{.stage = Stage::pgpool,
+                                  .destination = subject.layout.pgpool_conf + "/pool_hba.conf",
+                                  .owner = "root",
+                                  .group = subject.layout.pgpool_conf_group,
+                                  .mode = "0640",
+                                  .content = fill("pool_hba.conf", hba_data(blocks)),
+                                  .secret = holds_secret(cluster.pgpool.hba_rules),
+                                  .on_change = OnChange::reload_pgpool}};
 }
 
 }  // namespace pgmahout::render

@@ -48,6 +48,15 @@ struct HbaBlock {
 /// The networks whose clients may use HAProxy and PgBouncer.
 [[nodiscard]] std::vector<std::string> client_networks(const model::Cluster& cluster);
 
+/// The networks from which every role may log in with its password, unless the server was adopted.
+[[nodiscard]] std::vector<std::string> password_networks(const model::Cluster& cluster);
+
+/// Rules that admit every role from these networks or hosts.
+[[nodiscard]] HbaBlock by_password(const std::vector<std::string>& networks);
+
+/// The lines of pg_hba.conf that judge a client at the server's own port.
+[[nodiscard]] model::Result<std::vector<HbaLine>> rules_for_clients(const model::Cluster& cluster);
+
 /// 127.0.0.1/32 and ::1/128
 [[nodiscard]] const std::vector<std::string>& loopback_addresses();
 

@@ -133,9 +133,10 @@ Section pgpool_pools(const Subject& subject) {
           .parameters = {{"num_init_children", std::to_string(settings::num_init_children(
                                                    subject.cluster, subject.node))},
                          {"max_pool", std::to_string(pgpool.max_pool)},
-                         // With a lifetime every child would wake once a second to count it. Pooled
-                         // connections still close after five minutes.
+                         // With a lifetime every child would wake once a second to count it.
                          {"child_life_time", "0"},
+                         // The server judges a role and its rights only when a session begins.
+                         {"connection_cache", "off"},
                          {"connection_life_time", "300"},
                          {"load_balance_mode", pgpool.balance_reads ? "on" : "off"},
                          {"delay_threshold", "10000000"}}};

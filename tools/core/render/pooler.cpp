@@ -1,6 +1,6 @@
 #include <fmt/format.h>
 
-#include "render/pg_hba.hpp"
+#include "render/proxied_access.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
 #include "render/tls_files.hpp"
@@ -10,35 +10,32 @@ namespace pgmahout::render {
 
 namespace {
 
-// PostgreSQL sees only HAProxy, so PgBouncer itself must keep other networks out.
+// PostgreSQL sees only HAProxy, so PgBouncer itself must judge a client's address and encryption.
 model::Result<std::string> pooler_rules(const model::Cluster& cluster) {
-  auto sources = client_networks(cluster);
-  for (const auto& own : {cluster_addresses(cluster), loopback_addresses()})
-    sources.insert(sources.end(), own.begin(), own.end());
   HbaBlock lookup{.title = "The role that looks passwords up is no client", .lines = {}};
   for (const char* everybody : {"0.0.0.0/0", "::/0"})
     lookup.lines.push_back({"host", "all", model::kPoolerRole, everybody, "reject", ""});
-  HbaBlock clients{.title = "The client networks and the nodes", .lines = {}};
-  for (const auto& source : sources)
-    clients.lines.push_back({"host", "all", "all",
-                             source.contains('/') ? source : host_network(source), "scram-sha-256",
-                             ""});
-  const auto all = with_hashed_roles(clients, cluster);
-  if (!all) return std::unexpected(all.error());
-  return fill("pgbouncer_hba.conf", hba_data(encrypted({lookup, *all}, cluster)));
+  auto sources = cluster_addresses(cluster);
+  sources.insert(sources.end(), loopback_addresses().begin(), loopback_addresses().end());
+  auto nodes = with_hashed_roles(by_password(sources), cluster);
+  const auto server = rules_for_clients(cluster);
+  if (!nodes || !server) return std::unexpected(nodes ? server.error() : nodes.error());
+  nodes->title = "The nodes";
+  const auto clients = at_pooler(cluster, access_list(*server));
+  if (!clients) return std::unexpected(clients.error());
+  return fill("pgbouncer_hba.conf",
+              hba_data(encrypted({lookup, *nodes, clients_of_pool(*clients)}, cluster)));
 }
 
 TemplateData pooler_data(const Subject& subject) {
   const auto& [cluster, node, layout] = subject;
-  const auto size = settings::pooler_pool_size(cluster);
   TemplateData data;
   data.set("etc", layout.etc);
   data.set("port", std::to_string(cluster.pooler.port));
   data.set("write_port", std::to_string(cluster.proxy.write_port));
   data.set("socket", layout.pooler_socket);
   data.set("role", model::kPoolerRole);
-  data.set("pool_size", std::to_string(size));
-  data.set("database_size", std::to_string(size + settings::kLookupSessions));
+  data.set("pool_size", std::to_string(settings::pooler_pool_size(cluster)));
   data.set("encrypts", cluster.tls.mode != model::TlsMode::off);
   data.set("verifies", cluster.tls.mode == model::TlsMode::required);
   data.set("certificate", layout.tls + model::kPostgresqlCertificateFile);

@@ -1,7 +1,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "render/pg_hba.hpp"
+#include "render/proxied_access.hpp"
 #include "render/subject.hpp"
 #include "settings/timers.hpp"
 
@@ -48,6 +48,15 @@ std::chrono::seconds time_of_retries(const settings::Timers& timers) {
 std::string sources(const model::Cluster& cluster) {
   return fmt::format("127.0.0.0/8 ::1 {} {}", fmt::join(client_networks(cluster), " "),
                      fmt::join(cluster_addresses(cluster), " "));
+}
+
+model::Result<TemplateData> refused_clients(const model::Cluster& cluster) {
+  const auto server = rules_for_clients(cluster);
+  if (!server) return std::unexpected(server.error());
+  TemplateData list(TemplateData::type::list);
+  for (const auto& part : behind_proxy(cluster, access_list(*server)).refused)
+    list.push_back({"network", part.text});
+  return list;
 }
 
 // A server's own node may be the one whose guard is away, so all others stand in.
@@ -97,8 +106,11 @@ model::Result<std::string> configuration(const Subject& subject) {
   const auto& cluster = subject.cluster;
   const auto timers = settings::effective_timers(cluster);
   if (!timers) return std::unexpected(timers.error());
+  const auto refused = refused_clients(cluster);
+  if (!refused) return std::unexpected(refused.error());
   const auto number = [](auto value) { return fmt::format("{}", value); };
   TemplateData data;
+  data.set("refused", *refused);
   data.set("everywhere", is_ipv6(cluster.network) ? "[::]" : "0.0.0.0");
   data.set("both_families", is_ipv6(cluster.network));
   data.set("write_port", number(cluster.proxy.write_port));

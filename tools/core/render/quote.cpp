@@ -123,19 +123,25 @@ Result<std::string> quote_hba(std::string_view value) {
   return "\"" + escape(value, "\"", '"') + "\"";
 }
 
-Result<std::string> quote_hba_field(std::string_view field) {
-  std::string text;
+std::vector<std::string> hba_field_parts(std::string_view field) {
+  std::vector<std::string> parts;
   while (true) {
     const auto end = part_end(field);
-    const std::string_view part = field.substr(0, end);
+    parts.emplace_back(field.substr(0, end));
+    if (end == field.size()) return parts;
+    field.remove_prefix(end + 1);
+  }
+}
+
+Result<std::string> quote_hba_field(std::string_view field) {
+  std::string text;
+  for (const auto& part : hba_field_parts(field)) {
     const auto quoted =
         is_written_as_token(part) && !part.empty() ? Result<std::string>(part) : quote_hba(part);
     if (!quoted) return quoted;
-    text += *quoted;
-    if (end == field.size()) return text;
-    text += ',';
-    field.remove_prefix(end + 1);
+    text += (text.empty() ? "" : ",") + *quoted;
   }
+  return text;
 }
 
 Result<std::string> quote_pgpass(std::string_view value) {

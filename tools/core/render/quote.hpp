@@ -2,6 +2,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/error.hpp"
 
@@ -22,6 +23,9 @@ namespace pgmahout::render {
 /// unless it is plain, so that a role named "all" is not the keyword. NUL and newlines cannot be
 /// written.
 [[nodiscard]] model::Result<std::string> quote_hba(std::string_view value);
+
+/// The parts of a field of pg_hba.conf between its commas, with their quotes.
+[[nodiscard]] std::vector<std::string> hba_field_parts(std::string_view field);
 
 /// A field of pg_hba.conf as a person writes it: a list separated by commas, where keywords (all,
 /// samenet, replication ...) and the marks + @ / keep their meaning and parts that are already in

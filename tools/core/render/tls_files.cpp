@@ -10,6 +10,8 @@ namespace pgmahout::render {
 
 namespace {
 
+constexpr const char* kClientAuthoritiesFile = "/client-ca.crt";
+
 // All or nothing: with the user's certificate and our key the server would not start.
 bool user_configures_tls(const model::Parameters& settings) {
   constexpr std::array<std::string_view, 5> kTheirs{"ssl", "ssl_cert_file", "ssl_key_file",
@@ -39,9 +41,12 @@ bool pgpool_has_our_certificate(const model::Cluster& cluster) {
 
 Section postgresql_tls(const Subject& subject) {
   Section section{.title = "Encryption", .note = "", .parameters = {}};
+  if (!subject.cluster.tls.client_authorities.empty())
+    section.parameters = {{"ssl_ca_file", subject.layout.tls + kClientAuthoritiesFile}};
   if (!postgresql_has_our_certificate(subject.cluster)) return section;
   const std::string file = subject.layout.tls + model::kPostgresqlCertificateFile;
-  section.parameters = {{"ssl", "on"}, {"ssl_cert_file", file}, {"ssl_key_file", file}};
+  section.parameters.insert(section.parameters.begin(),
+                            {{"ssl", "on"}, {"ssl_cert_file", file}, {"ssl_key_file", file}});
   return section;
 }
 
@@ -86,6 +91,11 @@ Files certificates(const Subject& subject) {
     files.push_back({.stage = Stage::node,
                      .destination = layout.tls + model::kAuthoritiesFile,
                      .content = cluster.tls.authorities});
+  if (!cluster.tls.client_authorities.empty() && node.has_server())
+    files.push_back({.stage = Stage::postgresql,
+                     .destination = layout.tls + kClientAuthoritiesFile,
+                     .content = cluster.tls.client_authorities,
+                     .on_change = OnChange::reload_postgresql});
   if (node.given_certificate.empty()) return files;
   const model::CertificateAndKey given{node.given_certificate, node.given_key};
   if (postgresql_has_our_certificate(cluster))

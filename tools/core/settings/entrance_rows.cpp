@@ -30,9 +30,9 @@ constexpr std::array kEntranceRows{
                                   t.cluster->pooler.pool_size = static_cast<int>(v);
                                 }},
             .default_text = "0",
-            .doc = "Transactions that one node's PgBouncer runs at once in one database. 0: as "
-                   "many as fit into max_connections, and at most 50, because more rarely run "
-                   "faster."},
+            .doc = "Transactions that one node's PgBouncer runs at once for one role in one "
+                   "database. 0: as many as fit into max_connections with one role in each, and at "
+                   "most 50, because more rarely run faster."},
     Setting{.key = "pgmahout_entry_address",
             .scope = Scope::cluster,
             .type = TextType{&form::kHostOrNone,

@@ -167,5 +167,9 @@ const TextForm kHostOrNone{"host", "a host name or an IP address", [](const std:
 const TextForm kNetworks{"list of networks",
                          "addresses, or networks like 10.0.0.0/24, with commas between them",
                          are_networks};
+const TextForm kNetworksOrNone{
+    "list of networks, or none",
+    "none, or addresses and networks like 10.0.0.0/24 with commas between them",
+    [](const std::string& text) { return text == "none" || are_networks(text); }};
 
 }  // namespace pgmahout::settings::form

@@ -152,6 +152,22 @@ constexpr std::array kPoolRows{
                 "Parameters for pgpool.conf; they override the computed ones. Numbers, units and "
                 "words that Pgpool-II would not accept are refused. Usually none are needed.",
             .only = model::Stack::pgpool},
+    Setting{.key = "pgmahout_pgpool_networks",
+            .scope = Scope::cluster,
+            .type = TextType{&form::kNetworksOrNone,
+                             [](Target& t, std::string v) {
+                               const std::string networks = std::move(v);
+                               auto& pgpool = t.cluster->pgpool;
+                               pgpool.is_for_nodes_only = networks == "none";
+                               pgpool.networks =
+                                   words_between_commas(pgpool.is_for_nodes_only ? "" : networks);
+                             }},
+            .default_text = "",
+            .doc =
+                "Networks whose clients may use Pgpool-II's port. none: only the nodes; pgmahout "
+                "init writes that while the packages' Pgpool-II has a known security hole. "
+                "Empty: pgmahout_network, and whom pgmahout_pool_hba admits.",
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pool_hba",
             .scope = Scope::cluster,
             .type = HbaRulesType{[](Target& t, std::vector<model::HbaRule> v) {
@@ -159,7 +175,8 @@ constexpr std::array kPoolRows{
             }},
             .default_text = "[]",
             .doc = "Additional lines for pool_hba.conf, with the fields of "
-                   "pgmahout_postgresql_hba. Empty: any role with a SCRAM password may connect.",
+                   "pgmahout_postgresql_hba. They admit nobody whom that setting refuses. Empty: "
+                   "any role with a SCRAM password may connect.",
             .only = model::Stack::pgpool},
 };
 

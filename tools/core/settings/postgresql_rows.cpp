@@ -99,9 +99,9 @@ constexpr std::array kServerRows{
               t.cluster->postgresql.superuser_from_network = v;
             }},
             .default_text = "true",
-            .doc = "Whether the superuser may log in from the whole network. pgmahout init writes "
-                   "false: only from the nodes and from hosts that pgmahout_postgresql_hba and "
-                   "pgmahout_pool_hba allow."},
+            .doc = "Whether superusers may log in from the whole network. pgmahout init writes "
+                   "false: only on a node and from hosts that pgmahout_postgresql_hba allows, and "
+                   "never through HAProxy."},
     Setting{.key = "pgmahout_postgres_password",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {

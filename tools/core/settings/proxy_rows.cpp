@@ -88,9 +88,10 @@ constexpr std::array kProxyRows{
                                t.cluster->proxy.networks = words_between_commas(networks);
                              }},
             .default_text = "",
-            .doc = "Networks that may connect to HAProxy and PgBouncer. pg_hba.conf cannot decide "
-                   "this, because "
-                   "PostgreSQL sees HAProxy's address, not the client's. Empty: pgmahout_network."},
+            .doc =
+                "Networks that may connect to HAProxy and PgBouncer. PostgreSQL sees no client's "
+                "address behind them, so a login must be allowed from all of these. Empty: "
+                "pgmahout_network."},
 };
 
 }  // namespace

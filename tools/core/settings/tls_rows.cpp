@@ -30,6 +30,15 @@ constexpr std::array kTlsRows{
             .doc = "Certificates of the trusted CAs, beginning with the CA that signs the nodes' "
                    "certificates. Empty: each server uses a self-signed certificate, which "
                    "encrypts but proves no identity."},
+    Setting{.key = "pgmahout_tls_client_ca",
+            .scope = Scope::cluster,
+            .type = TextType{&form::kCertificates,
+                             [](Target& t, std::string v) {
+                               t.cluster->tls.client_authorities = std::move(v);
+                             }},
+            .default_text = "",
+            .doc = "Certificates of the CAs that sign clients' certificates, for access rules with "
+                   "the method cert or the option clientcert. Empty: no client is asked for one."},
     Setting{.key = "pgmahout_tls_ca_key",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {

@@ -97,6 +97,7 @@ extern const TextForm kWalSize;
 extern const TextForm kCertificates;
 extern const TextForm kServerNames;
 extern const TextForm kNetworks;
+extern const TextForm kNetworksOrNone;
 extern const TextForm kNodeNetworks;
 extern const TextForm kAddressOrNone;
 extern const TextForm kHostOrNone;

@@ -36,6 +36,9 @@ constexpr const char* kFindRepairs = R"(
       FROM json_to_recordset({roles}) AS w (name text, kind text)
       LEFT JOIN pg_authid r ON r.rolname = w.name),
   home AS (SELECT * FROM pg_database WHERE datname = 'postgres'),
+  kinds AS (
+    SELECT g.name, r.oid, g.super FROM (VALUES ('{superusers}', true), ('{replicators}', false)) AS g (name, super)
+      LEFT JOIN pg_authid r ON r.rolname = g.name),
   found (step, statement, mends) AS (
     SELECT 1, 'CREATE DATABASE postgres TEMPLATE template0', 'the database postgres'
      WHERE NOT EXISTS (SELECT FROM home)
@@ -64,6 +67,14 @@ constexpr const char* kFindRepairs = R"(
       FROM wanted w, home
      WHERE (kind IN ('pool', 'exporter', 'pooler') OR (kind = 'standby' AND {copies_slots})) AND w.oid IS NOT NULL
        AND NOT EXISTS (SELECT FROM aclexplode(datacl) WHERE grantee = w.oid AND privilege_type = 'CONNECT')
+    UNION ALL
+    SELECT 2, format('CREATE ROLE %I', name), NULL FROM kinds WHERE oid IS NULL
+    UNION ALL
+    SELECT 3, format(CASE WHEN belongs THEN 'GRANT %I TO %I' ELSE 'REVOKE %I FROM %I' END, name, rolname), NULL
+      FROM kinds g, pg_authid r,
+           LATERAL (SELECT CASE WHEN super THEN rolsuper ELSE rolreplication AND NOT rolsuper END) AS b (belongs)
+     WHERE g.oid IS NOT NULL AND r.rolname NOT IN (SELECT name FROM kinds)
+       AND belongs <> EXISTS (SELECT FROM pg_auth_members WHERE roleid = g.oid AND member = r.oid)
     UNION ALL
     SELECT 3, format('GRANT pg_monitor TO %I', name), NULL
       FROM wanted WHERE kind = 'pool' AND NOT pg_has_role(oid, 'pg_monitor', 'MEMBER')
@@ -110,7 +121,8 @@ std::string repairs_query(const model::Cluster& cluster) {
   if (cluster.monitoring.wanted()) add(cluster.monitoring.user, "exporter");
   return fmt::format(
       kFindRepairs, fmt::arg("roles", ports::sql_literal(model::to_line(roles))),
-      fmt::arg("pooler", model::kPoolerRole),
+      fmt::arg("pooler", model::kPoolerRole), fmt::arg("superusers", model::kSuperusersGroup),
+      fmt::arg("replicators", model::kReplicatorsGroup),
       fmt::arg("copies_slots", model::slot_copier(cluster) != model::SlotCopier::none),
       fmt::arg("settings", ports::sql_literal(model::to_line(settings::role_settings(cluster)))));
 }

@@ -45,6 +45,8 @@ model::NodeInspection inspect(const InspectRequest& request, const InspectPorts&
   add_machine(request, node);
   node.internal_ports_closed = inspect_internal_ports(layout_for(request), ports.shell, deadline);
   node.repaired = inspect_changelogs(request, ports.shell, deadline);
+  node.packages = inspect_packages(request, ports.shell, deadline);
+  node.replaced = inspect_replaced(request, ports.shell, deadline);
   node.server_settings = inspect_server_settings(request, ports.sql, deadline);
   if (has_pgpool) node.pgpool = inspect_pgpool(request, ports.sql, deadline);
   if (has_pgpool) node.watchdog = inspect_watchdog(request, ports.shell, deadline);

@@ -51,6 +51,17 @@ enum class Units : std::uint8_t { of_failover, all };
                                                           const ports::Deadline& deadline);
 [[nodiscard]] std::vector<std::string> parse_cve_ids(std::string_view changelog);
 
+/// The installed versions of PgBouncer, HAProxy, Patroni and etcd, by package.
+[[nodiscard]] std::map<std::string, std::string> inspect_packages(const InspectRequest& request,
+                                                                  ports::Shell& shell,
+                                                                  const ports::Deadline& deadline);
+
+/// The cluster's processes whose program was installed anew while they ran.
+[[nodiscard]] std::vector<std::string> inspect_replaced(const InspectRequest& request,
+                                                        ports::Shell& shell,
+                                                        const ports::Deadline& deadline);
+[[nodiscard]] std::vector<std::string> replaced_among(const std::vector<std::string>& pids);
+
 /// Where inspect_equipment() looks.
 struct EquipmentPlaces {
   std::string extensions;          ///< the folder of the control files

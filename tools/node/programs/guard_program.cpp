@@ -12,6 +12,7 @@
 #include "node/act/manager.hpp"
 #include "node/act/patroni/promotion.hpp"
 #include "node/act/patroni/service.hpp"
+#include "node/act/pooler/lookup_keeper.hpp"
 #include "node/act/prerequisites.hpp"
 #include "node/act/process/tool.hpp"
 #include "node/ports/local/icmp_echo.hpp"
@@ -60,7 +61,10 @@ model::Result<void> watch(const act::Context& context) {
 
 // For site.yml, which reads the log line.
 model::Result<void> put_back_logins(const act::Context& context) {
-  const auto statements = act::LoginKeeper(context).put_back();
+  auto statements = act::LoginKeeper(context).put_back();
+  // A database that fails here is a finding of status, and no reason to stop the run.
+  if (statements && context.cluster.pooler.wanted)
+    *statements += act::LookupKeeper(context).put_back().value_or(0);
   if (statements && *statements > 0) context.log.info("changed: {} statements", *statements);
   return model::without_value(statements);
 }

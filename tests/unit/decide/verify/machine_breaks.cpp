@@ -148,6 +148,16 @@ std::vector<Break> kernel_breaks() {
          for (int id = 0; id < 3; ++id) w.node(id).pgpool->version = "4.3.5";
        },
        {"node.holes warn"}},
+      {"an etcd with a known hole, and ports that are left to the firewall",
+       [](World& w) {
+         w.node(1).internal_ports_closed.reset();
+         w.node(1).packages["etcd-server"] = "3.4.23-4";
+       },
+       {"node.helper_holes warn"},
+       model::Stack::patroni},
+      {"a program was replaced while it ran",
+       [](World& w) { w.node(1).replaced = {"process 812: /usr/sbin/pgbouncer"}; },
+       {"node.replaced warn"}},
       {"a backup of three weeks ago",
        [](World& w) {
          back_up(w);

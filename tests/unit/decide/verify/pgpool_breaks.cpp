@@ -97,6 +97,14 @@ std::vector<Break> watchdog_breaks() {
       {"a user cannot log in",
        [](World& w) { w.node(1).logins[2].accepted = false; },
        {"vip.logins fail"}},
+      {"one user needs a certificate, and any password will do",
+       [](World& w) {
+         w.cluster.postgresql.hba_rules = {
+             {"hostssl", "all", w.node(1).logins[2].user, "all", "cert", ""}};
+         w.node(1).logins[2].accepted = false;
+         w.node(1).logins[3].accepted = true;
+       },
+       {"vip.wrong_password fail"}},
       {"a user needs no password",
        [](World& w) { w.node(1).logins[2].password_asked = false; },
        {"vip.logins fail"}},

@@ -6,7 +6,9 @@
 #include "controller/act/bootstrap/password.hpp"
 #include "controller/act/init/new_hosts.hpp"
 #include "controller/decide/adoption.hpp"
+#include "controller/decide/known_holes.hpp"
 #include "controller/observe/server_probe.hpp"
+#include "model/stack.hpp"
 #include "model/stored_password.hpp"
 #include "settings/derived.hpp"
 
@@ -153,6 +155,10 @@ std::expected<void, model::Errors> describe_server(model::NewInventory& inventor
   wanted.passwords = *std::move(passwords);
   inventory.adopted = decide::adopt(*found, wanted);
   inventory.cautions.clear();  // they are about packages that init would have chosen
+  inventory.pgpool_has_hole =
+      model::traits_of({.stack = inventory.stack}).has_pools &&
+      !decide::open_holes(decide::Program::pgpool, found->pgpool_package, {}).empty();
+  inventory.pgbouncer_crashes = false;  // an adopted server gets none anyway
   inventory.postgresql_version = found->instance.version;
   settle_connections(inventory, *inventory.adopted);
   return {};

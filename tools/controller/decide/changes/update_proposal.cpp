@@ -28,10 +28,12 @@ constexpr std::int64_t kUpdateLagBytes = std::int64_t{16} << 20U;
 // Room for the other files that apt and dpkg write.
 constexpr std::int64_t kSpareKb = 50LL * 1024;
 
-// The packages built from the sources of PostgreSQL and the cluster managers, and extensions.
+// The packages built from the sources of PostgreSQL, the cluster managers and the proxies, and
+// extensions.
 bool is_of_servers(const std::string& package) {
-  constexpr std::array<std::string_view, 8> kBegin{
-      "postgresql", "libpq", "libecpg", "libpgtypes", "pgpool2", "libpgpool", "patroni", "etcd-"};
+  constexpr std::array<std::string_view, 10> kBegin{
+      "postgresql", "libpq",   "libecpg", "libpgtypes", "pgpool2",
+      "libpgpool",  "patroni", "etcd-",   "haproxy",    "pgbouncer"};
   return std::ranges::any_of(kBegin, [&](auto begin) { return package.starts_with(begin); });
 }
 
@@ -101,6 +103,8 @@ NodeUpdate node_update(const UpdateSituation& situation, const Node& node) {
   update.postgresql = restarts_for(packages->postgresql, packages->changes) || is_away;
   update.arbiter = restarts_for(packages->arbiter, packages->changes);
   update.pgmahout = packages->pgmahout.outdated;
+  update.proxy = restarts_for(packages->proxy, packages->changes);
+  update.pooler = restarts_for(packages->pooler, packages->changes);
   const auto& own = situation.request.own;
   if (!own.version.empty() && own.sha256 != packages->marker) {
     update.packages.push_back(
@@ -112,7 +116,7 @@ NodeUpdate node_update(const UpdateSituation& situation, const Node& node) {
 
 bool has_update(const NodeUpdate& update) {
   return !update.packages.empty() || update.completes || update.postgresql || update.arbiter ||
-         update.pgmahout;
+         update.pgmahout || update.proxy || update.pooler;
 }
 
 model::Update update_plan(const UpdateSituation& situation) {
@@ -315,6 +319,12 @@ PackageNames update_steps(const UpdateSituation& situation, const model::Update&
                            : ": clients must reconnect"));
     }
     steps.push_back(update_step(update, model::traits_of(situation.request.cluster).manager));
+    PackageNames proxies;
+    if (update.proxy) proxies.emplace_back("HAProxy");
+    if (update.pooler) proxies.emplace_back("PgBouncer");
+    if (!proxies.empty())
+      steps.push_back("restart " + listed(proxies) +
+                      ", whose clients must reconnect: " + update.node);
     if (update.arbiter) arbiters.push_back(update.node);
   }
   constexpr model::PerStack<const char*> kRestartArbiters{

@@ -154,8 +154,10 @@ Outcome judge_known_holes_of_packages(const PreflightSituation& situation) {
       const bool installed = is_installed(packages, wanted);
       const auto repaired = installed ? repaired_names(packages) : std::vector<std::string>{};
       for (const auto& hole : open_holes(*wanted.program, version_of(packages, wanted), repaired))
-        of_node.add(Verdict::warn,
-                    hole + (installed ? "" : "; pgmahout verify reads the package's changelog"));
+        if (exposure_in(situation.cluster, *wanted.program, hole) == Exposure::clients)
+          of_node.add(
+              Verdict::warn,
+              hole.text + (installed ? "" : "; pgmahout verify reads the package's changelog"));
     }
     return of_node;
   });

@@ -47,7 +47,8 @@ Outcome judge_vip_login(const Situation& situation, const Answered& answered) {
   Outcome outcome;
   const std::string& host = model::entrance_seen_from(situation.cluster, answered.node);
   std::vector<std::string> roles = pool_roles(situation.cluster);
-  std::erase_if(roles, [&](const auto& name) { return has_hash_only(situation.cluster, name); });
+  std::erase_if(roles,
+                [&](const auto& name) { return !is_tried_by_password(situation.cluster, name); });
   for (const std::string& user : roles)
     judge_login(find_login(answered.state, LoginKind::vip, user, host), user, outcome);
   if (outcome.evidence.empty())

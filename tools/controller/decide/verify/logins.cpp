@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "model/lower_case.hpp"
+
 namespace pgmahout::decide {
 
 using model::LoginKind;
@@ -24,6 +26,28 @@ bool has_hash_only(const model::Cluster& cluster, const std::string& name) {
   return std::ranges::any_of(cluster.postgresql.users, [&](const model::DatabaseUser& user) {
     return user.name == name && !user.password_hash.empty();
   });
+}
+
+// A wrong password could also lock an account of the directory.
+bool is_tried_by_password(const model::Cluster& cluster, const std::string& name) {
+  const auto& server = cluster.postgresql;
+  const auto user = std::ranges::find(server.users, name, &model::DatabaseUser::name);
+  if (user == server.users.end()) return true;
+  if (!user->password_hash.empty()) return false;
+  if (!cluster.adopt.empty()) return true;  // its server admits everybody from the nodes
+  const auto may_ask_more = [&](const model::HbaRule& rule) {
+    const bool may_name =
+        rule.user.contains(name) || rule.user.find_first_of("+@/") != std::string::npos;
+    if (rule.type == "local" || (rule.method == "reject" && !may_name)) return false;
+    const bool is_password = rule.method == "scram-sha-256" || rule.method == "md5" ||
+                             rule.method == "password" || rule.method == "trust";
+    return (may_name || rule.user == "all") && (!is_password || !rule.options.empty());
+  };
+  const auto is_super = [](const std::string& each) {
+    return model::lower_case(each) == "superuser";
+  };
+  return std::ranges::none_of(server.hba_rules, may_ask_more) &&
+         (server.superuser_from_network || std::ranges::none_of(user->attributes, is_super));
 }
 
 const LoginState* find_login(const model::NodeInspection& state, LoginKind kind,

@@ -18,6 +18,9 @@ namespace pgmahout::decide {
 /// Whether the inventory has only a hash of the password, so that no login can be tried.
 [[nodiscard]] bool has_hash_only(const model::Cluster& cluster, const std::string& name);
 
+/// False for such a role, and for one that the access rules may refuse from a node or ask for more.
+[[nodiscard]] bool is_tried_by_password(const model::Cluster& cluster, const std::string& name);
+
 /// The result of that login attempt, or null if it was not made.
 [[nodiscard]] const model::LoginState* find_login(const model::NodeInspection& state,
                                                   model::LoginKind kind, const std::string& user,

@@ -315,21 +315,58 @@ Outcome judge_equipment(const Situation& situation) {
 }
 
 // Never a failure: the installed version works, and a distribution may be slow with its fix.
+void add_holes(const model::Cluster& cluster, const Answered& answered, Program program,
+               const std::string& version, Outcome& outcome) {
+  const bool only_nodes_get_in = answered.state.internal_ports_closed.value_or(false);
+  for (auto& hole : open_holes(program, version, answered.state.repaired)) {
+    const auto exposure = exposure_in(cluster, program, hole);
+    if (exposure == Exposure::nobody || (exposure == Exposure::nodes && only_nodes_get_in))
+      outcome.note("out of the clients' reach: " + hole.text);
+    else
+      outcome.add(model::Verdict::warn, std::move(hole.text));
+  }
+}
+
+Outcome judge_holes_of_helpers(const Situation& situation) {
+  const auto& cluster = situation.cluster;
+  const bool has_patroni = !model::traits_of(cluster).has_pools;
+  return each_node(situation, [&](const Answered& answered) {
+    Outcome outcome;
+    const auto add = [&](Program program, const char* package, bool is_used) {
+      const auto found = answered.state.packages.find(package);
+      if (is_used && found != answered.state.packages.end())
+        add_holes(cluster, answered, program, found->second, outcome);
+    };
+    add(Program::pgbouncer, "pgbouncer", cluster.pooler.wanted);
+    add(Program::haproxy, "haproxy", cluster.proxy.wanted);
+    add(Program::patroni, "patroni", has_patroni);
+    add(Program::etcd, "etcd-server", has_patroni);
+    return outcome;
+  });
+}
+
 Outcome judge_known_holes(const Situation& situation) {
-  Outcome outcome = each_node(situation, [](const Answered& answered) {
+  Outcome outcome = each_node(situation, [&](const Answered& answered) {
     Outcome of_node;
     const auto& state = answered.state;
-    const auto add_holes = [&](Program program, const std::string& version) {
-      for (auto& hole : open_holes(program, version, state.repaired))
-        of_node.add(model::Verdict::warn, std::move(hole));
-    };
     if (state.report.server && answered.node.has_server())
-      add_holes(Program::postgresql, state.report.server->version);
-    if (state.pgpool) add_holes(Program::pgpool, state.pgpool->version);
+      add_holes(situation.cluster, answered, Program::postgresql, state.report.server->version,
+                of_node);
+    if (state.pgpool)
+      add_holes(situation.cluster, answered, Program::pgpool, state.pgpool->version, of_node);
     return of_node;
   });
   if (auto age = age_of_holes(situation.inspection.day); !age.empty()) outcome.note(std::move(age));
   return outcome;
+}
+
+Outcome judge_replaced_programs(const Situation& situation) {
+  return each_node(situation, [](const Answered& answered) {
+    Outcome outcome;
+    for (const auto& process : answered.state.replaced)
+      outcome.add(model::Verdict::warn, process + " was replaced after that process had started");
+    return outcome;
+  });
 }
 
 constexpr auto kNodeChecks = std::to_array<Rule>({
@@ -372,6 +409,12 @@ constexpr auto kNodeChecks = std::to_array<Rule>({
      "PostgreSQL and Pgpool-II have no known security hole (never more than a warning)",
      "install the fixed release, or the distribution's fixed package, one node at a time",
      judge_known_holes},
+    {"node.helper_holes",
+     "PgBouncer, HAProxy, Patroni and etcd have no known security hole (never more than a warning)",
+     "pgmahout update installs the fixed release, or the distribution's fixed package",
+     judge_holes_of_helpers},
+    {"node.replaced", "no process runs a program that was replaced (never more than a warning)",
+     "pgmahout update restarts them, one node at a time", judge_replaced_programs},
 });
 
 }  // namespace

@@ -181,23 +181,40 @@ constexpr const char* kPoolsText =
     "pgmahout_num_init_children: 0\n"
     "pgmahout_max_pool: 1\n";
 
-// An adopted server's access rules may depend on client addresses, which HAProxy hides.
+constexpr const char* kPoolerCrashesText =
+    "# It is off, because this system's PgBouncer 1.18 crashes when some drivers\n"
+    "# cancel a query. Those of libpq do no harm, and 1.21 is repaired.\n";
+
+std::string pgpool_clients_text(const model::NewInventory& inventory) {
+  return fmt::format(
+      "# Who may use Pgpool-II (port 9999): networks, or none for only the nodes.\n{}",
+      inventory.pgpool_has_hole
+          ? "# In this system's Pgpool-II a logged-in user can run programs as postgres\n"
+            "# (see pgmahout verify). Name the clients' networks once that is repaired.\n"
+            "pgmahout_pgpool_networks: none\n"
+          : "# pgmahout_pgpool_networks: none\n");
+}
+
+// An adopted server's access rules may depend on client addresses, which HAProxy hides. It gets
+// HAProxy only where its clients would have no other port.
 std::string ports_text(const model::NewInventory& inventory) {
+  const bool lacks_pooler = inventory.pgbouncer_crashes;
   std::string proxy = fmt::format(
       "---\n"
       "# HAProxy on every node: port 5000 leads to the primary, wherever it is, and\n"
       "# port 5001 to a standby.\n"
       "pgmahout_haproxy: {}\n"
       "# PgBouncer in front of it: port 6432 pools transactions, and its clients get\n"
-      "# no error from a planned change of primary.\n"
+      "# no error from a planned change of primary.\n{}"
       "pgmahout_pgbouncer: {}\n",
-      !inventory.adopted || inventory.vip.empty(), !inventory.adopted);
+      !inventory.adopted || inventory.vip.empty() || inventory.pgpool_has_hole,
+      lacks_pooler ? kPoolerCrashesText : "", !inventory.adopted && !lacks_pooler);
   if (!model::traits_of({.stack = inventory.stack}).has_pools) return proxy;
   // An adopted server's pools follow the sessions that it had.
   const char* pools = inventory.adopted ? "" : kPoolsText;
-  return proxy + pools +
-         "# Pgpool-II (port 9999) sends all queries to the primary, so that a client\n"
-         "# always sees its own writes.\n"
+  return proxy + pgpool_clients_text(inventory) + pools +
+         "# Pgpool-II sends all queries to the primary, so that a client always sees its\n"
+         "# own writes.\n"
          "pgmahout_balance_reads: false\n"
          "# When all connections are in use, refuse new clients instead of queuing them.\n"
          "pgmahout_pgpool_settings:\n"
@@ -232,8 +249,8 @@ constexpr const char* kDatabasesText =
     "pgmahout_databases:\n"
     "  - name: app\n"
     "    owner: app\n"
-    "# The superuser can log in from the nodes only. To allow another host, add a\n"
-    "# rule to pgmahout_postgresql_hba and pgmahout_pool_hba.\n"
+    "# Superusers can log in from the nodes only. To allow another host at port\n"
+    "# 5432, add a rule to pgmahout_postgresql_hba.\n"
     "pgmahout_superuser_from_network: false\n";
 
 }  // namespace

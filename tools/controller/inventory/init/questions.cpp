@@ -310,6 +310,8 @@ model::NewInventory new_inventory(const InitInput& input) {
           .repository = chosen.repository,
           .pgpool_version = chosen.pgpool,
           .has_monitoring = !chosen.system.starts_with("el"),  // EL has no packages for it
+          .pgpool_has_hole = chosen.pgpool_has_hole,
+          .pgbouncer_crashes = chosen.pgbouncer_crashes,
           .cautions = cautions_for(input, chosen),
           .proxmox = input.proxmox ? std::optional(new_proxmox(input)) : std::nullopt};
 }

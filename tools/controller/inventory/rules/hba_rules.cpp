@@ -21,8 +21,12 @@ constexpr std::array<std::string_view, 1> kServerHba{"pgmahout_postgresql_hba"};
 constexpr std::array<std::string_view, 2> kServerAndSettings{"pgmahout_postgresql_hba",
                                                              "pgmahout_postgresql_settings"};
 constexpr std::array<std::string_view, 1> kPoolHba{"pgmahout_pool_hba"};
-constexpr std::array<std::string_view, 2> kServerAndProxy{"pgmahout_postgresql_hba",
-                                                          "pgmahout_haproxy"};
+constexpr std::array<std::string_view, 2> kServerAndClientCa{"pgmahout_postgresql_hba",
+                                                             "pgmahout_tls_client_ca"};
+constexpr std::array<std::string_view, 2> kPoolNetworks{"pgmahout_pgpool_networks",
+                                                        "pgmahout_haproxy"};
+constexpr std::array<std::string_view, 1> kSessionCache{"pgmahout_pgpool_settings"};
+constexpr std::array<std::string_view, 4> kSwitchedOn{"on", "true", "yes", "1"};
 
 constexpr std::array<std::string_view, 6> kServerTypes{"local",     "host",       "hostssl",
                                                        "hostnossl", "hostgssenc", "hostnogssenc"};
@@ -124,9 +128,9 @@ void server_rules_well_formed(const RuleContext& context) {
 
 // PostgreSQL and Pgpool-II have the same parameter.
 bool has_ssl(const model::Cluster& cluster, const model::Parameters& settings) {
-  constexpr std::array<std::string_view, 4> kOn{"on", "true", "yes", "1"};
   const auto parameters = model::with_lower_case_names(settings);
-  if (parameters.contains("ssl")) return contains(kOn, model::lower_case(parameters.at("ssl")));
+  if (parameters.contains("ssl"))
+    return contains(kSwitchedOn, model::lower_case(parameters.at("ssl")));
   return cluster.tls.mode != model::TlsMode::off;
 }
 
@@ -176,33 +180,35 @@ void pool_trusts_few(const RuleContext& context) {
   check_trust(context, context.cluster().pgpool.hba_rules);
 }
 
-bool asks_for_no_password(const model::HbaRule& rule) {
-  return rule.method == "trust" || rule.method == "ident";
+void certificates_can_be_checked(const RuleContext& context) {
+  const auto& cluster = context.cluster();
+  if (!cluster.tls.client_authorities.empty() ||
+      model::with_lower_case_names(cluster.postgresql.settings).contains("ssl_ca_file"))
+    return;
+  const auto& rules = cluster.postgresql.hba_rules;
+  for (std::size_t index = 0; index < rules.size(); ++index)
+    if (rules[index].method == "cert" || rules[index].options.contains("clientcert"))
+      context.warn(fmt::format(
+          "rule {} asks for a client's certificate, and admits nobody until pgmahout_tls_client_ca "
+          "names the CA",
+          index + 1));
 }
 
-// HAProxy forwards every client from 127.0.0.2, so pg_hba.conf sees it as a loopback client.
-void rules_hold_behind_proxy(const RuleContext& context) {
-  const auto proxied = settings::parse_address("127.0.0.2");
-  const auto& rules = context.cluster().postgresql.hba_rules;
-  for (std::size_t index = 0; index < rules.size() && context.cluster().proxy.wanted; ++index) {
-    const auto& rule = rules[index];
-    const auto network = network_of(rule.address);
-    const bool fits = rule.address == "samenet" || (network && network->contains(*proxied));
-    if (fits && asks_for_no_password(rule))
-      context.refuse(
-          fmt::format("rule {} lets every client of HAProxy in without a password", index + 1),
-          "name 127.0.0.1/32 for the machine itself");
-    else if (rule.method == "reject" && rule.type != "local" && rule.address != "all" && !fits)
-      context.refuse(
-          fmt::format(
-              "rule {} cannot reject clients of HAProxy: PostgreSQL does not see their addresses",
-              index + 1),
-          "list the allowed clients in pgmahout_client_networks and remove the rule, or set "
-          "pgmahout_haproxy to false");
-  }
+void clients_have_a_port(const RuleContext& context) {
+  if (context.cluster().pgpool.is_for_nodes_only && !context.cluster().proxy.wanted)
+    context.refuse("none leaves clients no port that follows the primary",
+                   "set pgmahout_haproxy: true, or name their networks");
 }
 
-constexpr std::array<Rule, 7> kHbaRules{{
+void pool_asks_the_server(const RuleContext& context) {
+  auto settings = model::with_lower_case_names(context.cluster().pgpool.settings);
+  if (contains(kSwitchedOn, model::lower_case(settings["connection_cache"])))
+    context.warn(
+        "with connection_cache Pgpool-II reuses sessions, and so admits a role for a while after "
+        "PostgreSQL has begun to refuse it");
+}
+
+constexpr std::array<Rule, 9> kHbaRules{{
     {"hba-well-formed",
      "Rules of pg_hba.conf have valid, compatible types, addresses and methods: PostgreSQL does "
      "not start with a bad line.",
@@ -211,8 +217,12 @@ constexpr std::array<Rule, 7> kHbaRules{{
      encrypted_rules_can_match},
     {"hba-behind-pgpool", "A hostnossl rule that rejects everybody needs ssl in Pgpool-II too.",
      kServerHba, pool_is_let_in, model::Stack::pgpool},
-    {"hba-behind-haproxy", "No rule of pg_hba.conf depends on a client address that HAProxy hides.",
-     kServerAndProxy, rules_hold_behind_proxy},
+    {"hba-client-certificates", "A rule that asks for a certificate has a CA to check it with.",
+     kServerAndClientCa, certificates_can_be_checked},
+    {"pool-or-proxy", "Clients can use Pgpool-II or HAProxy.", kPoolNetworks, clients_have_a_port,
+     model::Stack::pgpool},
+    {"pool-new-sessions", "Each client of Pgpool-II gets a new session, which PostgreSQL judges.",
+     kSessionCache, pool_asks_the_server, model::Stack::pgpool},
     {"pool-hba-well-formed", "Rules of pool_hba.conf are valid for Pgpool-II.", kPoolHba,
      pool_rules_well_formed},
     {"hba-trusts-few", "No rule of pg_hba.conf trusts everybody from everywhere.", kServerHba,

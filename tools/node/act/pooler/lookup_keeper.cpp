@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "node/act/pooler/lookup_rules.hpp"
 #include "node/act/troubles.hpp"
 #include "node/observe/sql_values.hpp"
 
@@ -21,13 +22,16 @@ constexpr const char* kListDatabases = R"(
     FROM pg_database d, pg_roles r
    WHERE rolname = '{}' AND datallowconn AND datconnlimit <> -2 AND NOT pg_is_in_recovery())";
 
-// Superusers, replication roles and whoever can become one get no answer, and so no login.
-constexpr const char* kLookupBody =
-    "SELECT rolname::text, rolpassword FROM pg_catalog.pg_authid asked"
-    " WHERE session_user = '{}' AND rolname = $1::name AND rolcanlogin"
-    " AND coalesce(rolvaliduntil > now(), true)"
-    " AND NOT EXISTS (SELECT FROM pg_catalog.pg_authid WHERE (rolsuper OR rolreplication)"
-    " AND pg_has_role(asked.oid, oid, 'MEMBER'))";
+// Superusers, replication roles and whoever can become one get no answer, and so no login. A client
+// may get a session that is open already, so this also asks what the server would ask of a new one.
+constexpr const char* kLookupBody = R"(
+  SELECT rolname::text, rolpassword FROM pg_catalog.pg_authid asked, pg_catalog.pg_database here
+   WHERE session_user = '{}' AND rolname = $1::name AND datname = current_database()
+     AND rolcanlogin AND coalesce(rolvaliduntil > now(), true) AND rolconnlimit <> 0
+     AND datallowconn AND datconnlimit <> 0 AND has_database_privilege(asked.oid, here.oid, 'CONNECT')
+     AND NOT EXISTS (SELECT FROM pg_catalog.pg_authid WHERE (rolsuper OR rolreplication)
+                        AND pg_has_role(asked.oid, oid, 'MEMBER'))
+     AND {})";
 
 // In pg_catalog no owner of a database can replace it, and pg_dump leaves it out. pg_dump would
 // keep a GRANT on it, so the body checks the caller instead.
@@ -85,7 +89,8 @@ model::Result<bool> LookupKeeper::mend(const std::string& database, const std::s
   target.database = database;
   target.spare_user.clear();
   const auto deadline = context_.deadline.within(kLookupTimeout);
-  const std::string body = fmt::format(kLookupBody, model::kPoolerRole);
+  const std::string body =
+      fmt::format(kLookupBody, model::kPoolerRole, passes_access_rules(context_.cluster));
   const auto session = context_.sql.connect(target, deadline);
   if (!session) return std::unexpected(session.error());
   const auto present = (*session)->run({kHasLookup, {body}}, deadline);

@@ -1,0 +1,28 @@
+// Cancels a query by pgx; see ../test_cancel.py.
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/jackc/pgconn"
+	"github.com/jackc/pgx/v4"
+)
+
+func main() {
+	always := context.Background()
+	session, err := pgx.Connect(always, "")
+	if err != nil {
+		panic(err)
+	}
+	go func() {
+		fmt.Scanln()
+		session.PgConn().CancelRequest(always)
+	}()
+	_, err = session.Exec(always, "SELECT pg_sleep(60)")
+	var said *pgconn.PgError
+	if errors.As(err, &said) {
+		fmt.Println(said.Code)
+	}
+}

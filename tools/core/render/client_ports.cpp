@@ -1,0 +1,53 @@
+#include "render/client_ports.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "model/services.hpp"
+#include "render/access_list.hpp"
+
+namespace pgmahout::render {
+
+namespace {
+
+std::optional<std::vector<std::string>> admitted_by_server(const model::Cluster& cluster) {
+  auto networks = password_networks(cluster);
+  networks.insert(networks.end(), cluster.kubernetes.networks.begin(),
+                  cluster.kubernetes.networks.end());
+  for (const auto& rule : cluster.postgresql.hba_rules) {
+    if (rule.type == "local" || rule.method == "reject" || rule.address == "localhost" ||
+        rule.address == "samehost")
+      continue;
+    if (!address_field(rule.address).network) return std::nullopt;
+    networks.push_back(rule.address);
+  }
+  return networks;
+}
+
+std::optional<std::vector<std::string>> clients_of(std::string_view program,
+                                                   const model::Cluster& cluster) {
+  const auto& pgpool = cluster.pgpool;
+  if (program == "haproxy" || program == "pgbouncer") return client_networks(cluster);
+  if (program == "pgpool" && (pgpool.is_for_nodes_only || !pgpool.networks.empty()))
+    return pgpool.networks;
+  return admitted_by_server(cluster);
+}
+
+}  // namespace
+
+std::map<std::uint16_t, std::vector<std::string>> networks_by_client_port(
+    const model::Cluster& cluster) {
+  std::map<std::uint16_t, std::vector<std::string>> ports;
+  for (const auto& port : model::ports_of(cluster)) {
+    if (port.callers != model::Callers::clients) continue;
+    const auto networks = clients_of(port.program, cluster);
+    if (!networks) continue;
+    auto& list = ports[port.number];
+    for (const auto& each : *networks)
+      if (auto text = address_field(each).text; std::ranges::count(list, text) == 0)
+        list.push_back(std::move(text));
+  }
+  return ports;
+}
+
+}  // namespace pgmahout::render
