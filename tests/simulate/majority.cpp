@@ -8,8 +8,9 @@
 #include "node/act/guard/freeze_watch.hpp"
 #include "node/act/guard/gate.hpp"
 #include "node/act/guard/node_role_repair.hpp"
-#include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/guard/server_watch.hpp"
+#include "node/act/poll_until_stopped.hpp"
+#include "node/act/records/last_observation.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::simulate {

@@ -2,7 +2,7 @@
 
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/arm_primary.hpp"
+#include "node/act/records/arm_primary.hpp"
 #include "node/act/replication/checkpoint.hpp"
 #include "node/act/replication/repoint.hpp"
 #include "node/act/replication/slots.hpp"

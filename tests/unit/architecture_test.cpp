@@ -1,6 +1,7 @@
 #include <doctest/doctest.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -171,6 +172,48 @@ std::vector<std::string> impurities(const fs::path& root, const Rooms& rooms) {
   return found;
 }
 
+// The folders and modules of node/act, in layers. Each may include only those of earlier layers.
+const std::vector<Rooms>& layers_of_act() {
+  static const std::vector<Rooms> kLayers{
+      {"context", "back_off", "poll_until_stopped", "stopwatch"},
+      {"expiring_notes", "journal", "local_wal", "logical_senders", "manager", "network",
+       "troubles"},
+      {"login_keeper", "pooler", "process", "records", "reload"},
+      {"fence"},
+      {"witness_state"},
+      {"ask_nodes"},
+      {"entrance", "lease", "move", "pause", "replication"},
+      {"backup", "logical", "restart", "switchover", "witness"},
+      {"clone", "failover"},
+      {"cluster_restore", "prerequisites", "rejoin", "upgrade"},
+      {"self_check"},
+      {"guard", "ladder"},
+      {"patroni", "pgpool"}};
+  return kLayers;
+}
+
+// "file includes header" for each include in node/act that does not point to an earlier layer.
+std::vector<std::string> upward_includes(const fs::path& root) {
+  const auto part_of = [](const fs::path& file) {
+    return file.lexically_relative("node/act").begin()->stem().string();
+  };
+  const auto layer_of = [](const std::string& part) {
+    return std::ranges::find_if(layers_of_act(),
+                                [&](const Rooms& layer) { return layer.contains(part); });
+  };
+  std::vector<std::string> found;
+  for (const fs::path& file : sources_below(root / "node/act")) {
+    const auto relative = fs::relative(file, root);
+    const auto own = part_of(relative);
+    if (layer_of(own) == layers_of_act().end()) found.push_back(own + " is in no layer");
+    for (const Include& include : includes_of(file))
+      if (include.header.starts_with("node/act/") && part_of(include.header) != own &&
+          layer_of(part_of(include.header)) >= layer_of(own))
+        found.push_back(relative.string() + " includes " + include.header);
+  }
+  return found;
+}
+
 // Code that reads the wall clock changes its behaviour when the clock is set.
 std::vector<std::string> clock_readers(const fs::path& root) {
   std::vector<std::string> found;
@@ -207,6 +250,10 @@ class Tree {
 
 TEST_CASE("a file includes only core or its own side, and only the rooms before its own") {
   CHECK(trespasses(tools()) == std::vector<std::string>{});
+}
+
+TEST_CASE("the parts of node/act include each other in one direction only") {
+  CHECK(upward_includes(tools()) == std::vector<std::string>{});
 }
 
 TEST_CASE("core holds only what both sides need") {
@@ -289,6 +336,17 @@ TEST_CASE("the test sees a forbidden include") {
   CHECK(trespasses(tree.root()).size() == 2);
   tree.add("core/attic/a.cpp", "\n");
   CHECK(trespasses(tree.root()).size() == 3);
+}
+
+TEST_CASE("the test sees an include in node/act that points up or sideways") {
+  const Tree tree;
+  tree.add("node/act/guard/a.cpp",
+           "#include \"node/act/guard/a.hpp\"\n#include \"node/act/fence.hpp\"\n");
+  CHECK(upward_includes(tree.root()).empty());
+  tree.add("node/act/fence.cpp", "#include \"node/act/guard/a.hpp\"\n");
+  tree.add("node/act/ladder/a.cpp", "#include \"node/act/guard/a.hpp\"\n");
+  tree.add("node/act/attic.cpp", "\n");
+  CHECK(upward_includes(tree.root()).size() == 3);
 }
 
 TEST_CASE("the test sees a file of core that only one side needs") {

@@ -7,7 +7,6 @@
 #include "model/fence_record.hpp"
 #include "node/act/failover/promote.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/arm_primary.hpp"
 #include "node/act/guard/crash_watch.hpp"
 #include "node/act/guard/freeze_watch.hpp"
 #include "node/act/guard/health_answer.hpp"
@@ -15,6 +14,7 @@
 #include "node/act/guard/server_watch.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/pgpool/self_attach.hpp"
+#include "node/act/records/arm_primary.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 
 using namespace pgmahout;

@@ -1,4 +1,4 @@
-#include "node/act/pooler/pooler_hold.hpp"
+#include "node/act/entrance/pooler_hold.hpp"
 
 #include <doctest/doctest.h>
 #include <spdlog/sinks/ringbuffer_sink.h>

@@ -4,9 +4,9 @@
 #include "model/json.hpp"
 #include "node/act/clone/workplace.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/network/lost_hosts.hpp"
+#include "node/act/records/arm_primary.hpp"
 #include "node/act/rejoin/rejoin_state.hpp"
 #include "observe/report_json.hpp"
 

@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "fake_node.hpp"
+#include "node/act/journal.hpp"
 #include "node/act/pgpool/pcp.hpp"
 
 using namespace pgmahout;

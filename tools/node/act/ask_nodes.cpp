@@ -2,7 +2,7 @@
 
 #include "model/json.hpp"
 #include "node/act/network/lost_hosts.hpp"
-#include "node/act/witness/own_word.hpp"
+#include "node/act/witness_state.hpp"
 #include "node/observe/server.hpp"
 #include "observe/report_json.hpp"
 #include "ports/agent/client.hpp"

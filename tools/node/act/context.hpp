@@ -3,6 +3,7 @@
 #include <spdlog/logger.h>
 
 #include <functional>
+#include <memory>
 #include <vector>
 
 #include "model/cluster.hpp"
@@ -24,6 +25,9 @@ struct Manager;
 
 /// Receives progress messages, one sentence each.
 using OnStep = std::function<void(const std::string&)>;
+
+/// Makes a shell that shares no connection with another.
+using NewShell = std::function<std::unique_ptr<ports::Shell>()>;
 
 /// Everything an operation on a node needs: the cluster, the local node, the ports for I/O, and the
 /// deadline. The referenced objects must outlive it.

@@ -1,9 +1,9 @@
 #include "node/act/fence.hpp"
 
 #include "model/json.hpp"
-#include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/logical/slot_keeper.hpp"
+#include "node/act/logical_senders.hpp"
+#include "node/act/records/arm_primary.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act {

@@ -1,8 +1,11 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
+#include <string_view>
 
+#include "model/node_report.hpp"
 #include "node/act/context.hpp"
 
 namespace pgmahout::act {
@@ -27,5 +30,11 @@ class Journal {
 };
 
 constexpr const char* kJournalRecord = "journal.jsonl";
+
+/// The last change of primary that this node recorded or corrected, or nothing.
+[[nodiscard]] std::optional<model::ChangeNote> last_change(const Context& context);
+
+/// The last change of primary in a journal's text. Skips torn lines and those of another version.
+[[nodiscard]] std::optional<model::ChangeNote> last_change_in(std::string_view journal);
 
 }  // namespace pgmahout::act

@@ -6,13 +6,13 @@
 #include "model/pgpool_view.hpp"
 #include "model/stack.hpp"
 #include "node/act/context.hpp"
-#include "node/act/failover/failover.hpp"
-#include "node/act/guard/last_observation.hpp"
-#include "node/act/guard/reachability_watch.hpp"
-#include "node/act/switchover.hpp"
 #include "node/ports/echo.hpp"
 
 namespace pgmahout::act {
+
+class LastObservation;
+struct ManualFailover;
+struct ManualFailoverOutcome;
 
 /// The interface of common code to this node's cluster manager. Each stack provides one.
 struct Manager {

@@ -9,9 +9,9 @@
 
 #include "model/logical_slots.hpp"
 #include "node/act/failover/brake.hpp"
-#include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/logical/slot_keeper.hpp"
 #include "node/act/login_keeper.hpp"
+#include "node/act/poll_until_stopped.hpp"
 #include "node/act/pooler/lookup_keeper.hpp"
 #include "node/act/troubles.hpp"
 #include "node/observe/stray_files.hpp"

@@ -7,10 +7,10 @@
 #include "decide/present_primary.hpp"
 #include "model/stack.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/entrance/held_clients.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/pooler/held_clients.hpp"
 #include "ports/process.hpp"
 
 namespace pgmahout::act {

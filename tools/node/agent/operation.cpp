@@ -4,7 +4,7 @@
 #include <array>
 
 #include "node/act/witness/catch_up.hpp"
-#include "node/act/witness/own_word.hpp"
+#include "node/act/witness_state.hpp"
 #include "node/agent/operations/operations.hpp"
 #include "ports/agent/lease_order.hpp"
 #include "ports/agent/move_request.hpp"

@@ -6,7 +6,7 @@
 #include "node/act/backup/make_backup.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/backup/test_restore.hpp"
-#include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/poll_until_stopped.hpp"
 #include "node/act/process/log.hpp"
 #include "node/act/process/tool.hpp"
 #include "node/observe/server.hpp"

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "node/act/guard/health_answer.hpp"
-#include "node/act/ladder/port_notes.hpp"
+#include "node/act/records/port_notes.hpp"
 #include "settings/address.hpp"
 #include "settings/parameter_value.hpp"
 

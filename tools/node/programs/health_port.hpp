@@ -6,7 +6,7 @@
 
 #include "node/act/context.hpp"
 #include "node/act/entrance/doors.hpp"
-#include "node/act/guard/last_observation.hpp"
+#include "node/act/records/last_observation.hpp"
 #include "node/ports/session_pool.hpp"
 
 namespace pgmahout {

@@ -3,7 +3,7 @@
 #include <fstream>
 #include <string>
 
-#include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/poll_until_stopped.hpp"
 #include "node/act/process/tool.hpp"
 #include "node/act/self_check/metrics_source.hpp"
 #include "node/report/node_metrics.hpp"

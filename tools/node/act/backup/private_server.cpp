@@ -5,7 +5,7 @@
 #include <array>
 #include <filesystem>
 
-#include "node/act/clone/standby_files.hpp"
+#include "node/act/replication/standby_files.hpp"
 #include "node/ports/local/no_network.hpp"
 #include "node/ports/local/pgbackrest.hpp"
 #include "ports/files.hpp"

@@ -3,10 +3,10 @@
 #include <filesystem>
 
 #include "node/act/clone/from_backups.hpp"
-#include "node/act/clone/standby_files.hpp"
 #include "node/act/clone/tablespaces.hpp"
 #include "node/act/replication/conninfo.hpp"
 #include "node/act/replication/slots.hpp"
+#include "node/act/replication/standby_files.hpp"
 
 namespace pgmahout::act::clone {
 

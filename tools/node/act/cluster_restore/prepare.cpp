@@ -9,12 +9,12 @@
 #include "node/act/backup/private_server.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/clone/clone.hpp"
-#include "node/act/clone/standby_files.hpp"
 #include "node/act/cluster_restore/detach_copy.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/login_keeper.hpp"
+#include "node/act/records/arm_primary.hpp"
+#include "node/act/replication/standby_files.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act::cluster_restore {

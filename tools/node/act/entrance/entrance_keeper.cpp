@@ -4,8 +4,8 @@
 
 #include "model/entrance.hpp"
 #include "node/act/entrance/own_door.hpp"
-#include "node/act/guard/poll_until_stopped.hpp"
-#include "node/act/pooler/pooler_hold.hpp"
+#include "node/act/entrance/pooler_hold.hpp"
+#include "node/act/poll_until_stopped.hpp"
 #include "node/act/troubles.hpp"
 
 namespace pgmahout::act {

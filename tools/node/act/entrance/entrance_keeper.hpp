@@ -2,10 +2,10 @@
 
 #include <functional>
 
+#include "node/act/back_off.hpp"
 #include "node/act/entrance/doors.hpp"
 #include "node/act/entrance/movable.hpp"
-#include "node/act/guard/back_off.hpp"
-#include "node/act/guard/last_observation.hpp"
+#include "node/act/records/last_observation.hpp"
 #include "node/act/stopwatch.hpp"
 #include "node/ports/echo.hpp"
 

@@ -6,7 +6,7 @@
 #include "node/act/entrance/doors.hpp"
 #include "node/act/entrance/movable.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/ladder/port_notes.hpp"
+#include "node/act/records/port_notes.hpp"
 #include "node/act/troubles.hpp"
 
 namespace pgmahout::act {

@@ -20,7 +20,6 @@
 #include "node/act/network/lost_hosts.hpp"
 #include "node/act/replication/slots.hpp"
 #include "node/act/replication/synchronous_standbys.hpp"
-#include "node/act/self_check/report_self.hpp"
 #include "node/act/witness/catch_up.hpp"
 #include "node/decide/election.hpp"
 #include "node/observe/server.hpp"

@@ -7,7 +7,7 @@
 #include "node/act/failover/freeze.hpp"
 #include "node/act/failover/promote.hpp"
 #include "node/act/replication/repoint.hpp"
-#include "node/act/witness/own_word.hpp"
+#include "node/act/witness_state.hpp"
 #include "node/decide/election.hpp"
 
 namespace pgmahout::act {

@@ -4,7 +4,7 @@
 
 #include "model/node_state.hpp"
 #include "node/act/context.hpp"
-#include "node/act/failover/lock.hpp"
+#include "node/act/replication/failover_lock.hpp"
 
 namespace pgmahout::act {
 

@@ -10,10 +10,10 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/expiring_notes.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/records/arm_primary.hpp"
 
 namespace pgmahout::act {
 

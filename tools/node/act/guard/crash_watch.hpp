@@ -2,9 +2,9 @@
 
 #include <optional>
 
+#include "node/act/back_off.hpp"
 #include "node/act/context.hpp"
-#include "node/act/guard/back_off.hpp"
-#include "node/act/guard/last_observation.hpp"
+#include "node/act/records/last_observation.hpp"
 #include "node/decide/crash.hpp"
 
 namespace pgmahout::act {

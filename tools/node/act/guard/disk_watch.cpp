@@ -2,10 +2,10 @@
 
 #include "decide/failover_decision.hpp"
 #include "node/act/ask_nodes.hpp"
-#include "node/act/guard/confirmed.hpp"
-#include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/poll_until_stopped.hpp"
+#include "node/act/records/confirmed.hpp"
 #include "node/act/troubles.hpp"
 
 namespace pgmahout::act {

@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "node/act/context.hpp"
-#include "node/act/guard/last_observation.hpp"
+#include "node/act/records/last_observation.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::act {

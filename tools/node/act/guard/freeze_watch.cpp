@@ -4,8 +4,8 @@
 
 #include "decide/failover_decision.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/poll_until_stopped.hpp"
 #include "node/decide/isolation.hpp"
 
 namespace pgmahout::act {

@@ -4,7 +4,7 @@
 
 #include "node/act/context.hpp"
 #include "node/act/guard/cluster_poller.hpp"
-#include "node/act/guard/last_observation.hpp"
+#include "node/act/records/last_observation.hpp"
 
 namespace pgmahout::act {
 

@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "node/act/context.hpp"
-#include "node/act/guard/last_observation.hpp"
+#include "node/act/records/last_observation.hpp"
 #include "node/decide/offer.hpp"
 
 namespace pgmahout::act {

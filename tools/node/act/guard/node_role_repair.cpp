@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "node/act/fence.hpp"
-#include "node/act/guard/arm_primary.hpp"
 #include "node/act/guard/standby_limits.hpp"
 #include "node/act/guard/time_travel.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/records/arm_primary.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 #include "node/act/replication/slots.hpp"
 #include "node/act/replication/synchronous_standbys.hpp"

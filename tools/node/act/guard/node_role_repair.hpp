@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "model/node_state.hpp"
+#include "node/act/back_off.hpp"
 #include "node/act/context.hpp"
-#include "node/act/guard/back_off.hpp"
 #include "node/act/guard/cluster_poller.hpp"
 #include "node/act/stopwatch.hpp"
 #include "node/decide/repair.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "node/act/guard/poll_until_stopped.hpp"
+#include "node/act/poll_until_stopped.hpp"
 #include "node/act/self_check/reachability.hpp"
 #include "settings/timers.hpp"
 

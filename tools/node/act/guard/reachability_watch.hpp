@@ -1,7 +1,5 @@
 #pragma once
 
-#include <functional>
-#include <memory>
 #include <vector>
 
 #include "model/link.hpp"
@@ -29,8 +27,6 @@ class ReachabilityWatch {
   const Context& context_;
   ports::Duration between_turns_;
 };
-
-using NewShell = std::function<std::unique_ptr<ports::Shell>()>;
 
 /// Runs a ReachabilityWatch until the service is stopped.
 void watch_reachability(const Context& context, const NewShell& new_shell);

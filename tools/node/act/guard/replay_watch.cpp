@@ -2,8 +2,8 @@
 
 #include <array>
 
-#include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/poll_until_stopped.hpp"
 #include "node/observe/sql_values.hpp"
 
 namespace pgmahout::act {

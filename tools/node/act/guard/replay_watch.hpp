@@ -1,7 +1,7 @@
 #pragma once
 
 #include "node/act/context.hpp"
-#include "node/act/guard/last_observation.hpp"
+#include "node/act/records/last_observation.hpp"
 #include "node/act/stopwatch.hpp"
 #include "node/ports/session_pool.hpp"
 

@@ -6,7 +6,7 @@
 
 #include "model/node_state.hpp"
 #include "node/act/context.hpp"
-#include "node/act/guard/last_observation.hpp"
+#include "node/act/records/last_observation.hpp"
 #include "node/act/stopwatch.hpp"
 #include "node/decide/isolation.hpp"
 #include "node/ports/session_pool.hpp"

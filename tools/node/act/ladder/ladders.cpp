@@ -1,11 +1,11 @@
 #include "node/act/ladder/ladders.hpp"
 
-#include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/ladder/damage_watch.hpp"
 #include "node/act/ladder/helper_ladder.hpp"
 #include "node/act/ladder/primary_ladder.hpp"
 #include "node/act/ladder/standby_ladder.hpp"
 #include "node/act/ladder/waiting_logins.hpp"
+#include "node/act/poll_until_stopped.hpp"
 
 namespace pgmahout::act {
 

@@ -1,10 +1,10 @@
 #include "node/act/ladder/port_watch.hpp"
 
 #include "model/stack.hpp"
-#include "node/act/ladder/port_notes.hpp"
 #include "node/act/login_keeper.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/pooler/console.hpp"
+#include "node/act/records/port_notes.hpp"
 #include "node/act/troubles.hpp"
 #include "settings/derived.hpp"
 

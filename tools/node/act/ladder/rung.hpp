@@ -1,6 +1,6 @@
 #pragma once
 
-#include "node/act/guard/back_off.hpp"
+#include "node/act/back_off.hpp"
 #include "node/act/stopwatch.hpp"
 
 namespace pgmahout::act {

@@ -8,10 +8,10 @@
 #include "model/logical_slots.hpp"
 #include "model/stack.hpp"
 #include "node/act/ask_nodes.hpp"
-#include "node/act/failover/lock.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/logical/decoding_snapshots.hpp"
 #include "node/act/logical/slot_record.hpp"
+#include "node/act/replication/failover_lock.hpp"
 #include "node/act/replication/repoint.hpp"
 #include "node/decide/awaited_standbys.hpp"
 #include "node/observe/server.hpp"
@@ -24,7 +24,6 @@ namespace {
 using model::SlotCopier;
 
 constexpr ports::Duration kSlotRoundTimeout{2000};
-constexpr ports::Duration kEndSendersTimeout{500};
 
 constexpr const char* kOwnUpstream = R"(
   SELECT pg_is_in_recovery(),
@@ -171,15 +170,6 @@ model::Result<void> SlotKeeper::as_standby(const Context& context, const model::
                    {.text = copier == SlotCopier::postgresql ? "SELECT pg_log_standby_snapshot()"
                                                              : "SELECT txid_current()"},
                    context.deadline));
-}
-
-void end_logical_senders(const Context& context) {
-  if (model::slot_copier(context.cluster) == SlotCopier::none) return;
-  const auto done =
-      ask_own_server(within(context, kEndSendersTimeout),
-                     {.text = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
-                              " WHERE backend_type = 'walsender' AND datid IS NOT NULL"});
-  if (!done) context.log.debug("subscribers may delay the stop: {}", done.error().what);
 }
 
 }  // namespace pgmahout::act

@@ -2,8 +2,8 @@
 
 #include <string>
 
+#include "node/act/back_off.hpp"
 #include "node/act/context.hpp"
-#include "node/act/guard/back_off.hpp"
 #include "node/ports/session_pool.hpp"
 
 namespace pgmahout::act {
@@ -26,10 +26,5 @@ class SlotKeeper {
   BackOff nudges_{ports::Duration{2000}, ports::Duration{60000}};
   std::string reported_;
 };
-
-/// Ends the sessions of subscribers, just before an orderly stop. That stop would wait until each
-/// has confirmed everything. They get the rest from the next primary. If slots are not copied,
-/// it does nothing.
-void end_logical_senders(const Context& context);
 
 }  // namespace pgmahout::act

@@ -1,5 +1,7 @@
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/failover/failover.hpp"
+#include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/act/patroni/heal.hpp"

@@ -5,7 +5,7 @@
 #include "node/act/expiring_notes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/local_wal.hpp"
-#include "node/act/logical/slot_keeper.hpp"
+#include "node/act/logical_senders.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/decide/went_back.hpp"
 #include "node/observe/server.hpp"

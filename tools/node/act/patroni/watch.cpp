@@ -6,7 +6,6 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/failover/brake.hpp"
 #include "node/act/guard/disk_watch.hpp"
-#include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/guard/replay_watch.hpp"
 #include "node/act/guard/server_watch.hpp"
 #include "node/act/journal.hpp"
@@ -16,6 +15,7 @@
 #include "node/act/patroni/hung_stop.hpp"
 #include "node/act/patroni/service.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/poll_until_stopped.hpp"
 #include "node/decide/patroni_decision.hpp"
 #include "node/observe/server.hpp"
 

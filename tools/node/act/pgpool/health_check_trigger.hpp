@@ -2,8 +2,8 @@
 
 #include <map>
 
+#include "node/act/back_off.hpp"
 #include "node/act/context.hpp"
-#include "node/act/guard/back_off.hpp"
 #include "node/act/guard/cluster_poller.hpp"
 #include "settings/timers.hpp"
 

@@ -4,8 +4,8 @@
 #include <set>
 #include <string>
 
+#include "node/act/back_off.hpp"
 #include "node/act/context.hpp"
-#include "node/act/guard/back_off.hpp"
 #include "node/decide/neighbour.hpp"
 #include "node/ports/echo.hpp"
 #include "settings/timers.hpp"

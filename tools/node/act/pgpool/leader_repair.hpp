@@ -6,8 +6,8 @@
 
 #include "decide/failover_decision.hpp"
 #include "model/pgpool_view.hpp"
+#include "node/act/back_off.hpp"
 #include "node/act/context.hpp"
-#include "node/act/guard/back_off.hpp"
 #include "node/act/guard/cluster_poller.hpp"
 #include "node/act/pgpool/cached_answer.hpp"
 #include "node/act/stopwatch.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "node/act/back_off.hpp"
 #include "node/act/context.hpp"
-#include "node/act/guard/back_off.hpp"
 #include "node/act/stopwatch.hpp"
 
 namespace pgmahout::act {

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "model/pgpool_view.hpp"
+#include "node/act/back_off.hpp"
 #include "node/act/context.hpp"
-#include "node/act/guard/back_off.hpp"
 #include "node/act/pgpool/cached_answer.hpp"
 #include "node/act/stopwatch.hpp"
 

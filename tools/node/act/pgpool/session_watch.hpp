@@ -2,8 +2,8 @@
 
 #include <filesystem>
 
+#include "node/act/back_off.hpp"
 #include "node/act/context.hpp"
-#include "node/act/guard/back_off.hpp"
 #include "node/act/stopwatch.hpp"
 
 namespace pgmahout::act {

@@ -7,7 +7,7 @@
 
 #include "model/parse.hpp"
 #include "model/wal_file.hpp"
-#include "node/act/guard/confirmed.hpp"
+#include "node/act/records/confirmed.hpp"
 #include "ports/clock.hpp"
 #include "ports/files.hpp"
 

@@ -4,11 +4,10 @@
 
 #include "model/stack.hpp"
 #include "node/act/clone/clone.hpp"
-#include "node/act/clone/standby_files.hpp"
 #include "node/act/clone/workplace.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/arm_primary.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/records/arm_primary.hpp"
 #include "node/act/rejoin/discarded_timelines.hpp"
 #include "node/act/rejoin/diverged.hpp"
 #include "node/act/rejoin/missing_wal.hpp"
@@ -18,6 +17,7 @@
 #include "node/act/replication/conninfo.hpp"
 #include "node/act/replication/repoint.hpp"
 #include "node/act/replication/slots.hpp"
+#include "node/act/replication/standby_files.hpp"
 #include "node/act/replication/streaming.hpp"
 
 namespace pgmahout::act::rejoin {

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "node/act/clone/standby_files.hpp"
+#include "node/act/replication/standby_files.hpp"
 #include "node/act/upgrade/each_database.hpp"
 #include "node/observe/os_release.hpp"
 #include "node/observe/sql_values.hpp"

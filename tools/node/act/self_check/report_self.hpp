@@ -24,10 +24,4 @@ inline constexpr ports::Duration kReportTimeout{1500};
 void renew_report(const Context& context, model::NodeReport& report,
                   ports::Duration patience = kReportTimeout);
 
-/// The last change of primary that this node recorded or corrected, or nothing.
-[[nodiscard]] std::optional<model::ChangeNote> last_change(const Context& context);
-
-/// The last change of primary in a journal's text. Skips torn lines and those of another version.
-[[nodiscard]] std::optional<model::ChangeNote> last_change_in(std::string_view journal);
-
 }  // namespace pgmahout::act

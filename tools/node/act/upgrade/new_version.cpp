@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
-#include "node/act/clone/standby_files.hpp"
 #include "node/act/pooler/lookup_keeper.hpp"
 #include "node/act/replication/conninfo.hpp"
+#include "node/act/replication/standby_files.hpp"
 #include "node/act/upgrade/mirror.hpp"
 #include "node/act/upgrade/obstacles.hpp"
 #include "node/act/upgrade/server_beside.hpp"

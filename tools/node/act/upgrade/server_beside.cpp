@@ -7,9 +7,9 @@
 
 #include "model/wal_file.hpp"
 #include "node/act/backup/queue.hpp"
-#include "node/act/clone/standby_files.hpp"
 #include "node/act/clone/tablespaces.hpp"
 #include "node/act/replication/conninfo.hpp"
+#include "node/act/replication/standby_files.hpp"
 #include "ports/files.hpp"
 #include "render/pg_hba.hpp"
 #include "render/subject.hpp"

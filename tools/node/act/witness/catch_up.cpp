@@ -5,7 +5,7 @@
 #include "model/byte_text.hpp"
 #include "model/parse.hpp"
 #include "node/act/ask_nodes.hpp"
-#include "node/act/witness/own_word.hpp"
+#include "node/act/witness_state.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act::witness {

@@ -6,9 +6,9 @@
 #include <algorithm>
 
 #include "node/act/ask_nodes.hpp"
-#include "node/act/guard/poll_until_stopped.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/network/lost_hosts.hpp"
+#include "node/act/poll_until_stopped.hpp"
 #include "node/act/replication/conninfo.hpp"
 #include "node/act/replication/slots.hpp"
 #include "node/act/troubles.hpp"

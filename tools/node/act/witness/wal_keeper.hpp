@@ -3,11 +3,11 @@
 #include <optional>
 #include <string>
 
+#include "node/act/back_off.hpp"
 #include "node/act/context.hpp"
 #include "node/act/fence.hpp"
-#include "node/act/guard/back_off.hpp"
 #include "node/act/stopwatch.hpp"
-#include "node/act/witness/own_word.hpp"
+#include "node/act/witness_state.hpp"
 #include "node/decide/witness_decision.hpp"
 #include "node/ports/session_pool.hpp"
 

@@ -6,7 +6,7 @@
 #include "node/act/self_check/reachability.hpp"
 #include "node/act/self_check/rehearse.hpp"
 #include "node/act/self_check/report_self.hpp"
-#include "node/act/witness/own_word.hpp"
+#include "node/act/witness_state.hpp"
 #include "node/agent/operations/operations.hpp"
 #include "node/observe/config_text.hpp"
 #include "node/observe/data_directory.hpp"

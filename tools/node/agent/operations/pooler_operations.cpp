@@ -1,4 +1,4 @@
-#include "node/act/pooler/pooler_hold.hpp"
+#include "node/act/entrance/pooler_hold.hpp"
 #include "node/agent/operations/operations.hpp"
 
 namespace pgmahout::agent {

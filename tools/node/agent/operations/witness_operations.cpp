@@ -1,5 +1,5 @@
 #include "node/act/witness/catch_up.hpp"
-#include "node/act/witness/own_word.hpp"
+#include "node/act/witness_state.hpp"
 #include "node/agent/operations/operations.hpp"
 #include "observe/report_json.hpp"
 

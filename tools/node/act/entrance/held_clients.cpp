@@ -1,4 +1,4 @@
-#include "node/act/pooler/held_clients.hpp"
+#include "node/act/entrance/held_clients.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,8 +7,8 @@
 
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/entrance/pooler_hold.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/pooler/pooler_hold.hpp"
 #include "node/observe/sql_values.hpp"
 
 namespace pgmahout::act {

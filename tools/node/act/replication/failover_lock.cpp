@@ -1,4 +1,4 @@
-#include "node/act/failover/lock.hpp"
+#include "node/act/replication/failover_lock.hpp"
 
 #include <array>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "node/act/ladder/port_notes.hpp"
+#include "node/act/records/port_notes.hpp"
 
 #include "decide/status/evidence.hpp"
 #include "model/json.hpp"

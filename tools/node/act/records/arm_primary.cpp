@@ -1,4 +1,4 @@
-#include "node/act/guard/arm_primary.hpp"
+#include "node/act/records/arm_primary.hpp"
 
 #include "decide/present_primary.hpp"
 #include "model/json.hpp"

@@ -1,4 +1,4 @@
-#include "node/act/clone/standby_files.hpp"
+#include "node/act/replication/standby_files.hpp"
 
 #include <algorithm>
 #include <cctype>

@@ -1,4 +1,4 @@
-#include "node/act/guard/confirmed.hpp"
+#include "node/act/records/confirmed.hpp"
 
 #include "model/json.hpp"
 

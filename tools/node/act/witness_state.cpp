@@ -1,4 +1,4 @@
-#include "node/act/witness/own_word.hpp"
+#include "node/act/witness_state.hpp"
 
 #include <algorithm>
 
