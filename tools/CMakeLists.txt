@@ -17,16 +17,13 @@ file(GLOB PROGRAM_SOURCES CONFIGURE_DEPENDS node/programs/*.cpp)
 set(REWIND_FILTER_SOURCE ${CMAKE_CURRENT_SOURCE_DIR}/node/programs/preload/rewind_filter.cpp)
 list(REMOVE_ITEM NODE_SOURCES ${PROGRAM_SOURCES} ${REWIND_FILTER_SOURCE})
 add_library(pgmahout_node STATIC ${NODE_SOURCES})
-# Only here: loading libcurl and what it needs would add milliseconds to every start of the command.
 target_link_libraries(pgmahout_node PUBLIC pgmahout_core PRIVATE PkgConfig::LIBCURL)
 
 file(GLOB_RECURSE CONTROLLER_SOURCES CONFIGURE_DEPENDS controller/*.cpp)
 file(GLOB COMMAND_SOURCES CONFIGURE_DEPENDS controller/commands/*.cpp)
 list(REMOVE_ITEM CONTROLLER_SOURCES ${COMMAND_SOURCES})
 add_library(pgmahout_controller STATIC ${CONTROLLER_SOURCES} ${PGMAHOUT_SCRIPTS_CPP})
-# Only the headers of libcurl: the command loads the library when it speaks to Proxmox.
-target_include_directories(pgmahout_controller SYSTEM PRIVATE ${LIBCURL_INCLUDE_DIRS})
-target_link_libraries(pgmahout_controller PUBLIC pgmahout_core PRIVATE ${CMAKE_DL_LIBS})
+target_link_libraries(pgmahout_controller PUBLIC pgmahout_core PRIVATE PkgConfig::LIBCURL)
 
 # The user commands go into both packages, because they also work on a node.
 macro(install_for_people)

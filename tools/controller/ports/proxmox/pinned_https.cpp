@@ -1,7 +1,6 @@
 #include "controller/ports/proxmox/pinned_https.hpp"
 
 #include <curl/curl.h>
-#include <dlfcn.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <openssl/pem.h>
@@ -21,27 +20,6 @@ namespace {
 
 constexpr long kHttpsConnectTimeoutMs = 10000;
 constexpr std::size_t kLongestHttpsAnswer = std::size_t{32} << 20U;
-
-// libcurl is loaded at its first use: linked, it would add milliseconds to every command.
-struct Curl {
-  void* library = dlopen("libcurl.so.4", RTLD_NOW);
-
-  template <typename Function>
-  Function* named(const char* name) const {
-    return library == nullptr ? nullptr : reinterpret_cast<Function*>(dlsym(library, name));
-  }
-  decltype(&curl_easy_init) init = named<decltype(curl_easy_init)>("curl_easy_init");
-  decltype(&curl_easy_cleanup) cleanup = named<decltype(curl_easy_cleanup)>("curl_easy_cleanup");
-  decltype(&curl_easy_reset) reset = named<decltype(curl_easy_reset)>("curl_easy_reset");
-  decltype(&curl_easy_setopt) set = named<decltype(curl_easy_setopt)>("curl_easy_setopt");
-  decltype(&curl_easy_getinfo) get = named<decltype(curl_easy_getinfo)>("curl_easy_getinfo");
-  decltype(&curl_easy_perform) perform = named<decltype(curl_easy_perform)>("curl_easy_perform");
-};
-
-const Curl& curl() {
-  static const Curl kLoaded;
-  return kLoaded;
-}
 
 std::size_t keep_body(const char* data, std::size_t /*one*/, std::size_t size, void* answer) {
   std::string& body = static_cast<HttpsAnswer*>(answer)->body;
@@ -88,7 +66,7 @@ Digests digests_of(std::string_view pem) {
 Digests digests_shown(CURL* handle) {
   constexpr std::string_view kField = "Cert:";
   curl_certinfo* chain = nullptr;
-  if (curl().get(handle, CURLINFO_CERTINFO, &chain) != CURLE_OK || chain->num_of_certs < 1)
+  if (curl_easy_getinfo(handle, CURLINFO_CERTINFO, &chain) != CURLE_OK || chain->num_of_certs < 1)
     return {};
   for (const curl_slist* field = chain->certinfo[0]; field != nullptr; field = field->next)
     if (const std::string_view text = field->data; text.starts_with(kField))
@@ -107,24 +85,24 @@ std::unexpected<model::Error> not_trusted(const std::string& url, const std::str
 
 }  // namespace
 
-void PinnedHttps::Close::operator()(void* handle) const { curl().cleanup(handle); }
+void PinnedHttps::Close::operator()(void* handle) const { curl_easy_cleanup(handle); }
 
 model::Result<void> PinnedHttps::perform(void* handle, const std::string& path,
                                          const Deadline& deadline) const {
   std::array<char, CURL_ERROR_SIZE> why{};
   const std::string url = proxmox_.url.substr(0, proxmox_.url.find_last_not_of('/') + 1) + path;
-  curl().set(handle, CURLOPT_URL, url.c_str());
-  curl().set(handle, CURLOPT_PROXY, "");
-  curl().set(handle, CURLOPT_NOSIGNAL, 1L);
-  curl().set(handle, CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
-  curl().set(handle, CURLOPT_CONNECTTIMEOUT_MS, kHttpsConnectTimeoutMs);
-  curl().set(handle, CURLOPT_NOPROGRESS, 0L);
-  curl().set(handle, CURLOPT_XFERINFOFUNCTION, end_if_over);
-  curl().set(handle, CURLOPT_XFERINFODATA, &deadline);
-  curl().set(handle, CURLOPT_ERRORBUFFER, why.data());
-  const CURLcode code = deadline.over() ? CURLE_ABORTED_BY_CALLBACK : curl().perform(handle);
-  curl().set(handle, CURLOPT_ERRORBUFFER, nullptr);
-  curl().set(handle, CURLOPT_NOPROGRESS, 1L);
+  curl_easy_setopt(handle, CURLOPT_URL, url.c_str());
+  curl_easy_setopt(handle, CURLOPT_PROXY, "");
+  curl_easy_setopt(handle, CURLOPT_NOSIGNAL, 1L);
+  curl_easy_setopt(handle, CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
+  curl_easy_setopt(handle, CURLOPT_CONNECTTIMEOUT_MS, kHttpsConnectTimeoutMs);
+  curl_easy_setopt(handle, CURLOPT_NOPROGRESS, 0L);
+  curl_easy_setopt(handle, CURLOPT_XFERINFOFUNCTION, end_if_over);
+  curl_easy_setopt(handle, CURLOPT_XFERINFODATA, &deadline);
+  curl_easy_setopt(handle, CURLOPT_ERRORBUFFER, why.data());
+  const CURLcode code = deadline.over() ? CURLE_ABORTED_BY_CALLBACK : curl_easy_perform(handle);
+  curl_easy_setopt(handle, CURLOPT_ERRORBUFFER, nullptr);
+  curl_easy_setopt(handle, CURLOPT_NOPROGRESS, 1L);
   if (code == CURLE_OK) return {};
   if (code == CURLE_PEER_FAILED_VERIFICATION || code == CURLE_SSL_PINNEDPUBKEYNOTMATCH ||
       code == CURLE_SSL_CACERT_BADFILE)
@@ -142,11 +120,11 @@ model::Result<void> PinnedHttps::perform(void* handle, const std::string& path,
 // libcurl can pin only a public key. So a first connection, which sends nothing, fetches the
 // certificate that has the fingerprint.
 model::Result<void> PinnedHttps::pin_public_key(const Deadline& deadline) {
-  const std::unique_ptr<void, Close> look(curl().init());
-  curl().set(look.get(), CURLOPT_CONNECT_ONLY, 1L);
-  curl().set(look.get(), CURLOPT_CERTINFO, 1L);
-  curl().set(look.get(), CURLOPT_SSL_VERIFYPEER, 0L);
-  curl().set(look.get(), CURLOPT_SSL_VERIFYHOST, 0L);
+  const std::unique_ptr<void, Close> look(curl_easy_init());
+  curl_easy_setopt(look.get(), CURLOPT_CONNECT_ONLY, 1L);
+  curl_easy_setopt(look.get(), CURLOPT_CERTINFO, 1L);
+  curl_easy_setopt(look.get(), CURLOPT_SSL_VERIFYPEER, 0L);
+  curl_easy_setopt(look.get(), CURLOPT_SSL_VERIFYHOST, 0L);
   if (auto done = perform(look.get(), "/", deadline); !done) return done;
   const Digests shown = digests_shown(look.get());
   if (model::lower_case(shown.certificate) != model::lower_case(proxmox_.fingerprint))
@@ -157,51 +135,49 @@ model::Result<void> PinnedHttps::pin_public_key(const Deadline& deadline) {
 
 model::Result<void> PinnedHttps::open(const Deadline& deadline) {
   if (handle_) return {};
-  if (curl().library == nullptr)
-    return std::unexpected(model::Error{.what = "libcurl is needed for Proxmox, and is missing",
-                                        .hint = "install the package libcurl4"});
   if (!proxmox_.fingerprint.empty())
     if (auto pinned = pin_public_key(deadline); !pinned) return pinned;
-  handle_.reset(curl().init());
+  handle_.reset(curl_easy_init());
   return {};
 }
 
 bool PinnedHttps::set_trust() const {
   CURL* handle = handle_.get();
   if (!public_key_.empty())
-    return curl().set(handle, CURLOPT_PINNEDPUBLICKEY, public_key_.c_str()) == CURLE_OK &&
-           curl().set(handle, CURLOPT_SSL_VERIFYPEER, 0L) == CURLE_OK &&
-           curl().set(handle, CURLOPT_SSL_VERIFYHOST, 0L) == CURLE_OK;
+    return curl_easy_setopt(handle, CURLOPT_PINNEDPUBLICKEY, public_key_.c_str()) == CURLE_OK &&
+           curl_easy_setopt(handle, CURLOPT_SSL_VERIFYPEER, 0L) == CURLE_OK &&
+           curl_easy_setopt(handle, CURLOPT_SSL_VERIFYHOST, 0L) == CURLE_OK;
   if (proxmox_.authorities.empty()) return true;
   std::string pem = proxmox_.authorities;
   curl_blob blob{.data = pem.data(), .len = pem.size(), .flags = CURL_BLOB_COPY};
-  return curl().set(handle, CURLOPT_CAINFO_BLOB, &blob) == CURLE_OK &&
-         curl().set(handle, CURLOPT_CAPATH, nullptr) == CURLE_OK;
+  return curl_easy_setopt(handle, CURLOPT_CAINFO_BLOB, &blob) == CURLE_OK &&
+         curl_easy_setopt(handle, CURLOPT_CAPATH, nullptr) == CURLE_OK;
 }
 
 model::Result<HttpsAnswer> PinnedHttps::send(const std::string& method, const std::string& path,
                                              const std::string& form, const Deadline& deadline) {
   if (auto opened = open(deadline); !opened) return std::unexpected(opened.error());
   CURL* handle = handle_.get();
-  curl().reset(handle);
+  curl_easy_reset(handle);
   if (!set_trust()) return not_trusted(proxmox_.url, "this libcurl is too old to check it");
   std::string login = "Authorization: PVEAPIToken=" + proxmox_.token.reveal();
   std::string no_wait = "Expect:";  // Proxmox never answers 100
   curl_slist second{.data = no_wait.data(), .next = nullptr};
   curl_slist headers{.data = login.data(), .next = &second};
   HttpsAnswer answer;
-  curl().set(handle, CURLOPT_HTTPHEADER, &headers);
-  curl().set(handle, CURLOPT_CUSTOMREQUEST, method.c_str());
-  if (method == "POST" || method == "PUT") curl().set(handle, CURLOPT_POSTFIELDS, form.c_str());
+  curl_easy_setopt(handle, CURLOPT_HTTPHEADER, &headers);
+  curl_easy_setopt(handle, CURLOPT_CUSTOMREQUEST, method.c_str());
+  if (method == "POST" || method == "PUT")
+    curl_easy_setopt(handle, CURLOPT_POSTFIELDS, form.c_str());
   // libcurl silently repeats a request if a connection that it had kept breaks.
-  if (method != "GET") curl().set(handle, CURLOPT_FRESH_CONNECT, 1L);
-  curl().set(handle, CURLOPT_WRITEFUNCTION, keep_body);
-  curl().set(handle, CURLOPT_WRITEDATA, &answer);
-  curl().set(handle, CURLOPT_HEADERFUNCTION, keep_reason);
-  curl().set(handle, CURLOPT_HEADERDATA, &answer);
+  if (method != "GET") curl_easy_setopt(handle, CURLOPT_FRESH_CONNECT, 1L);
+  curl_easy_setopt(handle, CURLOPT_WRITEFUNCTION, keep_body);
+  curl_easy_setopt(handle, CURLOPT_WRITEDATA, &answer);
+  curl_easy_setopt(handle, CURLOPT_HEADERFUNCTION, keep_reason);
+  curl_easy_setopt(handle, CURLOPT_HEADERDATA, &answer);
   const auto done = perform(handle, path, deadline);
-  curl().get(handle, CURLINFO_RESPONSE_CODE, &answer.status);
-  curl().reset(handle);  // it points into this frame
+  curl_easy_getinfo(handle, CURLINFO_RESPONSE_CODE, &answer.status);
+  curl_easy_reset(handle);  // it points into this frame
   if (!done) return std::unexpected(done.error());
   return answer;
 }
