@@ -40,7 +40,7 @@ string(REGEX MATCH "^[0-9]+" CPACK_PGMAHOUT_COMPILER ${CMAKE_CXX_COMPILER_VERSIO
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
   "libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64, libcurl4 | libcurl4t64")
 set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS
-  "${CPACK_DEBIAN_PACKAGE_DEPENDS}, libmicrohttpd12 (>= 0.9.71) | libmicrohttpd12t64")
+  "${CPACK_DEBIAN_PACKAGE_DEPENDS}, libmicrohttpd12 (>= 0.9.71) | libmicrohttpd12t64, libseccomp2 (>= 2.5)")
 # Only recommended, because Ansible may be installed by other means. Older versions have too old an ansible-core.
 set(CPACK_DEBIAN_CONTROLLER_PACKAGE_RECOMMENDS "ansible (>= 7.7), openssh-client")
 # On a machine that is both controller and node, the controller's command wins, because it must match the playbooks.

@@ -17,7 +17,7 @@ file(GLOB PROGRAM_SOURCES CONFIGURE_DEPENDS node/programs/*.cpp)
 set(REWIND_FILTER_SOURCE ${CMAKE_CURRENT_SOURCE_DIR}/node/programs/preload/rewind_filter.cpp)
 list(REMOVE_ITEM NODE_SOURCES ${PROGRAM_SOURCES} ${REWIND_FILTER_SOURCE})
 add_library(pgmahout_node STATIC ${NODE_SOURCES})
-target_link_libraries(pgmahout_node PUBLIC pgmahout_core PRIVATE PkgConfig::LIBCURL)
+target_link_libraries(pgmahout_node PUBLIC pgmahout_core PRIVATE PkgConfig::LIBCURL PkgConfig::SECCOMP)
 
 file(GLOB_RECURSE CONTROLLER_SOURCES CONFIGURE_DEPENDS controller/*.cpp)
 file(GLOB COMMAND_SOURCES CONFIGURE_DEPENDS controller/commands/*.cpp)

@@ -1,16 +1,11 @@
 #include "node/ports/local/no_network.hpp"
 
-#include <linux/filter.h>
-#include <linux/seccomp.h>
-#include <sys/prctl.h>
+#include <seccomp.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
 
-#include <array>
-#include <bit>
 #include <cerrno>
-#include <cstddef>
 #include <cstring>
+#include <memory>
 #include <thread>
 
 namespace pgmahout::ports::local {
@@ -19,23 +14,17 @@ namespace {
 
 // A network namespace would need rights that hardened systems deny. A filter needs none.
 model::Result<void> forbid_connections() {
-  constexpr unsigned kFamily =
-      offsetof(seccomp_data, args) + (std::endian::native == std::endian::big ? 4 : 0);
-  std::array<sock_filter, 7> rules{{
-      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
-      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_connect, 3, 0),
-      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_socket, 0, 3),
-      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, kFamily),
-      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, AF_UNIX, 1, 0),
-      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENETUNREACH),
-      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
-  }};
-  const sock_fprog filter{.len = rules.size(), .filter = rules.data()};
-  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
-      prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0)
-    return {};
+  const std::unique_ptr<void, decltype(&seccomp_release)> filter(seccomp_init(SCMP_ACT_ALLOW),
+                                                                 seccomp_release);
+  constexpr auto kRefuse = SCMP_ACT_ERRNO(ENETUNREACH);
+  const scmp_arg_cmp is_not_local{.arg = 0, .op = SCMP_CMP_NE, .datum_a = AF_UNIX};
+  int code = seccomp_rule_add_array(filter.get(), kRefuse, SCMP_SYS(connect), 0, nullptr);
+  if (code == 0)
+    code = seccomp_rule_add_array(filter.get(), kRefuse, SCMP_SYS(socket), 1, &is_not_local);
+  if (code == 0) code = seccomp_load(filter.get());
+  if (code == 0) return {};
   return std::unexpected(model::Error{
-      .what = std::string("cannot keep a server off the network: ") + std::strerror(errno),
+      .what = std::string("cannot keep a server off the network: ") + std::strerror(-code),
       .hint = "the kernel must allow seccomp filters"});
 }
 
