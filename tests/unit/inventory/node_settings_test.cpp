@@ -123,7 +123,7 @@ TEST_CASE("settings that Ansible could not resolve are refused") {
   CHECK_FALSE(contains(ini, "only Ansible reads"));
 }
 
-TEST_CASE("other people's variables are passed over in a large file, unless one is needed") {
+TEST_CASE("settings are found among many variables of other people") {
   const TemporaryDirectory directory;
   std::string others;
   for (int number = 0; others.size() < 300'000; ++number)

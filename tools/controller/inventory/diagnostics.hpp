@@ -22,9 +22,6 @@ struct Diagnostics {
   model::Errors errors;
   std::vector<std::string> warnings;
   SecretFilter concealed;
-  /// Unrelated variables that skimmed() skipped, and whether a setting refers to one of them.
-  std::set<std::string> passed_over;
-  bool needs_whole = false;
   /// Positions of YAML timestamps whose normalised text differs from the source.
   std::set<std::tuple<const std::string*, int, int>> times;
   /// Positions of mapping keys that YAML reads as a number, a boolean or null.

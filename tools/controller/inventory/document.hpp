@@ -1,24 +1,15 @@
 #pragma once
 
-#include <cstdint>
 #include <string>
 
 #include "controller/inventory/diagnostics.hpp"
 
 namespace pgmahout::inventory {
 
-/// The part of a document that the caller needs.
-enum class Part : std::uint8_t {
-  whole,
-  hosts_settings,  ///< groups, hosts, and their pgmahout_ and ansible_ variables
-  settings,        ///< the pgmahout_ and ansible_ variables of a variable file
-};
-
 /// A text to parse, and the file name to use in errors.
 struct Document {
   std::string text;
   std::string file;
-  Part part = Part::whole;  ///< the reader may return more; small documents are read whole
 };
 
 /// Reads JSON if it is valid JSON, else YAML 1.1, as Ansible does. An empty document is a null

@@ -73,12 +73,11 @@ std::vector<std::filesystem::path> inventories_of(const HostsQuery& query) {
   return all;
 }
 
-std::vector<HostVariables> variables_of_hosts(const HostsQuery& query, bool skim,
-                                              const Vault& vault, Diagnostics& diagnostics) {
+std::vector<HostVariables> variables_of_hosts(const HostsQuery& query, const Vault& vault,
+                                              Diagnostics& diagnostics) {
   Groups groups;
   const auto inventories = inventories_of(query);
-  read_inventories(inventories, vault, groups, diagnostics,
-                   skim ? Part::hosts_settings : Part::whole);
+  read_inventories(inventories, vault, groups, diagnostics);
   const std::size_t index = groups.find_group(query.group);
   if (index == Groups::npos) return {};
   const auto members = groups.hosts_of(index);
@@ -89,8 +88,7 @@ std::vector<HostVariables> variables_of_hosts(const HostsQuery& query, bool skim
     return {};
   }
   const auto extra = read_extra_vars(query.extra_vars, vault, diagnostics);
-  VariableReader reader(
-      {inventories, query.playbook_directory, skim ? Part::settings : Part::whole}, vault);
+  VariableReader reader({inventories, query.playbook_directory}, vault);
   std::vector<HostVariables> hosts;
   for (const std::size_t host : members) {
     const auto& entry = groups.hosts().at(host);
@@ -105,12 +103,7 @@ std::vector<HostVariables> variables_of_hosts(const HostsQuery& query, bool skim
 
 std::vector<HostVariables> read_hosts(const HostsQuery& query, const Vault& vault,
                                       Diagnostics& diagnostics) {
-  const Diagnostics before = diagnostics;
-  auto hosts = variables_of_hosts(query, query.settings_only, vault, diagnostics);
-  if (diagnostics.needs_whole) {
-    diagnostics = before;
-    hosts = variables_of_hosts(query, false, vault, diagnostics);
-  }
+  auto hosts = variables_of_hosts(query, vault, diagnostics);
   diagnostics.conceal();
   return hosts;
 }

@@ -74,7 +74,6 @@ struct Walk {
   const Vault* vault;
   Groups* groups;
   Diagnostics* diagnostics;
-  Part part;
 };
 
 void read_hosts_file(const fs::path& path, const Walk& walk) {
@@ -89,7 +88,7 @@ void read_hosts_file(const fs::path& path, const Walk& walk) {
   if (looks_like_ini(*text))
     return leave_to_ansible(path, "this is an INI inventory, which only Ansible reads",
                             diagnostics);
-  const auto value = read_document({*text, path.string(), walk.part}, diagnostics);
+  const auto value = read_document({*text, path.string()}, diagnostics);
   if (!value) return diagnostics.errors.push_back(value.error());
   add_hosts_file(**value, *walk.groups, diagnostics);
 }
@@ -116,21 +115,21 @@ void read_directory(const fs::path& directory, const Walk& walk, int depth) {
 
 }  // namespace
 
-ValuePtr read_value(const fs::path& path, const Vault& vault, Diagnostics& diagnostics, Part part) {
+ValuePtr read_value(const fs::path& path, const Vault& vault, Diagnostics& diagnostics) {
   const auto text = plain_text(path, vault);
   if (!text) {
     diagnostics.errors.push_back(text.error());
     return nullptr;
   }
-  auto value = read_document({*text, path.string(), part}, diagnostics);
+  auto value = read_document({*text, path.string()}, diagnostics);
   if (value) return *std::move(value);
   diagnostics.errors.push_back(value.error());
   return nullptr;
 }
 
 void read_inventories(const std::vector<fs::path>& inventories, const Vault& vault, Groups& groups,
-                      Diagnostics& diagnostics, Part part) {
-  const Walk walk{&vault, &groups, &diagnostics, part};
+                      Diagnostics& diagnostics) {
+  const Walk walk{&vault, &groups, &diagnostics};
   for (const auto& inventory : inventories) {
     std::error_code failure;
     if (fs::is_directory(inventory, failure))

@@ -112,8 +112,7 @@ bool is_same(const fs::path& left, const fs::path& right) {
 
 }  // namespace
 
-VariableReader::VariableReader(const VariablePlaces& places, const Vault& vault)
-    : vault_(&vault), part_(places.part) {
+VariableReader::VariableReader(const VariablePlaces& places, const Vault& vault) : vault_(&vault) {
   // A repeated folder takes its last position in the order, but keeps its first spelling.
   const auto add = [this](const fs::path& folder) {
     const auto known =
@@ -162,7 +161,6 @@ Variables VariableReader::settings_of(const Groups& groups, std::size_t host,
   while (!words.empty()) {
     const std::string name = std::move(words.back());
     words.pop_back();
-    diagnostics.needs_whole = diagnostics.needs_whole || diagnostics.passed_over.contains(name);
     if (variables.contains(name)) continue;
     add_strongest(layers, name, variables);
     if (const auto found = variables.find(name); found != variables.end())
@@ -183,7 +181,7 @@ const Variables* VariableReader::read(const fs::path& folder, const std::string&
   if (!is_new || name.find('/') != std::string::npos || name.find('\0') != std::string::npos)
     return &known->second;
   for (const auto& file : files_of(folder, name)) {
-    const auto value = read_value(file, *vault_, diagnostics, part_);
+    const auto value = read_value(file, *vault_, diagnostics);
     if (value) add_file(*value, known->second, diagnostics);
   }
   return &known->second;

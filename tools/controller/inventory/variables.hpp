@@ -16,7 +16,6 @@ namespace pgmahout::inventory {
 struct VariablePlaces {
   std::vector<std::filesystem::path> inventories;  ///< beside these files, or in these directories
   std::filesystem::path playbook_directory;        ///< here, too; empty: nowhere else
-  Part part = Part::whole;                         ///< the part of each file that is needed
 };
 
 /// Merges a host's variables with Ansible's precedence, from lowest to highest:
@@ -50,7 +49,6 @@ class VariableReader {
 
   std::vector<std::filesystem::path> folders_;  // the playbook's own is the last
   const Vault* vault_;
-  Part part_;
   std::map<std::pair<std::filesystem::path, std::string>, settings::Variables> known_;
 };
 

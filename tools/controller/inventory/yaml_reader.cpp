@@ -10,7 +10,6 @@
 #include "controller/inventory/document.hpp"
 #include "controller/inventory/file.hpp"
 #include "controller/inventory/scalar.hpp"
-#include "controller/inventory/skim.hpp"
 
 namespace pgmahout::inventory {
 
@@ -161,10 +160,7 @@ model::Error second_document(const Document& document) {
 }  // namespace
 
 model::Result<settings::ValuePtr> read_yaml(const Document& document, Diagnostics& diagnostics) {
-  // Below this size there is nothing to gain.
-  constexpr std::size_t kLarge = std::size_t{256} * 1024;
-  const bool all = document.part == Part::whole || document.text.size() < kLarge;
-  std::istringstream stream(all ? document.text : skimmed(document, diagnostics.passed_over));
+  std::istringstream stream(document.text);
   Handler handler(document.file, diagnostics);
   try {
     YAML::Parser parser(stream);
@@ -185,7 +181,7 @@ model::Result<settings::ValuePtr> read_document(const Document& document,
                                                 Diagnostics& diagnostics) {
   auto text = checked_text(document.text, document.file);
   if (!text) return std::unexpected(text.error());
-  const Document checked{*std::move(text), document.file, document.part};
+  const Document checked{*std::move(text), document.file};
   // Try JSON only after an opening bracket; a lone scalar reads the same in YAML.
   const std::size_t first = checked.text.find_first_not_of(" \t\r\n");
   const bool bracket =
