@@ -316,6 +316,7 @@ struct Cluster {
   Replication replication;
   Restart restart = Restart::first;
   Rejoin rejoin = Rejoin::clone;
+  bool has_rewind_filter = true;  ///< pg_rewind does not see recycled WAL files
   GuardTimers guard_timers;
   int slowness = 1;  ///< our programs' clocks run so many times slower
   Tls tls;

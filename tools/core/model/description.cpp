@@ -224,6 +224,7 @@ void stored_fields(Cluster& cluster, auto& visit) {
   visit("known_hosts_file", cluster.known_hosts_file);
   visit("replication", cluster.replication);
   visit("rejoin", cluster.rejoin);
+  visit.optional("rewind_filter", cluster.has_rewind_filter, !cluster.has_rewind_filter);
   visit("guard_timers", cluster.guard_timers);
   visit("postgresql", cluster.postgresql);
   visit("nodes", cluster.nodes);

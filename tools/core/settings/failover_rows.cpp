@@ -86,6 +86,13 @@ constexpr std::array kFailoverRows{
                    "only by rewinding. clone: by rewinding, else by a fresh copy. manual: it does "
                    "not. clone is the default because a cluster that waits for an administrator to "
                    "restore a standby is one fault away from an outage."},
+    Setting{.key = "pgmahout_rewind_filter",
+            .scope = Scope::cluster,
+            .type = BooleanType{[](Target& t, bool v) { t.cluster->has_rewind_filter = v; }},
+            .default_text = "true",
+            .doc = "Whether pg_rewind leaves out the primary's recycled WAL files, which hold no "
+                   "WAL and may be as large as max_wal_size. For that it loads a small library of "
+                   "ours. false runs pg_rewind as it is."},
     Setting{.key = "pgmahout_fence_after_ms",
             .scope = Scope::cluster,
             .type = IntegerType{0, kLongestWaitMs,

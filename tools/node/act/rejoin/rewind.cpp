@@ -59,7 +59,8 @@ ports::Command rewind_command(const Context& context, const model::Node& primary
                 "--target-pgdata=" + context.cluster.postgresql.data_directory,
                 "--source-server=" + superuser_conninfo(context, primary), "--no-ensure-shutdown"});
   const std::string filter = context.layout.libexec + "/rewind_filter.so";
-  if (std::error_code missing; std::filesystem::exists(filter, missing))
+  if (std::error_code missing;
+      context.cluster.has_rewind_filter && std::filesystem::exists(filter, missing))
     command.environment.insert({{"LD_PRELOAD", filter}, {"PGMAHOUT_REWIND_FILES", files}});
   return command;
 }
