@@ -14,6 +14,8 @@ configure_file(unit/.clang-tidy ${CMAKE_CURRENT_BINARY_DIR}/.clang-tidy COPYONLY
 target_include_directories(unit_tests SYSTEM PRIVATE ${DOCTEST_INCLUDE_DIR})
 target_include_directories(unit_tests PRIVATE unit)
 target_link_libraries(unit_tests PRIVATE pgmahout_controller pgmahout_node)
+# Optimising the tests would take longer than they run.
+target_compile_options(unit_tests PRIVATE -O0)
 add_test(NAME unit COMMAND unit_tests)
 
 if(PGMAHOUT_FUZZ)

@@ -12,7 +12,7 @@ ROOT = Path(__file__).resolve().parents[1]
 
 
 def pytest_addoption(parser):
-    parser.addoption("--build", default=ROOT / "build/check", type=Path, help="the build whose programs are tested")
+    parser.addoption("--build", default=ROOT / "build/release", type=Path, help="the build whose programs are tested")
 
 
 def pytest_runtest_setup(item):

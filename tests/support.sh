@@ -4,6 +4,8 @@
 : "${root:?}"
 
 started=$SECONDS
+# What one checkout has compiled serves all others, wherever they are.
+export CMAKE_CXX_COMPILER_LAUNCHER=ccache CCACHE_BASEDIR="$root" CCACHE_NOHASHDIR=1
 
 say() { printf '[%4ds] %s\n' "$((SECONDS - started))" "$*"; }
 
@@ -66,14 +68,17 @@ build() {
   shift
   mkdir -p "$root/build"
   say "build: $preset"
-  # What one checkout has compiled serves all others, wherever they are.
-  export CMAKE_CXX_COMPILER_LAUNCHER=ccache CCACHE_BASEDIR="$root" CCACHE_NOHASHDIR=1
   { cd "$root" && cmake --preset "$preset" &&
     cmake --build --preset "$preset" ${1:+--target "$@"}; } >"$log" 2>&1 || {
     grep -E -m 20 'error|FAILED|Error' "$log" >&2 || tail -n 20 "$log" >&2
     printf 'the build failed; the whole output is in %s\n' "$log" >&2
     return 1
   }
+}
+
+# build_tests TARGET...: the unit tests or the simulation, which share the release's libraries.
+build_tests() {
+  (cd "$root" && cmake --preset release -DPGMAHOUT_TESTS_BY_NAME=ON >/dev/null) && build release "$@"
 }
 
 # The .deb that the playbooks install on the nodes.

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
-PGMAHOUT = ROOT / "build/check/tools/pgmahout"
+PGMAHOUT = ROOT / "build/release/tools/pgmahout"
 DESCRIPTION = json.loads((ROOT / "tests/release/0.1.0/stored/cluster.json").read_text("utf-8"))
 # Says what the variable "probe" of a host holds, in place of the module that asks it.
 PROBE = """

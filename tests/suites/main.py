@@ -19,7 +19,7 @@ ROOT = Path(__file__).resolve().parents[2]
 def options() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser("./test", description=__doc__)
     what = parser.add_mutually_exclusive_group()
-    for ring, about in (("unit", "the quick ring: build with sanitizers, lint without clang-tidy, unit tests"),
+    for ring, about in (("unit", "the quick ring: the build, lint without clang-tidy, unit tests"),
                         ("lab", "the lab's suites without the faults; hours"), ("faults", "all faults and simulated days; hours"),
                         ("all", "every suite; many hours")):
         what.add_argument(f"--{ring}", dest="ring", action="store_const", const=ring, help=about)
