@@ -32,7 +32,7 @@ std::map<std::uint64_t, Disk*> disks;           // by the inode of the directory
 std::map<std::uint64_t, std::string> contents;  // that were synced, by inode
 
 struct stat status_of(const fs::path& path) {
-  struct stat status {};
+  struct stat status{};
   (void)::stat(path.c_str(), &status);
   return status;
 }
@@ -80,7 +80,7 @@ void Disk::changed(const std::string& name) {
 }
 
 void Disk::synced(int file) {
-  struct stat status {};
+  struct stat status{};
   if (::fstat(file, &status) != 0) return;
   if (!S_ISDIR(status.st_mode)) {
     contents[status.st_ino] = content_of(file);

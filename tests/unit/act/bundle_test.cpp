@@ -41,7 +41,7 @@ TEST_CASE("a bundle has every file, is readable only by its owner, and leaves no
   const auto list = packer.tar({"--list", "--gzip"});
   CHECK(contains(list, "pgmahout-diagnosis/status.json\n"));
   CHECK(contains(list, "pgmahout-diagnosis/nodes/n0/files/etc/x\n"));
-  struct stat info {};
+  struct stat info{};
   REQUIRE(stat((packer.directory / "b.tar.gz").c_str(), &info) == 0);
   CHECK((info.st_mode & 07777U) == 0600);
   CHECK(packer.count_of_entries() == 1);

@@ -36,7 +36,7 @@ Probed running_primary(const SiteNames& streaming = {}) {
 }
 
 template <typename Value>
-Probed probed_with(Probed node, Value Probed::*field, const std::type_identity_t<Value>& value) {
+Probed probed_with(Probed node, Value Probed::* field, const std::type_identity_t<Value>& value) {
   node.*field = value;
   return node;
 }

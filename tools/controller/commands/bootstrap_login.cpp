@@ -19,7 +19,7 @@ constexpr ports::Duration kLoginTimeout{120000};
 
 std::string current_user() {
   std::array<char, 4096> buffer{};
-  struct passwd entry {};
+  struct passwd entry{};
   struct passwd* found = nullptr;
   if (::getpwuid_r(::geteuid(), &entry, buffer.data(), buffer.size(), &found) != 0 || !found)
     return "root";

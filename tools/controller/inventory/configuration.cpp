@@ -55,7 +55,7 @@ std::string home() {
   const char* variable = std::getenv("HOME");
   if (variable != nullptr && *variable != '\0') return variable;
   std::array<char, 4096> buffer{};
-  struct passwd entry {};
+  struct passwd entry{};
   struct passwd* found = nullptr;
   if (::getpwuid_r(::getuid(), &entry, buffer.data(), buffer.size(), &found) != 0 || !found)
     return "/";

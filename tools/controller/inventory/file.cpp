@@ -91,7 +91,7 @@ model::Result<std::string> read_file(const std::filesystem::path& path) {
   // O_NONBLOCK: opening a FIFO without a writer would block forever.
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC | O_NOCTTY));
   if (file.number() < 0) return std::unexpected(cannot_read(path, std::strerror(errno)));
-  struct stat status {};
+  struct stat status{};
   if (::fstat(file.number(), &status) != 0)
     return std::unexpected(cannot_read(path, std::strerror(errno)));
   if (S_ISDIR(status.st_mode))

@@ -17,8 +17,7 @@ using model::Severity;
 
 // Nagios reads a bar as the start of the performance data, and a newline as a new message.
 std::string on_one_line(std::string text) {
-  std::ranges::replace_if(
-      text, [](char letter) { return letter == '\n' || letter == '|'; }, ' ');
+  std::ranges::replace_if(text, [](char letter) { return letter == '\n' || letter == '|'; }, ' ');
   return text;
 }
 

@@ -9,7 +9,7 @@ namespace {
 using ServicePorts = std::vector<ServicePort>;
 
 struct ServiceRow {
-  std::string Layout::*unit;
+  std::string Layout::* unit;
   bool (*is_wanted)(const Cluster&) = nullptr;  ///< null: always
   ServicePorts (*ports)(const Cluster&) = nullptr;
 

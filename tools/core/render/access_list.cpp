@@ -59,7 +59,7 @@ bool are_nested(const AccessField& one, const AccessField& other) {
 
 // What both match, or else one of the two, for a refusal: one that refuses anyway, or a single
 // name.
-const AccessField& narrower(const Access& one, const Access& other, AccessField Access::*field) {
+const AccessField& narrower(const Access& one, const Access& other, AccessField Access::* field) {
   const auto& [first, second] = std::tie(one.*field, other.*field);
   if (are_nested(first, second)) return first.covers(second) ? second : first;
   return !other.admits() || first.is_pattern ? second : first;
@@ -71,7 +71,7 @@ bool have_no_login_in_common(const Access& one, const Access& other) {
 }
 
 bool covers_common_logins(const Access& earlier, const Access& one, const Access& other) {
-  const auto covers = [&](AccessField Access::*field) {
+  const auto covers = [&](AccessField Access::* field) {
     return (earlier.*field).covers(one.*field) || (earlier.*field).covers(other.*field);
   };
   return (one.ways & other.ways & ~earlier.ways) == 0 && covers(&Access::database) &&

@@ -198,12 +198,12 @@ void add_etcd_files(const Subject& subject, const std::string& certificate,
            {.destination = settings, .content = fill("etcd.env", data)},
            {.destination = hand_over, .mode = "0755", .content = fill("etcd_hand_over", data)},
            {.destination = "/etc/systemd/system/" + layout.arbiter_service + ".service",
-           .content = fill("etcd.service", data)},
+            .content = fill("etcd.service", data)},
            {.destination = layout.tls + kEtcdCertificateFile,
-           .group = "etcd",
-           .mode = "0640",
-           .content = certificate,
-           .secret = true}}) {
+            .group = "etcd",
+            .mode = "0640",
+            .content = certificate,
+            .secret = true}}) {
     file.stage = Stage::etcd;
     file.on_change = OnChange::restart_etcd;
     files.push_back(std::move(file));

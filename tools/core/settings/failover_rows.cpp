@@ -137,11 +137,10 @@ constexpr std::array kFailoverRows{
                    "profile's value."},
     Setting{.key = "pgmahout_brake_ms",
             .scope = Scope::cluster,
-            .type =
-                IntegerType{
-                    0, 30000,
-                    [](Target& t,
-                       std::int64_t v) { t.cluster->guard_timers.brake_ms = static_cast<int>(v); }},
+            .type = IntegerType{0, 30000,
+                                [](Target& t, std::int64_t v) {
+                                  t.cluster->guard_timers.brake_ms = static_cast<int>(v);
+                                }},
             .default_text = "0",
             .doc = "Further milliseconds that a silent primary gets to answer, if the primary has "
                    "changed twice within ten minutes. pgmahout init writes 10000; 0 is the default "
@@ -149,8 +148,9 @@ constexpr std::array kFailoverRows{
     Setting{.key = "pgmahout_slowness",
             .scope = Scope::cluster,
             .type = IntegerType{1, 20,
-                                [](Target& t,
-                                   std::int64_t v) { t.cluster->slowness = static_cast<int>(v); }},
+                                [](Target& t, std::int64_t v) {
+                                  t.cluster->slowness = static_cast<int>(v);
+                                }},
             .default_text = "1",
             .doc =
                 "For emulated machines, on which a login takes seconds. The clocks of pgmahout's "

@@ -15,8 +15,7 @@ constexpr TextForm kPodNetworks{
 
 void derive_kubernetes_name(Target& target) {
   auto name = model::lower_case(target.cluster->name);
-  std::ranges::replace_if(
-      name, [](char c) { return c == '_' || c == '.'; }, '-');
+  std::ranges::replace_if(name, [](char c) { return c == '_' || c == '.'; }, '-');
   target.cluster->kubernetes.name = name;
 }
 

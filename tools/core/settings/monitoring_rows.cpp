@@ -128,19 +128,19 @@ constexpr std::array kMonitoringRows{
             }},
             .default_text = "",
             .doc = "The password of pgmahout_mail_user at the mail server."},
-    Setting{
-        .key = "pgmahout_mail_sender",
-        .scope = Scope::cluster,
-        .type = TextType{&form::kAnything,
-                         [](Target& t,
-                            std::string v) { t.cluster->monitoring.mail.sender = std::move(v); }},
-        .default_text = "pgmahout@ the mail server's name",
-        .doc = "Sender address of alert mail. Many servers accept only their own addresses.",
-        .derive =
-            [](Target& t) {
-              auto& mail = t.cluster->monitoring.mail;
-              mail.sender = "pgmahout@" + mail.address.substr(0, mail.address.rfind(':'));
-            }},
+    Setting{.key = "pgmahout_mail_sender",
+            .scope = Scope::cluster,
+            .type = TextType{&form::kAnything,
+                             [](Target& t, std::string v) {
+                               t.cluster->monitoring.mail.sender = std::move(v);
+                             }},
+            .default_text = "pgmahout@ the mail server's name",
+            .doc = "Sender address of alert mail. Many servers accept only their own addresses.",
+            .derive =
+                [](Target& t) {
+                  auto& mail = t.cluster->monitoring.mail;
+                  mail.sender = "pgmahout@" + mail.address.substr(0, mail.address.rfind(':'));
+                }},
 };
 
 }  // namespace

@@ -55,7 +55,7 @@ constexpr TextForm kDownload{"URL", "an http or https address without a password
 constexpr TextForm kNameOrNothing{"name", "letters, digits, \"_\", \"-\" or \".\"",
                                   [](const std::string& text) { return has_only(text, "_-."); }};
 
-template <std::string model::Proxmox::*kField>
+template <std::string model::Proxmox::* kField>
 constexpr Setting proxmox_text(std::string_view key, const TextForm& form,
                                std::string_view default_text, std::string_view doc) {
   return {.key = key,
@@ -66,7 +66,7 @@ constexpr Setting proxmox_text(std::string_view key, const TextForm& form,
           .doc = doc};
 }
 
-template <int model::WantedVm::*kField>
+template <int model::WantedVm::* kField>
 constexpr Setting vm_number(std::string_view key, std::pair<std::int64_t, std::int64_t> range,
                             std::string_view default_text, std::string_view doc) {
   return {.key = key,

@@ -27,8 +27,8 @@ DirectoryContent content_of(const fs::path& directory, std::error_code& failure)
 }
 
 bool is_mount_point(const fs::path& directory) {
-  struct stat here {};
-  struct stat above {};
+  struct stat here{};
+  struct stat above{};
   if (stat(directory.c_str(), &here) != 0) return false;
   if (stat((directory / "..").c_str(), &above) != 0) return false;
   return here.st_dev != above.st_dev || here.st_ino == above.st_ino;

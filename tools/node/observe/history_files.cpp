@@ -34,7 +34,7 @@ std::optional<HistoryFileText> named(std::string_view name) {
 }
 
 bool read_into(const fs::path& path, HistoryFileText& file) {
-  struct stat status {};
+  struct stat status{};
   auto content = ports::read_file(path);
   if (!content || stat(path.c_str(), &status) != 0) return false;
   file.content = std::move(*content);

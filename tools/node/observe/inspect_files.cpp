@@ -72,7 +72,7 @@ bool may_be_inspected(const std::string& path) {
 }
 
 model::FileState inspect_file(const std::string& path) {
-  struct stat status {};
+  struct stat status{};
   if (stat(path.c_str(), &status) != 0) return {.path = path, .present = errno == EACCES};
   const auto text = S_ISREG(status.st_mode)
                         ? ports::read_file(path)

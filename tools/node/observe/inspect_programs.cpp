@@ -53,7 +53,7 @@ std::string program_of(const std::string& pid) {
 // Only root may see which file another user's process runs. So this compares times, by whole
 // seconds: a service may be restarted right after its installation.
 bool is_older_than(const std::string& pid, const std::string& program) {
-  struct stat file {};
+  struct stat file{};
   const auto age = seconds_since_start(pid);
   return age && program.starts_with('/') && stat(program.c_str(), &file) == 0 &&
          *age > static_cast<double>(std::time(nullptr) - file.st_ctim.tv_sec + 1);

@@ -35,7 +35,7 @@ std::vector<model::DiskSpace> disk_space(
     const std::vector<std::pair<std::string, std::string>>& directories) {
   std::vector<model::DiskSpace> disks;
   for (const auto& [name, path] : directories) {
-    struct statvfs filesystem {};
+    struct statvfs filesystem{};
     if (path.empty() || statvfs(path.c_str(), &filesystem) != 0) continue;
     const auto block = static_cast<std::int64_t>(filesystem.f_frsize);
     disks.push_back({.name = name,

@@ -185,7 +185,7 @@ void check_keys(const SshdUser& user, std::vector<std::string>& found) {
   if (std::error_code failure; !fs::exists(keys, failure))
     found.push_back(keys.string() + " is missing: site.yml writes it");
   for (const auto& path : {fs::path(user.home), keys.parent_path(), keys}) {
-    struct stat seen {};
+    struct stat seen{};
     if (stat(path.c_str(), &seen) == 0 && (seen.st_mode & (S_IWGRP | S_IWOTH)) != 0)
       found.push_back(path.string() + ": others may write to it: chmod go-w");
   }

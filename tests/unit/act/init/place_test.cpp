@@ -19,7 +19,7 @@ std::vector<inventory::NewFile> two_files() {
 model::Errors no_objection(const fs::path& /*written*/) { return {}; }
 
 unsigned int mode_bits(const fs::path& path) {
-  struct stat status {};
+  struct stat status{};
   return ::stat(path.c_str(), &status) == 0 ? status.st_mode & 07777U : 0U;
 }
 

@@ -147,9 +147,7 @@ const std::vector<Fault>& faults() {
       {"little memory", [](Fleet& f) { f.at("n1").memory_mb = 899; }, {"node.memory fail"}},
       {"little space", [](Fleet& f) { f.at("n1").free_mb["/data"] = 1023; }, {"node.space fail"}},
       {"a port that is taken",
-       [](Fleet& f) {
-         f.at("n1").sockets.push_back({"tcp", "*", 9999, "haproxy"});
-       },
+       [](Fleet& f) { f.at("n1").sockets.push_back({"tcp", "*", 9999, "haproxy"}); },
        {"node.ports fail"}},
       {"a PostgreSQL of other data",
        [](Fleet& f) {
@@ -157,14 +155,10 @@ const std::vector<Fault>& faults() {
        },
        {"node.ports fail"}},
       {"a PostgreSQL on the port of Pgpool-II",
-       [](Fleet& f) {
-         f.at("n1").sockets.push_back({"tcp", "*", 9999, "postgres", "/data"});
-       },
+       [](Fleet& f) { f.at("n1").sockets.push_back({"tcp", "*", 9999, "postgres", "/data"}); },
        {"node.ports fail"}},
       {"a heartbeat port that is taken",
-       [](Fleet& f) {
-         f.at("n1").sockets.push_back({"udp", "*", 9694, "corosync"});
-       },
+       [](Fleet& f) { f.at("n1").sockets.push_back({"udp", "*", 9694, "corosync"}); },
        {"node.ports fail"}},
       {"a foreign directory",
        [](Fleet& f) { f.at("n1").data = model::DataState::foreign; },
@@ -190,9 +184,7 @@ const std::vector<Fault>& faults() {
        [](Fleet& f) { f.at("n1").clock_offset_ms = 12000; },
        {"time.agree fail"}},
       {"two time services",
-       [](Fleet& f) {
-         f.at("n1").time_services = {"ntp", "chrony"};
-       },
+       [](Fleet& f) { f.at("n1").time_services = {"ntp", "chrony"}; },
        {"time.service warn"}},
       {"a wall between two",
        [](Fleet& f) { f.at("n1").peers["10.0.0.2"] = "timed out"; },
@@ -210,9 +202,7 @@ const std::vector<Fault>& faults() {
        [](Fleet& f) { f.at("n1").packages.available["pgpool2"] = {"4.1.4-3"}; },
        {"packages.source fail"}},
       {"a library of another name",
-       [](Fleet& f) {
-         f.cluster.pgpool.version = {4, 1, 0};
-       },
+       [](Fleet& f) { f.cluster.pgpool.version = {4, 1, 0}; },
        {"packages.source fail", "packages.tested warn"}},
       {"an extension that is missing",
        [](Fleet& f) { f.at("n1").packages.available.erase("postgresql-15-pgpool2"); },

@@ -58,9 +58,7 @@ std::vector<Break> node_breaks() {
        [](World& w) { w.report(2).fence = model::Fence{.reason = "postgres1 is primary"}; },
        {"node.fence fail"}},
       {"a node with failover paused",
-       [](World& w) {
-         w.report(1).pause = model::Pause{"a new switch", "yesterday"};
-       },
+       [](World& w) { w.report(1).pause = model::Pause{"a new switch", "yesterday"}; },
        {"failover.paused fail"}},
       {"a node that another cannot order",
        [](World& w) { w.node(1).links->front().obstacle = "the key is not accepted"; },

@@ -8,14 +8,10 @@ std::vector<Break> pgpool_breaks() {
        [](World& w) { w.pgpool(1).version = "4.3.22"; },
        {"pgpool.version fail"}},
       {"another branch",
-       [](World& w) {
-         w.cluster.pgpool.version = {4, 4, 0};
-       },
+       [](World& w) { w.cluster.pgpool.version = {4, 4, 0}; },
        {"pgpool.version fail"}},
       {"another patch level than configured",
-       [](World& w) {
-         w.cluster.pgpool.version = {4, 3, 6};
-       },
+       [](World& w) { w.cluster.pgpool.version = {4, 3, 6}; },
        {"pgpool.version fail"}},
       {"a wrong node id",
        [](World& w) { w.node(1).pgpool_node_id = "0"; },

@@ -22,7 +22,7 @@ using model::TimelineOrigin;
 // The lines of all journals, sorted by time and without duplicates.
 template <typename Line>
 std::vector<Line> lines_of(const NodeHistories& histories,
-                           std::vector<Line> model::NodeHistory::*lines) {
+                           std::vector<Line> model::NodeHistory::* lines) {
   std::vector<Line> all;
   for (const auto& [node, history] : histories)
     if (history) all.insert(all.end(), ((*history).*lines).begin(), ((*history).*lines).end());

@@ -96,7 +96,8 @@ void fail_duplicates(Outcome& outcome, const NodesByValue& found, const std::str
   }
 }
 
-NodesByValue reporting_nodes(const PreflightSituation& situation, std::string MachineProbe::*what) {
+NodesByValue reporting_nodes(const PreflightSituation& situation,
+                             std::string MachineProbe::* what) {
   NodesByValue found;
   for (const auto& [name, probe] : situation.seen.nodes)
     if (probe) found[*probe.*what].push_back(name);

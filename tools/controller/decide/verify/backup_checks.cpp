@@ -11,8 +11,8 @@ namespace {
 
 // The note whose `when` is the latest among the nodes' reports, or null.
 template <typename Note>
-const Note* last_of(const Situation& situation, std::optional<Note> model::NodeReport::*part,
-                    std::string Note::*when) {
+const Note* last_of(const Situation& situation, std::optional<Note> model::NodeReport::* part,
+                    std::string Note::* when) {
   const Note* last = nullptr;
   for (const auto& answered : answered_nodes(situation)) {
     const auto& note = answered.state.report.*part;

@@ -217,8 +217,7 @@ Outcome judge_lag(const Situation& situation) {
 
 // Patroni sorts the names, and quotes only those that need it.
 std::set<std::string> words_of_names(std::string names) {
-  std::ranges::replace_if(
-      names, [](char c) { return std::string_view("\"(),").contains(c); }, ' ');
+  std::ranges::replace_if(names, [](char c) { return std::string_view("\"(),").contains(c); }, ' ');
   std::istringstream words(names);
   return {std::istream_iterator<std::string>(words), {}};
 }

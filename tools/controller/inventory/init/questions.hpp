@@ -44,7 +44,7 @@ struct Question {
   std::string_view key;      ///< the setting that it becomes
   std::string_view text;     ///< the prompt; empty: not asked, the suggestion is used
   std::string_view example;  ///< of an answer
-  std::string InitInput::*answer;
+  std::string InitInput::* answer;
   /// The default answer; null: there is none and the user must answer.
   std::string (*suggestion)(const InitInput& input);
   /// Why the answer is invalid, in one line; empty: it is valid. Uses no later answers.

@@ -400,7 +400,7 @@ void add_watchdogs(const Evidence& evidence, Findings& findings) {
 
 // The nodes whose Pgpool-II has that value for the backend.
 std::vector<std::string> pgpools_with(const Evidence& evidence, const model::Node& backend,
-                                      bool model::BackendView::*field, bool value) {
+                                      bool model::BackendView::* field, bool value) {
   return evidence.nodes_where([&](const Evidence&, const model::Node& node) {
     const auto* report = evidence.report(node);
     if (report == nullptr || !report->beliefs) return false;
@@ -853,7 +853,7 @@ const model::TestRestoreNote* newest_test_restore(const Evidence& evidence) {
   return last;
 }
 
-const BackupNote* newest_note(const Evidence& evidence, std::string BackupNote::*time) {
+const BackupNote* newest_note(const Evidence& evidence, std::string BackupNote::* time) {
   const BackupNote* last = nullptr;
   for (const auto& report : evidence.reports.nodes)
     if (report && report->backup && (last == nullptr || last->*time < (*report->backup).*time))

@@ -30,6 +30,6 @@ enum class NotStreaming : std::uint8_t {
 
 /// The backup note of the node on which `time` is latest; null if no node has a note.
 [[nodiscard]] const model::BackupNote* newest_note(const Evidence& evidence,
-                                                   std::string model::BackupNote::*time);
+                                                   std::string model::BackupNote::* time);
 
 }  // namespace pgmahout::decide

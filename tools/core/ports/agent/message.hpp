@@ -18,7 +18,7 @@ namespace pgmahout::agent {
 template <typename Message, typename Value>
 struct MessageField {
   const char* name;
-  Value Message::*member;
+  Value Message::* member;
 };
 
 template <typename Message, typename Value>

@@ -18,7 +18,7 @@ struct DirectoryUsage {
 DirectoryUsage usage_of(const std::filesystem::path& directory) {
   DirectoryUsage pile;
   for (const auto& name : archived_in(directory)) {
-    struct stat file {};
+    struct stat file{};
     if (stat((directory / name).c_str(), &file) != 0) continue;
     pile.bytes += static_cast<double>(file.st_size);
     pile.oldest = std::min(pile.oldest.value_or(file.st_mtime), file.st_mtime);

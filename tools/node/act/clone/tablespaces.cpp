@@ -116,7 +116,7 @@ model::Result<void> check_space(const std::vector<Tablespace>& tablespaces,
   for (const auto& tablespace : tablespaces) {
     const auto mapped = map.find(tablespace.location);
     const auto path = nearest_existing(mapped == map.end() ? data_parent : mapped->second);
-    struct stat status {};
+    struct stat status{};
     if (stat(path.c_str(), &status) != 0) continue;
     Demand& demand = demands[status.st_dev];
     demand.path = path;

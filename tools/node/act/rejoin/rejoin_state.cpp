@@ -27,7 +27,7 @@ std::optional<std::uint64_t> optional_number(const nlohmann::json& record, const
 }  // namespace
 
 std::uint64_t directory_number(const Context& context) {
-  struct stat status {};
+  struct stat status{};
   if (stat(context.cluster.postgresql.data_directory.c_str(), &status) != 0) return 0;
   return status.st_ino;
 }

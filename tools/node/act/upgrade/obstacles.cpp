@@ -90,8 +90,7 @@ constexpr const char* kExtensionFiles =
 std::vector<std::string> preloaded_libraries(const model::Cluster& cluster) {
   std::string list =
       model::with_lower_case_names(cluster.postgresql.settings)["shared_preload_libraries"];
-  std::ranges::replace_if(
-      list, [](char letter) { return letter == ',' || letter == '"'; }, ' ');
+  std::ranges::replace_if(list, [](char letter) { return letter == ',' || letter == '"'; }, ' ');
   std::vector<std::string> files;
   std::istringstream names(list);
   for (std::string name; names >> name;)

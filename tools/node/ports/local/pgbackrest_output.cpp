@@ -131,8 +131,7 @@ model::Error cannot_read(const std::string& why) {
 
 // Messages may contain arbitrary bytes that would break the parser. All other output is ASCII.
 std::string in_ascii(std::string text) {
-  std::ranges::replace_if(
-      text, [](char letter) { return letter < ' ' || letter > '~'; }, ' ');
+  std::ranges::replace_if(text, [](char letter) { return letter < ' ' || letter > '~'; }, ' ');
   return text;
 }
 

@@ -309,7 +309,7 @@ model::Lsn SystemdServer::wal_end(const model::WalPosition& from, std::uint64_t 
 void SystemdServer::write_to_disks() {
   std::set<dev_t> written;
   for (const std::string& directory : {place_.data_directory, place_.data_directory + "/pg_wal"}) {
-    struct stat status {};
+    struct stat status{};
     if (stat(directory.c_str(), &status) != 0 || !written.insert(status.st_dev).second) continue;
     const std::string path = directory + "/pgsql_tmp.pgmahout";
     // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg)
