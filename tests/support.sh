@@ -15,12 +15,21 @@ refuse() {
   exit 2
 }
 
+# require_system OS_RELEASE
+require_system() {
+  local ID='' VERSION_ID='' PRETTY_NAME=unknown
+  # shellcheck source=/dev/null
+  . "$1"
+  case "$ID $VERSION_ID" in
+    'debian 12' | 'debian 13') ;;
+    ubuntu\ 2[4-9].* | ubuntu\ [3-9]?.*) say "this machine is $PRETTY_NAME, on which this script is untested" ;;
+    *) refuse "this machine is $PRETTY_NAME; this needs Debian 12 or 13, or Ubuntu 24.04 or newer" ;;
+  esac
+}
+
 require_machine() {
   [ "$(id -u)" = 0 ] || refuse "this needs root (network namespaces, packages): run it with sudo"
-  # shellcheck source=/dev/null
-  . /etc/os-release
-  [ "${ID-} ${VERSION_ID-}" = "debian 12" ] ||
-    refuse "this machine is ${PRETTY_NAME-unknown}; the set-up is made for Debian 12"
+  require_system /etc/os-release
   unshare --net true 2>/dev/null ||
     refuse "this machine does not let root make network namespaces (a container?): use a virtual machine"
 }
@@ -40,6 +49,8 @@ packages_of() {
 missing_packages() {
   local name
   for name in $(packages_of "$@"); do
+    # Ubuntu has no such packages, so their tests are skipped there.
+    case $name in vagrant | chromium) ! grep -qx ID=ubuntu /etc/os-release || continue ;; esac
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$name" 2>/dev/null)" = installed ] || echo "$name"
   done
 }

@@ -14,9 +14,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import psycopg2
+from this_machine import BIN, CONF, PGPOOL, POSTGRESQL
 
-BIN = "/usr/lib/postgresql/15/bin"
-CONF = "/etc/postgresql/15/main"
 DATA = "/var/lib/postgresql/data"
 AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "env", "HOME=/var/lib/postgresql")
 NODES = {"node1": "10.0.0.181", "node2": "10.0.0.182", "node3": "10.0.0.183"}
@@ -29,9 +28,9 @@ PASSWORD = "known to the server"
 DIRECTORY_PASSWORD = "known to the directory"
 LDAP = 'ldapserver=127.0.0.1 ldapprefix="cn=" ldapsuffix=",dc=example"'
 VARIABLES = {
-    "pgmahout_network": "10.0.0.0/24", "pgmahout_vip": "10.0.0.180", "pgmahout_postgresql_version": 15,
+    "pgmahout_network": "10.0.0.0/24", "pgmahout_vip": "10.0.0.180", "pgmahout_postgresql_version": POSTGRESQL,
     "pgmahout_postgresql_data_directory": DATA, "pgmahout_postgresql_archive_directory": "/var/lib/postgresql/archive",
-    "pgmahout_haproxy": True, "pgmahout_pgbouncer": True, "pgmahout_pgpool_version": "4.3.5",
+    "pgmahout_haproxy": True, "pgmahout_pgbouncer": True, "pgmahout_pgpool_version": PGPOOL,
     "pgmahout_synchronous": "off", "pgmahout_durability": "preferred", "pgmahout_num_init_children": 4,
     "pgmahout_failover_profile": "fast", "pgmahout_superuser_from_network": False,
     "pgmahout_postgresql_settings": {"fsync": "off"},

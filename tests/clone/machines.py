@@ -12,10 +12,9 @@ import signal
 import subprocess
 import time
 
-MAJOR = "15"
-BIN = f"/usr/lib/postgresql/{MAJOR}/bin"
+from this_machine import BIN, CONF, POSTGRESQL as MAJOR
+
 DATA = "/data1/pgsql/15/data"
-CONF = f"/etc/postgresql/{MAJOR}/main"
 PORT = 5433
 SSH_PORT = 2222
 AGENT = "/usr/libexec/pgmahout/node"
@@ -247,7 +246,7 @@ def inventory_of(machines, key="", known_hosts="/dev/null"):
         "ansible_port": SSH_PORT, "ansible_user": "root", "ansible_ssh_private_key_file": key,
         "pgmahout_known_hosts_file": known_hosts, "pgmahout_network": "10.97.0.0/24",
         "pgmahout_vip": "10.97.0.99", "pgmahout_failover_profile": "fast", "pgmahout_postgresql_port": PORT,
-        "pgmahout_postgresql_version": 15, "pgmahout_postgresql_data_directory": DATA,
+        "pgmahout_postgresql_version": MAJOR, "pgmahout_postgresql_data_directory": DATA,
         "pgmahout_postgres_password": "super secret", "pgmahout_replication_password": "repl:secret",
         "pgmahout_pgpool_password": "pgpool-secret-1", "pgmahout_watchdog_key": "abcdef123456",
         "pgmahout_password_key": "abcdef123456"}}})

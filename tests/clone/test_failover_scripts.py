@@ -411,7 +411,7 @@ def test_fence_and_certificate(w):
     done = w.nodes[0].run("/usr/bin/systemctl", "start", lan.UNIT, check=False)
     check(done.returncode != 0 and in_recovery(w.nodes[0]) == "", "the fence let it start")
     # Started without the gate, it still does not become a second primary.
-    w.nodes[0].run("pg_ctlcluster", "--skip-systemctl-redirect", lan.MAJOR, "main", "start")
+    w.nodes[0].run("pg_ctlcluster", "--skip-systemctl-redirect", str(lan.MAJOR), "main", "start")
     check(in_recovery(w.nodes[0]) == "t", "the old primary came back as one")
 
 
@@ -658,7 +658,7 @@ def test_without_checksums_it_is_copied(w):
     w.lose_commits()
     w.nodes[0].run("rm", "-f", lan.DATA + "/postmaster.pid")
     # pg_checksums wants a clean shutdown; the gate would not let it up any more.
-    w.nodes[0].run("pg_ctlcluster", "--skip-systemctl-redirect", lan.MAJOR, "main", "start")
+    w.nodes[0].run("pg_ctlcluster", "--skip-systemctl-redirect", str(lan.MAJOR), "main", "start")
     w.nodes[0].run("/usr/bin/systemctl", "stop", lan.UNIT)
     w.nodes[0].run(f"{lan.BIN}/pg_checksums", "--disable", "-D", lan.DATA, user="postgres")
     kind, answer = w.rejoin(0, 1)

@@ -3,7 +3,6 @@
 The script is sourced by a real bash, which is told what stands on the line. zsh and fish read theirs
 without a complaint, where they are installed.
 """
-import shutil
 import subprocess
 
 import pytest
@@ -64,6 +63,4 @@ def test_bash_offers(pgmahout, tmp_path, typed, wanted, unwanted):
 
 @pytest.mark.parametrize("shell, option", (("bash", "-n"), ("zsh", "-n"), ("fish", "--no-execute")))
 def test_shell_reads_its_script(pgmahout, tmp_path, shell, option):
-    if not shutil.which(shell):
-        pytest.skip(f"{shell} is not installed")
     subprocess.run([shell, option, script_for(shell, pgmahout, tmp_path)], check=True, timeout=60)

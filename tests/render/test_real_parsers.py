@@ -1,6 +1,6 @@
 """Gives what pgmahout renders to the programs that read it, and asks them what they understood.
 
-A real PostgreSQL 15 and a real Pgpool-II run on loopback addresses and in a temporary directory:
+A real PostgreSQL and a real Pgpool-II run on loopback addresses and in a temporary directory:
 only the paths of the packages are replaced in the rendered files. It needs root.
 """
 import json
@@ -18,8 +18,8 @@ from pathlib import Path
 import pytest
 
 import server_values
+from this_machine import BIN as PG_BIN, CONF, PGPOOL, POSTGRESQL
 
-PG_BIN = "/usr/lib/postgresql/15/bin"
 NASTY = "a:b\\c'd\"e f%g$h#i`j{k}&<l>;Ж€ z"
 # The longest that fits an AES entry, the next that does not, and the longest of all.
 PASSWORDS = {
@@ -80,13 +80,13 @@ class World:
         self.variables = {
             "pgmahout_network": "127.0.0.0/24",
             "pgmahout_vip": "127.0.0.20",
-            "pgmahout_postgresql_version": 15,
+            "pgmahout_postgresql_version": POSTGRESQL,
             "pgmahout_postgresql_port": self.ports[0],
             "pgmahout_postgresql_data_directory": str(self.top / "da ta"),
             "pgmahout_postgresql_archive_directory": str(self.top / "arch ive"),
             "pgmahout_postgres_password": NASTY + "S",
             "pgmahout_replication_password": NASTY + "R",
-            "pgmahout_pgpool_version": "4.3.5",
+            "pgmahout_pgpool_version": PGPOOL,
             "pgmahout_pgpool_port": self.ports[1],
             "pgmahout_pcp_port": self.ports[2],
             "pgmahout_watchdog_port": self.ports[3],
@@ -111,7 +111,7 @@ class World:
                                          "reset_query_list": "ABORT; DISCARD ALL"},
             "pgmahout_users": self.users,
         }
-        self.places = {"/etc/postgresql/15/main": self.top / "postgresql conf",
+        self.places = {CONF: self.top / "postgresql conf",
                        "/var/run/postgresql": self.top / "run",
                        "/var/lib/postgresql": self.top / "home",
                        "/var/log/postgresql": self.top / "log",
@@ -259,7 +259,7 @@ def postgresql(world):
                 "--locale=C.UTF-8", "--auth-local=peer", "--auth-host=scram-sha-256", "-N"],
                cwd="/")
     assert made.returncode == 0, made.stderr
-    world.start([f"{PG_BIN}/postgres", "-D", str(world.path("/etc/postgresql/15/main"))],
+    world.start([f"{PG_BIN}/postgres", "-D", str(world.path(CONF))],
                 "postgresql.log")
     world.wait("PostgreSQL starts with the rendered configuration",
                lambda: world.psql("select 1").returncode == 0)
@@ -484,7 +484,7 @@ def test_restore_script(world):
     nowhere = run([script, "SEG1", str(world.top / "no/where")])
     same("restore: no place to put it", nowhere.returncode, 1)
     command = parse_postgresql_conf(world.path(
-        "/etc/postgresql/15/main/postgresql.conf").read_text())["restore_command"]
+        f"{CONF}/postgresql.conf").read_text())["restore_command"]
     gone = command.replace("restore_wal", "gone").replace("%f", "F").replace("%p", "P")
     same("restore_command ends with 1 even without its script", run(["sh", "-c", gone]).returncode,
          1)
@@ -515,7 +515,7 @@ def test_pg_enc(world):
 
 @pytest.mark.usefixtures("postgresql")
 def test_pg_settings(world):
-    path = world.path("/etc/postgresql/15/main/postgresql.conf")
+    path = world.path(f"{CONF}/postgresql.conf")
     meant = parse_postgresql_conf(path.read_text())
     rows = world.query("select name, setting, applied, error from pg_file_settings "
                        f"where sourcefile = '{path}'")
@@ -547,7 +547,7 @@ def test_pg_settings(world):
 def test_hba(world):
     rules = world.query("select type, database, user_name, address, netmask, auth_method, "
                         "options, error from pg_hba_file_rules order by line_number")
-    text = world.path("/etc/postgresql/15/main/pg_hba.conf").read_text()
+    text = world.path(f"{CONF}/pg_hba.conf").read_text()
     lines = [line for line in text.splitlines() if line and not line.startswith("#")]
     same("pg_hba_file_rules has a row for each line", len(rules), len(lines))
     for rule, line in zip(rules, lines):

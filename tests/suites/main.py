@@ -1,7 +1,7 @@
 """Builds, lints and tests. Without options: what judges each commit, the same on any day.
 
-Needs root on Debian 12. The logs are in build/test-logs. The output ends with each suite's time, what failed, what is stale, and
-the count.
+Needs root on Debian 12 or 13. Ubuntu 24.04 and newer are accepted, and untested. The logs are in build/test-logs.
+The output ends with each suite's time, what failed, what is stale, and the count.
 """
 import argparse
 import sys

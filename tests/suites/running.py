@@ -1,5 +1,6 @@
 """Runs suites, keeps their logs, and adds up their counts."""
 import re
+import shutil
 import subprocess
 import time
 from collections import Counter
@@ -48,6 +49,7 @@ class Run:
         self.count: Counter = Counter()
         self.seconds: dict[str, int] = {}
         self.causes: dict[str, list[str]] = {}  # of the suites that failed
+        self.skipped: set[str] = set()
         self.started: dict[str, Future[tuple[int, int]]] = {}  # the exit code and the seconds
         self.running = ThreadPoolExecutor(len(table))
 
@@ -85,9 +87,18 @@ class Run:
             print(*self.causes[suite.name], f"      the end of {self.log(suite)}:", *text.splitlines()[-20:], sep="\n", flush=True)
         return not count["failed"]
 
+    def skips(self, suite: Suite) -> bool:
+        if not suite.program or shutil.which(suite.program):
+            return False
+        self.seconds[suite.name] = 0
+        self.skipped.add(suite.name)
+        self.count["skipped"] += 1
+        self.say(f"skip  {suite.name}: this distribution has no package of {suite.program}")
+        return True
+
     def play_all(self, suites: list[Suite]) -> bool:
         """False if a suite failed that others need: that ends the run."""
-        left = [suite for suite in suites if suite.name not in self.seconds]
+        left = [suite for suite in suites if suite.name not in self.seconds and not self.skips(suite)]
         needed = {name for suite in self.table.values() for name in suite.needs}
         for suite in left:
             for other in left:
@@ -102,7 +113,8 @@ class Run:
         self.running.shutdown()
 
     def summary(self) -> list[str]:
-        lines = [f"{'FAIL' if name in self.causes else 'ok  '} {seconds:5d}s  {name}" for name, seconds in self.seconds.items()]
+        verdicts = dict.fromkeys(self.skipped, "skip") | dict.fromkeys(self.causes, "FAIL")
+        lines = [f"{verdicts.get(name, 'ok  ')} {seconds:5d}s  {name}" for name, seconds in self.seconds.items()]
         for name, causes in self.causes.items():
             lines += ["", f"{name}, of which build/test-logs/{name}.log tells more:", *causes]
         return lines

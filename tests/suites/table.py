@@ -17,6 +17,7 @@ class Suite:
     own: tuple[str, ...] = ()
     reads: tuple[str, ...] = ()
     early: bool = False
+    program: str = ""  # without it the suite is skipped
 
 
 Table = dict[str, Suite]

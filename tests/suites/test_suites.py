@@ -140,6 +140,23 @@ early = true
     assert main(root, ["--only", "short", "early"]) == 0
 
 
+def test_suite_without_its_program_is_skipped(root, capsys):
+    commit(root, short="false", **{"tests/suites/suites.toml": SMALL.replace("[suite.short]", '[suite.short]\nprogram = "no-such"')})
+    assert main(root, []) == 0 and state(root) == NEVER_RUN
+    assert capsys.readouterr().out.endswith("1 passed, 0 failed, 1 skipped\n")
+
+
+@pytest.mark.parametrize("system, version, code, said", (
+    ("debian", "12", 0, ""), ("debian", "13", 0, ""), ("ubuntu", "24.04", 0, "untested"), ("ubuntu", "26.10", 0, "untested"),
+    ("debian", "11", 2, "needs Debian 12 or 13"), ("ubuntu", "22.04", 2, "24.04 or newer"), ("rocky", "9.5", 2, "needs Debian")))
+def test_which_systems_are_accepted(tmp_path, system, version, code, said):
+    (tmp_path / "os-release").write_text(f'ID={system}\nVERSION_ID="{version}"\n')
+    done = subprocess.run(["bash", "-c", 'root=$PWD; . tests/support.sh; require_system "$1"', "test", tmp_path / "os-release"],
+                          cwd=ROOT, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    assert done.returncode == code
+    assert said in done.stdout if said else not done.stdout
+
+
 def test_stale_runs_what_fits(root):
     assert main(root, ["--stale", "--minutes", "10"]) == 0
     assert [state(root, name) for name in ("short", "long-1")] == [CURRENT, NEVER_RUN]

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import os
+import platform
 import shutil
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -20,6 +21,8 @@ from lablib.mounts import unmount_below
 from lablib.shell import progress, run, run_logged
 from lablib.systems import SYSTEMS
 
+# For a machine whose own sources are another distribution's.
+DEBIAN_MIRROR = "http://deb.debian.org/debian"
 CACHE_ROOT = Path(os.environ.get("PGMAHOUT_LAB_CACHE", "/var/cache/pgmahout-lab"))
 PASSWORD = "lab"
 KEYRING = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
@@ -115,7 +118,10 @@ def _build(path: Path, what: str, fill: Callable[[Path], None]) -> None:
 
 def sources(system: str) -> list[tuple[str, str, str]]:
     """(URI, suite, components) of a system, from what this machine's apt is set up to use."""
-    ours = _machine_codename()
+    machine = platform.freedesktop_os_release()
+    if machine["ID"] != "debian":
+        return [(DEBIAN_MIRROR, suite, "main") for suite in SYSTEMS[system].suites]
+    ours = machine["VERSION_CODENAME"]
     rows: dict[tuple[str, str], list[str]] = {}
     form = "$(REPO_URI) $(RELEASE) $(COMPONENT)"
     for line in run(["apt-get", "indextargets", "--format", form,
@@ -128,13 +134,6 @@ def sources(system: str) -> list[tuple[str, str, str]]:
     if not any(suite in SYSTEMS[system].suites for _, suite in rows):
         raise LabError(f"this machine's apt has no source for {ours}: see /etc/apt/sources.list.d")
     return [(uri, suite, " ".join(parts)) for (uri, suite), parts in rows.items()]
-
-
-def _machine_codename() -> str:
-    for line in Path("/etc/os-release").read_text(encoding="utf-8").splitlines():
-        if line.startswith("VERSION_CODENAME="):
-            return line.split("=", 1)[1].strip('"')
-    raise LabError("/etc/os-release has no VERSION_CODENAME: not a Debian release")
 
 
 def _plain_uri(uri: str) -> str:

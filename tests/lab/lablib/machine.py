@@ -28,7 +28,6 @@ def check_root() -> None:
 def check_all() -> None:
     """LabError, naming the way out, when this machine cannot carry a lab."""
     check_root()
-    _check_system(Path("/etc/os-release").read_text(encoding="utf-8"))
     missing = {package for name, package in _PROGRAMS.items() if not shutil.which(name)}
     if not Path("/usr/share/keyrings/debian-archive-keyring.gpg").exists():
         missing.add("debian-archive-keyring")
@@ -36,13 +35,6 @@ def check_all() -> None:
         raise LabError(f"programs are missing: apt-get install {' '.join(sorted(missing))}")
     cgroups.unified()
     check_space(FREE_BYTES_WARM)
-
-
-def _check_system(release: str) -> None:
-    words = dict(line.split("=", 1) for line in release.splitlines() if "=" in line)
-    system, version = words.get("ID", "?").strip('"'), words.get("VERSION_ID", "?").strip('"')
-    if system != "debian" or version not in ("12", "13"):
-        raise LabError(f"this machine runs {system} {version}: the lab needs Debian 12 or 13")
 
 
 def check_space(needed: int) -> None:

@@ -12,7 +12,7 @@ import threading
 import time
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "clone"))
+sys.path[:0] = [str(Path(__file__).resolve().parents[2] / folder) for folder in ("clone", ".")]
 
 import machines as lan  # noqa: E402
 

@@ -25,7 +25,10 @@ class Lone:
         self.cluster.start()
 
     def describe(self, description: Path) -> None:
-        self.machine.write("/etc/pgmahout/cluster.json", description.read_text(encoding="utf-8"))
+        """This machine may have another PostgreSQL than the one that it was recorded with."""
+        cluster = json.loads(description.read_text(encoding="utf-8"))
+        cluster["postgresql"]["version"] = str(lan.MAJOR)
+        self.machine.write("/etc/pgmahout/cluster.json", json.dumps(cluster))
 
     def ask(self, request: dict[str, Any], seconds: int = 2) -> Answer:
         """The last line of the answer: {"result": ...} or {"error": ...}."""

@@ -152,8 +152,8 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
   for (const auto& operation : agent::operations()) {
     CAPTURE(operation.name);
     REQUIRE(askers.contains(operation.name));
-    const nlohmann::json json{{"version", 1}, {"operation", operation.name}};
-    const auto request = Request::parse(json.dump());
+    const nlohmann::json asked{{"version", 1}, {"operation", operation.name}};
+    const auto request = Request::parse(asked.dump());
     REQUIRE(request.has_value());
     CHECK(agent::find_operation(*request, Caller::controller).has_value());
     const auto by_key = agent::find_operation(*request, Caller::node);

@@ -71,12 +71,12 @@ TEST_CASE("private values: free text is hidden, numbers and the servers' keyword
 
 TEST_CASE("private values: no description of a cluster contains them") {
   const auto cluster = with_keys();
-  const auto json = model::to_json(cluster);
-  CHECK_FALSE(contains(json.dump(), kKey));
-  CHECK(json["postgresql"]["settings"]["work_mem"] == "64MB");
-  CHECK(json["postgresql"]["hba_rules"][0]["options"] ==
+  const auto described = model::to_json(cluster);
+  CHECK_FALSE(contains(described.dump(), kKey));
+  CHECK(described["postgresql"]["settings"]["work_mem"] == "64MB");
+  CHECK(described["postgresql"]["hba_rules"][0]["options"] ==
         "ldapserver=here ldapbindpasswd=(not shown)");
-  const auto again = model::from_json(json);
+  const auto again = model::from_json(described);
   REQUIRE(again.has_value());
   CHECK(model::to_json(*again) == json);
 }
