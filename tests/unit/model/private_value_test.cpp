@@ -78,7 +78,7 @@ TEST_CASE("private values: no description of a cluster contains them") {
         "ldapserver=here ldapbindpasswd=(not shown)");
   const auto again = model::from_json(described);
   REQUIRE(again.has_value());
-  CHECK(model::to_json(*again) == json);
+  CHECK(model::to_json(*again) == described);
 }
 
 TEST_CASE("private values: only the servers' own files contain them, and are not world-readable") {
