@@ -52,7 +52,7 @@
     # The module systemd would reload the daemon for each.
     - name: Disable the packages' services that pgmahout's units replace # noqa: command-instead-of-module
       ansible.builtin.command:
-        argv: "{{ ['systemctl', 'disable'] + __packages_units }}"
+        argv: "{{ ['systemctl', 'disable'] + __packages_units | list }}"
       changed_when: true
       when: __packages_units | length > 0
       vars:
