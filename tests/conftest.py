@@ -8,6 +8,9 @@ from pathlib import Path
 import pytest
 
 sys.dont_write_bytecode = True
+# Python's readline may set it behind os.environ, and pgmahout would then wrap its sentences.
+os.environ["COLUMNS"] = ""
+del os.environ["COLUMNS"]
 ROOT = Path(__file__).resolve().parents[1]
 
 

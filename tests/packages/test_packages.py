@@ -137,8 +137,9 @@ def test_what_is_linked_is_depended_on(folder: Path) -> None:
                   "libstdc++6": [CAME_WITH.get(word, "0") for word in symbols if word.startswith("GLIBCXX_")]}
         for library, versions in needed.items():
             stated = re.search(rf"{re.escape(library)} \(>= ([\d.]+)\)", depends)
-            newest = max(versions, key=lambda text: [int(part) for part in text.split(".")])
-            expect(stated and stated[1] == newest, f"{name} needs {library} {newest}, and says {depends}")
+            newest = max(versions, key=lambda text: [int(part) for part in text.split(".")], default=None)
+            # A newer compiler builds the C++ library in.
+            expect((stated and stated[1]) == newest, f"{name} needs {library} {newest}, and says {depends}")
 
 
 def test_the_rpm_requires_nothing_that_only_debian_has(folder: Path) -> None:

@@ -319,7 +319,7 @@ def shown_parameters(world):
 def check_units(world):
     units = world.top / "units"
     for unit, source in (("pgpool2.service", "/lib/systemd/system/pgpool2.service"),
-                         ("postgresql@15-main.service", "/lib/systemd/system/postgresql@.service")):
+                         (f"postgresql@{POSTGRESQL}-main.service", "/lib/systemd/system/postgresql@.service")):
         drop_in = units / f"{unit}.d" / "pgmahout.conf"
         drop_in.parent.mkdir(parents=True)
         drop_in.write_text(world.files[f"/etc/systemd/system/{unit}.d/pgmahout.conf"]["content"])
@@ -345,7 +345,7 @@ def accepted(world, key, wanted, at_least):
     unknown = []
     for _ in names:
         done = run(world.inventory(**{key: wanted}))
-        first = done.stderr.splitlines()[0] if done.stderr else ""
+        first = next((line for line in done.stderr.splitlines() if "pgmahout_pgpool_version" not in line), "")
         if done.returncode == 0:
             break
         # Refused for a reason of its own: owned, a secret, a value that cannot be.

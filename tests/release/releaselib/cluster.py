@@ -157,7 +157,9 @@ class Cluster:
         key, known_hosts = access
         self.inventory.write_text(INVENTORY.replace(
             "ansible_user: nobody", f"ansible_user: root\n    ansible_port: {lan.SSH_PORT}\n"
-            f"    ansible_ssh_private_key_file: {key}\n    pgmahout_known_hosts_file: {known_hosts}"), encoding="utf-8")
+            f"    ansible_ssh_private_key_file: {key}\n    pgmahout_known_hosts_file: {known_hosts}\n"
+            f"    pgmahout_postgresql_version: {lan.MAJOR}\n    pgmahout_postgresql_data_directory: {lan.DATA}\n"
+            "    pgmahout_postgresql_archive_directory: /data1/pgsql/15/archive"), encoding="utf-8")
 
     def _write_files(self) -> None:
         """What the release renders, as its playbooks would copy it."""

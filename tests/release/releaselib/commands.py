@@ -7,6 +7,8 @@ from .facts import Fact, Facts
 
 # "--deadline INT:INT in [1 - 600]=15", "scenario TEXT:{crash,power}", "nodes TEXT ... REQUIRED"
 ENTRY = re.compile(r"^ {2,6}(?P<names>-\S+|[a-z]\w*)(?P<rest>( \S+)*)( {2,}|$)")
+# CLI11 2.1 prints "TEXT=by hand", and 2.4 "TEXT [by hand] ".
+NEWER_DEFAULT = re.compile(r"^( +-\S+(?: \S+)+?)(?<! in) \[([^]]*)\] ")
 RANGE = re.compile(r" in \[(?P<least>[\d.]+) - (?P<most>[\d.]+)\]")
 ROW = re.compile(r"^\| `?(?P<name>\w+)`? \| (?P<type>.*?) \| (?P<default>.*?) \| ")
 
@@ -45,7 +47,7 @@ def _value(text: str) -> Fact:
 def _options(command: str, text: str) -> Facts:
     facts: Facts = {}
     for line in text.splitlines():
-        entry = ENTRY.match(line)
+        entry = ENTRY.match(NEWER_DEFAULT.sub(r"\1=\2 ", line).rstrip())
         if not entry or entry["names"] == "-h,--help":
             continue
         for name in entry["names"].split(","):
