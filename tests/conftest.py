@@ -12,6 +12,8 @@ sys.dont_write_bytecode = True
 os.environ["COLUMNS"] = ""
 del os.environ["COLUMNS"]
 ROOT = Path(__file__).resolve().parents[1]
+pytest.register_assert_rewrite("steps", "upgrades", "third_host")
+pytest_plugins = ["harness"]
 
 
 def pytest_addoption(parser):

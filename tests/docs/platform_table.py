@@ -8,7 +8,9 @@ COLUMNS = {"nodes": "nodes", "source": "packages", "postgresql": "PostgreSQL", "
            "ansible": "ansible-core", "also": "also"}
 
 
-def last_run(name):
+def last_run(name, row):
+    if {"commit", "release"} & set(row.get("rings", ())):
+        return "with each commit" if "commit" in row["rings"] else "with each release"
     record = SUITES / f"records/{name}.json"
     if not record.exists():
         return "never run"
@@ -17,7 +19,7 @@ def last_run(name):
 
 def platforms():
     suites = tomllib.loads((SUITES / "suites.toml").read_text("utf-8"))["suite"]
-    found = [dict(row["platform"], suite=name, last_run=last_run(name)) for name, row in suites.items() if "platform" in row]
+    found = [dict(row["platform"], suite=name, last_run=last_run(name, row)) for name, row in suites.items() if "platform" in row]
     return sorted(found, key=lambda each: each["nodes"])
 
 

@@ -15,9 +15,6 @@ verdicts = []
 def pytest_generate_tests(metafunc):
     if "seed" in metafunc.fixturenames:
         ranges = [[int(each) for each in part.split("-")] for part in metafunc.config.getoption("--seeds").split(",")]
-        if part := metafunc.config.getoption("--part"):
-            last = 10 * int(part.split("/")[0])
-            ranges = [[last - 9, last]]
         metafunc.parametrize("seed", [seed for ends in ranges for seed in range(ends[0], ends[-1] + 1)])
 
 

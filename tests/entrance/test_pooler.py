@@ -6,12 +6,11 @@ from contextlib import contextmanager
 
 import pytest
 from driverlib import clients
-from failoverlib import address, lab, site
+from failoverlib import address, kinds, lab, site
 from failoverlib.cluster import AS_POSTGRES, HANGS, ROOT, STACK, run, wait_for
-from failoverlib.initial import InitialCluster
 from failoverlib.newer_packages import CLIENT, MANAGER, SERVER, Releases
 from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
-from steps import REUSES, ask, changed, clients_home, is_healthy, keep_authority, printed, session, standing
+from steps import ask, changed, clients_home, is_healthy, keep_authority, printed, session
 
 TABLES = """drop table if exists written;
 create table written (client text, id int);
@@ -23,13 +22,13 @@ UNPREPARED = {"Java": "&prepareThreshold=0", "Go": "&statement_cache_mode=descri
 SWITCHOVERS = 20
 CLIENT_PORTS = (5432, 5000, 5001, 6432, 8404, *((9999,) if STACK == "pgpool" else ()))
 KILL_AGENTS = "for id in $(ps -C node -o pid=); do kill -9 $id || :; done"
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 
 
 @pytest.fixture(scope="module")
-def cluster():
-    with standing(InitialCluster("initial", reuse=REUSES)) as made:
-        keep_authority(made)
-        yield made
+def cluster(cluster):
+    keep_authority(cluster)
+    return cluster
 
 
 @pytest.fixture
@@ -80,10 +79,6 @@ def without_an_error(cluster, what):
     kept = cluster.psql(cluster.primary(), "ledger", "select client, id from written").splitlines()
     assert acknowledged <= {tuple(row.split("|")) for row in kept}
     print(f"      PgBouncer {version}, {what}: {len(acknowledged)} transactions, the longest wait {longest:.1f} s")
-
-
-def test_a_second_run_changes_nothing(cluster):
-    site.second_run_changes_nothing(cluster)
 
 
 def test_logins(cluster, pooled):

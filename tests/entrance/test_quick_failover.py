@@ -1,4 +1,4 @@
-"""What makes the profile of `pgmahout init` affordable: an address that moves by itself, a cheap rewind, a brake."""
+"""What makes the profile of `pgmahout init` affordable: an address that stays, a cheap rewind, a brake."""
 import re
 import subprocess
 import sys
@@ -6,12 +6,11 @@ import time
 from contextlib import contextmanager
 
 import pytest
-from failoverlib import address, lab, scenarios, site, told, watch
+from failoverlib import address, kinds, lab, scenarios, site, stacks, told, watch
 from failoverlib.cluster import AS_POSTGRES, HANGS, STACK, run, wait_for
-from failoverlib.initial import InitialCluster
 from failoverlib.operations import PGMAHOUT
 from ledgerlib import receipts
-from steps import REUSES, changed, is_healthy, played, standing
+from steps import changed, is_healthy, played
 
 RECYCLED = """SELECT count(*) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'
   AND right(name, 16) COLLATE "C" > right(pg_walfile_name(pg_current_wal_insert_lsn()), 16)"""
@@ -32,21 +31,13 @@ psql -c "SET synchronous_commit = local; SELECT pg_logical_emit_message(true, ''
 """
 FILES = 40
 MEBIBYTE = 1 << 20
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 
 
 @pytest.fixture(scope="module")
-def cluster():
-    with standing(InitialCluster("initial", reuse=REUSES)) as made:
-        made.other_port = 6432
-        yield made
-
-
-@pytest.mark.parametrize("scenario", (address.address_stays, address.address_leaves_before_maintenance,
-                                      address.address_holder_loses_power, address.address_holder_shuts_down,
-                                      address.address_holder_is_cut_off, address.address_holder_has_no_guard),
-                         ids=lambda scenario: scenario.__name__)
-def test_the_address(cluster, scenario, tmp_path):
-    played(cluster, scenario, tmp_path)
+def cluster(cluster):
+    cluster.other_port = 6432
+    return cluster
 
 
 def no_client_is_left_waiting(trial):
@@ -124,11 +115,6 @@ def unnoticed(cluster, what, directory):
     assert not noted.errors
 
 
-def play(cluster, playbook, *options):
-    done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, playbook, *options), seconds=1800)
-    assert done.returncode == 0, done.stdout[-3000:]
-
-
 @pytest.mark.skipif(STACK != "pgpool", reason="Patroni has no watchdog")
 def test_a_new_watchdog_key(cluster, tmp_path):
     def started():
@@ -142,7 +128,7 @@ def test_a_new_watchdog_key(cluster, tmp_path):
     assert not started() & before
 
 
-@pytest.mark.skipif(STACK != "pgpool", reason="Patroni keeps three nodes; tests/lab/test_nodes removes a fourth")
+@pytest.mark.skipif(STACK != "pgpool", reason="Patroni keeps three nodes; tests/cluster/test_nodes.py removes a fourth")
 def test_a_node_is_removed(cluster, tmp_path):
     """It comes last."""
     leaving = cluster.names[-1]
@@ -152,11 +138,11 @@ def test_a_node_is_removed(cluster, tmp_path):
     cluster.move_address(leaving)
     assert cluster.holders() == [leaving]
     named = ("-e", f"node={leaving}", "-e", f"confirm={leaving}")
-    play(cluster, "playbooks/retire_node.yml", *named)
+    stacks.playbook(cluster, "playbooks/retire_node.yml", *named)
     assert leaving not in cluster.holders()
     hosts = cluster.inventory / "hosts.yml"
     hosts.write_text(re.sub(rf"    {leaving}:\n(      .*\n)+", "", hosts.read_text()))
     cluster.nodes, cluster.names = cluster.nodes[:-1], cluster.names[:-1]
     with unnoticed(cluster, "removal", tmp_path):
-        play(cluster, "playbooks/remove_node.yml", *named)
+        stacks.playbook(cluster, "playbooks/remove_node.yml", *named)
     site.verified(cluster)

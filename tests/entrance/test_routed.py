@@ -3,18 +3,19 @@ import json
 import re
 import subprocess
 import sys
-from contextlib import ExitStack, contextmanager
+from contextlib import contextmanager
 
 import provider
 import pytest
-from failoverlib import lab, scenarios, site, told
-from failoverlib.cluster import HANGS, wait_for
+from failoverlib import kinds, lab, scenarios, site, told
+from failoverlib.cluster import HANGS, INVENTORY, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.operations import pgmahout
-from steps import REUSES, ask, changed, is_healthy, keep_authority, played, printed, standing
+from steps import ask, changed, is_healthy, keep_authority, played, printed
 
 ADDRESSES = ("10.0.0.181", "10.0.0.182", "10.0.1.183")
 ROUTER = "10.0.0.1"
+CLOUD = INVENTORY.with_name("cloud")
 # As a provider wants it: on every host.
 FLOATING_UNIT = f"""[Service]
 Type=oneshot
@@ -52,39 +53,39 @@ def on_the_router(cluster, *words):
             process.terminate()
 
 
-@pytest.fixture(scope="module")
-def cloud(tmp_path_factory):
-    directory = tmp_path_factory.mktemp("cloud")
-    (directory / "hook").write_text(provider.HOOK)
-    (directory / "mood").write_text("")
-    (directory / "calls").write_text("")
-    return directory
-
-
-@pytest.fixture(scope="module")
-def cluster(cloud):
-    made = InitialCluster("routed", ("--entry-address", provider.FLOATING, "--entry-hook", str(cloud / "hook")),
-                          ADDRESSES, REUSES)
+def routed():
+    CLOUD.mkdir()
+    (CLOUD / "hook").write_text(provider.HOOK)
+    (CLOUD / "mood").write_text("")
+    (CLOUD / "calls").write_text("")
+    made = InitialCluster(("--entry-address", provider.FLOATING, "--entry-hook", str(CLOUD / "hook")), ADDRESSES)
     made.vip, made.has_vip, made.other_port = provider.FLOATING, False, 6432
+    return made
 
+
+pytestmark = pytest.mark.cluster(kinds.Kind(routed))
+
+
+@pytest.fixture(scope="module")
+def cloud():
+    return CLOUD
+
+
+@pytest.fixture(scope="module")
+def cluster(cluster):
     def prepare(host):
-        made.put(host, "/etc/systemd/system/floating.service", FLOATING_UNIT.encode())
-        made.on(host, "sh", "-ec", "apt-get -qq update; apt-get -qq install -y nftables", seconds=300)
-        made.put(host, "/etc/nftables.conf", FIREWALL.encode())
-        made.on(host, "systemctl", "enable", "--now", "floating", "nftables")
+        cluster.put(host, "/etc/systemd/system/floating.service", FLOATING_UNIT.encode())
+        cluster.on(host, "sh", "-ec", "apt-get -qq update; apt-get -qq install -y nftables", seconds=300)
+        cluster.put(host, "/etc/nftables.conf", FIREWALL.encode())
+        cluster.on(host, "systemctl", "enable", "--now", "floating", "nftables")
 
-    with ExitStack() as running:
-        def before_site():
-            running.enter_context(on_the_router(made, sys.executable, provider.__file__, cloud))
-            if not REUSES:
-                made.everywhere(prepare)
-                preflight = pgmahout(made, "preflight")
-                assert preflight.code == 0, preflight.said
-
-        with standing(made, before_site):
-            keep_authority(made)
-            yield made
-            running.close()
+    with on_the_router(cluster, sys.executable, provider.__file__, CLOUD):
+        cluster.everywhere(prepare)
+        preflight = pgmahout(cluster, "preflight")
+        assert preflight.code == 0, preflight.said
+        kinds.deploy(cluster)
+        keep_authority(cluster)
+        yield cluster
 
 
 def assigned(cloud):

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from api_server import applied, running_api
-from failoverlib import site, watch
+from failoverlib import kinds, site, watch
 from failoverlib.cluster import HANGS, STACK, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.lab import play_site
@@ -17,24 +17,19 @@ from failoverlib.operations import PGMAHOUT, REFUSED, invalid, pgmahout
 from ledgerlib import audit, receipts
 from manifests import objects_in, specs
 from pods import FIRST_PORT, Pods
-from steps import REUSES, changed, is_healthy, played, standing
+from steps import changed, is_healthy, played
 
 INCOMPLETE = 6
 CONTROLLER = "10.0.0.1"
-SETTINGS = """pgmahout_repository: none
-pgmahout_postgresql_version: 15
-pgmahout_postgresql_settings: {max_locks_per_transaction: 100}
-"""
-PREPARED = SETTINGS + f"pgmahout_kubernetes_networks: {CONTROLLER}/32\npgmahout_kubernetes_memory_mb: 512\n"
+SETTINGS = "pgmahout_postgresql_settings: {max_locks_per_transaction: 100}\n"
+PREPARED = f"pgmahout_kubernetes_networks: {CONTROLLER}/32\npgmahout_kubernetes_memory_mb: 512\n"
+pytestmark = pytest.mark.cluster(kinds.Kind(lambda: InitialCluster(settings=SETTINGS), kinds.deploy, "moving"))
 
 
 @pytest.fixture(scope="module")
-def cluster():
-    made = InitialCluster("initial", reuse=REUSES)
-    made.configure(SETTINGS)
-    with standing(made):
-        made.configure(PREPARED)
-        yield made
+def cluster(cluster):
+    cluster.configure(PREPARED)
+    return cluster
 
 
 @pytest.fixture(scope="module")

@@ -3,7 +3,9 @@
 import json
 
 import application
+from failoverlib import site
 from failoverlib.cluster import HANGS, wait_for
+from steps import is_healthy
 
 RUNS = "SELECT run, count(*), md5(string_agg(id::text, ',' ORDER BY id)) FROM ledger GROUP BY run"
 
@@ -34,3 +36,11 @@ def hold(cluster):
     assert now["tables"] == before["tables"]
     for standby in cluster.others(primary, cluster.witness):
         assert wait_for(lambda: _held_by(cluster, standby) == now, HANGS), standby
+
+
+def take(step, cluster, directory):
+    step(cluster, directory)
+    is_healthy(cluster)
+    hold(cluster)
+    site.verified(cluster)
+    write_down(cluster)

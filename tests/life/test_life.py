@@ -1,23 +1,24 @@
-"""One cluster from 0.2.0 to its restore on new hosts, with data and under the ledger.
+"""One cluster with Pgpool-II, from the last release to its restore on new hosts, with data and under the ledger.
 
-Each part leaves the cluster in the lab's cache. A part that does not find it there first plays those before it.
+Each story leaves the cluster in the lab's cache. A story that does not find it there first plays those before it.
 """
 
 import re
-import shutil
 import time
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import accounts
-import aged
 import application
-import pytest
 import upgrades
-from backuplib.places import Place, must
-from failoverlib import release, scenarios, site, stacks, watch
-from failoverlib.cluster import HANGS, LAB, Cluster, run, wait_for
+from aged import AgedCluster
+from backuplib.places import Place
+from failoverlib import kinds, release, scenarios, site, stacks, watch
+from failoverlib.cluster import HANGS, run, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
-from steps import KEEPS, ask, changed, is_healthy, keep_authority, played
+from harness import stories
+from steps import ask, changed, keep_authority, played
 from upgrades import ROUTES, upgrade
 
 OLD, NEW = "13", "15"
@@ -31,26 +32,23 @@ pgmahout_backup_target: /srv/shared/backups
 """
 
 
-def made_by_the_release(directory):
+def is_made_by_the_last_release(cluster):
     """With its own init, playbooks and package."""
-    with release.checkout(release.RELEASES["0.2.0"]) as source:
+    with release.checkout(list(release.RELEASES.values())[-1]) as source:
         release.build(source)
-        shutil.rmtree(aged.INVENTORY, ignore_errors=True)
-        aged.INVENTORY.parent.mkdir(exist_ok=True)
         released = source / "build/release/tools/pgmahout"
-        must(released, "init", aged.INVENTORY, "--vip", Cluster.vip, "--ssh-user", "debian",
-             "--nodes", "postgres1=10.0.0.181,postgres2=10.0.0.182,postgres3=10.0.0.183")
-        cluster = aged.AgedCluster()
+        cluster.is_described_by(released)
         cluster.append(OWN, SETTINGS)
-        release.deploy(source, cluster, before_site=lambda: Place(cluster).make())
+        Place(cluster).make()
+        release.deploy(source, cluster)
         watch.make_tables(cluster)
         application.install(cluster)
         # The timer may be making the first one.
         assert wait_for(lambda: run(*cluster.argv("run", "--", released, "backup", "--full", "-i", cluster.inventory)).returncode == 0,
                         HANGS, 3)
-    played(cluster, lambda trial: trial.fault("clients write", lambda: time.sleep(5)), directory)
+    with TemporaryDirectory() as directory:
+        played(cluster, lambda trial: trial.fault("clients write", lambda: time.sleep(5)), Path(directory))
     accounts.write_down(cluster)
-    return cluster
 
 
 def becomes_todays(cluster, directory):
@@ -59,13 +57,11 @@ def becomes_todays(cluster, directory):
     played(cluster, upgraded, directory)
 
 
-def gains_pgbouncer(cluster, directory):
-    def pooled(trial):
-        cluster.append(OWN, "pgmahout_pgbouncer: true\n")
-        trial.fault("site.yml with PgBouncer", lambda: play_site(cluster))
-    played(cluster, pooled, directory)
+def gets_new_passwords(cluster, directory):
+    assert pgmahout(cluster, "passwords", "--new").code == 0
+    played(cluster, lambda trial: trial.fault("site.yml", lambda: play_site(cluster)), directory, ROUTES)
     keep_authority(cluster)
-    # Its role and database are older than PgBouncer, and closed to PUBLIC.
+    # PgBouncer looks this role up by its own new password, in a database that is closed to PUBLIC.
     assert ask(cluster, f"host={cluster.vip} port=6432 user=zabbix sslmode=verify-full sslrootcert=ca.crt", "SELECT current_user",
                "Of-the-lab-1") == "zabbix"
 
@@ -121,36 +117,35 @@ def is_restored_on_new_hosts(cluster, directory):
     watch.refresh(cluster)
 
 
-PARTS = {1: (becomes_todays, gains_pgbouncer),
-         2: (loses_its_primary, gets_a_new_major_version),
-         3: (gives_a_node_up_for_a_witness, is_restored_on_new_hosts, loses_its_primary)}
-
-
-def take(step, cluster, directory):
-    step(cluster, directory)
-    is_healthy(cluster)
-    accounts.hold(cluster)
-    site.verified(cluster)
-    accounts.write_down(cluster)
-    print(f"ok    {step.__name__}", flush=True)
-
-
-def play(part, directory):
-    if part > 1 and not aged.left_by(part - 1).exists():
-        play(part - 1, directory)
-    run(LAB, "down", "--name", aged.NAME)
-    cluster = aged.take_over(part - 1) if part > 1 else made_by_the_release(directory)
-    for step in PARTS[part]:
-        take(step, cluster, directory)
+def is_as_the_inventory_says(cluster, directory):
     site.second_run_changes_nothing(cluster)
-    if part < len(PARTS):
-        aged.keep(cluster, part)
 
 
-@pytest.mark.parametrize("part", PARTS, ids=lambda part: f"{part}/{len(PARTS)}")
-def test_life(part, tmp_path):
-    try:
-        play(part, tmp_path)
-    finally:
-        if not KEEPS:
-            run(LAB, "down", "--name", aged.NAME)
+def after(kind, steps, name):
+    """The cluster that those steps leave of that kind."""
+    def make(cluster):
+        kinds.provide(kind, cluster)
+        with TemporaryDirectory() as directory:
+            for step in steps:
+                accounts.take(step, cluster, Path(directory))
+    return kinds.Kind(AgedCluster, make, name, kind.reads)
+
+
+def handing_on(kind):
+    def is_kept_for_the_next_story(cluster, directory):
+        kinds.keep_as(kind, cluster)
+    return is_kept_for_the_next_story
+
+
+FIRST = (becomes_todays, gets_new_passwords)
+SECOND = (loses_its_primary, gets_a_new_major_version, is_as_the_inventory_says)
+RELEASED = kinds.Kind(AgedCluster, is_made_by_the_last_release, "released", ("tests/life", "tests/logical/application.py"))
+TODAYS = after(RELEASED, FIRST, "todays")
+UPGRADED = after(TODAYS, SECOND, "upgraded")
+
+
+@stories(today=(RELEASED, (*FIRST, handing_on(TODAYS))),
+         major=(TODAYS, (*SECOND, handing_on(UPGRADED))),
+         hosts=(UPGRADED, (gives_a_node_up_for_a_witness, is_restored_on_new_hosts, loses_its_primary, is_as_the_inventory_says)))
+def test_life(cluster, step, tmp_path):
+    accounts.take(step, cluster, tmp_path)

@@ -5,30 +5,28 @@ from concurrent.futures import ThreadPoolExecutor
 import extension
 import pytest
 import subscribers
-from failoverlib import lab, scenarios, site, told
+from failoverlib import kinds, lab, scenarios, site, told
 from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
-from failoverlib.initial import InitialCluster
 from failoverlib.operations import REFUSED, pgmahout
 from lablib.systems import SYSTEM
-from steps import REUSES, changed, is_healthy, played, standing
+from steps import changed, is_healthy, played
 
 BY_POSTGRESQL = SYSTEM.postgresql >= 17
 SETTINGS = "pgmahout_logical_slots: true\n" + (
     "" if BY_POSTGRESQL else "pgmahout_postgresql_settings: {shared_preload_libraries: pg_failover_slots}\n")
 ROWS = "select count(*), md5(string_agg(run || id, ',' order by run collate \"C\", id)) from ledger"
 LOG = f"/var/log/postgresql/postgresql-{SYSTEM.postgresql}-main.log"
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 
 
 @pytest.fixture(scope="module")
-def cluster():
-    with standing(InitialCluster("initial", reuse=REUSES)) as made:
-        if not BY_POSTGRESQL:
-            extension.install(made)
-        made.configure(SETTINGS)
-        made.other_port = 5000
-        if made.sql(made.primary(), "show wal_level") != "logical":
-            lab.play_site(made, "-e", "pgmahout_restart_primary=true")
-        yield made
+def cluster(cluster):
+    if not BY_POSTGRESQL:
+        extension.install(cluster)
+    cluster.configure(SETTINGS)
+    cluster.other_port = 5000
+    lab.play_site(cluster, "-e", "pgmahout_restart_primary=true")
+    return cluster
 
 
 @pytest.fixture(scope="module")

@@ -9,12 +9,7 @@ from steps import played
 from upgrades import NEW, OLD, until, upgrade
 
 FILES = "/etc/pgmahout/upgrade/files"
-
-
-@pytest.fixture(scope="module")
-def cluster():
-    with upgrades.old_cluster() as made:
-        yield made
+pytestmark = pytest.mark.cluster(upgrades.OLD_CLUSTER)
 
 
 def give_up(trial, host):

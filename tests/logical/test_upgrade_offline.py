@@ -20,12 +20,7 @@ PLACE = "/data1/pgsql/space"
 AWKWARD = f"""CREATE TABLESPACE space LOCATION '{PLACE}';
 CREATE UNLOGGED TABLE scratch TABLESPACE space AS SELECT generate_series(1, 1000) AS n;
 CREATE TABLE pictures TABLESPACE space AS SELECT lo_from_bytea(0, 'a picture') AS picture"""
-
-
-@pytest.fixture(scope="module")
-def cluster():
-    with upgrades.old_cluster() as made:
-        yield made
+pytestmark = pytest.mark.cluster(upgrades.OLD_CLUSTER)
 
 
 def test_a_failover_records_the_slot_that_it_loses(cluster, tmp_path):

@@ -26,12 +26,7 @@ SHARED = """SELECT rolname, rolpassword, rolcreatedb, pg_has_role(oid, 'pg_monit
   has_database_privilege(oid, 'zabbix', 'connect') FROM pg_authid WHERE rolname !~ '^pg' ORDER BY 1;
 SELECT unnest(setconfig) FROM pg_db_role_setting WHERE setrole::regrole::text !~ '^pg' ORDER BY 1;
 SELECT setting FROM pg_file_settings WHERE name = 'deadlock_timeout'"""
-
-
-@pytest.fixture(scope="module")
-def cluster():
-    with upgrades.old_cluster() as made:
-        yield made
+pytestmark = pytest.mark.cluster(upgrades.OLD_CLUSTER)
 
 
 def state(cluster):

@@ -2,15 +2,13 @@
 import os
 import signal
 import subprocess
-from contextlib import contextmanager
 
 import application
-from backuplib.places import Place
-from failoverlib import scenarios, site
+from failoverlib import kinds, scenarios, site
 from failoverlib.cluster import HANGS, ROOT, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.operations import PGMAHOUT, invalid, pgmahout
-from steps import REUSES, is_healthy, played, standing
+from steps import is_healthy, played
 
 OLD, NEW = "15", "17"
 SETTINGS = """pgmahout_repository: none
@@ -26,17 +24,14 @@ ALTER TABLE ledger REPLICA IDENTITY FULL"""
 ROUTES = ("haproxy", "pooler")
 
 
-@contextmanager
-def old_cluster():
-    """As init writes it, with backups and the application."""
-    cluster = InitialCluster("initial", reuse=REUSES)
-    cluster.configure(SETTINGS.format(OLD))
-    with standing(cluster, before_site=lambda: Place(cluster).make()):
-        if not REUSES:
-            application.install(cluster)
-            # The timer may be making the first one.
-            assert wait_for(lambda: pgmahout(cluster, "backup", "--full").code == 0, HANGS, 3)
-        yield cluster
+def with_the_application(cluster):
+    kinds.deploy_with_backups(cluster)
+    application.install(cluster)
+    assert pgmahout(cluster, "backup", "--full").code == 0
+
+
+OLD_CLUSTER = kinds.Kind(lambda: InitialCluster(settings=SETTINGS.format(OLD)), with_the_application, "upgradable",
+                         ("tests/logical/application.py", "tests/logical/upgrades.py"))
 
 
 def upgrade(cluster, *words, code=0):

@@ -2,12 +2,14 @@
 import re
 import sys
 
+import pytest
 from controller import must, new_controller
-from failoverlib import trial
+from failoverlib import kinds, trial
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run, wait_for
 from lablib.lab import Lab
 from story import FAILED, Story
 
+pytestmark = pytest.mark.cluster(kinds.UNKNOWN)
 CLIENTS, CLIENT = "192.168.77.0/24", "192.168.77.2"
 UFW, FIREWALLD, NFTABLES = "postgres1", "postgres2", "postgres3"
 SWITCH_ON = {

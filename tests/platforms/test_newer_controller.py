@@ -1,9 +1,12 @@
 """A Debian 13 controller builds the package, and sets up Debian 12 nodes with its own Ansible."""
 import re
 
+import pytest
 from controller import must, new_controller
+from failoverlib import kinds
 from story import FAILED_TASK, Story
 
+pytestmark = pytest.mark.cluster(kinds.UNKNOWN)
 PROGRAMS = ("sha256sum", "/usr/bin/pgmahout", "/usr/libexec/pgmahout/on_node")
 
 

@@ -1,9 +1,12 @@
 """Packages from a signed repository laid out like pgdg's, with the newest Ansible that conda-forge has."""
 import pgdg
+import pytest
 from controller import new_controller
+from failoverlib import kinds
 from lablib.systems import SYSTEM
 from story import FAILED, Story
 
+pytestmark = pytest.mark.cluster(kinds.UNKNOWN)
 SOURCES = "/etc/apt/sources.list.d"
 # The first host has no source of pgdg.
 THEIR_SOURCES = {

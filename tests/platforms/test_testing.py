@@ -1,7 +1,10 @@
 """Debian testing on the nodes and the controller: the newest PostgreSQL, cluster manager and Ansible, with sudo-rs."""
+import pytest
 from controller import new_controller
+from failoverlib import kinds
 from story import Story
 
+pytestmark = pytest.mark.cluster(kinds.UNKNOWN)
 # As on Ubuntu 26.04. The user's sudo asks for the password.
 SUDO_RS = """apt-get -qq update && apt-get -qq -y install sudo-rs
 ln -s /usr/bin/sudo-rs /usr/local/bin/sudo && ln -s /usr/bin/visudo-rs /usr/local/sbin/visudo

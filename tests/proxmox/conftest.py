@@ -3,19 +3,15 @@ import itertools
 import json
 import os
 import subprocess
-import sys
 import tempfile
 from pathlib import Path
 
 import pytest
+from datacenter import Datacenter
+from guests import Servers
+from stand_in import SECRET, TOKEN, StandIn, new_certificate
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "tests/lab"))
-
-from datacenter import Datacenter  # noqa: E402
-from guests import Servers  # noqa: E402
-from stand_in import SECRET, TOKEN, StandIn, new_certificate  # noqa: E402
-
 SECRETS = ("postgres_password", "replication_password", "pgpool_password", "watchdog_key", "password_key")
 NETWORKS = itertools.count()
 

@@ -8,7 +8,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from datacenter import Datacenter
-from failoverlib.cluster import LAB, ROOT, Cluster, run
+from failoverlib import kinds
+from failoverlib.cluster import ROOT, run
 from guests import LabHosts
 from lablib.lab import Lab
 from stand_in import SECRET, TOKEN, StandIn, new_certificate
@@ -60,19 +61,11 @@ def listening_in(network, datacenter, certificate):
 @pytest.fixture
 def owner(here, request):
     os.environ["PGMAHOUT_LAB_SYSTEM"] = request.param
-    cluster = Cluster("proxmox", here / "hosts.yml", hosts=4)
-    cluster.inventory.write_text(json.dumps({"postgres": {
-        "vars": {"pgmahout_network": "10.0.0.0/24", "pgmahout_vip": cluster.vip},
-        "hosts": {node.name: {"ansible_host": node.address} for node in cluster.nodes}}}), "utf-8")
-    run(LAB, "down", "--name", cluster.name)
-    try:
-        cluster.lab("up", "-i", cluster.inventory, seconds=1200)
+    with kinds.standing(kinds.Kind(lambda: kinds.addresses_only(hosts=4))) as cluster:
         cluster.lab("kill", *cluster.names)
         with listening_in(Lab(cluster.name).lan, Datacenter(LabHosts(cluster)), new_certificate(here / "pve.pem")) as proxmox:
             yield Owner(cluster, here, proxmox)
-        assert proxmox.mistakes == []
-    finally:
-        run(LAB, "down", "--name", cluster.name)
+    assert proxmox.mistakes == []
 
 
 @pytest.mark.parametrize("owner", ["debian12"], indirect=True)

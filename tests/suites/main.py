@@ -10,6 +10,7 @@ from collections import Counter
 from pathlib import Path
 
 import table
+import verdict
 from record import CURRENT, STATES, Records
 from running import Run
 
@@ -24,9 +25,10 @@ def options() -> argparse.ArgumentParser:
                         ("all", "every suite; many hours")):
         what.add_argument(f"--{ring}", dest="ring", action="store_const", const=ring, help=about)
     what.add_argument("--only", nargs="+", default=[], metavar="SUITE", help="these, after what they need")
-    what.add_argument("--stale", action="store_true", help="the suites that are most overdue")
+    what.add_argument("--release", action="store_true", help="judge this commit; hours, and the next run goes on where one ended")
+    what.add_argument("--stale", action="store_true", help="the other suites that are most overdue")
     what.add_argument("--list", action="store_true", help="print each suite with its last run")
-    parser.add_argument("--minutes", type=float, metavar="N", help="with --stale: only what fits that time")
+    parser.add_argument("--minutes", type=float, metavar="N", help="with --release or --stale: only what fits that time")
     return parser
 
 
@@ -39,11 +41,11 @@ def listed(suites: table.Table, records: Records) -> None:
 
 
 def staleness(suites: table.Table, records: Records) -> str:
-    states = Counter(map(records.state, suites.values()))
-    if not (stale := len(suites) - states[CURRENT]):
-        return f"none of the {len(suites)} suites is stale"
+    states = Counter(records.state(suite) for suite in suites.values() if not suite.judges_a_release)
+    if not (stale := states.total() - states[CURRENT]):
+        return "no suite of the rotation is stale"
     why = ", ".join(f"{state}: {states[state]}" for state in STATES if state != CURRENT and states[state])
-    return f"{stale} of {len(suites)} suites are stale ({why}); ./test --stale --minutes 30 runs the most overdue"
+    return f"{stale} of {states.total()} suites of the rotation are stale ({why}); ./test --stale --minutes 30 runs the most overdue"
 
 
 def play_stale(run: Run, minutes: float) -> None:
@@ -59,9 +61,9 @@ def main(root: Path, words: list[str]) -> int:
     wanted = parser.parse_args(words)
     if unknown := set(wanted.only) - {name for suite in suites.values() for name in (suite.name, suite.whole)}:
         parser.error(f"no suite is called {', '.join(sorted(unknown))}; --list names them")
-    if wanted.minutes is not None and not wanted.stale:
-        parser.error("--minutes needs --stale")
-    if wanted.stale and not records.commit:
+    if wanted.minutes is not None and not (wanted.stale or wanted.release):
+        parser.error("--minutes needs --release or --stale")
+    if (wanted.stale or wanted.release) and not records.commit:
         parser.error("commit your changes first: a run is recorded only for a commit")
     if wanted.list:
         listed(suites, records)
@@ -69,9 +71,12 @@ def main(root: Path, words: list[str]) -> int:
     chosen = [suite for name in wanted.only for suite in suites.values() if name in (suite.name, suite.whole)] or [
         suite for suite in suites.values() if (wanted.ring or "commit") in ("all", *suite.rings)]
     run = Run(root, suites, records)
+    minutes = float("inf") if wanted.minutes is None else wanted.minutes
     try:
-        if wanted.stale:
-            play_stale(run, float("inf") if wanted.minutes is None else wanted.minutes)
+        if wanted.release:
+            verdict.play(run, minutes)
+        elif wanted.stale:
+            play_stale(run, minutes)
         else:
             run.play_all(table.with_needs(suites, chosen))
     except KeyboardInterrupt:
@@ -80,6 +85,10 @@ def main(root: Path, words: list[str]) -> int:
         run.wait()
     print(*run.summary(), staleness(suites, records), sep="\n")
     print(", ".join(f"{run.count[kind]} {kind}" for kind in ("passed", "failed", "skipped")))
+    if wanted.release:
+        code, words = verdict.of(suites, records)
+        print(words)
+        return code
     return 1 if run.count["failed"] else 0
 
 

@@ -1,4 +1,4 @@
-"""The committed record of each suite's last run, and what it says about today's files."""
+"""The record of each suite's last run, and what it says about today's files."""
 import hashlib
 import json
 import subprocess
@@ -10,6 +10,8 @@ from pathlib import Path
 from table import Suite, Table, with_needs
 
 FOLDER = "tests/suites/records"
+# Of the suites that judge a release. They run for one commit, so their records are not committed.
+LOCAL_FOLDER = "build/records"
 # The most urgent first.
 FAILED, NEVER_RUN, TESTS_CHANGED, PRODUCT_CHANGED, CURRENT = STATES = (
     "failed", "never run", "its tests changed", "the product changed", "current")
@@ -37,9 +39,9 @@ class Records:
         return subprocess.run(["git", "-C", self.root, *words], stdout=subprocess.PIPE, text=True, check=True).stdout
 
     def _clean_commit(self) -> str:
-        """Empty if files differ from the commit, because a result then belongs to none."""
+        """Empty if files differ from the commit, because a result then belongs to none. A commit of records is no new one."""
         differs = self._git("status", "--porcelain", "--", ".", f":!{FOLDER}")
-        return "" if differs else self._git("rev-parse", "--short=8", "HEAD").strip()
+        return "" if differs else self._git("log", "-1", "--format=%H", "--", ".", f":!{FOLDER}")[:8]
 
     def _files(self, paths: tuple[str, ...]) -> str:
         """One line a file, with the hash of its content."""
@@ -51,7 +53,7 @@ class Records:
         return own, reads
 
     def _file(self, suite: Suite) -> Path:
-        return self.root / FOLDER / f"{suite.name}.json"
+        return self.root / (LOCAL_FOLDER if suite.judges_a_release else FOLDER) / f"{suite.name}.json"
 
     def of(self, suite: Suite) -> Record | None:
         file = self._file(suite)
@@ -64,13 +66,18 @@ class Records:
         return FAILED if not last.passed else TESTS_CHANGED if last.own != own else \
             PRODUCT_CHANGED if last.reads != reads else CURRENT
 
+    def has_passed_this_commit(self, suite: Suite) -> bool:
+        last = self.of(suite)
+        return bool(last and last.passed and last.commit == self.commit)
+
     def write(self, suite: Suite, passed: bool, seconds: int) -> None:
-        """Only if the files were those of one commit throughout. A repeated pass changes no file."""
-        if not self.commit or self._clean_commit() != self.commit or (passed and self.state(suite) == CURRENT):
+        """Only if the files were those of one commit throughout. A repeated pass changes no committed file."""
+        is_repeated = passed and not suite.judges_a_release and self.state(suite) == CURRENT
+        if not self.commit or self._clean_commit() != self.commit or is_repeated:
             return
         date = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%MZ")
         record = Record(passed, self.commit, date, seconds, *self._hashes(suite))
-        self._file(suite).parent.mkdir(exist_ok=True)
+        self._file(suite).parent.mkdir(parents=True, exist_ok=True)
         self._file(suite).write_text(json.dumps(asdict(record)) + "\n", "ascii")
 
     def seconds(self, suite: Suite) -> int:
@@ -79,14 +86,17 @@ class Records:
         return last.seconds if last and last.passed else 60 * suite.minutes
 
     def overdue(self, table: Table) -> list[Suite]:
-        """The stale suites, the most urgent first. Most commits change the product, so age decides there."""
+        """The stale suites of the rotation, the most urgent first. Most commits change the product, so age decides there."""
         def urgency(suite: Suite) -> tuple[int, str]:
             last = self.of(suite)
             return STATES.index(self.state(suite)), last.date if last else ""
-        return sorted((suite for suite in table.values() if self.state(suite) != CURRENT), key=urgency)
+        return sorted((suite for suite in table.values() if not suite.judges_a_release and self.state(suite) != CURRENT),
+                      key=urgency)
+
+    def cost(self, table: Table, suite: Suite, done: set[str]) -> int:
+        """What it needs counts too, unless that is done."""
+        return sum(self.seconds(each) for each in with_needs(table, [suite]) if each.name not in done)
 
     def next_that_fits(self, table: Table, done: set[str], seconds: float) -> Suite | None:
-        """What it needs counts too, unless that is done."""
-        def cost(suite: Suite) -> int:
-            return sum(self.seconds(each) for each in with_needs(table, [suite]) if each.name not in done)
-        return next((suite for suite in self.overdue(table) if suite.name not in done and cost(suite) <= seconds), None)
+        return next((suite for suite in self.overdue(table) if suite.name not in done and self.cost(table, suite, done) <= seconds),
+                    None)

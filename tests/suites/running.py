@@ -12,10 +12,8 @@ from table import Suite, Table
 
 # The lines in which the compiler, the linters and the test programs name what is wrong.
 CAUSE = re.compile(r"^(FAIL |FAILED (?!- RETRYING)|ERROR |said |Traceback)|error: |(?<! x )ERROR: |: NOT CAUGHT|^seed \d+: |Sanitizer: "
-                   r"|^  (values|logged): ")
-# A verdict of the lab may quote a command's output, so it lasts until the next verdict or scenario.
-VERDICT = re.compile(r"^FAIL .*(?:\n(?!FAIL |ok  |----  |\d+ passed).*)*", re.M)
-# The last line of pytest, of doctest, or of a program of our own.
+                   r"|^  (values|logged): |^E  ")
+# The last line of pytest, of doctest, or of the simulation and the linters.
 COUNT = re.compile(r"^=+ .* in [\d.]+s.* =+$|^\[doctest\] test cases:.*|^(?:\w+: )?\d+ passed, \d+ failed.*", re.M)
 KINDS = {"passed": "passed", "failed": "failed", "error": "failed", "errors": "failed", "skipped": "skipped"}
 
@@ -23,9 +21,8 @@ KINDS = {"passed": "passed", "failed": "failed", "error": "failed", "errors": "f
 def counted(log: str, code: int) -> Counter:
     """A suite that counts nothing is itself one test, and so is one that fails without counting a failure."""
     lines = COUNT.findall(log)
-    ours = [line for line in lines if not line.startswith("=")][-1:]  # a program may show the count of another
     count: Counter = Counter()
-    for line in (*(line for line in lines if line.startswith("=")), *ours):
+    for line in lines:
         for number, word in re.findall(r"(\d+) (\w+)", line):
             if word in KINDS:
                 count[KINDS[word]] += int(number)
@@ -37,9 +34,8 @@ def counted(log: str, code: int) -> Counter:
 
 
 def causes_in(log: str) -> list[str]:
-    verdicts = [line for verdict in VERDICT.findall(log) for line in verdict.splitlines()[:40]]
     lines = log.splitlines()
-    return verdicts[:80] + [line for line in lines if CAUSE.search(line) and line not in verdicts][:12] or lines[-3:]
+    return list(dict.fromkeys(line for line in lines if CAUSE.search(line)))[:60] or lines[-3:]
 
 
 class Run:

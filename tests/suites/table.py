@@ -19,6 +19,11 @@ class Suite:
     early: bool = False
     program: str = ""  # without it the suite is skipped
 
+    @property
+    def judges_a_release(self) -> bool:
+        """The others rotate."""
+        return bool({"commit", "release"} & set(self.rings))
+
 
 Table = dict[str, Suite]
 
@@ -27,11 +32,13 @@ def _parts(name: str, row: dict, groups: dict[str, list[str]]) -> Iterator[Suite
     fields = {key: tuple(value) if isinstance(value, list) else value for key, value in row.items()}
     fields["reads"] = tuple(path for group in row.get("reads", ()) for path in groups[group])
     fields.pop("platform", None)  # for the manual
-    count = fields.pop("parts", 0)
-    if not count:
+    parts = fields.pop("parts", ())
+    if not parts:
         yield Suite(name, **fields)
-    for number in range(1, count + 1):
-        yield Suite(f"{name}-{number}", **fields | {"whole": name, "run": row["run"].replace("{part}", f"{number}/{count}")})
+    numbered = isinstance(parts, int)
+    for part in range(1, parts + 1) if numbered else parts:
+        run = row["run"].replace("{part}", f"{part}/{parts}" if numbered else part)
+        yield Suite(f"{name}-{part}", **fields | {"whole": name, "run": run})
 
 
 def load(root: Path) -> Table:

@@ -9,6 +9,7 @@ import table
 from main import ROOT, main
 from record import CURRENT, FAILED, FOLDER, NEVER_RUN, PRODUCT_CHANGED, TESTS_CHANGED, Records
 from running import causes_in, counted
+from verdict import PASSED, RED, UNFINISHED
 
 SUITES = table.load(ROOT)
 SMALL = """
@@ -18,12 +19,13 @@ product = ["product"]
 about = ""
 run = "test ! -e build/broken"
 minutes = 1
+rings = ["commit"]
 [suite.short]
 about = ""
 run = "sh short"
 minutes = 2
 needs = ["build"]
-rings = ["commit"]
+rings = ["lab"]
 own = ["short"]
 reads = ["product"]
 [suite.long]
@@ -58,12 +60,13 @@ def test_suites_are_short_and_follow_what_they_need():
 
 
 def test_every_record_has_its_suite():
-    assert {file.stem for file in (ROOT / FOLDER).glob("*.json")} <= SUITES.keys()
+    assert {file.stem for file in (ROOT / FOLDER).glob("*.json")} <= {
+        suite.name for suite in SUITES.values() if not suite.judges_a_release}
 
 
 @pytest.mark.parametrize("log, code, passed, failed", (
     ("", 0, 1, 0), ("", 1, 0, 1), ("3 passed, 0 failed", 1, 3, 1), ("0 passed, 0 failed", 0, 0, 1),
-    ("9 passed, 1 failed\n2 passed, 0 failed", 0, 2, 0), ("== 4 skipped in 0.1s ==", 0, 0, 1),
+    ("== 4 skipped in 0.1s ==", 0, 0, 1),
     ("== 2 passed in 1.0s ==\n== 1 failed, 5 passed, 2 errors in 61.2s (0:01:01) ==", 1, 7, 3),
     ("[doctest] test cases: 12 | 11 passed | 1 failed | 2 skipped\n[doctest] assertions: 50 | 49 passed", 1, 11, 1)))
 def test_count(log, code, passed, failed):
@@ -71,11 +74,11 @@ def test_count(log, code, passed, failed):
     assert (count["passed"], count["failed"]) == (passed, failed)
 
 
-def test_causes_are_the_whole_verdict_and_no_retries():
-    verdict = ["FAIL  put_back (330 s): status does not say that all is well: Cluster", "", "  warning  the backups lack WAL"]
+def test_causes_are_the_whole_error_and_no_retries():
+    error = ["E   Failed: status does not say that all is well: Cluster", "E     warning  the backups lack WAL"]
     noise = ["FAILED - RETRYING: [postgres1]: Wait (60 retries left)."] * 20 + ["      5 x ERROR: unable to read message kind"]
-    log = [*noise, "said  postgres1: no way", *verdict, "----  next", "ok    next (9 s)", "1 passed, 1 failed"]
-    assert causes_in("\n".join(log)) == [*verdict, "said  postgres1: no way"]
+    log = [*noise, *error, "said  postgres1: no way", "done  next (9 s)", *error, "== 1 passed, 1 failed in 9s =="]
+    assert causes_in("\n".join(log)) == [*error, "said  postgres1: no way"]
 
 
 def commit(root, **files):
@@ -99,21 +102,21 @@ def state(root, name="short"):
 
 def test_record_follows_the_inputs(root, capsys):
     assert state(root) == NEVER_RUN
-    assert main(root, []) == 0
-    assert "2 of 4 suites are stale (never run: 2)" in capsys.readouterr().out
+    assert main(root, ["--lab"]) == 0
+    assert "2 of 3 suites of the rotation are stale (never run: 2)" in capsys.readouterr().out
     commit(root, other="")
     assert state(root) == CURRENT
-    assert main(root, []) == 0 and not git(root, "status", "--porcelain")
+    assert main(root, ["--lab"]) == 0 and not git(root, "status", "--porcelain")
     commit(root, product="2")
     assert state(root) == PRODUCT_CHANGED
     commit(root, short="false")
     assert state(root) == TESTS_CHANGED
-    assert main(root, []) == 1 and state(root) == FAILED
+    assert main(root, ["--lab"]) == 1 and state(root) == FAILED
 
 
 def test_changed_files_get_no_record(root):
     commit(root, short="echo 2 >product")
-    assert main(root, []) == 0 and state(root) == NEVER_RUN
+    assert main(root, ["--lab"]) == 0 and state(root) == NEVER_RUN
     assert main(root, ["--only", "long"]) == 0 and state(root, "long-1") == NEVER_RUN
     assert (root / "build/parts").read_text().split() == ["1/2", "2/2"]
     with pytest.raises(SystemExit):
@@ -142,7 +145,7 @@ early = true
 
 def test_suite_without_its_program_is_skipped(root, capsys):
     commit(root, short="false", **{"tests/suites/suites.toml": SMALL.replace("[suite.short]", '[suite.short]\nprogram = "no-such"')})
-    assert main(root, []) == 0 and state(root) == NEVER_RUN
+    assert main(root, ["--lab"]) == 0 and state(root) == NEVER_RUN
     assert capsys.readouterr().out.endswith("1 passed, 0 failed, 1 skipped\n")
 
 
@@ -169,3 +172,63 @@ def test_failed_comes_first_and_then_the_oldest(root):
         file.write_text(json.dumps(json.loads(file.read_text()) | change))
     commit(root, product="2")
     assert [suite.name for suite in Records(root).overdue(table.load(root))] == ["long-1", "long-2", "short"]
+
+
+@pytest.fixture
+def releasing(root):
+    """Returns the parts that have been played since the last call."""
+    story = """
+[suite.story]
+about = ""
+run = "echo {part} >>build/played; test ! -e build/{part}-fails"
+minutes = 20
+parts = ["birth", "death"]
+needs = ["build"]
+rings = ["release"]
+"""
+    commit(root, **{"tests/suites/suites.toml": SMALL + story})
+    (root / "build").mkdir()
+
+    def played():
+        (root / "build/played").touch()
+        parts = (root / "build/played").read_text().split()
+        (root / "build/played").unlink()
+        return parts
+    return played
+
+
+def test_release_goes_on_where_it_ended(root, releasing):
+    assert main(root, ["--release", "--minutes", "10"]) == UNFINISHED and releasing() == []
+    (root / "build/death-fails").touch()
+    assert main(root, ["--release"]) == RED and releasing() == ["birth", "death"]
+    (root / "build/death-fails").unlink()
+    assert main(root, ["--release"]) == PASSED and releasing() == ["death"]
+    assert main(root, ["--release"]) == PASSED and releasing() == []
+    assert not git(root, "status", "--porcelain")
+
+
+def test_release_judges_one_commit(root, releasing):
+    assert main(root, ["--release"]) == PASSED and releasing()
+    main(root, ["--only", "short"])
+    commit(root)
+    assert main(root, ["--release"]) == PASSED and releasing() == []
+    commit(root, other="")
+    assert main(root, ["--release"]) == PASSED and releasing() == ["birth", "death"]
+    (root / "product").write_text("not committed")
+    with pytest.raises(SystemExit):
+        main(root, ["--release"])
+
+
+def test_rotation_blocks_a_release_only_when_it_is_red(root, releasing, capsys):
+    commit(root, short="false")
+    assert main(root, ["--release"]) == PASSED
+    main(root, ["--only", "short"])
+    assert main(root, ["--release"]) == RED
+    assert capsys.readouterr().out.endswith("cannot be released: short failed\n")
+
+
+def test_failed_build_fails_the_release(root, releasing):
+    assert main(root, ["--release"]) == PASSED and releasing()
+    commit(root, product="2")
+    (root / "build/broken").touch()
+    assert main(root, ["--release"]) == RED and releasing() == []

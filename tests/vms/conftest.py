@@ -1,10 +1,6 @@
-"""The tests here use the lab's libraries."""
-import sys
-from pathlib import Path
-
+"""The cluster of the tests here runs in virtual machines."""
 import pytest
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lab"))
 pytest.register_assert_rewrite("machines")
 
 

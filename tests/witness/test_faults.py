@@ -6,17 +6,12 @@ from functools import partial
 import pytest
 from failoverlib import scenarios, told
 from steps import played
-from third_host import KEPT_WAL, THIRD, built
+from third_host import KEPT_WAL, THIRD, WITH_A_WITNESS
 
 SEGMENTS = 4
 # Far longer than a failover that works.
 REFUSING_SECONDS = 25
-
-
-@pytest.fixture(scope="module")
-def cluster():
-    with built("--witness", THIRD) as made:
-        yield made
+pytestmark = pytest.mark.cluster(WITH_A_WITNESS)
 
 
 @pytest.fixture

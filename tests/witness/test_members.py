@@ -7,15 +7,10 @@ import pytest
 from failoverlib import scenarios, site, stacks, watch
 from failoverlib.cluster import STACK
 from steps import changed, played
-from third_host import KEPT_WAL, THIRD, built, join, third_in_status, witness_gives_way
+from third_host import KEPT_WAL, THIRD, WITH_A_WITNESS, join, third_in_status, witness_gives_way
 
 NAMED = ("-e", f"node={THIRD}", "-e", f"confirm={THIRD}")
-
-
-@pytest.fixture(scope="module")
-def cluster():
-    with built("--witness", THIRD) as made:
-        yield made
+pytestmark = pytest.mark.cluster(WITH_A_WITNESS)
 
 
 def renew(cluster):

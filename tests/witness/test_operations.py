@@ -9,16 +9,11 @@ from failoverlib.cluster import HANGS, STACK, run, wait_for
 from failoverlib.newer_packages import CLIENT, SERVER, Releases
 from failoverlib.operations import REFUSED, invalid, pgmahout
 from steps import changed, is_healthy, played
-from third_host import KEPT_WAL, SETTINGS, THIRD, built, succeeds, third_in_status
+from third_host import KEPT_WAL, THIRD, WITH_A_WITNESS, succeeds, third_in_status
 
 NO_FAULT = {"PrimaryChanged", "Heartbeat"}
 with_wal = pytest.mark.skipif(STACK != "pgpool", reason="with Patroni the witness only votes")
-
-
-@pytest.fixture(scope="module")
-def cluster():
-    with built("--witness", THIRD) as made:
-        yield made
+pytestmark = pytest.mark.cluster(WITH_A_WITNESS)
 
 
 def test_status_verify_and_diagnose_find_no_fault(cluster):
@@ -114,7 +109,7 @@ def test_an_upgrade_to_the_next_major_version(cluster, tmp_path):
     played(cluster, lambda trial: trial.fault("upgrade", lambda: succeeds(
         cluster, "upgrade", "--to", "17", "--yes", seconds=1200)), tmp_path)
     succeeds(cluster, "upgrade", "finish", "--yes", seconds=1200)
-    cluster.configure(SETTINGS.format(17))
+    cluster.configure("pgmahout_postgresql_version: 17\n")
     assert third_in_status(cluster)["state"] in ("streaming", "voting")
     if STACK == "pgpool":
         assert "/17/" in cluster.on(THIRD, "pgrep", "-a", "pg_receivewal")

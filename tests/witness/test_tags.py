@@ -9,16 +9,11 @@ from failoverlib.cluster import HANGS, LEDGER_PASSWORD, ROOT, STACK, run, wait_f
 from failoverlib.lab import play_site
 from failoverlib.operations import REFUSED, pgmahout
 from steps import changed, is_healthy, played
-from third_host import THIRD, built, succeeds, third_in_status
+from third_host import THIRD, WITH_A_THIRD_SERVER, succeeds, third_in_status
 
 DELAY = 45
 STAGES = "--tags=tools,postgresql,standbys,guard,pgpool,haproxy,monitoring,verify"
-
-
-@pytest.fixture(scope="module")
-def cluster():
-    with built() as made:
-        yield made
+pytestmark = pytest.mark.cluster(WITH_A_THIRD_SERVER)
 
 
 def tagged(cluster, directory, *lines):

@@ -1,36 +1,24 @@
 """A cluster whose third host is a witness with 512 MB, a tagged standby, or a plain one."""
 
 import re
-from contextlib import contextmanager
 
-from backuplib.places import Place
-from failoverlib import stacks, watch
-from failoverlib.cluster import ROOT, Cluster
+from failoverlib import kinds, stacks, watch
+from failoverlib.cluster import Cluster
 from failoverlib.initial import InitialCluster
 from failoverlib.operations import pgmahout
 from lablib import cgroups, hosts
 from lablib.lab import Lab, need
-from steps import REUSES, standing
 
 THIRD = "postgres3"
 KEPT_WAL = "/var/lib/pgmahout/witness"
-SETTINGS = """pgmahout_repository: none
-pgmahout_postgresql_version: {}
-pgmahout_backup_target: /srv/shared/backups
-pgmahout_superuser_from_network: true
-"""
+# A drill writes as the superuser.
+SETTINGS = kinds.BACKUPS + "pgmahout_superuser_from_network: true\n"
 KINDS = r"      pgmahout_(witness|never_promote|no_reads|delay_seconds):.*\n"
 
 
 class ThirdHostCluster(InitialCluster):
     def __init__(self, *options):
-        kept = ROOT / "build/inventories/initial/group_vars/postgres/zz_lab.yml"
-        settings = kept.read_text() if REUSES else ""
-        super().__init__("initial", ("--vip", Cluster.vip, *options), reuse=REUSES)
-        if settings:
-            kept.write_text(settings)
-        else:
-            self.configure(SETTINGS.format(15))
+        super().__init__(("--vip", Cluster.vip, *options), settings=SETTINGS)
         self.hosts = self.inventory / "hosts.yml"
         self.read_kind()
 
@@ -55,17 +43,13 @@ class ThirdHostCluster(InitialCluster):
 
     def lab(self, verb, *words, seconds=300):
         said = super().lab(verb, *words, seconds=seconds)
-        if verb in ("up", "boot", "renew"):
+        if verb in ("up", "boot", "renew", "snapshot", "restore"):
             self.limit_memory()
         return said
 
 
-@contextmanager
-def built(*options):
-    """As init writes it, with backups."""
-    cluster = ThirdHostCluster(*options)
-    with standing(cluster, before_site=lambda: Place(cluster).make()):
-        yield cluster
+WITH_A_WITNESS = kinds.Kind(lambda: ThirdHostCluster("--witness", THIRD), kinds.deploy_with_backups, "witness")
+WITH_A_THIRD_SERVER = kinds.Kind(ThirdHostCluster, kinds.deploy_with_backups, "third-server")
 
 
 def succeeds(cluster, *words, seconds=600):

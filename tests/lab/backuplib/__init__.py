@@ -1,1 +1,1 @@
-"""What tests/lab/test_backup and tests/bench/restore play."""
+"""What tests/cluster/test_backups.py and tests/bench/restore play."""

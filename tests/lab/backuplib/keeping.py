@@ -6,6 +6,7 @@ import shlex
 from contextlib import nullcontext
 
 from backuplib.places import BackupHost, Fault, ObjectStore, between, expect
+from backuplib.restoring import story_begins
 from backuplib.story import Story
 from failoverlib import site, transcripts, watch
 from failoverlib.cluster import HANGS, ROOT, run, wait_for
@@ -20,8 +21,7 @@ def is_proven_by_itself(story: Story) -> None:
     """One run of site.yml leads to a backup and a test restore."""
     play_site(story.cluster)
     watch.make_tables(story.cluster)
-    story.sql("create table story (chapter bigint)")
-    story.await_words("status", "was intact")
+    story_begins(story)
     expect([each["kind"] for each in story.listed()["backups"]] == ["full"], "not one full backup")
 
 

@@ -15,10 +15,14 @@ USAGE = 2
 FAILED = 5
 
 
-def dropped_table_comes_back(story: Story) -> None:
-    """The shortest way through all of it: first backup, test restore, and a restore of the whole cluster."""
+def story_begins(story: Story) -> None:
     story.await_words("status", "was intact")
     story.sql("create table story (chapter bigint)")
+
+
+def dropped_table_comes_back(story: Story) -> None:
+    """The shortest way through all of it: first backup, test restore, and a restore of the whole cluster."""
+    story_begins(story)
     moment, chapters = story.tell()
     story.sql("drop table story")
     story.command("restore", "--yes", "--to-time", moment)

@@ -11,8 +11,8 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from backuplib.places import PLACES, Place, expect
-from failoverlib import health, watch
-from failoverlib.cluster import AS_POSTGRES, HANGS, LAB, LEDGER_PASSWORD, Cluster, Node, run, variant, wait_for
+from failoverlib import health, kinds, watch
+from failoverlib.cluster import AS_POSTGRES, HANGS, LEDGER_PASSWORD, Cluster, Node, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import PGMAHOUT, Ended, invalid, pgmahout
 from lablib import cgroups
@@ -162,20 +162,23 @@ class Story:
         return killed
 
 
-@contextmanager
-def bare_hosts(name: str, kind: str, keep: bool = False, spare: Sequence[Node] = ()) -> Iterator[Story]:
-    """A lab, and a repository for its backups. The `spare` hosts belong to no cluster."""
-    with variant(name, SETTINGS) as cluster:
+def bare_hosts(place: str, spare: Sequence[Node] = ()) -> kinds.Kind:
+    """Their inventory names a repository of that kind. The `spare` hosts belong to no cluster."""
+    def describe() -> Cluster:
+        cluster = kinds.reference(SETTINGS)
         hosts = {node.name: {"ansible_host": node.address} for node in spare}
         (cluster.inventory / "spare.yml").write_text(json.dumps({"spare": {"hosts": hosts}}), "utf-8")
-        place = PLACES[kind](cluster)
-        place.configure()
-        try:
-            run(LAB, "down", "--name", name)
-            cluster.lab("up", "-i", cluster.inventory, seconds=1800)
-            place.introduce()
-            with place.running():
-                yield Story(cluster, place)
-        finally:
-            if not keep:
-                run(LAB, "down", "--name", name)
+        cluster.place = PLACES[place](cluster)
+        cluster.place.configure()
+        return cluster
+
+    return kinds.Kind(describe)
+
+
+@contextmanager
+def story_of(cluster: Cluster) -> Iterator[Story]:
+    """Its repository runs meanwhile."""
+    place = cluster.place or Place(cluster)
+    place.introduce()
+    with place.running():
+        yield Story(cluster, place)

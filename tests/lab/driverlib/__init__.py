@@ -1,1 +1,1 @@
-"""The parts of test_drivers."""
+"""The parts of tests/cluster/test_drivers.py."""

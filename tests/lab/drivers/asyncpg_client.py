@@ -1,4 +1,4 @@
-"""Writes numbered rows by asyncpg; see ../test_drivers."""
+"""Writes numbered rows by asyncpg; see tests/cluster/test_drivers.py."""
 
 import asyncio
 import os

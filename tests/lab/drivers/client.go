@@ -1,4 +1,4 @@
-// Writes numbered rows by pgx; see ../test_drivers.
+// Writes numbered rows by pgx; see tests/cluster/test_drivers.py.
 package main
 
 import (

@@ -1,4 +1,4 @@
-# Writes numbered rows by Ruby's pg; see ../test_drivers.
+# Writes numbered rows by Ruby's pg; see tests/cluster/test_drivers.py.
 require 'pg'
 
 name, words = ARGV

@@ -1,4 +1,4 @@
-"""Writes numbered rows by psycopg or psycopg2; see ../test_drivers."""
+"""Writes numbered rows by psycopg or psycopg2; see tests/cluster/test_drivers.py."""
 
 import importlib
 import os

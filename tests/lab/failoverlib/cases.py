@@ -160,14 +160,25 @@ SCENARIOS = (
                        policies.asynchronous_primary_returns_during_a_recovery)),
 )
 
-# Scenarios that run only when they are named.
+# Scenarios that need a story of their own.
 ON_REQUEST = (Case(remedies.remedies_pgpool_claim, "standby", called="five_hosts_claim"),
-              Case(operations.twenty_switchovers), Case(stacks.parameters_changed), Case(stacks.machine_replaced),
+              Case(operations.twenty_switchovers), Case(stacks.parameters_changed),
               Case(stacks.member_left), Case(stacks.converted, called="converted_there", port=5000),
               Case(stacks.conversion_given_up, port=5000), Case(stacks.converted, called="converted_back", port=5000))
 
 # The scenarios that run for each commit. Each adds about a minute to every run of ./test.
 EACH_COMMIT = ("drawn_577", "drawn_167", "postmaster_killed", "switchover", "power_loss_primary_and_leader")
+# Those that a release adds: one or two of each kind of fault. Each stack plays those that apply to it.
+EACH_RELEASE = (
+    "postmaster_killed_with_backlog", "power_loss_primary_in_mid_answer", "partition_primary", "postmaster_frozen",
+    "all_lose_power_old_primary_first", "old_primary_returns_during_failover", "ssh_refused", "crash_on_full_disk",
+    "address_holder_loses_power", "address_holder_is_cut_off", "restarted_past_the_gate", "in_use_serializable_for_all",
+    "in_use_connect_revoked", "in_use_reports_on_the_standbys", "in_use_disk_hangs", "in_use_primary_put_back",
+    "failover_by_hand_while_paused", "restarted_and_reloaded", "f03_primary_hears_nobody", "f06_standby_promoted_by_hand",
+    "f10_returned_primary_dies_again", "f13_primary_crashes_with_waiting_commits", "f20_primary_and_standby_die",
+    "stopped_while_it_starts",
+    "failover_killed_after_promote", "failover_by_two_leaders", "diagnosed",
+    "patroni_gate_killed", "patroni_diagnosed", "patroni_hangs_in_its_stop", "patroni_etcd_without_quorum")
 
 # Scenarios with these prefixes apply only to the stack pgpool.
 OF_PGPOOL = ("failover_killed", "failover_by_two", "escalation", "vip_left", "online_recovery", "attached_by_hand",
@@ -180,4 +191,4 @@ OF_OTHERS = tuple(prefix for stack, prefixes in ONLY_FOR.items() if stack != STA
 CASES = (*(case for case in SCENARIOS if not case.name.startswith(OF_OTHERS)), *(
     Case(fault.play, fault.leader, settings=fault.settings, row=fault.row, called=fault.name)
     for fault in faultfile.all_faults() if fault.stack in ("", STACK)))
-assert STACK != "pgpool" or set(EACH_COMMIT) <= {case.name for case in CASES}
+assert {name for name in (*EACH_COMMIT, *EACH_RELEASE) if not name.startswith(OF_OTHERS)} <= {case.name for case in CASES}

@@ -24,6 +24,9 @@ ROOT = Path(__file__).resolve().parents[3]
 LAB = ROOT / "tests/lab/lab"
 LEDGER = ROOT / "tests/lab/ledger"
 REFERENCE = ROOT / "inventories/lab"
+# Of the lab in which the suites run, one at a time. The inventory's parent directory is theirs too.
+NAME = "tests"
+INVENTORY = ROOT / "build/lab" / NAME
 LEDGER_PASSWORD = "Ledger-of-the-lab-1"
 # Seconds to wait for a condition: on any machine, only a hang takes this long.
 HANGS = 300.0
@@ -90,9 +93,11 @@ class Cluster:
         self.ledger_options: tuple[str, ...] = ()
         self.probe_options: tuple[str, ...] = ()
         self.snapshot = "healthy"
+        self.origin = ""  # a fingerprint of what it was built from
         self.hurt = False  # and not yet put back from the snapshot
         self.nodes = tuple(Node(f"postgres{n + 1}", f"10.0.0.{181 + n}", n) for n in range(hosts))
         self.names = tuple(node.name for node in self.nodes)
+        self.place = None  # of its backups, where that is no plain directory
         self.witness = ""
         self.delayed = ""
         self.never_promoted: tuple[str, ...] = ()  # the delayed standby too
@@ -235,6 +240,10 @@ class Cluster:
             self.on(each, *AS_POSTGRES, "/usr/libexec/pgmahout/guard", "leave", "now")
         self.everywhere(lambda each: self.on(each, "rm", "-f", "/run/postgresql/.pgmahout-leaving"))
 
+    def forget_changes(self) -> None:
+        """The brake then does not hold the next failover back for the sake of earlier ones."""
+        self.everywhere(lambda host: self.on(host, "rm", "-f", "/run/postgresql/.pgmahout-changes"))
+
     def pcp(self, host: str, tool: str, *words: str) -> str:
         """Runs a PCP tool against the Pgpool-II on that host."""
         return self.on(host, *AS_POSTGRES, "timeout", "10", "env",
@@ -310,12 +319,11 @@ pgmahout_pgpool_settings: {reserved_connections: 1}
 
 
 @contextmanager
-def variant(name: str, more: str = "", hosts: int = 3) -> Iterator[Cluster]:
-    """The reference inventory with the fast profile, for a lab of that name. Each commit is
-    confirmed by so many that the loss of two of five hosts still proves that nothing is lost."""
+def variant(name: str) -> Iterator[Cluster]:
+    """The reference inventory with the fast profile, for a benchmark that sets up a lab of that name by itself."""
     with TemporaryDirectory(prefix="pgmahout-") as directory:
         inventory = Path(directory) / name
         shutil.copytree(REFERENCE, inventory)
-        cluster = Cluster(name, inventory, hosts)
-        cluster.configure(more)
+        cluster = Cluster(name, inventory)
+        cluster.configure()
         yield cluster

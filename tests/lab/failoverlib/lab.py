@@ -1,14 +1,17 @@
-"""The lab that the scenarios share: created once, and restored from a snapshot after a scenario damaged it."""
+"""What tests do with a lab that is up: site.yml, its snapshot, its journals."""
 
 from __future__ import annotations
 
 import re
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
+from subprocess import CompletedProcess
 
-from failoverlib import built, health, watch
-from failoverlib.cluster import HANGS, LAB, ROOT, Cluster, Failed, run
+from failoverlib import health, watch
+from failoverlib.cluster import HANGS, ROOT, Cluster, Failed, run
+from failoverlib.phases import phase
 
 LOGS = ROOT / "build/test-logs/failover"
 # Warnings and errors that our programs log.
@@ -17,50 +20,18 @@ COMPLAINT = re.compile(r"pgmahout-\w+\[\d+\] (?:warning|error|critical): .*")
 FATAL = re.compile(r"^fatal: .{0,400}", re.M)
 
 
-@contextmanager
-def standing(cluster: Cluster, *, keep: bool, reuse: bool, as_before: bool = False,
-             before_site: Callable[[], object] = lambda: None) -> Iterator[None]:
-    """A healthy deployed cluster, with the ledger's tables and a snapshot. `as_before` is for a suite that does not
-    judge site.yml: it takes the disks of an earlier suite, if the same files have built them."""
-    try:
-        if reuse:
-            put_back(cluster)
-        elif as_before:
-            _make_once(cluster)
-        else:
-            _make(cluster, before_site)
-        yield
-    finally:
-        if not keep:
-            run(LAB, "down", "--name", cluster.name)
-
-
-def _make(cluster: Cluster, before_site: Callable[[], object]) -> None:
-    run(LAB, "down", "--name", cluster.name)
-    cluster.lab("up", "-i", cluster.inventory)
-    before_site()
-    if warnings := re.findall(r"^\[(?:DEPRECATION )?WARNING\].*", play_site(cluster), re.M):
-        raise Failed(f"site.yml warns on fresh hosts: {warnings}")
-    take(cluster)
-
-
-def _make_once(cluster: Cluster) -> None:
-    place = built.place_of(cluster)
-    if not place.exists():
-        _make(cluster, lambda: None)
-        return built.keep(cluster, place)
-    run(LAB, "down", "--name", cluster.name)
-    cluster.lab("up", "-i", cluster.inventory)
-    built.fetch(cluster, place)
-    put_back(cluster)
+@phase("playbooks")
+def run_playbook(cluster: Cluster, playbook: str, *options: str | Path) -> CompletedProcess[str]:
+    """Its whole output goes to the log, because that is where a failure is."""
+    begun = time.monotonic()
+    done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, playbook, *options), seconds=1800)
+    print(done.stdout, f"      {' '.join(map(str, (playbook, *options)))}: {time.monotonic() - begun:.0f} s", sep="\n", flush=True)
+    return done
 
 
 def play_site(cluster: Cluster, *options: str) -> str:
     """Runs site.yml and returns its output; raises Failed if it fails."""
-    begun = time.monotonic()
-    done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, "site.yml", *options),
-               seconds=1800)
-    print(done.stdout, f"      site.yml: {time.monotonic() - begun:.0f} s", sep="\n", flush=True)
+    done = run_playbook(cluster, "site.yml", *options)
     if done.returncode != 0:
         raise Failed("; ".join([f"site.yml ended with {done.returncode}",
                                 *FATAL.findall(done.stdout)]))
@@ -82,13 +53,13 @@ def settings(cluster: Cluster, more: str) -> Iterator[None]:
         put_back(cluster)
 
 
+@phase("snapshot")
 def take(cluster: Cluster) -> None:
-    """Makes the tables and the snapshot."""
-    watch.make_tables(cluster)
     cluster.lab("snapshot", cluster.snapshot)
     _expect_well(cluster)
 
 
+@phase("put back")
 def put_back(cluster: Cluster) -> None:
     """The snapshot's disks, and all hosts booted from them."""
     cluster.hurt = False
@@ -103,7 +74,7 @@ def keep_logs(cluster: Cluster, case: str) -> None:
     """Saves every host's journal before the snapshot is restored. Returns the last warnings and errors of our programs,
     which often show the cause."""
     directory = LOGS / f"{case}-{time.strftime('%H%M%S')}"
-    directory.mkdir(parents=True)
+    directory.mkdir(parents=True, exist_ok=True)
 
     def keep(host: str) -> list[str]:
         try:

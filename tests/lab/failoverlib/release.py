@@ -2,11 +2,12 @@
 
 import subprocess
 import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 from failoverlib.cluster import ROOT, Cluster, Failed, run
+from failoverlib.phases import phase
 
 # The commit of each release, the oldest first.
 RELEASES = dict(line.split() for line in (ROOT / "tests/release/commits").read_text("ascii").splitlines())
@@ -21,6 +22,7 @@ def checkout(commit: str) -> Iterator[Path]:
         yield Path(directory)
 
 
+@phase("compiling a release")
 def build(source: Path) -> None:
     """The programs and the package, in that checkout."""
     done = run("bash", "-c", f'root={source} && . "$root/tests/support.sh" && build_package', seconds=3600)
@@ -28,11 +30,11 @@ def build(source: Path) -> None:
         raise Failed(f"the release was not built: {done.stdout}")
 
 
-def deploy(source: Path, cluster: Cluster, before_site: Callable[[], object] = lambda: None) -> None:
+@phase("playbooks")
+def deploy(source: Path, cluster: Cluster) -> None:
     """Builds that checkout, and runs its site.yml on new, bare hosts."""
     build(source)
     cluster.lab("up", "-i", cluster.inventory)
-    before_site()
     done = run(*cluster.argv("run", "--", "env", "-C", source, "ansible-playbook", "-i", cluster.inventory, "site.yml"),
                seconds=1800)
     print(done.stdout, flush=True)

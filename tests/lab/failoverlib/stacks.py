@@ -9,8 +9,8 @@ import time
 from pathlib import Path
 
 from failoverlib import scenarios, site, watch
-from failoverlib.cluster import ROOT, Cluster, Failed, run, wait_for
-from failoverlib.lab import FATAL, play_site
+from failoverlib.cluster import ROOT, Cluster, Failed, wait_for
+from failoverlib.lab import FATAL, play_site, run_playbook
 from failoverlib.operations import OK, expect, pgmahout
 from failoverlib.trial import Trial
 
@@ -21,8 +21,7 @@ while os.WIFSTOPPED(os.waitpid(int(sys.argv[1]), 0)[1]): pass"""
 
 
 def playbook(cluster: Cluster, *words: str, code: int = 0) -> str:
-    done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, *words), seconds=1800)
-    print(done.stdout, flush=True)
+    done = run_playbook(cluster, *words)
     if done.returncode != code:
         raise Failed("; ".join([f"{words[0]} ended with {done.returncode}", *FATAL.findall(done.stdout)]))
     return done.stdout
@@ -151,11 +150,12 @@ def member_left(trial: Trial) -> None:
 
 
 def machine_replaced(trial: Trial) -> None:
-    """A new machine replaces a standby and its etcd member."""
+    """A new machine replaces a standby and its etcd member, after a dry run."""
     cluster, host = trial.cluster, trial.bystander()
     trial.power_off(host)
     cluster.lab("renew", host)
     cluster.lab("pin")
+    playbook(cluster, "playbooks/replace_node.yml", "-e", f"node={host}", "--check")
     playbook(cluster, "playbooks/replace_node.yml", "-e", f"node={host}")
     watch.refresh(cluster)
     trial.watch.probe(host)

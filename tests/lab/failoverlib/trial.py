@@ -12,6 +12,7 @@ from pathlib import Path
 
 from failoverlib import health
 from failoverlib.cluster import AS_POSTGRES, HANGS, Cluster, Failed, wait_for
+from failoverlib.phases import phase
 from failoverlib.watch import Watch, journal_of, writer
 from ledgerlib import audit, writers
 from ledgerlib.receipts import Receipts, read
@@ -133,6 +134,7 @@ class Trial:
 Scenario = Callable[[Trial], None]
 
 
+@phase("arranging")
 def settle(cluster: Cluster, leader: str) -> None:
     """Moves the leader and the virtual IP to where the scenario needs them; raises Failed if the cluster is unhealthy."""
     def healthy(when: str) -> None:
@@ -149,6 +151,7 @@ def settle(cluster: Cluster, leader: str) -> None:
     cluster.move_address(primary if cluster.stack == "patroni" else cluster.leader())
 
 
+@phase("clients and audit")
 def play(cluster: Cluster, name: str, scenario: Scenario, directory: Path,
          patience: Patience = Patience(), routes: tuple[str, ...] = ("haproxy",)) -> Outcome:
     """Runs one scenario against a healthy cluster. A further client writes by each of the routes."""
@@ -164,8 +167,10 @@ def play(cluster: Cluster, name: str, scenario: Scenario, directory: Path,
             raise Failed("no writes through the virtual IP to begin with")
         trial = Trial(cluster, watch, patience)
         time.sleep(max(0.0, patience.load - STEADY_SECONDS))
-        scenario(trial)
-        left = health.wait_healthy(cluster, trial.patience.heal)
+        with phase("scenario"):
+            scenario(trial)
+        with phase("healing"):
+            left = health.wait_healthy(cluster, trial.patience.heal)
         healed = None if left else time.monotonic()
         trial.note("not healed" if left else "healed")
         trial.wait_for_writes(0 if healed else 10)

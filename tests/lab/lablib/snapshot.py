@@ -1,4 +1,4 @@
-"""Snapshots: copies of every host's disk, taken while the hosts are off."""
+"""Snapshots: copies of every host's disk and of the shared one, taken while the hosts are off."""
 
 from __future__ import annotations
 
@@ -45,6 +45,7 @@ def save(lab: Lab, state: State, name: str, were_on: list[Host]) -> None:
     partial.mkdir()
     for host in state.plan.hosts:
         _copy(_disk(lab, host), partial / f"{host.name}.img")
+    run(["cp", "--archive", disk.shared(lab), partial / "shared"])
     (partial / "on.json").write_text(json.dumps([host.name for host in were_on]), encoding="utf-8")
     shutil.rmtree(path, ignore_errors=True)
     partial.rename(path)
@@ -63,6 +64,8 @@ def put_back(lab: Lab, state: State, name: str) -> list[Host]:
     path = _path(lab, name)
     with ThreadPoolExecutor() as pool:
         list(pool.map(lambda host: _rewrite_what_differs(path / f"{host.name}.img", _disk(lab, host)), state.plan.hosts))
+    run(["find", disk.shared(lab), "-mindepth", "1", "-delete"])
+    run(["cp", "--archive", "--no-target-directory", path / "shared", disk.shared(lab)])
     names = json.loads((path / "on.json").read_text(encoding="utf-8"))
     return [host for host in state.plan.hosts if host.name in names]
 

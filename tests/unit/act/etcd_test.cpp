@@ -3,8 +3,10 @@
 #include "fake_node.hpp"
 #include "model/json.hpp"
 #include "node/act/patroni/api.hpp"
+#include "node/act/patroni/heal.hpp"
 #include "node/act/patroni/line.hpp"
 #include "node/act/patroni/service.hpp"
+#include "node/act/troubles.hpp"
 
 using namespace pgmahout;
 
@@ -15,9 +17,11 @@ struct ScriptedEtcd : ports::Http {
   std::map<std::string, ports::HttpAnswer> answers;
   model::Error failure{.what = "SSL certificate problem: certificate has expired"};
   nlohmann::json last;
+  std::function<void()> on_request = [] {};
 
   model::Result<ports::HttpAnswer> send(const ports::HttpRequest& request,
                                         const ports::Deadline& /*deadline*/) override {
+    on_request();
     last = model::parse_json(request.body);
     for (const auto& [path, answer] : answers)
       if (request.url.ends_with(path)) return answer;
@@ -83,4 +87,28 @@ TEST_CASE("Patroni's hook stops the server only during an announced switchover")
     context.deadline.sleep(ports::Duration{5000});
     CHECK_FALSE(stops());
   });
+}
+
+TEST_CASE("a Patroni that was stopped on purpose gets its whole time to start") {
+  using std::chrono::seconds;
+  const auto is_rejoined_after = [](seconds starting) {
+    FakeNode node;
+    ScriptedEtcd etcd;
+    auto context = etcd.context_of(node);
+    // In base64: n1.
+    etcd.answers = {{"kv/range", {200, R"({"kvs": [{"value": "bjE="}]})"}}};
+    node.server.runs = false;
+    node.sql.starting = {"n0"};
+    const auto stopped = context.deadline.within(seconds{60});
+    context.deadline = context.deadline.within(seconds{60} + starting);
+    etcd.on_request = [&] {
+      node.server.service =
+          stopped.over() ? model::ServiceState::changing : model::ServiceState::stopped;
+    };
+    REQUIRE(act::patroni::heal(context, [] { return std::make_unique<FakeNode::Shell>(); }));
+    // These fakes cannot serve a rejoin, so an attempt leaves its failure.
+    return !act::trouble_since(context, model::kRejoinTrouble).empty();
+  };
+  CHECK_FALSE(is_rejoined_after(seconds{10}));
+  CHECK(is_rejoined_after(seconds{20}));
 }

@@ -1,0 +1,110 @@
+"""The kinds of cluster that a test can ask for, and how it gets one."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import shutil
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+
+from backuplib.places import Place
+from failoverlib import built, lab, watch
+from failoverlib.cluster import HANGS, INVENTORY, LAB, NAME, REFERENCE, Cluster, Failed, run, wait_for
+from failoverlib.initial import InitialCluster
+from failoverlib.operations import pgmahout
+from failoverlib.phases import phase
+
+BACKUPS = "pgmahout_backup_target: /srv/shared/backups\n"
+
+
+def deploy(cluster: Cluster) -> None:
+    """site.yml on bare hosts, and the ledger's tables."""
+    if warnings := re.findall(r"^\[(?:DEPRECATION )?WARNING\].*", lab.play_site(cluster), re.M):
+        raise Failed(f"site.yml warns on fresh hosts: {warnings}")
+    watch.make_tables(cluster)
+
+
+def deploy_with_backups(cluster: Cluster) -> None:
+    """The first backup and its test restore come by themselves."""
+    Place(cluster).make()
+    deploy(cluster)
+    with phase("first backup"):
+        if not wait_for(lambda: "was intact" in " ".join(pgmahout(cluster, "status").said.split()), HANGS, 2):
+            raise Failed(f"no backup was tested: {pgmahout(cluster, 'status').said}")
+
+
+@dataclass(frozen=True, eq=False)
+class Kind:
+    describe: Callable[[], Cluster]  # writes the inventory
+    make: Callable[[Cluster], None] | None = None  # without it the hosts stay bare
+    name: str = ""  # in the cache
+    reads: tuple[str, ...] = ()  # further files on which `make` depends
+
+
+def reference(more: str = "", hosts: int = 3) -> Cluster:
+    """inventories/lab, which is older than `init`. Each commit is confirmed by so many that the loss of two of five hosts
+    still proves that nothing is lost."""
+    shutil.copytree(REFERENCE, INVENTORY)
+    cluster = Cluster(NAME, INVENTORY, hosts)
+    cluster.configure(more)
+    return cluster
+
+
+def addresses_only(hosts: int = 3, **variables: str) -> Cluster:
+    """For a test that plays a first user, who writes an inventory later."""
+    cluster = Cluster(NAME, INVENTORY.with_name("hosts.yml"), hosts)
+    cluster.inventory.write_text(json.dumps({"postgres": {
+        "vars": {"pgmahout_network": "10.0.0.0/24", "pgmahout_vip": cluster.vip, **variables},
+        "hosts": {node.name: {"ansible_host": node.address} for node in cluster.nodes}}}), "utf-8")
+    return cluster
+
+
+INITIAL = Kind(lambda: InitialCluster(settings=BACKUPS), deploy_with_backups, "initial")
+PLAIN = Kind(InitialCluster, deploy, "plain")  # without backups
+OLDER = Kind(reference, deploy, "older")
+BARE = Kind(reference)
+UNKNOWN = Kind(addresses_only)
+
+
+@contextmanager
+def standing(kind: Kind, keep: bool = False) -> Iterator[Cluster]:
+    """A lab with a cluster of that kind. Unless it is bare, it is healthy and has a snapshot."""
+    os.environ.pop("ANSIBLE_VAULT_PASSWORD_FILE", None)
+    shutil.rmtree(INVENTORY.parent, ignore_errors=True)
+    INVENTORY.parent.mkdir(mode=0o700, parents=True)
+    cluster = kind.describe()
+    try:
+        with phase("hosts"):
+            run(LAB, "down", "--name", cluster.name)
+            cluster.lab("up", "-i", cluster.inventory, seconds=1800)
+        if kind.make:
+            cluster.origin = built.fingerprint(cluster.inventory, kind.reads)
+            provide(kind, cluster)
+        yield cluster
+    finally:
+        if not keep:
+            with phase("hosts"):
+                run(LAB, "down", "--name", cluster.name)
+
+
+def provide(kind: Kind, cluster: Cluster) -> None:
+    """Bare hosts become that cluster: from the cache, if the same files have built one today."""
+    place = built.place_of(kind.name, cluster.origin)
+    if place.exists():
+        built.fetch(cluster, place)
+        lab.put_back(cluster)
+        return
+    try:
+        kind.make(cluster)
+        keep_as(kind, cluster)
+    except Exception:
+        lab.keep_logs(cluster, kind.name)
+        raise
+
+
+def keep_as(kind: Kind, cluster: Cluster) -> None:
+    lab.take(cluster)
+    built.keep(cluster, built.place_of(kind.name, cluster.origin))

@@ -1,0 +1,96 @@
+"""pytest's side of the lab: the fixture `cluster`, stories, parts, and the record of seconds."""
+
+import json
+import re
+import time
+from collections import Counter
+
+import pytest
+from failoverlib import kinds, lab, phases
+from failoverlib.cluster import ROOT, STACK
+from lablib.systems import CHOSEN
+
+SECONDS = ROOT / "build/test-logs/seconds.jsonl"
+STANDING = pytest.StashKey()
+FAILED = pytest.StashKey()
+all_seconds = Counter()
+
+
+def pytest_addoption(parser):
+    options = parser.getgroup("lab")
+    options.addoption("--story", metavar="NAME", help="only the steps of this story")
+    options.addoption("--part", metavar="K/N", help="of the chosen tests only every Nth, beginning with the Kth")
+    options.addoption("--keep", action="store_true", help="leave the lab as it is in the end")
+
+
+def stories(**told):
+    """Parametrizes a test with `step`. A story is a kind of cluster and its steps, in their order. Each story gets a
+    cluster of its own."""
+    rows = [pytest.param(kind, name, step, id=f"{name}-{getattr(step, 'name', None) or step.__name__}")
+            for name, (kind, steps) in told.items() for step in steps]
+    return pytest.mark.parametrize("cluster, story_name, step", rows, indirect=["cluster"], scope="module")
+
+
+@pytest.fixture(scope="module")
+def story_name():
+    return ""
+
+
+@pytest.fixture(scope="module")
+def cluster(request, story_name):
+    """Of the kind that the story or the file's marker `cluster` names. It depends on the story so that it ends with it."""
+    kind = getattr(request, "param", None) or request.node.get_closest_marker("cluster").args[0]
+    with kinds.standing(kind, request.config.getoption("--keep")) as made:
+        request.config.stash[STANDING] = made
+        yield made
+        del request.config.stash[STANDING]
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config, items):
+    if name := config.getoption("--story"):
+        items[:] = [item for item in items if hasattr(item, "callspec") and item.callspec.params.get("story_name") == name]
+    if part := config.getoption("--part"):
+        number, count = map(int, part.split("/"))
+        items[:] = items[number - 1::count]
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item):
+    """Keeps the hosts' journals of a failure at once, because the next test may restore the snapshot."""
+    report = (yield).get_result()
+    if report.failed and not item.stash.get(FAILED, False):
+        item.stash[FAILED] = True
+        if standing := item.config.stash.get(STANDING, None):
+            print(f"\n{report.longreprtext}", flush=True)
+            lab.keep_logs(standing, re.sub(r"\W+", "_", item.name))
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_protocol(item):
+    phases.seconds.clear()
+    begun = time.monotonic()
+    with phases.phase("the test's own"):
+        yield
+    if len(phases.seconds) == 1 and STANDING not in item.config.stash:
+        return
+    all_seconds.update(phases.seconds)
+    row = {"test": item.nodeid, "system": CHOSEN, "stack": STACK, "failed": item.stash.get(FAILED, False),
+           "seconds": round(time.monotonic() - begun), "phases": rounded(phases.seconds)}
+    print(f"\n{'FAIL' if row['failed'] else 'done'}  {item.name} ({row['seconds']} s: {in_words(phases.seconds)})", flush=True)
+    SECONDS.parent.mkdir(exist_ok=True)
+    with SECONDS.open("a", encoding="utf-8") as record:
+        print(json.dumps(row), file=record)
+
+
+def pytest_terminal_summary(terminalreporter):
+    if all_seconds:
+        terminalreporter.write_line(f"seconds: {in_words(all_seconds)}")
+
+
+def rounded(seconds):
+    return {name: round(spent) for name, spent in seconds.most_common() if spent >= 0.5}
+
+
+def in_words(seconds):
+    return ", ".join(f"{name} {spent}" for name, spent in rounded(seconds).items())
