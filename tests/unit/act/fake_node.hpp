@@ -138,6 +138,7 @@ class FakeNode {
   struct Store : pgmahout::ports::Store {
     std::map<std::string, std::string> records;
     bool full = false;
+    std::map<std::string, std::string> of_a_rival;  ///< written just before the next change
 
     pgmahout::model::Result<std::optional<std::string>> read(const std::string& name) override {
       const auto found = records.find(name);
@@ -147,11 +148,13 @@ class FakeNode {
     pgmahout::model::Result<void> write(const std::string& name,
                                         std::string_view content) override {
       if (full) return std::unexpected(pgmahout::model::Error{.what = "no space left"});
+      records.merge(of_a_rival);
       records[name] = content;
       return {};
     }
     pgmahout::model::Result<std::optional<std::string>> exchange(
         const std::string& name, std::string_view content) override {
+      records.merge(of_a_rival);
       const auto before = read(name);
       if (const auto done = write(name, content); !done) return std::unexpected(done.error());
       return before;

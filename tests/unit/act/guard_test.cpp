@@ -455,6 +455,16 @@ TEST_CASE("a self-fence does not replace a permanent fence") {
   CHECK(model::parse_fence(node.store.records.at(model::kFenceRecord)).keeps_down());
 }
 
+TEST_CASE("of two who fence a node at once, the second hears that it was fenced") {
+  FakeNode first;
+  CHECK_FALSE(
+      act::fence(first.context(), {.reason = "a"}, ports::StopMode::immediate).value().was_fenced);
+  FakeNode second;
+  second.store.of_a_rival = first.store.records;
+  CHECK(
+      act::fence(second.context(), {.reason = "b"}, ports::StopMode::immediate).value().was_fenced);
+}
+
 TEST_CASE("a node that has become primary meanwhile is not held down") {
   FakeNode node;
   const auto held = act::hold(node.context(), "a new disk", nullptr);
