@@ -140,7 +140,7 @@ class Update:
         assert managers and not managers & self.managers(), "a service of the cluster manager was not restarted"
         for package in (SERVER, CLIENT, *MANAGER):
             versions = self.installed(package)
-            assert len(versions) == 1 and "+good" in (only := versions.pop()) and "ok installed" in only, f"{package}: {versions}"
+            assert len(versions) == 1 and all("+good" in each and "ok installed" in each for each in versions), package
         wrong = health.wait_healthy(self.cluster, HANGS)
         assert not wrong, f"not well: {'; '.join(wrong)}"
 
