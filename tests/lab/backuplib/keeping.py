@@ -194,6 +194,19 @@ def killed_test_restore_is_cleared(story: Story) -> None:
     expect(not any(left()), f"left behind: {left()}")
 
 
+def stopped_server_fails_no_test_restore(story: Story) -> None:
+    """The test compares the restored data with its node's own. Without those it has no verdict."""
+    cluster = story.cluster
+    maker = cluster.others(cluster.primary())[-1]
+    with timers_rest(story), story.begun("backup", "prove", until="copying the data back") as command:
+        cluster.on(maker, "systemctl", "stop", story.unit)
+        said = command.communicate()[0]
+    cluster.on(maker, "systemctl", "start", story.unit, seconds=120)
+    story.await_health()
+    expect(".s.PGSQL" in said, f"this proves nothing: {said}")
+    expect("backup.not_proven" not in pgmahout(cluster, "status", "--json").said, "status blames the backups")
+
+
 def ledger_shows_a_wrong_moment(story: Story) -> None:
     """Forged rows claim a commit in every second, up to an hour ahead. They spoil later test restores."""
     story.sql("insert into pgmahout_backup.ledger select -1 - n, now() + (3600 - n) * interval '1 s' "

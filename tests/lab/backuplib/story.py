@@ -67,7 +67,8 @@ class Story:
                 expect(line, f"{' '.join(words)} never said {until!r}: {said}")
                 said += line
             yield process
-            process.communicate()
+            if not process.stdout.closed:
+                process.communicate()
 
     def change_passwords(self) -> None:
         """The cluster's own, and that of the application. The watchdog's key and the backups' passphrase stay."""

@@ -183,7 +183,7 @@ EACH_RELEASE = (
 # Scenarios with these prefixes apply only to the stack pgpool.
 OF_PGPOOL = ("failover_killed", "failover_by_two", "escalation", "vip_left", "online_recovery", "attached_by_hand",
              "page_of_operations", "diagnosed", "two_writers_are_seen", "asynchronous_primary_sees_a_freeze",
-             "asynchronous_primary_returns", "remedies_pgpool")
+             "asynchronous_primary_returns", "remedies_pgpool", "stopped_while_it_starts")
 ONLY_FOR = {"pgpool": OF_PGPOOL, "patroni": ("patroni_", "remedies_patroni")}
 OF_OTHERS = tuple(prefix for stack, prefixes in ONLY_FOR.items() if stack != STACK for prefix in prefixes)
 

@@ -25,6 +25,8 @@ namespace {
 constexpr ports::Duration kPeerStatusTimeout{10000};
 constexpr ports::Duration kTestServerStopTimeout{120000};
 constexpr int kFirstWithAmcheck = 14;
+constexpr std::string_view kNothingToCompare =
+    "the restored data cannot be compared with this node's";
 
 std::int64_t seconds_now(const Context& context) {
   return std::chrono::system_clock::to_time_t(context.deadline.clock().wall_time());
@@ -154,7 +156,9 @@ model::Result<model::TestRestoreNote> try_restore(
   const auto done = try_some_moment(context, backups, order);
   model::TestRestoreNote test_restore{.moment = order.target.text};
   // Ctrl-C, a shutdown or a restore of the cluster that takes this node is not a failed test.
-  if (!done && (context.deadline.stopped() || read_fence(context).value_or(std::nullopt)))
+  // Nor is a server here that has stopped meanwhile: that says nothing about the backups.
+  if (!done && (context.deadline.stopped() || read_fence(context).value_or(std::nullopt) ||
+                done.error().what.starts_with(kNothingToCompare)))
     return std::unexpected(done.error());
   if (!done) test_restore.wrong = done.error().what;
   test_restore.seconds = static_cast<int>(
@@ -194,7 +198,11 @@ model::Result<void> check_ledger(const Context& context, const ports::SqlTarget&
   constexpr std::int64_t kCommitMargin = 5;
   const auto due =
       last_entry(context, local_superuser(context), model::moment_in_words(moment - kCommitMargin));
-  if (!due) return std::unexpected(due.error());
+  if (!due)
+    return std::unexpected(
+        model::Error{.what = fmt::format("{}: {}", kNothingToCompare, due.error().what),
+                     .node = context.self.name,
+                     .hint = "try again when its PostgreSQL runs"});
   const auto found = last_entry(context, restored, "infinity");
   if (!found) return std::unexpected(found.error());
   if (*due <= *found && *found <= moment) return {};
