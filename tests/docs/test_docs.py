@@ -44,7 +44,7 @@ def test_init_cautions_unless_a_suite_has_passed(pgmahout, here, stack):
             written.add((system, str(made["postgresql_version"]), *re.findall(r'pgpool_version: "(.*)"', versions)))
     passed = {(each["nodes"].replace("testing", "14").replace(" ", "").lower(), each["postgresql"],
                *re.findall(r"Pgpool-II (.*)", each["manager"])) for each in platform_table.platforms()
-              if each["last_run"] == "passed" and each["source"] == "its own" and each["manager"].lower().startswith(stack)}
+              if each["last_run"] not in ("failed", "never run") and each["source"] == "its own" and each["manager"].lower().startswith(stack)}
     assert written == passed
 
 
