@@ -83,6 +83,8 @@ def main(root: Path, words: list[str]) -> int:
         return 130
     finally:
         run.wait()
+    if records.commit and (differences := records.differences()):
+        print(f"no suite was recorded after these files had changed:\n{differences}")
     print(*run.summary(), staleness(suites, records), sep="\n")
     print(", ".join(f"{run.count[kind]} {kind}" for kind in ("passed", "failed", "skipped")))
     if wanted.release:

@@ -38,10 +38,13 @@ class Records:
     def _git(self, *words: str) -> str:
         return subprocess.run(["git", "-C", self.root, *words], stdout=subprocess.PIPE, text=True, check=True).stdout
 
+    def differences(self) -> str:
+        """From the commit, one line a file."""
+        return self._git("status", "--porcelain", "--", ".", f":!{FOLDER}")
+
     def _clean_commit(self) -> str:
         """Empty if files differ from the commit, because a result then belongs to none. A commit of records is no new one."""
-        differs = self._git("status", "--porcelain", "--", ".", f":!{FOLDER}")
-        return "" if differs else self._git("log", "-1", "--format=%H", "--", ".", f":!{FOLDER}")[:8]
+        return "" if self.differences() else self._git("log", "-1", "--format=%H", "--", ".", f":!{FOLDER}")[:8]
 
     def _files(self, paths: tuple[str, ...]) -> str:
         """One line a file, with the hash of its content."""

@@ -114,9 +114,10 @@ def test_record_follows_the_inputs(root, capsys):
     assert main(root, ["--lab"]) == 1 and state(root) == FAILED
 
 
-def test_changed_files_get_no_record(root):
+def test_changed_files_get_no_record(root, capsys):
     commit(root, short="echo 2 >product")
     assert main(root, ["--lab"]) == 0 and state(root) == NEVER_RUN
+    assert "had changed:\n M product" in capsys.readouterr().out
     assert main(root, ["--only", "long"]) == 0 and state(root, "long-1") == NEVER_RUN
     assert (root / "build/parts").read_text().split() == ["1/2", "2/2"]
     with pytest.raises(SystemExit):

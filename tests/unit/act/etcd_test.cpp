@@ -7,6 +7,7 @@
 #include "node/act/patroni/line.hpp"
 #include "node/act/patroni/service.hpp"
 #include "node/act/troubles.hpp"
+#include "temporary_directory.hpp"
 
 using namespace pgmahout;
 
@@ -94,6 +95,8 @@ TEST_CASE("a Patroni that was stopped on purpose gets its whole time to start") 
   const auto is_rejoined_after = [](seconds starting) {
     FakeNode node;
     ScriptedEtcd etcd;
+    const test::TemporaryDirectory home;
+    node.cluster.postgresql.data_directory = home / "data";
     auto context = etcd.context_of(node);
     // In base64: n1.
     etcd.answers = {{"kv/range", {200, R"({"kvs": [{"value": "bjE="}]})"}}};
