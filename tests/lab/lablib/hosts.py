@@ -18,6 +18,7 @@ from lablib.errors import LabError
 from lablib.images import Images
 from lablib.inventory import Host
 from lablib.lab import Lab, State
+from lablib.mounts import unmount_below
 from lablib.shell import last_lines, progress, run
 
 BOOT_SECONDS = 90
@@ -66,6 +67,8 @@ def power_on(lab: Lab, state: State, host: Host, images: Images) -> None:
         disk.mount(lab, host, images)
     else:
         disk.make(lab, host, images)
+    # A killed systemd-nspawn of Debian 13 leaves this mounted, and the next one then refuses to start.
+    unmount_below(Path(f"/run/systemd/nspawn/unix-export/{lab.machine_prefix}{host.index}"))
     _spawn(lab, host, images)
 
 
