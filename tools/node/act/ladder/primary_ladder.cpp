@@ -45,12 +45,15 @@ void PrimaryLadder::poll() {
   const auto age = primary_.poll(is_primary ? context_.server.postmaster() : std::nullopt, begun);
   if (!is_primary || is_paused(context_)) {
     wal_.restart();
+    open_candidate_.restart();
     return standbys_.restart();
   }
   question.ports.server.limit_to(age.count());
   question.ports.writes.limit_to(age.count());
   question.wal_still_ms = wal_.poll(context_.server.wal_activity(), begun).count();
   ask_standbys(question);
+  // site.yml starts HAProxy on all nodes at about the same time. A standby's may be the first.
+  question.ports.writes.limit_to(open_candidate_.poll(question.has_open_candidate, begun).count());
   const auto decision = decide::decide_primary(question);
   if (decision.step == PrimaryStep::nothing || !rung_.is_due(now())) return;
   const auto alone =

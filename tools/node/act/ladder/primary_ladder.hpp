@@ -33,6 +33,7 @@ class PrimaryLadder {
   std::string successor_;  ///< of a switchover
   Standstill<std::int64_t> wal_;
   Standstill<std::string> standbys_;
+  Stopwatch open_candidate_;  ///< since a standby has been there to which ports would lead
   Standstill<std::optional<int>> primary_;  ///< its postmaster, while it is in question
   Rung rung_{std::chrono::minutes{1}, std::chrono::minutes{10}};
 };
