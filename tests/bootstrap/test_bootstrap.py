@@ -29,7 +29,7 @@ OK, NOT_WELL, USAGE, REFUSED, NO_ANSWER, INTERRUPTED = 0, 1, 2, 4, 7, 8
 AS_ROOT = kinds.Kind(lambda: kinds.addresses_only(ansible_user="root"))
 # The lab tells Ansible its own key and host keys by these.
 LAB_TRUST = ("ANSIBLE_PRIVATE_KEY_FILE", "ANSIBLE_SSH_COMMON_ARGS", "XDG_STATE_HOME")
-# What ssh leaves behind for a while must not hold the disks of any lab.
+# ssh's master processes outlive the command, so their mount namespace must not hold the disks of any lab.
 AT_HOME = """grep -o " ${PGMAHOUT_LAB_STATE:-/var/lib/pgmahout-lab}/[^ ]*" /proc/self/mounts |
   sort -r | xargs -r -n 1 umount --lazy
 mount --bind "$1" /root && cd "$2" && shift 2 && HOME=/root exec "$@"

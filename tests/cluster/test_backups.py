@@ -9,7 +9,7 @@ from backuplib.story import bare_hosts, story_of
 from failoverlib import kinds
 from harness import stories
 
-# What depends on the kind of repository.
+# These steps depend on the kind of repository.
 OF_THE_PLACE = (keeping.mistakes_end_the_run, keeping.no_change_waits_for_the_place, keeping.full_place_and_filling_disk,
                 keeping.second_run_changes_nothing)
 RESTORING = (restoring.story_begins, keeping.stopped_server_fails_no_test_restore, restoring.refuses_what_cannot_be,

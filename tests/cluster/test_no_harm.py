@@ -45,7 +45,7 @@ REFUSALS = {
     "no_certificate": (NO_POOLER + 'pgmahout_postgresql_settings: {ssl: "on"}', "", "server.crt, which is not there"),
     "server_in_use": ("", SHOP, "The PostgreSQL cluster 15/main, whose data are in /var/lib/postgresql/15/main, was not"),
 }
-# What the messages advise: a directory below the disk, Debian's certificate, another name and port for the old server.
+# The messages advise a directory below the disk, Debian's certificate, another name and port for the old server.
 SERVED = NO_POOLER + """pgmahout_postgresql_data_directory: /disk/data/
 pgmahout_postgresql_archive_directory: /disk/archive
 pgmahout_postgresql_settings:

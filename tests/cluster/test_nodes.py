@@ -24,7 +24,7 @@ SETTINGS = "---\npgmahout_failover_profile: balanced\n"
 RECAP = re.compile(r"^(\S+)\s+: ok=\d+\s+changed=(\d+)\s+unreachable=\d+\s+failed=\d+", re.M)
 HEAL_SECONDS = 120
 STEADY_SECONDS = 3.0
-# What a dry run and a refusal must leave alone: a line for each file. Patroni rewrites the names of the synchronous
+# A dry run and a refusal must leave these files alone. Patroni rewrites the names of the synchronous
 # standbys by itself, when one comes or goes.
 FILES = """
 find /etc/pgmahout /etc/pgpool2 /etc/postgresql /etc/systemd/system /etc/sudoers.d \

@@ -87,7 +87,7 @@ ORDERS = (
 )
 # Its watchdog sends it along with each request for a failover (wd_internal_commands.c).
 SHOWN_BY_PGPOOL = ("pgmahout_watchdog_key",)
-# What "pgmahout passwords --new" leaves as it is.
+# "pgmahout passwords --new" keeps these secrets.
 LEFT = ("pgmahout_password_key",)
 IN_CLEAR = "Seen-by-everybody-4711"
 ROW = "Only-for-the-application-0815"

@@ -168,7 +168,7 @@ ON_REQUEST = (Case(remedies.remedies_pgpool_claim, "standby", called="five_hosts
 
 # The scenarios that run for each commit. Each adds about a minute to every run of ./test.
 EACH_COMMIT = ("drawn_577", "drawn_167", "postmaster_killed", "switchover", "power_loss_primary_and_leader")
-# Those that a release adds: one or two of each kind of fault. Each stack plays those that apply to it.
+# The release run adds these scenarios: one or two of each kind of fault. Each stack plays those that apply to it.
 EACH_RELEASE = (
     "postmaster_killed_with_backlog", "power_loss_primary_in_mid_answer", "partition_primary", "postmaster_frozen",
     "all_lose_power_old_primary_first", "old_primary_returns_during_failover", "ssh_refused", "crash_on_full_disk",

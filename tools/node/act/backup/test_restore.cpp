@@ -198,6 +198,10 @@ model::Result<void> check_ledger(const Context& context, const ports::SqlTarget&
   constexpr std::int64_t kCommitMargin = 5;
   const auto due =
       last_entry(context, local_superuser(context), model::moment_in_words(moment - kCommitMargin));
+  // Class 57P is a server that starts or stops. Any other refusal would last, and the whole restore
+  // would be repeated every quarter of an hour.
+  if (!due && !due.error().sqlstate.empty() && !due.error().sqlstate.starts_with("57P"))
+    return std::unexpected(due.error());
   if (!due)
     return std::unexpected(
         model::Error{.what = fmt::format("{}: {}", kNothingToCompare, due.error().what),
